@@ -3,7 +3,7 @@ import { missingExport, missingFunction } from './missing-part.ts';
 import type { Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { Side } from './side.ts';
-import { Tag, tagged, type Wire, WireError } from './wire.ts';
+import { markInText, Tag, tagged, type Wire, WireError } from './wire.ts';
 
 // Taken before a learner's file loads and can replace it.
 const { stringify } = JSON;
@@ -14,10 +14,10 @@ type Callable = (...args: unknown[]) => unknown;
 type Gave = { readonly value: unknown } | { readonly error: unknown };
 type Constructor = new (...args: unknown[]) => object;
 
-/** A frame that came, with its text. */
+/** A frame that came. If it `isPlain`, all of its values stand for themselves; the trusted side has seen to their size. */
 export interface Frame {
   readonly frame: object;
-  readonly text: string;
+  readonly isPlain: boolean;
 }
 
 /**
@@ -27,9 +27,9 @@ export interface Frame {
 export function answerer(
   ask: (question: Question) => Frame,
   compile: Outside['compile'],
-): (request: Request, text: string) => string {
+): (request: Request, isPlain: boolean) => string {
   const file = new LearnerFile(ask, compile);
-  return (request, text) => file.answer(request, text);
+  return (request, isPlain) => file.answer(request, isPlain);
 }
 
 class LearnerFile {
@@ -55,23 +55,23 @@ class LearnerFile {
     });
   }
 
-  answer(request: Request, text: string): string {
+  answer(request: Request, isPlain: boolean): string {
     switch (request.do) {
       case 'load':
         return this.outcomeOf(() => this.load(request.file, request.code));
       case 'batch':
-        return `{"value":[${this.doAll(request.steps, text).join()}]}`;
+        return `{"value":[${this.doAll(request.steps, isPlain).join()}]}`;
       default:
-        return this.outcomeOf(() => this.doOne(request, [], text));
+        return this.outcomeOf(() => this.doOne(request, [], isPlain));
     }
   }
 
-  private doAll(steps: readonly Step[], text: string): string[] {
+  private doAll(steps: readonly Step[], isPlain: boolean): string[] {
     const gave: Gave[] = [];
     return steps.map((step, i) =>
       this.outcomeOf(() => {
         try {
-          const value = this.doOne(step, gave, text);
+          const value = this.doOne(step, gave, isPlain);
           gave[i] = { value };
           return value;
         } catch (error) {
@@ -82,20 +82,20 @@ class LearnerFile {
     );
   }
 
-  private doOne(step: Step, gave: readonly Gave[], text: string): unknown {
+  private doOne(step: Step, gave: readonly Gave[], isPlain: boolean): unknown {
     const target = this.target(step.on, gave);
     switch (step.do) {
       case 'construct':
-        return new (target as Constructor)(...this.arguments(step.args, text));
+        return new (target as Constructor)(...(this.decode(step.args, isPlain) as unknown[]));
       case 'call': {
-        const args = this.arguments(step.args, text);
+        const args = this.decode(step.args, isPlain) as unknown[];
         const value = call(target, step, args);
         return step.copyBack ? { value, args } : value;
       }
       case 'read':
         return (target as Record<string, unknown>)[step.key];
       case 'write':
-        (target as Record<string, unknown>)[step.key] = this.side.decode(step.value, text);
+        (target as Record<string, unknown>)[step.key] = this.decode(step.value, isPlain);
         return undefined;
     }
   }
@@ -119,14 +119,14 @@ class LearnerFile {
     return this.exported[on.export];
   }
 
-  private arguments(wire: Wire, text: string): unknown[] {
-    return this.side.decode(wire, text) as unknown[];
+  private decode(wire: Wire, isPlain: boolean): unknown {
+    return isPlain ? wire : this.side.decode(wire, markInText);
   }
 
-  private settle({ frame, text }: Frame): unknown {
+  private settle({ frame, isPlain }: Frame): unknown {
     const outcome = frame as Outcome;
-    if ('threw' in outcome) throw markCall(this.side.decode(outcome.threw, text));
-    return this.side.decode(outcome.value, text);
+    if ('threw' in outcome) throw markCall(this.decode(outcome.threw, isPlain));
+    return this.decode(outcome.value, isPlain);
   }
 
   private outcomeOf(work: () => unknown): string {

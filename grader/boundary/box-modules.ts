@@ -1,8 +1,11 @@
-import * as kit from 'course/kit';
+import * as kitModule from 'course/kit';
 import type { ModuleAnswer, Question } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 
 type Exports = Record<string, unknown>;
+
+/** A module gives each of its parts by a getter; an object is quicker. */
+const kit = Object.freeze({ ...kitModule });
 
 type Compile = Outside['compile'];
 

@@ -45,10 +45,14 @@ export class Channel {
 
   /** Blocks until the box says that it is ready. Throws ChannelClosed or ChannelBroken. */
   awaitReady(): void {
-    let { frame } = this.receive();
-    // What a file printed late, after its last answer, belongs to nobody now.
-    while ('said' in frame) frame = this.receive().frame;
-    if (!('ready' in frame)) throw new ChannelBroken('the box did not say that it is ready');
+    try {
+      let { frame } = this.receive();
+      // What a file printed late, after its last answer, belongs to nobody now.
+      while ('said' in frame) frame = this.receive().frame;
+      if (!('ready' in frame)) throw new WireError('the box did not say that it is ready');
+    } catch (error) {
+      throw toBreach(error);
+    }
   }
 
   /** Has the box forget the file that it holds; who takes it next waits until it is ready. Throws ChannelClosed. */
@@ -63,10 +67,14 @@ export class Channel {
 
   /** Sends one request, as JSON, and blocks until its reply, serving questions meanwhile. Throws ChannelClosed or ChannelBroken. */
   request(message: string, host: Host): Received<Reply> {
-    for (let next = message; ; ) {
-      const { frame, text } = this.exchange(next, host);
-      if (!('ask' in frame)) return breakOnWireError(() => ({ frame: reply(frame), text }));
-      next = breakOnWireError(() => answer(frame, text, host));
+    try {
+      for (let next = message; ; ) {
+        const { frame, text } = this.exchange(next, host);
+        if (!('ask' in frame)) return { frame: reply(frame), text };
+        next = answer(frame, text, host);
+      }
+    } catch (error) {
+      throw toBreach(error);
     }
   }
 
@@ -93,13 +101,12 @@ export class Channel {
     }
   }
 
+  /** Throws ChannelClosed or WireError. */
   private receive(): Received {
-    return breakOnWireError(() => {
-      const text = this.frames.receive();
-      if (this.frames.received - this.bytesBefore > bytesPerTest)
-        throw new WireError(`more than ${bytesPerTest} bytes came out of it`);
-      return { frame: record(parseFrame(text)), text };
-    });
+    const text = this.frames.receive();
+    if (this.frames.received - this.bytesBefore > bytesPerTest)
+      throw new WireError(`more than ${bytesPerTest} bytes came out of it`);
+    return { frame: record(parseFrame(text)), text };
   }
 }
 
@@ -113,18 +120,14 @@ function parseFrame(text: string): unknown {
 }
 
 /** What the box sent is not of its form: nothing that it sends after that can be believed. */
-function breakOnWireError<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof WireError) throw new ChannelBroken(error.message);
-    throw error;
-  }
+function toBreach(error: unknown): unknown {
+  return error instanceof WireError ? new ChannelBroken(error.message) : error;
 }
 
 function reply(frame: Record<string, Wire>): Reply {
   const printed = typeof frame.printed === 'string' ? frame.printed.slice(0, caps.textBytes) : '';
-  return { ...outcome(frame), printed };
+  const ended = outcome(frame);
+  return 'value' in ended ? { value: ended.value, printed } : { threw: ended.threw, printed };
 }
 
 /** Checks that a value from the box is an outcome. Throws WireError. */

@@ -1,4 +1,5 @@
 import { decodeBytes } from './bytes.ts';
+import { isPlainData } from './plain-data.ts';
 import { caps, mark, markInText, type Reference, Tag, type Wire, WireError } from './wire.ts';
 
 /** What the decoder asks of its side of the boundary. */
@@ -26,7 +27,7 @@ export class Opaque {
  */
 export function decode(wire: Wire, incoming: Incoming, text: string): unknown {
   if (text.length < smallText && !text.includes(markInText)) return present(wire);
-  return decodeAll(wire, incoming);
+  return isPlainData(wire) ? wire : decodeAll(wire, incoming);
 }
 
 /** The same where the text is not at hand. */

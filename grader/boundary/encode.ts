@@ -1,5 +1,6 @@
 import { encodeBytes } from './bytes.ts';
 import { mayBeCallable } from './ours-to-call.ts';
+import { isPlainData } from './plain-data.ts';
 import { announcedShape, type Shape, shapeOf } from './shape.ts';
 import { caps, mark, type Reference, Tag, tagged, type Wire, WireError } from './wire.ts';
 
@@ -24,7 +25,7 @@ const arrayPrototype = Array.prototype;
  * once, before anybody changes it. Throws WireError when it is too deep, too large or cyclic.
  */
 export function encode(value: unknown, outgoing: Outgoing): Wire {
-  return new Encoder(outgoing).value(value, 0);
+  return isPlainData(value) ? (value as Wire) : new Encoder(outgoing).value(value, 0);
 }
 
 class Encoder {

@@ -27,6 +27,7 @@ export class Frames {
   /** Bytes received so far. */
   received = 0;
   private readonly room = Buffer.allocUnsafeSlow(roomBytes);
+  private readonly header = new DataView(this.room.buffer);
   private readonly outgoing = Buffer.allocUnsafeSlow(roomBytes);
   private start = 0;
   private end = 0;
@@ -66,20 +67,22 @@ export class Frames {
 
   /** Receives one frame; blocks until it is whole. Throws ChannelClosed at the end, WireError above the cap. */
   receive(): string {
-    const length = this.take(headerBytes).readUInt32BE(0);
+    const length = this.header.getUint32(this.take(headerBytes));
     if (length > caps.frameBytes)
       throw new WireError(`a frame of ${length} bytes is more than ${caps.frameBytes}`);
     this.received += length;
-    return this.take(length).toString('utf8');
+    if (length > roomBytes) return this.takeLarge(length).toString('utf8');
+    const at = this.take(length);
+    return this.room.toString('utf8', at, at + length);
   }
 
-  /** The next bytes; the buffer is only good until the next call. */
-  private take(count: number): Buffer {
-    if (count > this.room.length) return this.takeLarge(count);
-    if (this.start + count > this.room.length) this.moveToFront();
+  /** Where the next bytes stand in the room, until the next call. */
+  private take(count: number): number {
+    if (this.start === this.end) this.start = this.end = 0;
+    else if (this.start + count > roomBytes) this.moveToFront();
     while (this.end - this.start < count) this.end += this.fill(this.room, this.end);
     this.start += count;
-    return this.room.subarray(this.start - count, this.start);
+    return this.start - count;
   }
 
   private takeLarge(count: number): Buffer {

@@ -17,6 +17,11 @@ export function announce(standIn: object, shape: Shape): void {
   standIns.set(standIn, shape);
 }
 
+/** True for an object that stands for one on another side. */
+export function isStandIn(target: object): boolean {
+  return standIns.has(target);
+}
+
 /** What was announced of a stand-in; any other plain object has nothing. */
 export function announcedShape(target: object): Shape {
   return standIns.get(target) ?? plain;

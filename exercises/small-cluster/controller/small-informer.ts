@@ -8,6 +8,7 @@ import {
   type Watch,
   type WatchEvent,
 } from 'course/kit';
+import { copyObject } from '../store/copy-object.ts';
 
 /** An Informer whose cache moves only when a test says so. Every read gives copies: a careless reader spoils nothing. */
 export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
@@ -24,13 +25,13 @@ export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
   }
 
   get(namespace: string, name: string): Stored<T> | undefined {
-    return structuredClone(this.#cache.get(keyOf({ metadata: { namespace, name } })));
+    return copyObject(this.#cache.get(keyOf({ metadata: { namespace, name } })));
   }
 
   list(namespace = ''): Stored<T>[] {
     return [...this.#cache.values()]
       .filter(({ metadata }) => namespace === '' || metadata.namespace === namespace)
-      .map((each) => structuredClone(each));
+      .map(copyObject);
   }
 
   hasSynced(): boolean {
@@ -89,8 +90,8 @@ export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
     this.#cache.set(keyOf(object), object);
     const isInInitialList = !this.#synced;
     for (const handler of this.#handlers) {
-      if (before) handler.onUpdate?.(structuredClone(before), structuredClone(object));
-      else handler.onAdd?.(structuredClone(object), isInInitialList);
+      if (before) handler.onUpdate?.(copyObject(before), copyObject(object));
+      else handler.onAdd?.(copyObject(object), isInInitialList);
     }
   }
 }

@@ -1,5 +1,6 @@
 import type { KubernetesObject, Stored, WatchEvent } from 'course/kit';
 import { keyOf } from 'course/kit';
+import { copyObject } from './copy-object.ts';
 
 /** Any object of the API, as it is stored. */
 export type AnyObject = Stored<KubernetesObject> & { spec?: unknown; status?: unknown };
@@ -22,11 +23,11 @@ export class ObjectLog {
   }
 
   get(resource: string, key: string): AnyObject | undefined {
-    return structuredClone(this.#objects.get(resource)?.get(key));
+    return copyObject(this.#objects.get(resource)?.get(key));
   }
 
   list(resource: string): AnyObject[] {
-    return [...(this.#objects.get(resource)?.values() ?? [])].map((each) => structuredClone(each));
+    return [...(this.#objects.get(resource)?.values() ?? [])].map(copyObject);
   }
 
   /** All changes of a resource, oldest first; shared, not to be changed. */
@@ -40,7 +41,7 @@ export class ObjectLog {
     this.#objectsOf(resource).set(keyOf(stored), stored);
     const type = before ? 'MODIFIED' : 'ADDED';
     this.#changesOf(resource).push({ type, object: stored, before });
-    return structuredClone(stored);
+    return copyObject(stored);
   }
 
   remove(resource: string, key: string): void {
@@ -53,7 +54,7 @@ export class ObjectLog {
 
   #withNextRevision(object: KubernetesObject): AnyObject {
     this.#revision += 1;
-    const copy = structuredClone(object) as AnyObject;
+    const copy = copyObject(object) as AnyObject;
     copy.metadata = { ...copy.metadata, resourceVersion: this.revision };
     return copy;
   }
@@ -76,9 +77,9 @@ export function eventOf(
 ): WatchEvent | undefined {
   const was = before !== undefined && matches(before);
   const is = type !== 'DELETED' && matches(object);
-  if (is) return { type: was ? 'MODIFIED' : 'ADDED', object: structuredClone(object) };
+  if (is) return { type: was ? 'MODIFIED' : 'ADDED', object: copyObject(object) };
   if (!was) return undefined;
   const { resourceVersion } = object.metadata;
-  const last = structuredClone(before);
+  const last = copyObject(before);
   return { type: 'DELETED', object: { ...last, metadata: { ...last.metadata, resourceVersion } } };
 }

@@ -18,6 +18,7 @@ import {
   type Unstructured,
   type Watch,
 } from 'course/kit';
+import { copyObject } from './copy-object.ts';
 import { markDeleted } from './deletion.ts';
 import { makeObject } from './new-object.ts';
 import type { AnyObject, ObjectLog } from './object-log.ts';
@@ -141,7 +142,7 @@ export class ObjectRegistry implements ResourceRegistry {
     const { namespaced } = this.#strategy.resource;
     const before = this.get(namespaced ? namespace : '', name) as AnyObject;
     this.#require(before, object.metadata ?? {});
-    return { before, after: structuredClone(object) as AnyObject };
+    return { before, after: copyObject(object) as AnyObject };
   }
 
   /** Throws 409 unless the object is still the one that is meant. */

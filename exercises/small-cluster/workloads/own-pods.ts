@@ -10,6 +10,7 @@ import {
   type Stored,
   type WorkQueue,
 } from 'course/kit';
+import { copyObject } from '../store/copy-object.ts';
 import { isMeant } from './is-meant.ts';
 
 /** The Pods that an object controls, as the apiserver has them: a cache does not know yet what its reader has just made. */
@@ -39,7 +40,7 @@ export function makePod(
       annotations: { ...own?.annotations, ...annotations },
     }),
   };
-  return { metadata, spec: structuredClone(spec) } as Pod;
+  return { metadata, spec: copyObject(spec) } as Pod;
 }
 
 /** Whether a Pod still runs, or is to run. */

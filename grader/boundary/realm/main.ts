@@ -2,7 +2,7 @@
 import { answerer, type Frame } from '../box-answers.ts';
 import { capturePrinting } from '../box-console.ts';
 import type { Question, Renewal, Request, Saying } from '../protocol.ts';
-import { Tag, tagged } from '../wire.ts';
+import { markInText, Tag, tagged } from '../wire.ts';
 import { takeCryptoFrom } from './crypto.ts';
 import { installGlobals } from './globals.ts';
 import type { Outside } from './outside.ts';
@@ -21,21 +21,21 @@ export function serve(outside: Outside): void {
 
   function receive(): Frame {
     const text = outside.receive();
-    return { frame: parse(text), text };
+    return { frame: parse(text), isPlain: !text.includes(markInText) };
   }
 
   /** Puts a question to the trusted side; while it is answered there, the suite may call in here again. */
   function ask(question: Question): Frame {
     outside.send(stringify(question));
     for (;;) {
-      const { frame, text } = receive();
-      if (!('do' in frame)) return { frame, text };
-      serveRequest(frame as Request, text);
+      const { frame, isPlain } = receive();
+      if (!('do' in frame)) return { frame, isPlain };
+      serveRequest(frame as Request, isPlain);
     }
   }
 
-  function serveRequest(request: Request, text: string): void {
-    const outcome = answer(request, text);
+  function serveRequest(request: Request, isPlain: boolean): void {
+    const outcome = answer(request, isPlain);
     const printed = takePrinted();
     const tooLong = outside.send(printed === '' ? outcome : addPrinted(outcome, printed));
     if (tooLong === null) return;
@@ -45,9 +45,9 @@ export function serve(outside: Outside): void {
 
   outside.send('{"ready":true}');
   for (;;) {
-    const { frame, text } = receive();
+    const { frame, isPlain } = receive();
     if ((frame as Request | Renewal).do === 'renew') return;
-    serveRequest(frame as Request, text);
+    serveRequest(frame as Request, isPlain);
   }
 }
 

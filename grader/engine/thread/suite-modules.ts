@@ -21,6 +21,10 @@ export const vitest = {
   afterAll,
 };
 
+// A module gives each of its parts by a getter; an object is quicker.
+const plainKit = Object.freeze({ ...kit });
+const plainTools = Object.freeze({ ...suiteTools });
+
 /** What `require` gives a suite: vitest's functions, the kit, fast-check with the grading's seed, and the graded file as `exercise`. Who only collects the tests gives no `telling`. */
 export async function suiteModules(
   exercise: object,
@@ -39,8 +43,8 @@ export async function suiteModules(
   return (name) => {
     if (name === 'vitest') return vitest;
     if (name === 'fast-check' && fc) return asModule(fc);
-    if (name === 'course/kit') return kit;
-    if (name === '#suite') return suiteTools;
+    if (name === 'course/kit') return plainKit;
+    if (name === '#suite') return plainTools;
     if (name.startsWith('#exercise/')) return exercise;
     throw new Error(
       `a suite may not import ${name}: only vitest, fast-check, course/kit, #suite, #exercise/..., #reference/... and files beside it`,
