@@ -31,7 +31,7 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 
 /** Most of these tests take less time than the start of a process. So they share some. */
 const short = [
-  '{exercises,cluster/{goals,parts},grader/{answer-keys,report,verdict}}/**/*.test.ts',
+  '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/*.test.ts',
   'bin/{content,learner,text,tui}/**/*.test.{ts,tsx}',
   'cluster/addons/helm/**/*.test.ts',
   'grader/classroom/{assignment,export,gradebook,matching,pages,similar,tables}/**/*.test.ts',

@@ -95,7 +95,7 @@ describe('imports point one way', () => {
       'the contract of simulations uses no part of node',
     ],
     [
-      'cluster/parts/etcd/x.ts',
+      'cluster/kubernetes/etcd/x.ts',
       "import { x } from '../../story/names.ts';",
       'the parts of the cluster import only the kit, types of exercises, words, the small cluster, each other, and libraries that need nothing of a computer',
     ],

@@ -77,8 +77,8 @@ const rules: readonly Rule[] = [
   {
     says: 'the parts of the cluster import only the kit, types of exercises, words, the small cluster, each other, and libraries that need nothing of a computer',
     broken: (from, to) =>
-      from.startsWith('cluster/parts/') &&
-      !/^(course\/kit$|#exercise\/|re2js$|yaml$|@bufbuild\/cel(\/ext)?$|exercises\/(small-cluster\/|words\.ts$)|cluster\/parts\/)/.test(
+      from.startsWith('cluster/kubernetes/') &&
+      !/^(course\/kit$|#exercise\/|re2js$|yaml$|@bufbuild\/cel(\/ext)?$|exercises\/(small-cluster\/|words\.ts$)|cluster\/kubernetes\/)/.test(
         to,
       ),
   },

@@ -1,4 +1,4 @@
-// `node .ci/compare-types.mjs FOLDER`: compares cluster/parts/schema with the generated.proto files below FOLDER.
+// `node .ci/compare-types.mjs FOLDER`: compares cluster/kubernetes/schema with the generated.proto files below FOLDER.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';

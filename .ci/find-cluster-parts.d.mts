@@ -1,2 +1,2 @@
-/** Writes `cluster/parts/found/` below `root`. */
+/** Writes `cluster/kubernetes/found/` below `root`. */
 export function findClusterParts(root: string): void;

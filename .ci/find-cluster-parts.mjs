@@ -5,10 +5,10 @@ import { join } from 'node:path';
 
 const head = '// The build writes this file from the folders that it finds: npm run build.\n';
 
-/** Writes `cluster/parts/found/` below `root`. */
+/** Writes `cluster/kubernetes/found/` below `root`. */
 export function findClusterParts(root) {
   const exercises = join(root, 'exercises');
-  const parts = join(root, 'cluster', 'parts');
+  const parts = join(root, 'cluster', 'kubernetes');
   const found = join(parts, 'found');
   mkdirSync(found, { recursive: true });
   write(join(found, 'components.ts'), componentList(join(parts, 'components')));

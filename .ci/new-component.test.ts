@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, expect, it } from 'vitest';
-import { partNames } from '../cluster/parts/part-names.ts';
+import { partNames } from '../cluster/kubernetes/part-names.ts';
 import { findClusterParts } from './find-cluster-parts.mjs';
 
 const root = join(import.meta.dirname, '..');
@@ -37,7 +37,7 @@ export const component = defineController({
 
 const life = `
 ${partNames.map((id, i) => `import * as part${i} from './grader/answer-keys/${id}/reference.ts';`).join('\n')}
-import { TestCluster } from './cluster/parts/testing/test-cluster.ts';
+import { TestCluster } from './cluster/kubernetes/testing/test-cluster.ts';
 
 const parts = { ${partNames.map((id, i) => `'${id}': part${i}`).join(', ')} };
 const test = new TestCluster(parts as never);
@@ -51,7 +51,7 @@ it('a new component is a new folder: it runs, has its own rights and is told of,
   for (const dir of ['cluster', 'exercises', 'grader/answer-keys'])
     cpSync(join(root, dir), join(copy, dir), { recursive: true, filter: withoutTests });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
-  const folder = join(copy, 'cluster', 'parts', 'components', 'greeting');
+  const folder = join(copy, 'cluster', 'kubernetes', 'components', 'greeting');
   mkdirSync(folder);
   writeFileSync(join(folder, 'component.ts'), greeter);
   writeFileSync(join(copy, 'life.ts'), life);

@@ -27,8 +27,8 @@ export { GoalCluster, type GoalConnection } from './goals/playing/goal-cluster.t
 export { loadRules } from './goals/playing/load-rules.ts';
 export { readGoals } from './goals/playing/read-goals.ts';
 export { setUpGoal } from './goals/playing/set-up-goal.ts';
-export { printTable } from './parts/objects/tables/print-table.ts';
-export type { Table } from './parts/objects/tables/to-table.ts';
+export { printTable } from './kubernetes/objects/tables/print-table.ts';
+export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { storyId, storyOf } from './story/story-home.ts';
 export { keepScore, type OfficialScore, readScore } from './tour/official/last-score.ts';
 export type { AreaReport, Installed, LiveCluster, ObjectOutcome, RunningCluster, TourReport };

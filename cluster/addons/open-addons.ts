@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LivingCore } from '../core/living-core.ts';
+import type { LivingCore } from '../supervisor/living-core.ts';
 import type { Addon, AddonSurroundings, OpenAddon } from './addon.ts';
 
 /** How people use an add-on. */

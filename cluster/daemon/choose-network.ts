@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { personalFolder } from '../../exercises/personal-folder.ts';
-import { mostNetworks } from '../parts/live/addresses.ts';
+import { mostNetworks } from '../kubernetes/live/addresses.ts';
 
 /**
  * The number of a network that no other cluster of this person has, running or not: Services keep their addresses while a cluster

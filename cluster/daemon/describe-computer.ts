@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { arch, platform, release, type } from 'node:os';
-import type { MachineDescription } from '../parts/components/kubelet/node-description.ts';
+import type { MachineDescription } from '../kubernetes/components/kubelet/node-description.ts';
 import { images } from '../pods/images/images.ts';
 
 /** Names that Go has for what node calls otherwise. */

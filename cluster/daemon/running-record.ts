@@ -1,7 +1,7 @@
 import { lstatSync, rmSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { basename, dirname, join } from 'node:path';
-import { replaceFile } from '../core/store/replace-file.ts';
+import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { type ClusterFolder, readJson } from './cluster-folder.ts';
 
 /** Where a cluster that runs can be reached. */

@@ -1,6 +1,6 @@
 import type { Duplex, Readable, Writable } from 'node:stream';
 import type { MachineNews, MachineOrder } from '../../exercises/small-cluster/node/machine.ts';
-import type { LogConnection, TerminalConnection } from '../parts/http/pod-connection.ts';
+import type { LogConnection, TerminalConnection } from '../kubernetes/http/pod-connection.ts';
 
 /** A machine of the cluster: its Pods are processes of this computer. */
 export interface Machine {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Workplace, WorkScript } from '../parts/testing/work-script.ts';
+import { type Workplace, WorkScript } from '../kubernetes/testing/work-script.ts';
 import { LivingWorkspace } from './living-workspace.ts';
 
 /** `STAMINA_MINUTES=10` works for so long. */

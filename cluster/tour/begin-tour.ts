@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
 import { describeComputer } from '../daemon/describe-computer.ts';
-import type { Beginning } from '../parts/live/live-cluster.ts';
+import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 
 /** The token of the tour's client, who can do anything. The cluster has no door through which others could use it. */
 export const tourToken = 'tourist';

@@ -1,5 +1,5 @@
-import type { Fault } from '../parts/live/exchange.ts';
-import type { Beginning } from '../parts/live/live-cluster.ts';
+import type { Fault } from '../kubernetes/live/exchange.ts';
+import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 import type { Check } from './check.ts';
 import type { Finding, Surprise } from './surprise.ts';
 import { tour } from './tour.ts';

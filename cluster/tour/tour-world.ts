@@ -1,6 +1,6 @@
 import type { MachineNews } from '../../exercises/small-cluster/node/machine.ts';
-import type { Fault, Input, Output, Request } from '../parts/live/exchange.ts';
-import { PaperMachine } from '../parts/node/ordering/paper-machine.ts';
+import type { Fault, Input, Output, Request } from '../kubernetes/live/exchange.ts';
+import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 
 /** The core of a cluster that nobody uses but the tour. */
 export interface TourCore {

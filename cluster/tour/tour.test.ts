@@ -6,8 +6,8 @@ import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
-import type { ClusterParts } from '../parts/parts.ts';
-import { loadReferences } from '../parts/testing/references.ts';
+import type { ClusterParts } from '../kubernetes/parts.ts';
+import { loadReferences } from '../kubernetes/testing/references.ts';
 import { tourTexts } from './testing/tour-texts.ts';
 import { stages } from './tour.ts';
 

@@ -42,7 +42,7 @@ export async function bundleSource(
         ...replaced,
         '#cases': './grader/engine/random-cases.ts',
         '#lifelike': './grader/engine/lifelike.ts',
-        '#cluster': './cluster/parts/index.ts',
+        '#cluster': './cluster/kubernetes/index.ts',
         '#simulation': './exercises/simulation/index.ts',
         '#small-cluster': './exercises/small-cluster/index.ts',
       },

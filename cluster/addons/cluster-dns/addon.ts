@@ -1,5 +1,5 @@
-import { systemAddresses } from '../../parts/apiserver/system-addresses.ts';
-import type { NameQuestion, NameReply } from '../../parts/components/cluster-dns/question.ts';
+import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts';
+import type { NameQuestion, NameReply } from '../../kubernetes/components/cluster-dns/question.ts';
 import type { Addon } from '../addon.ts';
 import { answerDatagrams, answerStream, listen } from './listen.ts';
 

@@ -13,7 +13,7 @@ import type {
   NamedRecord,
   NameQuestion,
   NameReply,
-} from '../../parts/components/cluster-dns/question.ts';
+} from '../../kubernetes/components/cluster-dns/question.ts';
 
 /** Asks the cluster for a name. */
 export type AskName = (question: NameQuestion) => Promise<NameReply>;

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { decode, encode } from 'dns-packet';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { NamedRecord } from '../../parts/components/cluster-dns/question.ts';
+import type { NamedRecord } from '../../kubernetes/components/cluster-dns/question.ts';
 import type { AskName } from './answer-packet.ts';
 import { type Listening, listen } from './listen.ts';
 

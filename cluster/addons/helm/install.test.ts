@@ -5,7 +5,7 @@ import type { JsonObject, ReleaseObject } from 'course/kit';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import type { GoalRequest } from '../../goals/playing/goal-cluster.ts';
 import { Village } from '../../goals/playing/testing/village.ts';
-import { loadReferences } from '../../parts/testing/references.ts';
+import { loadReferences } from '../../kubernetes/testing/references.ts';
 import { ClusterApi, type ClusterConnection } from './cluster/cluster-api.ts';
 import { type InstallRequest, installChart } from './install.ts';
 import type { ObjectOutcome } from './releases/carry-out.ts';

@@ -1,4 +1,4 @@
-import type { RouteAnswer } from '../../parts/components/ingress-router/question.ts';
+import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
 import type { Addon } from '../addon.ts';
 import { HttpRouter } from './http-router.ts';
 

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import type { RouteQuestion } from '../../parts/components/ingress-router/question.ts';
+import type { RouteQuestion } from '../../kubernetes/components/ingress-router/question.ts';
 import { NoPodError } from '../../pods/network/no-pod-error.ts';
 import { HttpRouter } from './http-router.ts';
 

@@ -12,7 +12,7 @@ import type {
   RouteAnswer,
   RouteQuestion,
   ServicePort,
-} from '../../parts/components/ingress-router/question.ts';
+} from '../../kubernetes/components/ingress-router/question.ts';
 import { joinStreams } from '../../pods/network/join-streams.ts';
 import { NoPodError } from '../../pods/network/no-pod-error.ts';
 import { passRequest } from './pass-request.ts';

@@ -6,7 +6,7 @@ import type {
   LogDeed,
   LogOwner,
   LogQuestion,
-} from '../../parts/components/log-collector/question.ts';
+} from '../../kubernetes/components/log-collector/question.ts';
 import type { LogFolder } from '../../pods/log/log-folder.ts';
 import { KnownLogs } from './known-logs.ts';
 import { LineStore, type StoreLimits } from './line-store.ts';

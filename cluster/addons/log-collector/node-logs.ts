@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { FileText } from '../../parts/components/log-collector/question.ts';
+import type { FileText } from '../../kubernetes/components/log-collector/question.ts';
 import type { FoundLog, LogFolder } from '../../pods/log/log-folder.ts';
 
 /** A log, and the node on which it lies. */

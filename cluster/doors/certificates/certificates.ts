@@ -1,7 +1,7 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
-import { systemAddresses } from '../../parts/apiserver/system-addresses.ts';
-import { planAddresses } from '../../parts/live/addresses.ts';
+import { systemAddresses } from '../../kubernetes/apiserver/system-addresses.ts';
+import { planAddresses } from '../../kubernetes/live/addresses.ts';
 import { type CertificateRequest, issueCertificate } from './issue-certificate.ts';
 import { signerName } from './sign-request.ts';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../../core/store/replace-file.ts';
+import { replaceFile } from '../../supervisor/store/replace-file.ts';
 import type { KeyAndCertificate } from './certificates.ts';
 import { areValid, type EtcdCertificates, makeEtcdCertificates } from './etcd-certificates.ts';
 

@@ -3,7 +3,7 @@ import type { CertificateSigningRequest } from 'course/kit';
 import {
   readSigningRequest,
   type SigningRequest,
-} from '../../parts/objects/certificates/signing-request.ts';
+} from '../../kubernetes/objects/certificates/signing-request.ts';
 import type { KeyAndCertificate } from './certificates.ts';
 import { describeUse, type Issuer, listNames, signCertificate } from './issue-certificate.ts';
 import { findObjections } from './signer-rules.ts';

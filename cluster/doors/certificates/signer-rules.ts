@@ -1,7 +1,7 @@
 import type {
   SigningRequest,
   SubjectName,
-} from '../../parts/objects/certificates/signing-request.ts';
+} from '../../kubernetes/objects/certificates/signing-request.ts';
 
 /** For what a signer signs certificates. */
 interface SignerRules {

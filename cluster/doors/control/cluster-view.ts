@@ -1,5 +1,5 @@
 import type { AddonView } from '../../addons/open-addons.ts';
-import type { Interference } from '../../parts/live/exchange.ts';
+import type { Interference } from '../../kubernetes/live/exchange.ts';
 
 /** An exercise as a part of the running cluster. */
 export interface PartView {

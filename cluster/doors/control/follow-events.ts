@@ -1,5 +1,5 @@
 import type { Event, Stored } from 'course/kit';
-import { clusterNow } from '../../core/steady-clock.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { AdminClient } from '../../daemon/admin-client.ts';
 import type { Happenings } from './happenings.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { describeComputer } from '../../daemon/describe-computer.ts';
-import { LiveCluster } from '../../parts/live/live-cluster.ts';
-import { loadReferences } from '../../parts/testing/references.ts';
+import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
+import { loadReferences } from '../../kubernetes/testing/references.ts';
 import { makeCertificates } from '../certificates/certificates.ts';
 import { Happenings } from './happenings.ts';
 

@@ -1,4 +1,4 @@
-import type { Fault, WriteNote } from '../../parts/live/exchange.ts';
+import type { Fault, WriteNote } from '../../kubernetes/live/exchange.ts';
 import type { Happening } from './cluster-view.ts';
 
 /** As many as a screen can want to scroll back. */

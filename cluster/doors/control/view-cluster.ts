@@ -1,4 +1,4 @@
-import { clusterNow } from '../../core/steady-clock.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { OpenCluster } from '../../daemon/open-cluster.ts';
 import type { ClusterView, ComponentView, PartView } from './cluster-view.ts';
 import { listMembers, listNodes, listObjects } from './observe-cluster.ts';

@@ -1,5 +1,5 @@
 import type { WatchResponse } from 'course/kit';
-import type { EtcdAnswer, EtcdCall, EtcdWatchCall } from '../../parts/live/etcd-call.ts';
+import type { EtcdAnswer, EtcdCall, EtcdWatchCall } from '../../kubernetes/live/etcd-call.ts';
 
 /** The etcd behind the door. */
 export interface EtcdCalls {

@@ -3,7 +3,7 @@ import type {
   EtcdAnswers,
   EtcdCall,
   EtcdWatchCall,
-} from '../../parts/live/etcd-call.ts';
+} from '../../kubernetes/live/etcd-call.ts';
 import type { EtcdCalls } from './etcd-calls.ts';
 import type { Draft } from './protobuf/message-types.ts';
 import { refuse, timeOut } from './refusal.ts';

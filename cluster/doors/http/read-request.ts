@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import { ApiError } from 'course/kit';
-import type { WebRequest } from '../../parts/http/web-request.ts';
+import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 
 /** As many bytes as the real apiserver takes: MaxRequestBodyBytes in apiserver pkg/server/config.go. */
 const bodyLimit = 3 * 1024 * 1024;

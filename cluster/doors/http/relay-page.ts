@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { ApiError } from 'course/kit';
-import type { PageConnection } from '../../parts/http/pod-connection.ts';
+import type { PageConnection } from '../../kubernetes/http/pod-connection.ts';
 import { rewriteLink, rewriteLinks } from './rewrite-links.ts';
 
 /** They are between the client and the apiserver: nobody behind it may see them. */

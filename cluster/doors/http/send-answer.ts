@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { ApiError } from 'course/kit';
-import type { WebAnswer } from '../../parts/http/web-request.ts';
+import type { WebAnswer } from '../../kubernetes/http/web-request.ts';
 import type { Conversations } from './conversations.ts';
 
 /** An answer to a request; `pieces` follow its body, one after another as they come. */

@@ -7,7 +7,7 @@ import type {
   LogConnection,
   PortConnection,
   TerminalConnection,
-} from '../../parts/http/pod-connection.ts';
+} from '../../kubernetes/http/pod-connection.ts';
 import type { Machine } from '../../pods/machine.ts';
 import { forwardPorts } from './containers/forward-ports.ts';
 import { runTerminal } from './containers/run-terminal.ts';

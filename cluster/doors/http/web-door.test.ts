@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, it } from 'vitest';
 import { parseCertificate } from '../../../exercises/kit/crypto/certificate.ts';
-import type { WebRequest } from '../../parts/http/web-request.ts';
+import type { WebRequest } from '../../kubernetes/http/web-request.ts';
 import { makeCertificates } from '../certificates/certificates.ts';
 import type { DoorAnswer } from './send-answer.ts';
 import { ask, askFully, certificates, keepAlive } from './testing/ask.ts';

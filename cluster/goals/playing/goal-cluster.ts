@@ -6,10 +6,10 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import type { WebRequest } from '../../parts/http/web-request.ts';
-import type { EtcdAnswers, EtcdCall } from '../../parts/live/etcd-call.ts';
-import type { Answer } from '../../parts/live/exchange.ts';
-import { resourceUrl } from '../../parts/objects/resource-url.ts';
+import type { WebRequest } from '../../kubernetes/http/web-request.ts';
+import type { EtcdAnswers, EtcdCall } from '../../kubernetes/live/etcd-call.ts';
+import type { Answer } from '../../kubernetes/live/exchange.ts';
+import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 
 /** A request to the apiserver. */
 export interface ApiRequest {

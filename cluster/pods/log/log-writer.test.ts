@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
-import { appendWhole } from '../../core/store/append-whole.ts';
+import { appendWhole } from '../../supervisor/store/append-whole.ts';
 import { LogWriter } from './log-writer.ts';
 
-vi.mock('../../core/store/append-whole.ts', async (load) => {
-  const real = await load<typeof import('../../core/store/append-whole.ts')>();
+vi.mock('../../supervisor/store/append-whole.ts', async (load) => {
+  const real = await load<typeof import('../../supervisor/store/append-whole.ts')>();
   return { appendWhole: vi.fn(real.appendWhole) };
 });
 

@@ -3,8 +3,8 @@ import { dirname } from 'node:path';
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { StringDecoder } from 'node:string_decoder';
-import { clusterNow } from '../../core/steady-clock.ts';
-import { appendWhole } from '../../core/store/append-whole.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
+import { appendWhole } from '../../supervisor/store/append-whole.ts';
 import { formatLogLine, type LogLine } from './log-line.ts';
 
 /** A line that is longer is written in pieces. */

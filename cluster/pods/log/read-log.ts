@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import type { LogConnection } from '../../parts/http/pod-connection.ts';
+import type { LogConnection } from '../../kubernetes/http/pod-connection.ts';
 import { LogCursor } from './log-cursor.ts';
 import { formatLogTime, type LogLine } from './log-line.ts';
 import type { LogWriter } from './log-writer.ts';

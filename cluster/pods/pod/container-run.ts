@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Container, parseQuantity } from 'course/kit';
 import type { MachineNews } from '../../../exercises/small-cluster/node/machine.ts';
-import { clusterNow } from '../../core/steady-clock.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { Command } from '../keeper/messages.ts';
 import type { LogWriter } from '../log/log-writer.ts';
 import { readLog } from '../log/read-log.ts';

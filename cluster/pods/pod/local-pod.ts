@@ -6,7 +6,7 @@ import type {
   PodIdentity,
   SandboxWishes,
 } from '../../../exercises/small-cluster/node/machine.ts';
-import { clusterNow } from '../../core/steady-clock.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import { hasProgram } from '../images/has-program.ts';

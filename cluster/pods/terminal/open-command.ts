@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
-import type { TerminalConnection } from '../../parts/http/pod-connection.ts';
+import type { TerminalConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { TerminalProcess } from '../machine.ts';
 import type { ContainerRun } from '../pod/container-run.ts';
 import type { PodProcess, RunningCommand } from '../pod/pod-process.ts';

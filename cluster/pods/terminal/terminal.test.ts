@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { TerminalConnection } from '../../parts/http/pod-connection.ts';
+import type { TerminalConnection } from '../../kubernetes/http/pod-connection.ts';
 import type { TerminalProcess } from '../machine.ts';
 import { inBothWorlds } from '../testing/both-worlds.ts';
 import { TestMachine } from '../testing/test-machine.ts';

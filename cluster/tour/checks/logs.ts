@@ -1,4 +1,4 @@
-import type { LogAnswer } from '../../parts/components/log-collector/question.ts';
+import type { LogAnswer } from '../../kubernetes/components/log-collector/question.ts';
 import type { Check } from '../check.ts';
 import type { TourCluster } from '../tour-cluster.ts';
 

@@ -1,5 +1,5 @@
 import type { Service } from 'course/kit';
-import type { NameReply } from '../../parts/components/cluster-dns/question.ts';
+import type { NameReply } from '../../kubernetes/components/cluster-dns/question.ts';
 import type { Check } from '../check.ts';
 import { deploymentsUrl, listPods, makeDeployment } from '../objects.ts';
 import type { TourCluster } from '../tour-cluster.ts';

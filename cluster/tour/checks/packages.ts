@@ -1,4 +1,4 @@
-import type { HelmAnswers, HelmQuestion } from '../../parts/components/helm/question.ts';
+import type { HelmAnswers, HelmQuestion } from '../../kubernetes/components/helm/question.ts';
 import type { Check } from '../check.ts';
 import type { TourCluster } from '../tour-cluster.ts';
 

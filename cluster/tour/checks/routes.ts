@@ -1,5 +1,5 @@
 import type { Ingress, Service } from 'course/kit';
-import type { RouteAnswer } from '../../parts/components/ingress-router/question.ts';
+import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
 import type { Check } from '../check.ts';
 import type { TourCluster } from '../tour-cluster.ts';
 

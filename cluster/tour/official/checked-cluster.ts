@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apiResources, deepEqual, type ResourceName } from 'course/kit';
 import type { Certificates } from '../../doors/certificates/certificates.ts';
-import { resourceUrl } from '../../parts/objects/resource-url.ts';
+import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import { Surprise, tellValue } from '../surprise.ts';
 import { type Executed, execute, receiveAll } from './exec-client.ts';
 import { HttpsClient, type SendOptions } from './https-client.ts';

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { replaceFile } from '../../core/store/replace-file.ts';
+import { replaceFile } from '../../supervisor/store/replace-file.ts';
 
 /** How much a cluster does of what the official tests ask for. */
 export interface OfficialScore {

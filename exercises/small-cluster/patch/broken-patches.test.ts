@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../../cluster/parts/testing/references.ts';
-import { TestCluster } from '../../../cluster/parts/testing/test-cluster.ts';
+import { loadReferences } from '../../../cluster/kubernetes/testing/references.ts';
+import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import type { MergePatches } from './patch-object.ts';
 
 const broken: Readonly<Record<string, () => never>> = {

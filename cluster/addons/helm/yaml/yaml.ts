@@ -1,5 +1,5 @@
 import { parseAllDocuments, stringify } from 'yaml';
-import { dialect } from '../../../parts/yaml/dialect.ts';
+import { dialect } from '../../../kubernetes/yaml/dialect.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** A YAML text that makes no sense. The message names file and line. */

@@ -1,5 +1,5 @@
 import { prefixEnd, type RangeOptions } from 'course/kit';
-import type { FilteredRangeOptions } from '../../../parts/etcd/filter-range.ts';
+import type { FilteredRangeOptions } from '../../../kubernetes/etcd/filter-range.ts';
 import type { Message } from '../protobuf/message-types.ts';
 import { bytesOf } from '../protobuf/text.ts';
 

@@ -1,6 +1,6 @@
 import type { KeyValueEvent, WatchOptions } from 'course/kit';
-import type { EtcdWatchCall } from '../../../parts/live/etcd-call.ts';
-import type { EndedWatch } from '../../../parts/live/etcd-stream.ts';
+import type { EtcdWatchCall } from '../../../kubernetes/live/etcd-call.ts';
+import type { EndedWatch } from '../../../kubernetes/live/etcd-stream.ts';
 import type { Draft, Message } from '../protobuf/message-types.ts';
 import { readEnd, withoutDefaults } from './read-range.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock, WatchResponse } from 'course/kit';
-import type { EtcdCluster } from '../../../parts/etcd/etcd-cluster.ts';
-import { newEtcd } from '../../../parts/etcd/testing/reference-etcd.ts';
-import { answerEtcdCall } from '../../../parts/live/answer-etcd-call.ts';
+import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
+import { newEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
+import { answerEtcdCall } from '../../../kubernetes/live/answer-etcd-call.ts';
 import type { EtcdCalls } from '../etcd-calls.ts';
 
 /** An etcd of references on the wall clock. End it with `close`. */

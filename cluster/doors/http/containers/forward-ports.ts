@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import type { PortConnection } from '../../../parts/http/pod-connection.ts';
+import type { PortConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { Machine } from '../../../pods/machine.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
 import type { SpdyStream } from '../spdy/stream.ts';

@@ -1,6 +1,6 @@
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { TerminalConnection } from '../../../parts/http/pod-connection.ts';
+import type { TerminalConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { Machine, TerminalProcess } from '../../../pods/machine.ts';
 import { exitStatus, startFailure } from './exit-status.ts';
 import type { TerminalClient } from './terminal-client.ts';

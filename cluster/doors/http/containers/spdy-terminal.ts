@@ -1,5 +1,5 @@
 import { type Duplex, PassThrough } from 'node:stream';
-import type { TerminalConnection } from '../../../parts/http/pod-connection.ts';
+import type { TerminalConnection } from '../../../kubernetes/http/pod-connection.ts';
 import { SpdyConnection } from '../spdy/connection.ts';
 import type { SpdyStream } from '../spdy/stream.ts';
 import type { TerminalClient } from './terminal-client.ts';

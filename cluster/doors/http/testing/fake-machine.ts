@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { type Duplex, PassThrough, type Readable } from 'node:stream';
-import type { LogConnection, TerminalConnection } from '../../../parts/http/pod-connection.ts';
+import type { LogConnection, TerminalConnection } from '../../../kubernetes/http/pod-connection.ts';
 import type { Machine, TerminalProcess } from '../../../pods/machine.ts';
 
 /** A machine with one container, which runs `cat`: commands are plain processes of this computer, ports are its ports. */

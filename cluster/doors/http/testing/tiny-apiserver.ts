@@ -1,6 +1,6 @@
 import { apiResources, notFound } from 'course/kit';
-import type { PodConnection } from '../../../parts/http/pod-connection.ts';
-import type { WebRequest } from '../../../parts/http/web-request.ts';
+import type { PodConnection } from '../../../kubernetes/http/pod-connection.ts';
+import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
 import type { DoorAnswer } from '../send-answer.ts';
 
 const pod = {

@@ -1,9 +1,9 @@
 import type { Service, Stored } from 'course/kit';
-import type { WebRequest } from '../../../parts/http/web-request.ts';
-import type { Answer, Input, Output } from '../../../parts/live/exchange.ts';
-import { LiveCluster } from '../../../parts/live/live-cluster.ts';
-import type { ClusterParts } from '../../../parts/parts.ts';
-import { testAccess } from '../../../parts/testing/test-access.ts';
+import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
+import type { Answer, Input, Output } from '../../../kubernetes/live/exchange.ts';
+import { LiveCluster } from '../../../kubernetes/live/live-cluster.ts';
+import type { ClusterParts } from '../../../kubernetes/parts.ts';
+import { testAccess } from '../../../kubernetes/testing/test-access.ts';
 import type { GoalConnection, GoalRequest } from '../goal-cluster.ts';
 import { VillageMachine } from './village-machine.ts';
 

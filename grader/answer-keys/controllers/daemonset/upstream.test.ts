@@ -10,8 +10,8 @@ import { describe, expect, it } from 'vitest';
 import { filterNodeAffinity } from '#reference/scheduler/node-affinity';
 import { toleratesTaint } from '#reference/scheduler/taints-tolerations';
 import { FakeCluster, readyPod } from '#suite';
-import { DaemonSetController } from '../../../../cluster/parts/components/daemonset/daemonset-controller.ts';
-import { viewNode } from '../../../../cluster/parts/components/daemonset/view-node.ts';
+import { DaemonSetController } from '../../../../cluster/kubernetes/components/daemonset/daemonset-controller.ts';
+import { viewNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
 import {
   keepRevision,
   revisionLabel,

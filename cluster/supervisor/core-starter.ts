@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
-import type { Beginning } from '../parts/live/live-cluster.ts';
+import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 import type { CoreCast } from './core-cast.ts';
 import { CoreProcess } from './core-process.ts';
 import { GrowingState } from './growing-state.ts';

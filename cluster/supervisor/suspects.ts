@@ -1,4 +1,4 @@
-import { BackOffs } from '../parts/live/back-offs.ts';
+import { BackOffs } from '../kubernetes/live/back-offs.ts';
 import { clusterNow } from './steady-clock.ts';
 
 /** So long after a loss everything is done one by one. */

@@ -15,15 +15,15 @@ interface CoreProgram {
 /** The core without its parts, and what is loaded only when somebody uses it: the language of expressions, a reader of YAML. */
 export const corePrograms = {
   core: {
-    source: join('cluster', 'parts', 'live', 'stage.ts'),
+    source: join('cluster', 'kubernetes', 'live', 'stage.ts'),
     built: join('dist', 'cluster', 'core.json.gz'),
   },
   expressions: {
-    source: join('cluster', 'parts', 'expressions', 'compile.ts'),
+    source: join('cluster', 'kubernetes', 'expressions', 'compile.ts'),
     built: join('dist', 'cluster', 'expressions.json.gz'),
   },
   yaml: {
-    source: join('cluster', 'parts', 'yaml', 'read-yaml.ts'),
+    source: join('cluster', 'kubernetes', 'yaml', 'read-yaml.ts'),
     built: join('dist', 'cluster', 'yaml.json.gz'),
   },
 } satisfies Readonly<Record<string, CoreProgram>>;

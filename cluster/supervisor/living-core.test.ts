@@ -10,7 +10,7 @@ import { DevtoolsClient } from '../../grader/debugging/testing/devtools-client.t
 import { Submission } from '../../grader/engine/submission/submission.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import { makeCertificates } from '../doors/certificates/certificates.ts';
-import { largeState } from '../parts/testing/large-state.ts';
+import { largeState } from '../kubernetes/testing/large-state.ts';
 import { castCore } from './core-cast.ts';
 import { readCoreCode } from './core-code.ts';
 import { LivingCore } from './living-core.ts';

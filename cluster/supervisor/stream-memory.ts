@@ -1,4 +1,4 @@
-import type { Request } from '../parts/live/exchange.ts';
+import type { Request } from '../kubernetes/live/exchange.ts';
 
 /** An answer that goes on: what was asked, and the last line that came. */
 export interface OpenStream {

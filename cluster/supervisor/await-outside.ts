@@ -1,5 +1,5 @@
-import type { OutsideAnswer, OutsideCall } from '../parts/apiserver/admission/outside-calls.ts';
-import type { Answer } from '../parts/live/exchange.ts';
+import type { OutsideAnswer, OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type { Answer } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 
 /** Asks a program outside of the cluster. Never rejects: that there is no answer is an answer, too. */

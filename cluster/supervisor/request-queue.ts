@@ -1,4 +1,4 @@
-import type { Answer, Output, Request } from '../parts/live/exchange.ts';
+import type { Answer, Output, Request } from '../kubernetes/live/exchange.ts';
 import { PieceQueue } from './piece-queue.ts';
 import { type OpenStream, resumeRequest } from './stream-memory.ts';
 

@@ -1,9 +1,9 @@
 import type { MachineNews } from '../../exercises/small-cluster/node/machine.ts';
-import type { OutsideCall } from '../parts/apiserver/admission/outside-calls.ts';
-import type { Input, Output } from '../parts/live/exchange.ts';
-import type { ComponentParts } from '../parts/live/live-cluster.ts';
-import { findAsked, tellRequest } from '../parts/live/tell-request.ts';
-import type { UsageReport } from '../parts/node/metrics/metrics-server.ts';
+import type { OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type { Input, Output } from '../kubernetes/live/exchange.ts';
+import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
+import { findAsked, tellRequest } from '../kubernetes/live/tell-request.ts';
+import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import { awaitOutside, type CallOutside } from './await-outside.ts';
 import { findBlamedParts, watches } from './blamed-parts.ts';
 import type { CoreCast } from './core-cast.ts';

@@ -1,4 +1,4 @@
-import type { SavedLines } from '../parts/etcd/saved/saved-state.ts';
+import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
 
 /** A state in pieces of about so many characters, so that nobody has to hold all of it twice. */
 export function* cutLines({ snapshot, log }: SavedLines, length: number): Generator<SavedLines> {

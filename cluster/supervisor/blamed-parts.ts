@@ -1,4 +1,4 @@
-import type { ComponentParts } from '../parts/live/live-cluster.ts';
+import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 
 /** Who has a turn when answers that go on are read: the watches of all clients. */
 export const watches = 'open watches';

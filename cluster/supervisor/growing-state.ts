@@ -1,5 +1,5 @@
-import type { SavedLines } from '../parts/etcd/saved/saved-state.ts';
-import type { Output } from '../parts/live/exchange.ts';
+import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
+import type { Output } from '../kubernetes/live/exchange.ts';
 import type { StateFiles } from './store/state-files.ts';
 
 /** A log of so many characters is worth a snapshot. */
