@@ -54,6 +54,7 @@ export { likelyTypeError, typeErrorsAt } from './report/type-remarks.ts';
 export { simulationParts, simulationTitle } from './simulation/built-simulation.ts';
 export type { Input, Moment } from './simulation/moment.ts';
 export { PartMissing } from './simulation/part-missing.ts';
+export { listAdvice } from './verdict/advice.ts';
 export { classView } from './verdict/class-view.ts';
 export { groupPassed } from './verdict/group-passed.ts';
 export type { Difference, Place, ResultRecord, TestResult } from './verdict/record.ts';

@@ -1,3 +1,4 @@
+import { listAdvice } from '../verdict/advice.ts';
 import type { Place, ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { findFailures, judgeSteps, type Step } from '../verdict/rules/steps.ts';
@@ -18,6 +19,7 @@ export function linesReport(record: ResultRecord, steps?: readonly Step[]): stri
     ...failures.map((test) =>
       line(test.at ?? start, 'error', `${test.group}: ${test.name}. ${tellValues(test)}`),
     ),
+    ...listAdvice(record).map((text) => line(start, 'warning', text)),
     ...(typeErrors ?? []).map(({ at, message }) => line(at, 'warning', message)),
   ];
   return remarks.join('');

@@ -1,3 +1,4 @@
+import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { scoresNothing } from '../verdict/rules/group-points.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
@@ -50,6 +51,7 @@ export function stepReport(
       failureText(test, { paint, fold: !unfold, typeErrors: record.typeErrors }),
     ),
     failures.length > told.length ? words.moreFail(failures.length - told.length) : '',
+    ...listAdvice(record).map(words.advice),
     typeErrorText(record, { paint, told }),
     front ? nextText(record, front) : words.afterPass(record.exercise),
   ];

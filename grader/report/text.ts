@@ -1,3 +1,4 @@
+import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { scoresNothing } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
@@ -36,6 +37,7 @@ export function textReport(
     foldedText(failed.slice(unfolded.length), paint),
     waitingText(record.tests),
     record.problem ? '' : notRunText(record.tests),
+    ...listAdvice(record).map(words.advice),
     typeErrorText(record, { paint, told: unfolded }),
     whatNext(record, failed[0] ?? record.tests.find(stepWaitedFor), paint),
   ];

@@ -42,6 +42,7 @@ export const words = {
     `The type checker has ${count === 1 ? 'a remark' : `${count} remarks`}, ${isPassed ? 'apart from the verdict' : 'which may tell the cause'}:`,
   toRead: (exercise: string) =>
     `Read the brief: npx course brief ${exercise}. Get a hint: npx course hint ${exercise}`,
+  advice: (text: string) => `Advice, which costs no point: ${text}`,
   afterPass: (exercise: string) =>
     `Compare with the reference: npx course diff ${exercise}, or npx course solution ${exercise}`,
   stepWorks: ({ number, title }: Step, all: number) =>

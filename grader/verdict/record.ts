@@ -39,6 +39,8 @@ const testSchema = v.object({
   seed: v.nullable(v.number()),
   /** How a failed test went, one sentence or call a step; only where a trace was asked for. */
   trace: v.exactOptional(v.array(v.string())),
+  /** What a passed test has seen that could be better; it costs no point. */
+  advice: v.exactOptional(v.string()),
 });
 
 const recordSchema = v.object({

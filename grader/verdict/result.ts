@@ -133,6 +133,7 @@ function testOf(test: RawTest, submission: PlacedSubmission, seed: number): Test
     output: makeVisible(test.output, cap.output),
     seed: test.random ? seed : null,
     ...(test.trace && { trace: traceOf(test.trace) }),
+    ...(test.advice && { advice: makeVisible(test.advice, cap.message) }),
   };
 }
 

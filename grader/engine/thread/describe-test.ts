@@ -16,7 +16,8 @@ export function describeNotRun({ id, group, name }: Test): RawTest {
 
 /** `printed` is what the learner's code printed in it. */
 export function describePass(test: Test, printed: string): RawTest {
-  return { ...describeNotRun(test), status: 'passed', output: printed };
+  const { advice } = takeAttached();
+  return { ...describeNotRun(test), status: 'passed', output: printed, ...(advice && { advice }) };
 }
 
 /** Tells of a failure right after it happened: with what the session saw since the test began, and what the test attached. */

@@ -21,6 +21,8 @@ export interface RawTest {
   readonly replay?: Replay | null;
   /** How a failed test went, step by step; only where that was asked for. */
   readonly trace?: readonly string[];
+  /** What a passed test advises. */
+  readonly advice?: string;
 }
 
 /** What stopped the run: a file that does not load, time, or trouble of ours. */

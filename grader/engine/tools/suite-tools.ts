@@ -43,10 +43,11 @@ export function setSeed(value: number): void {
 
 type Told = () => readonly string[];
 
-/** What a test tells of itself if it fails. */
+/** What a test tells of itself. */
 interface Attached {
   trace?: Told;
   calls?: Told;
+  advice?: string;
 }
 
 let attached: Attached = {};
@@ -66,6 +67,14 @@ export function attachTrace(sentences: Told): void {
  */
 export function attachCalls(calls: Told): void {
   attached.calls = calls;
+}
+
+/**
+ * What a learner reads when the exercise is passed; it costs no point. For a fault that the suite has accepted in a released
+ * version: a file that has passed must go on passing, but its author should know.
+ */
+export function advise(text: string): void {
+  attached.advice = text;
 }
 
 /** For the engine alone: keeps what the present test has attached; what this gives puts it back. */

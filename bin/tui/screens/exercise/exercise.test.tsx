@@ -397,6 +397,13 @@ it('type errors that come after the verdict complete it and turn no page', async
   expect(stage.ports.done.filter((words) => words === 'keep verdict failed')).toHaveLength(1);
 });
 
+it('advice stands right below a pass', async () => {
+  stage = play(inExercise, small);
+  const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
+  verdict({ ...passedRecord, tests });
+  expect(await stage.picture()).toContain('Advice, which costs no point: Keep less.');
+});
+
 it('a slow grading is seen, and leaves the verdict before it readable', async () => {
   stage = play(inExercise, large);
   verdict();

@@ -58,6 +58,7 @@ export const words = {
   nothingUndone: 'There was nothing to bring back.',
   noChanges: 'You have not changed the stub yet.',
   sameAsReference: 'Your file and the solution are exactly the same.',
+  advice: (text: string) => `Advice, which costs no point: ${text}`,
   afterPass: (played: boolean) =>
     `This part of your cluster works. ${played ? 'p lets you watch it, s' : 's'} shows the solution, d compares it with yours.`,
   next: (title: string) => `Next: ${title}, with ]`,

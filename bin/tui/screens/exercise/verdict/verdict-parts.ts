@@ -2,6 +2,7 @@ import {
   isFailure,
   type JudgedStep,
   judgeTests,
+  listAdvice,
   nextStep,
   numberCode,
   scoresNothing,
@@ -69,6 +70,7 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
     span(counts(record, attempts)),
     ...(showsNoPoints(record) ? [span(words.pointsByGroup, 'muted')] : []),
     ...(record.status === 'passed' ? [span(words.afterPass(simulation))] : []),
+    ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
   return [

@@ -1,19 +1,27 @@
 import { expect, it } from 'vitest';
 import { OwnershipGraph } from '#exercise/controllers/garbage-collector';
-import { attachCalls, batch, countLooks } from '#suite';
+import { advise, attachCalls, batch, countLeft, countLooks } from '#suite';
 
 const pods = Array.from({ length: 200 }, (_, i) => `pod ${i}`);
 const told = 'graph.dependentsOf("set")';
 
-/** Whether an answer takes longer and longer in a cluster where thousands of Pods come and go. */
+const comeAndGo = (pod: string) =>
+  [
+    ['setOwners', pod, ['set']],
+    ['setOwners', pod, []],
+  ] as const;
+
+/**
+ * Whether an answer takes longer and longer in a cluster where thousands of Pods come and go. Released solutions keep what is
+ * empty, or look at all objects once, so these two get advice and pass.
+ */
 export function testGraphCost(): void {
   it('an answer does not go through Pods that are gone (rules 4 and 5)', () => {
     const graph = new OwnershipGraph();
-    const comeAndGo = (pod: string) => [
-      ['setOwners', pod, ['set']],
-      ['setOwners', pod, []],
-    ];
-    batch(graph, pods.flatMap(comeAndGo));
+    if (countLeft(graph, pods.flatMap(comeAndGo), 1) >= pods.length)
+      advise(
+        `After ${pods.length} Pods have come and gone, your graph still has an entry for each. In a real cluster, it grows until the memory is full. Delete what is empty (rule 4).`,
+      );
     const looks = countLooks(graph, ['dependentsOf', 'set']);
     attachCalls(() => [`${told}, after ${pods.length} Pods of this set have come and gone`]);
     const seen = looks < pods.length ? 'what is there' : 'all Pods that are gone';
@@ -30,5 +38,9 @@ export function testGraphCost(): void {
     attachCalls(() => [`${told}, in a graph with ${pods.length} Pods of this set`]);
     const seen = looks < 20 * pods.length ? 'a few times' : 'again and again';
     expect(seen, `how often ${told} looks at an object`).toBe('a few times');
+    if (countLooks(graph, ['dependentsOf', 'another set']) >= pods.length)
+      advise(
+        'Your dependentsOf looks at all objects of the graph, so it is slow in a large cluster. Keep a second map, from each owner to its dependents (rule 5).',
+      );
   });
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import type { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';
-import { attachCalls, callAll, countLeft } from '#suite';
+import { advise, attachCalls, callAll, countLeft } from '#suite';
 import { type QueueCall, QueueModel } from '../queue-model.ts';
 import { makeQueue, makeQuickQueue } from './make-parts.ts';
 
@@ -15,6 +15,16 @@ const nothing = undefined;
 /** Makes these calls in one crossing; gives what each gave. */
 function call(queue: RateLimitingQueue, ...calls: QueueCall[]): unknown[] {
   return callAll(calls.map(([method, ...args]) => ({ on: queue, method, args })));
+}
+
+/** A released solution keeps something of each key, so this gets advice and passes. */
+function adviseOnKeysThatStay(): void {
+  const keys = Array.from({ length: 100 }, (_, i) => `d/a${i}`);
+  const calls = keys.flatMap((key) => [add(key), get, done(key)]);
+  if (countLeft(makeQuickQueue(), calls, 1) < keys.length) return;
+  advise(
+    `After ${keys.length} keys are done, your queue still has an entry for each. In a real cluster, it grows until the memory is full. Keep nothing of a key that is done (rule 12).`,
+  );
 }
 
 export function checkQueue(): void {
@@ -107,6 +117,7 @@ export function checkQueue(): void {
     ]);
     const kept = left < times ? 'little' : `a map, a set or an array of ${left}`;
     expect(kept, 'What the queue still has, rule 12').toBe('little');
+    adviseOnKeysThatStay();
   });
 
   it('a key can have any name', () => {

@@ -1,0 +1,41 @@
+import { afterAll, expect, it } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../course-root.ts';
+import { linesReport } from '../report/lines.ts';
+import { textReport } from '../report/text.ts';
+import { listAdvice } from '../verdict/advice.ts';
+import { Grader } from './grader.ts';
+
+const grader = Grader.open();
+const catalog = readCatalog(courseRoot);
+
+afterAll(() => grader.close());
+
+async function gradeFile(id: string, file: string) {
+  const exercise = catalog.find((each) => each.id === id)!;
+  const record = await grader.grade({ exercise, root: exercise.answerKey, file, owner: 'author' });
+  return { record, text: textReport(record, exercise) };
+}
+
+it.each([
+  ['garbage-collector', 'one-decision-with-early-returns', /still has an entry for each.*rule 4/],
+  ['garbage-collector', 'from-the-hints', /looks at all objects.*rule 5/],
+  ['informer-workqueue', 'times-and-places', /still has an entry for each.*rule 12/],
+])(
+  'a released solution of %s, %s, keeps its points and is told its fault',
+  async (id, name, advice) => {
+    const { record, text } = await gradeFile(`controllers/${id}`, `accepted/${name}.ts`);
+    expect([record.status, record.points]).toEqual(['passed', 100]);
+    expect(listAdvice(record)).toEqual([expect.stringMatching(advice)]);
+    expect(text).toMatch(advice);
+    expect(linesReport(record)).toMatch(advice);
+  },
+);
+
+it.each(['garbage-collector', 'informer-workqueue'])(
+  'the reference of %s gets no advice',
+  async (id) => {
+    const { record } = await gradeFile(`controllers/${id}`, 'reference.ts');
+    expect([record.status, listAdvice(record)]).toEqual(['passed', []]);
+  },
+);
