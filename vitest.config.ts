@@ -1,29 +1,12 @@
-import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
-import { defineConfig, type Plugin } from 'vitest/config';
-import { listResting } from './.ci/proofs-in-turn.ts';
+import { defineConfig } from 'vitest/config';
+import { loadPlainly } from './.ci/vitest/load-plainly.ts';
+import { listResting } from './.ci/vitest/proofs-in-turn.ts';
 
 const pathOf = (file: string) => realpathSync(fileURLToPath(new URL(file, import.meta.url)));
-/** Whoever needs a file of dist/ asks this one for its path. */
-const reader = pathOf('./grader/bundle/built-file.ts');
-let built: Promise<unknown> | undefined;
-
-/** Builds dist/ if it is old, as soon as a test loads what reads it. Other tests do not wait for that. */
-const freshBuild: Plugin = {
-  name: 'fresh build',
-  enforce: 'pre',
-  async load(id) {
-    if (id !== reader) return;
-    built ??= promisify(execFile)(process.execPath, ['.ci/build-when-old.mjs'], {
-      cwd: pathOf('.'),
-    });
-    await built;
-  },
-};
 
 // Certificates of one's own cost Node 40 ms at each of two thousand starts. Only what installs packages needs them.
 process.env.COURSE_TEST_CERTIFICATES ??= process.env.NODE_EXTRA_CA_CERTS ?? '';
@@ -36,6 +19,13 @@ const short = [
   'cluster/addons/helm/**/*.test.ts',
   'grader/classroom/{assignment,export,gradebook,matching,pages,similar,tables}/**/*.test.ts',
 ];
+/** These replace modules that their subjects import, so vitest itself must load them all. */
+const mocking = [
+  'bin/grading/watch-file.test.ts',
+  'cluster/pods/log/log-writer.test.ts',
+  'cluster/supervisor/store/append-whole.test.ts',
+  'grader/answer-keys/apiserver/registry/given.test.ts',
+];
 const noTests = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 const usual = {
@@ -46,10 +36,8 @@ const usual = {
   // The workspaces of tests keep their second copies there.
   env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests') },
 };
-const shared = {
-  plugins: [freshBuild],
-  resolve: { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } },
-};
+const resolve = { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } };
+const shared = { plugins: [loadPlainly(pathOf('.'))], resolve };
 
 // The course's own tests. The hidden suites are not among them: the author check and vitest.suites.config.ts run those.
 export default defineConfig({
@@ -64,13 +52,20 @@ export default defineConfig({
           ...usual,
           name: 'long',
           include: ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'],
-          exclude: [...noTests, ...short, ...(process.env.DAILY ? listResting() : [])],
+          exclude: [...noTests, ...mocking, ...short, ...(process.env.DAILY ? listResting() : [])],
         },
       },
       {
         ...shared,
-        test: { ...usual, name: 'short', include: short, exclude: noTests, isolate: false },
+        test: {
+          ...usual,
+          name: 'short',
+          include: short,
+          exclude: [...noTests, ...mocking],
+          isolate: false,
+        },
       },
+      { resolve, test: { ...usual, name: 'mocking', include: mocking } },
     ],
   },
 });

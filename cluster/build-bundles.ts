@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { buildBundle, buildSimulation } from '../grader/author/build-bundles.ts';
 import { courseRoot } from '../grader/course-root.ts';
-import { compileCore, corePrograms } from './supervisor/core-code.ts';
 import { storyOf } from './story/story-home.ts';
+import { compileCore, corePrograms } from './supervisor/core-code.ts';
 
 /** Compiles the story and the programs of the living cluster's core into dist/, for packages that ship without their sources. */
 export async function buildClusterBundles(): Promise<void> {

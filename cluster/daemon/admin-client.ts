@@ -1,8 +1,8 @@
-import type { LivingCore } from '../supervisor/living-core.ts';
-import type { NewRequest } from '../supervisor/request-queue.ts';
 import type { KeyAndCertificate } from '../doors/certificates/certificates.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { LivingCore } from '../supervisor/living-core.ts';
+import type { NewRequest } from '../supervisor/request-queue.ts';
 
 /** One line of a watch. */
 export interface WatchLine<T> {

@@ -1,6 +1,6 @@
-import type { LivingCore } from '../supervisor/living-core.ts';
 import type { DoorAnswer } from '../doors/http/send-answer.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
+import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** Has the core answer a request that came over the network. */
 export async function answerWeb(core: LivingCore, request: WebRequest): Promise<DoorAnswer> {

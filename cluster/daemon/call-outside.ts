@@ -2,7 +2,10 @@ import { request } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
-import type { OutsideAnswer, OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type {
+  OutsideAnswer,
+  OutsideCall,
+} from '../kubernetes/apiserver/admission/outside-calls.ts';
 
 /** Connects with a Service of the cluster. */
 type DialService = (address: string, port: number) => Promise<Duplex>;

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { MachineFault } from '../../grader/machine-fault.ts';
-import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { type Certificates, makeCertificates } from '../doors/certificates/certificates.ts';
 import { writeKubeconfig } from '../doors/certificates/kubeconfig.ts';
+import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { DiskPlace } from './disk-place.ts';
 
 const format = 'course/cluster/v1';

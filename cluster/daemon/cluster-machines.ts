@@ -1,8 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { LivingCore } from '../supervisor/living-core.ts';
-import { clusterNow } from '../supervisor/steady-clock.ts';
 import type { Reachable, Target } from '../doors/services/outside-door.ts';
 import { OutsideDoors } from '../doors/services/outside-doors.ts';
 import { isOwnCaller } from '../doors/services/own-caller.ts';
@@ -17,6 +15,8 @@ import { findHostPort } from '../pods/network/host-ports.ts';
 import type { NameServer } from '../pods/network/name-server.ts';
 import { NoPodError } from '../pods/network/no-pod-error.ts';
 import { PodNetwork, type ServicePlace } from '../pods/network/pod-network.ts';
+import type { LivingCore } from '../supervisor/living-core.ts';
+import { clusterNow } from '../supervisor/steady-clock.ts';
 
 /** Of what ClusterMachines are made. */
 export interface MachinesOptions {

@@ -1,5 +1,5 @@
-import type { LivingCore } from '../supervisor/living-core.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
+import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** A fault as people read it. */
 export interface ToldFault {

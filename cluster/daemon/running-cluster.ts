@@ -1,4 +1,3 @@
-import type { NewRequest } from '../supervisor/request-queue.ts';
 import type { EtcdCertificates } from '../doors/certificates/etcd-certificates.ts';
 import { etcdFiles } from '../doors/certificates/etcd-files.ts';
 import type { ClusterView } from '../doors/control/cluster-view.ts';
@@ -6,6 +5,7 @@ import { askControl } from '../doors/control/control-client.ts';
 import type { Reachable } from '../doors/services/outside-door.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findRunning } from './find-running.ts';
 import type { RunningRecord } from './running-record.ts';

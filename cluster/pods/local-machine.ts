@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
 import type { MachineNews, MachineOrder } from '../../exercises/small-cluster/node/machine.ts';
 import { builtFile } from '../../grader/bundle/built-file.ts';
-import { clusterNow } from '../supervisor/steady-clock.ts';
 import type {
   ContainerPlace,
   LogConnection,
   TerminalConnection,
 } from '../kubernetes/http/pod-connection.ts';
+import { clusterNow } from '../supervisor/steady-clock.ts';
 import { LogFolder } from './log/log-folder.ts';
 import { readLog } from './log/read-log.ts';
 import type { Machine, TerminalProcess, Usage } from './machine.ts';

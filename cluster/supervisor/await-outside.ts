@@ -1,4 +1,7 @@
-import type { OutsideAnswer, OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type {
+  OutsideAnswer,
+  OutsideCall,
+} from '../kubernetes/apiserver/admission/outside-calls.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 

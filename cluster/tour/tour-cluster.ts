@@ -1,8 +1,8 @@
 import { deepEqual } from 'course/kit';
-import type { NewRequest } from '../supervisor/request-queue.ts';
 import type { EtcdAnswers, EtcdCall, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Answer, Dial, Interference, Request } from '../kubernetes/live/exchange.ts';
 import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
+import type { NewRequest } from '../supervisor/request-queue.ts';
 import { tourToken } from './begin-tour.ts';
 import { Surprise, tellValue } from './surprise.ts';
 import type { TourWorld } from './tour-world.ts';

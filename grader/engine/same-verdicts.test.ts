@@ -52,7 +52,7 @@ async function gradeBothWays(
     if (verdicts) engine.set(exercise.id, verdicts);
     else rmSync(path);
   }
-  const plain = await plainVitest(root);
+  const plain = await plainVitest(root, [...engine.keys()]);
   for (const [id, verdicts] of engine) expect(plain.get(id), id).toEqual(verdicts);
   return engine;
 }

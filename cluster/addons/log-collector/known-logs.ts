@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { replaceFile } from '../../supervisor/store/replace-file.ts';
 import type { LogDeed, LogOwner } from '../../kubernetes/components/log-collector/question.ts';
+import { replaceFile } from '../../supervisor/store/replace-file.ts';
 
 /** What is remembered of a log. */
 export interface KnownLog {

@@ -9,8 +9,8 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { appendWhole } from '../../supervisor/store/append-whole.ts';
 import type { LogOwner } from '../../kubernetes/components/log-collector/question.ts';
+import { appendWhole } from '../../supervisor/store/append-whole.ts';
 
 /** Lines of one container, as they lie in the store: one such record in each line of its files. */
 export interface Batch extends LogOwner {

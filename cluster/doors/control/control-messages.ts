@@ -1,5 +1,5 @@
-import type { NewRequest } from '../../supervisor/request-queue.ts';
 import type { Answer, Interference } from '../../kubernetes/live/exchange.ts';
+import type { NewRequest } from '../../supervisor/request-queue.ts';
 import type { Reachable } from '../services/outside-door.ts';
 import type { ClusterView } from './cluster-view.ts';
 

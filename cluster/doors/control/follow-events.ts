@@ -1,6 +1,6 @@
 import type { Event, Stored } from 'course/kit';
-import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { AdminClient } from '../../daemon/admin-client.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { Happenings } from './happenings.ts';
 
 /** Notes the Events that components write for people. */

@@ -1,5 +1,5 @@
-import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { OpenCluster } from '../../daemon/open-cluster.ts';
+import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { ClusterView, ComponentView, PartView } from './cluster-view.ts';
 import { listMembers, listNodes, listObjects } from './observe-cluster.ts';
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Exercise, readCatalog, secretFiles } from '../../../exercises/catalog.ts';
 import type { Mutant } from '../../author/mutant.ts';
+import { readMutants } from '../../author/read-mutants.ts';
 
 /** A course of one exercise, made for the grader's tests. */
 export const fixtureRoot = fileURLToPath(new URL('./fixture', import.meta.url));
@@ -17,8 +18,8 @@ export function referenceText({ answerKey }: Exercise): string {
 
 /** The named mutants of an exercise that a test can tell from the reference. */
 export async function mutantsOf({ answerKey }: Exercise): Promise<Mutant[]> {
-  const { mutants } = await import(join(answerKey, secretFiles.mutants));
-  return (mutants as Mutant[]).filter(({ equivalent }) => equivalent === undefined);
+  const mutants = await readMutants(join(answerKey, secretFiles.mutants));
+  return mutants.filter(({ equivalent }) => equivalent === undefined);
 }
 
 /** A mutant's text. */

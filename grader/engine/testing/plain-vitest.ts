@@ -18,11 +18,14 @@ interface VitestReport {
   }[];
 }
 
-/** Runs hidden suites under plain vitest on a folder of submissions; gives the verdicts by the exercise's id. */
-export async function plainVitest(submissions: string): Promise<Map<string, Verdicts>> {
+/** Runs the hidden suites of these exercises under plain vitest on a folder of submissions; gives the verdicts by the exercise's id. */
+export async function plainVitest(
+  submissions: string,
+  ids: readonly string[],
+): Promise<Map<string, Verdicts>> {
   const folder = mkdtempSync(join(tmpdir(), 'course-vitest-'));
   const output = join(folder, 'report.json');
-  await runVitest(submissions, output);
+  await runVitest(submissions, ids, output);
   const report = JSON.parse(readFileSync(output, 'utf8')) as VitestReport;
   rmSync(folder, { recursive: true });
   return new Map(
@@ -37,9 +40,10 @@ export async function plainVitest(submissions: string): Promise<Map<string, Verd
 }
 
 /** vitest ends with an error when tests fail; only a missing report is one here. */
-function runVitest(submissions: string, output: string): Promise<void> {
+function runVitest(submissions: string, ids: readonly string[], output: string): Promise<void> {
   const vitest = join(courseRoot, 'node_modules/vitest/vitest.mjs');
-  const args = ['run', '--config', 'vitest.suites.config.ts', '--reporter=json'];
+  const suites = ids.map((id) => `answer-keys/${id}/`);
+  const args = ['run', '--config', 'vitest.suites.config.ts', '--reporter=json', ...suites];
   const env = { ...process.env, COURSE_SUBMISSION: submissions, VITEST: undefined };
   return new Promise((resolve) => {
     const options = { cwd: courseRoot, env, maxBuffer: 64 * 1024 * 1024 };

@@ -1,7 +1,7 @@
 import type { ReleaseObject } from 'course/kit';
-import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import type { HelmAnswers, HelmQuestion } from '../../../kubernetes/components/helm/question.ts';
 import type { Answer } from '../../../kubernetes/live/exchange.ts';
+import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** How a cluster is asked for something, as its admin. */

@@ -1,4 +1,4 @@
-import { isTodaysTurn } from '../exercises/testing/todays-part.ts';
+import { isTodaysTurn } from '../../exercises/testing/todays-part.ts';
 
 /**
  * Long tests that play on real programs what shorter ones prove every day. `npm test` runs one of these lists a day. The days of
