@@ -1,7 +1,8 @@
-// `npm test`: every proof in order, each with its time; goes on after a failure and ends with one counted line.
-import { spawnSync } from 'node:child_process';
+// `npm test`: every proof, each with its time; goes on after a failure and ends with one counted line.
+import { spawn } from 'node:child_process';
+import { once as awaitEvent } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-test-'));
@@ -33,28 +34,53 @@ const steps = {
   'author check': once('node', 'dist/course.js', 'author', 'check', '--daily'),
 };
 
-const wanted = process.argv.slice(2);
+const wanted = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(steps);
+const unknown = wanted.find((name) => !Object.hasOwn(steps, name));
+if (unknown) {
+  console.error(`There is no step "${unknown}". Steps: ${Object.keys(steps).join(', ')}.`);
+  process.exit(2);
+}
+
 let passed = 0;
 let failed = 0;
-for (const [name, { program, args, count }] of Object.entries(steps)) {
-  if (wanted.length > 0 && !wanted.includes(name)) continue;
-  console.log(`\n== ${name}`);
-  const started = performance.now();
-  const { status } = spawnSync(program, args, {
-    stdio: ['ignore', 'inherit', 'inherit'],
-    // What takes long has its turn on some days only.
-    env: { ...process.env, DAILY: '1' },
-  });
-  const [good, bad] = countOf(count, status === 0);
-  passed += good;
-  failed += bad;
-  console.log(
-    `== ${name}: ${status === 0 ? 'ok' : `FAILED (${status})`} after ${((performance.now() - started) / 1000).toFixed(1)} s`,
-  );
-}
+const others = wanted.filter((name) => name !== 'build' && name !== 'unit tests');
+if (wanted.includes('build')) await runSteps(['build']);
+if (wanted.includes('unit tests')) {
+  // The unit tests often wait. The other steps take the time that they leave, and are told after them.
+  const told = [];
+  await Promise.all([runSteps(['unit tests']), runSteps(others, told)]);
+  process.stdout.write(told.join(''));
+} else await runSteps(others);
 rmSync(folder, { recursive: true, force: true });
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 ? 1 : 0;
+
+/** One after the other. With `told`, they run in the background, and what they print goes there. */
+async function runSteps(names, told) {
+  const tell = (text) => (told ? told.push(text) : process.stdout.write(text));
+  for (const name of names) {
+    tell(`\n== ${name}\n`);
+    const started = performance.now();
+    const status = await runProgram(steps[name], told);
+    const [good, bad] = countOf(steps[name].count, status === 0);
+    passed += good;
+    failed += bad;
+    const seconds = ((performance.now() - started) / 1000).toFixed(1);
+    tell(`== ${name}: ${status === 0 ? 'ok' : `FAILED (${status})`} after ${seconds} s\n`);
+  }
+}
+
+async function runProgram({ program, args }, told) {
+  const output = told ? 'pipe' : 'inherit';
+  // What takes long has its turn on some days only.
+  const env = { ...process.env, DAILY: '1' };
+  const child = spawn(program, args, { stdio: ['ignore', output, output], env });
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text) => told.push(text));
+  if (told && child.pid) setPriority(child.pid, 10);
+  const [status] = await awaitEvent(child, 'close').catch((error) => [error.message]);
+  return status;
+}
 
 function countOf(count, ok) {
   try {

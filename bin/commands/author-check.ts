@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
 import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
-import { checkExercise, courseRoot, type Finding, orphans } from '../../grader/index.ts';
+import { checkExercise, courseRoot, type Finding, type Grader, openGrader, orphans } from '../../grader/index.ts';
 import { findEarlyTerms } from '../content/early-terms.ts';
 import { readGlossary } from '../content/glossary.ts';
 import type { Lesson } from '../content/lesson.ts';
@@ -49,10 +49,14 @@ export async function authorCheck(
       ...lessonFindings(catalog),
       ...(await orphans(courseRoot, catalog)),
     ]);
-  const checks = inLanes(chosen, availableParallelism(), (exercise) =>
-    checkExercise(exercise, { record, mutants: due.includes(exercise) }),
-  );
+  const idle: Grader[] = [];
+  const checks = inLanes(chosen, availableParallelism(), async (exercise) => {
+    const grader = idle.pop() ?? (await openGrader());
+    const options = { record, mutants: due.includes(exercise), grader };
+    return checkExercise(exercise, options).finally(() => idle.push(grader));
+  });
   for (const [index, findings] of checks.entries()) tell(chosen[index]!.id, await findings);
+  await Promise.all(idle.map((grader) => grader.close()));
   return wrong === 0 ? exitCode.done : exitCode.notPassed;
 }
 

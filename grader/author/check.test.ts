@@ -1,9 +1,10 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
+import { Grader } from '../engine/grader.ts';
 import { type CheckOptions, checkExercise } from './check.ts';
 import { orphans } from './check-files.ts';
 import { simulationFindings } from './check-simulation.ts';
@@ -11,6 +12,7 @@ import { readMutants } from './read-mutants.ts';
 import { scoreFindings } from './score.ts';
 
 const real = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
+const grader = Grader.open();
 let folder: string;
 let copy: Exercise;
 
@@ -31,6 +33,7 @@ beforeEach(async () => {
       .replace(/\n+$/, '\n'),
   );
 });
+afterAll(() => grader.close());
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const open = (name: string) => join(copy.dir, name);
@@ -66,7 +69,7 @@ export const simulation = {
 };
 `;
 const findings = async (options: CheckOptions = {}) =>
-  (await checkExercise(copy, options)).map(({ message }) => message.replaceAll(folder, ''));
+  (await checkExercise(copy, { ...options, grader })).map(({ message }) => message.replaceAll(folder, ''));
 
 describe('the author check finds', () => {
   it.each<[string, () => void, RegExp]>([

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
 import { courseRoot } from '../course-root.ts';
+import type { Grader } from '../engine/grader.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { fileFindings } from './check-files.ts';
 import { mutantFindings } from './check-mutants.ts';
@@ -23,6 +24,8 @@ export interface CheckOptions {
   readonly catalog?: readonly Exercise[];
   /** False leaves out the named mutants, which take most of the time. */
   readonly mutants?: boolean;
+  /** One that has graded before is quicker. By default a new one. */
+  readonly grader?: Grader | undefined;
 }
 
 /**
@@ -32,11 +35,11 @@ export interface CheckOptions {
  */
 export async function checkExercise(
   exercise: Exercise,
-  { record = false, catalog = readCatalog(courseRoot), mutants = true }: CheckOptions = {},
+  { record = false, catalog = readCatalog(courseRoot), mutants = true, grader }: CheckOptions = {},
 ): Promise<Finding[]> {
   const inFiles = fileFindings(exercise);
   if (inFiles.length > 0) return inFiles;
-  const bench = new VariantBench(exercise);
+  const bench = new VariantBench(exercise, grader);
   try {
     const basics = [
       ...(await stubFindings(exercise, bench)),

@@ -11,10 +11,16 @@ const patience = 200;
 
 /** Grades texts as if a learner had written them, each in the exercise's own file name. */
 export class VariantBench {
-  private readonly grader = Grader.open();
+  private readonly grader: Grader;
   private readonly folder = mkdtempSync(join(tmpdir(), 'course-variant-'));
 
-  constructor(private readonly exercise: Exercise) {}
+  /** A grader that is `lent` is warm, and stays open. */
+  constructor(
+    private readonly exercise: Exercise,
+    private readonly lent?: Grader,
+  ) {
+    this.grader = lent ?? Grader.open();
+  }
 
   grade(text: string): Promise<ResultRecord> {
     return this.gradeText(text);
@@ -34,14 +40,14 @@ export class VariantBench {
   }
 
   async close(): Promise<void> {
-    await this.grader.close();
+    if (!this.lent) await this.grader.close();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
   private gradeText(text: string, untilFailed?: readonly string[]): Promise<ResultRecord> {
     this.write(text);
     const { exercise, folder: root } = this;
-    return this.grader.grade({ exercise, root, untilFailed, patience, owner: 'the author' });
+    return this.grader.grade({ exercise, root, untilFailed, patience, owner: root });
   }
 
   private write(text: string): void {
