@@ -5,7 +5,6 @@ import { buildClusterBundles } from '../cluster/build-bundles.ts';
 import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
 import { builtFile } from '../grader/bundle/built-file.ts';
-import { laneFlags } from '../grader/classroom/grading/lane-flags.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 
 /** Puts into dist/ what is made from content: compiled suites and simulations, the kit's types for workspaces, the index of lessons. */
@@ -13,6 +12,5 @@ export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);
   await Promise.all([buildBundles(), buildClusterBundles()]);
-  for (const flags of [[], laneFlags])
-    execFileSync(process.execPath, [...flags, builtFile('keep-suites-compiled.js')], { env: {} });
+  execFileSync(process.execPath, [builtFile('keep-suites-compiled.js')], { env: {} });
 }

@@ -3,7 +3,14 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
 import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
-import { checkExercise, courseRoot, type Finding, type Grader, openGrader, orphans } from '../../grader/index.ts';
+import {
+  checkExercise,
+  courseRoot,
+  type Finding,
+  type Grader,
+  openGrader,
+  orphans,
+} from '../../grader/index.ts';
 import { findEarlyTerms } from '../content/early-terms.ts';
 import { readGlossary } from '../content/glossary.ts';
 import type { Lesson } from '../content/lesson.ts';

@@ -69,7 +69,9 @@ export const simulation = {
 };
 `;
 const findings = async (options: CheckOptions = {}) =>
-  (await checkExercise(copy, { ...options, grader })).map(({ message }) => message.replaceAll(folder, ''));
+  (await checkExercise(copy, { ...options, grader })).map(({ message }) =>
+    message.replaceAll(folder, ''),
+  );
 
 describe('the author check finds', () => {
   it.each<[string, () => void, RegExp]>([

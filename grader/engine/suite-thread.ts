@@ -1,6 +1,5 @@
 import { Worker } from 'node:worker_threads';
 import { builtFile } from '../bundle/built-file.ts';
-import { optimizeLater } from './optimize-later.ts';
 import type {
   GradeOrder,
   ListOrder,
@@ -10,6 +9,7 @@ import type {
   ThreadStart,
 } from './thread/protocol.ts';
 import { Pulse } from './thread/pulse.ts';
+import { tuneV8 } from './tune-v8.ts';
 
 /** Who serves the suite thread during one piece of work. */
 export interface ThreadHost {
@@ -34,7 +34,7 @@ export class SuiteThread {
   }
 
   static start(): SuiteThread {
-    optimizeLater();
+    tuneV8();
     const pulse = new Pulse();
     const worker = new Worker(builtFile('suite-thread.js'), {
       workerData: { pulse: pulse.memory } satisfies ThreadStart,

@@ -1,7 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { builtFile } from '../../bundle/built-file.ts';
 import type { TryResult } from '../store/job-queue.ts';
-import { laneFlags } from './lane-flags.ts';
 import type { LaneOrder, LaneStart } from './lane-protocol.ts';
 
 /** No grading lasts that long: the engine ends one after five times a test's limit of the learner's own time. */
@@ -67,7 +66,7 @@ export class Lane {
     const child = fork(builtFile('lane-process.js'), [JSON.stringify(this.start)], {
       // A clean environment: nothing to read in it, and certificates named there would slow node's start.
       env: { PATH, HOME, TMPDIR },
-      execArgv: laneFlags,
+      execArgv: [],
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
     child.on('error', () => {});
