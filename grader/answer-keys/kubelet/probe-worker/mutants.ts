@@ -455,4 +455,96 @@ export const mutants: Mutant[] = [
       'The life of a container > while a Pod is being deleted, no container is found dead (rule 9)',
     ],
   },
+  {
+    name: 'does-not-ask-while-the-pod-is-pending',
+    find: 'this.#count(answerOf(ask));',
+    replace: "if (pod.status?.phase === 'Pending') return true;this.#count(answerOf(ask));",
+    fails: [
+      'When to ask > a worker asks in each tick, also while the Pod is pending and not ready (rules 2 and 5)',
+    ],
+  },
+  {
+    name: 'liveness-waits-until-the-container-is-ready',
+    find: 'this.#count(answerOf(ask));',
+    replace:
+      "if (this.#type === 'liveness' && status.ready === false && this.#container.readinessProbe) return true;this.#count(answerOf(ask));",
+    fails: [
+      'When to ask > a worker asks in each tick, also while the Pod is pending and not ready (rules 2 and 5)',
+    ],
+  },
+  {
+    name: 'counts-the-delay-from-the-start-of-the-pod',
+    find: 'this.#isDelayed(running.startedAt, now)',
+    replace: 'this.#isDelayed(pod.status?.startTime ?? running.startedAt, now)',
+    fails: ['When to ask > the delay counts from the start of each container (rule 4)'],
+  },
+  {
+    name: 'takes-the-start-of-the-pod-for-a-missing-one',
+    find: 'this.#isDelayed(running.startedAt, now)',
+    replace: 'this.#isDelayed(running.startedAt ?? pod.status?.startTime, now)',
+    fails: ['When to ask > without startedAt there is no delay (rule 4)'],
+  },
+  {
+    name: 'has-no-delay-after-a-restart',
+    find: 'if (this.#isDelayed(running.startedAt, now))',
+    replace: 'if (!status.restartCount && this.#isDelayed(running.startedAt, now))',
+    fails: ['When to ask > the delay counts from the start of each container (rule 4)'],
+  },
+  {
+    name: 'has-no-delay-after-a-startup-probe',
+    find: 'if (this.#isDelayed(',
+    replace: "if ((this.#type === 'startup' || !this.#container.startupProbe) && this.#isDelayed(",
+    fails: ['When to ask > a probe has its delay also after a startup probe (rule 4)'],
+  },
+  {
+    name: 'takes-five-errors-for-a-failure',
+    find: 'if (answer === undefined) return;',
+    replace:
+      "this.errors = answer ? 0 : (this.errors ?? 0) + 1;\n    if (this.errors >= 5) answer = 'failure';\n    if (answer === undefined) return;",
+    fails: ['In a row > it does not matter what ask throws, or how often (rule 3)'],
+  },
+  {
+    name: 'takes-an-error-about-time-for-a-failure',
+    find: '} catch {\n',
+    replace: "} catch (e) { if (/time/i.test(String(e))) return 'failure';\n",
+    fails: ['In a row > it does not matter what ask throws, or how often (rule 3)'],
+  },
+  {
+    name: 'skips-a-tick-that-comes-early',
+    find: 'this.#count(answerOf(ask));',
+    replace:
+      'if (now > this.askedAt && now - this.askedAt < this.#probe.periodSeconds * 1000) return true;\n    this.askedAt = now;\n    this.#count(answerOf(ask));',
+    fails: [
+      'When to ask > a worker asks in each tick, also while the Pod is pending and not ready (rules 2 and 5)',
+    ],
+  },
+  {
+    name: 'asks-again-when-the-time-to-end-is-over',
+    find: "pod.metadata?.deletionTimestamp !== undefined && this.#type !== 'readiness'",
+    replace:
+      "pod.metadata?.deletionTimestamp !== undefined && this.#type !== 'readiness' && parseTime(pod.metadata.deletionTimestamp) > now",
+    fails: [
+      'The life of a container > a deletion counts also when the time to end is over (rule 9)',
+    ],
+  },
+  {
+    name: 'believes-the-ready-of-the-status',
+    find: 'if (status.containerID !== this.#containerID) this.#meet(status.containerID);',
+    replace:
+      "if (status.containerID !== this.#containerID) { this.#meet(status.containerID); if (this.#type === 'readiness' && status.ready) this.#result = 'success'; }",
+    fails: ['In a row > the first result does not depend on what the status says (rule 1)'],
+  },
+  {
+    name: 'loses-the-last-state',
+    find: 'return { ...status, started,',
+    replace: 'const { lastState, ...rest } = status; return { ...rest, started,',
+    fails: ['Started and ready > all other fields stay, and the argument is not changed (rule 13)'],
+  },
+  {
+    name: 'a-container-that-has-completed-is-ready',
+    find: "ready: started && hasPassed('readiness')",
+    replace:
+      "ready: (started && hasPassed('readiness')) || status.state?.terminated?.exitCode === 0",
+    fails: ['Started and ready > a container that does not run is neither (rules 12 and 13)'],
+  },
 ];

@@ -33,17 +33,26 @@ export interface Seen {
   readonly phase?: string;
   readonly restartPolicy?: string;
   readonly deleted?: boolean;
+  /** When the Pod was started, which can be long before its container. */
+  readonly startTime?: string;
+  /** Other fields of the container's status. */
+  readonly more?: Partial<ContainerStatus>;
 }
 
 /** A Pod whose container `app` is seen like this: running and started unless said otherwise. */
 export function podWith(seen: Seen = {}): Pod {
   const { id = 'a', state = running, started = true, phase, restartPolicy, deleted } = seen;
+  const { startTime, more } = seen;
   // No more than a worker looks at: what decides must not drown when a failed test tells its calls.
-  const entry = { name: 'app', containerID: id, started, state } as ContainerStatus;
+  const entry = { name: 'app', containerID: id, started, state, ...more } as ContainerStatus;
   return {
     ...(deleted && { metadata: { deletionTimestamp: endOfGrace } }),
     ...(restartPolicy && { spec: { restartPolicy, containers: [] } }),
-    status: { ...(phase && { phase }), containerStatuses: [entry] },
+    status: {
+      ...(phase && { phase }),
+      ...(startTime && { startTime }),
+      containerStatuses: [entry],
+    },
   };
 }
 

@@ -8,6 +8,7 @@ export function inARowGroup(): void {
   describe('In a row', () => {
     firstResultTests();
     countingTests();
+    noAnswerTests();
   });
 }
 
@@ -28,6 +29,11 @@ function firstResultTests(): void {
       worker.tick(podWith(open(type)), later, probe(new Error('no answer')).ask);
       expect([worker.containerID, worker.result]).toEqual(['a', first]);
     });
+
+  it('the first result does not depend on what the status says (rule 1)', () => {
+    const worker = new ProbeWorker('readiness', containerWith('readiness'));
+    expect(resultsAfter(worker, podWith({ more: { ready: true } }), [F])).toEqual([F]);
+  });
 
   it('a new container gets the first result again (rule 1)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
@@ -97,7 +103,9 @@ function countingTests(): void {
       F,
     ]);
   });
+}
 
+function noAnswerTests(): void {
   it('if ask throws, nothing changes, and the row goes on after it (rule 3)', () => {
     const container = containerWith('readiness', { failureThreshold: 2 });
     const worker = new ProbeWorker('readiness', container);
@@ -110,5 +118,13 @@ function countingTests(): void {
       [true, S],
       [true, F],
     ]);
+  });
+
+  it('it does not matter what ask throws, or how often (rule 3)', () => {
+    const container = containerWith('liveness', { failureThreshold: 1 });
+    const worker = new ProbeWorker('liveness', container);
+    const kinds = [new Error('timeout'), new TypeError('fetch failed')];
+    const errors = Array.from({ length: 6 }, () => kinds).flat();
+    expect(resultsAfter(worker, podWith(), errors).at(-1), 'After 12 errors').toBe(S);
   });
 }

@@ -1,5 +1,7 @@
+import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
+import { callAll } from '#suite';
 import {
   containerWith,
   later,
@@ -32,10 +34,14 @@ function stoppedTests(): void {
       for (const state of [waiting, terminated, {}])
         for (const started of [true, false]) {
           const { ask, asked } = probe(S);
-          const worker = new ProbeWorker(type, containerWith(type));
           const what = `${type}, state ${JSON.stringify(state)}, started ${started}`;
-          expect(worker.tick(podWith({ started, state }), later, ask), what).toBe(true);
-          expect([asked.times, worker.result], what).toEqual([0, F]);
+          const [, goesOn, result] = callAll([
+            { new: ProbeWorker, args: [type, containerWith(type)] },
+            { on: 0, method: 'tick', args: [podWith({ started, state }), later, ask] },
+            { on: 0, get: 'result' },
+          ]);
+          expect(goesOn, what).toBe(true);
+          expect([asked.times, result], what).toEqual([0, F]);
         }
   });
 
@@ -100,6 +106,12 @@ function deletedTests(): void {
       expect(worker.tick(podWith({ ...seen, deleted: true }), later, ask), type).toBe(false);
       expect([asked.times, worker.result], type).toEqual([1, S]);
     }
+  });
+
+  it('a deletion counts also when the time to end is over (rule 9)', () => {
+    const worker = new ProbeWorker('liveness', containerWith('liveness'));
+    const pod = { ...podWith(), metadata: { deletionTimestamp: formatTime(start) } };
+    expect([worker.tick(pod, later, probe(F).ask), worker.result]).toEqual([false, S]);
   });
 
   it('while a Pod is being deleted, it can become unready (rule 9)', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
+import { callAll } from '#suite';
 import { containerWith, later, podWith, start, terminated } from '../pods.ts';
 import { randomLifeTest } from './random-lives.ts';
 import { F, open, probe, resultsAfter, S } from './set-up.ts';
@@ -20,7 +21,7 @@ function holdingTests(): void {
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
       const pod = podWith(open(type));
       for (let i = 0; i < 3; i += 1)
-        expect(worker.tick(pod, later, ask), `tick ${i + 1} of 3`).toBe(true);
+        expect(worker.tick(pod, later + i * 3_600_000, ask), `tick ${i + 1} of 3`).toBe(true);
       expect([asked.times, worker.result], 'After three ticks').toEqual([1, F]);
     });
 
@@ -72,11 +73,12 @@ function endOfHoldTests(): void {
     const startup = new ProbeWorker('startup', container);
     const liveness = new ProbeWorker('liveness', container);
     const { ask, asked } = probe(F);
-    const tickBoth = (pod: ReturnType<typeof podWith>, now: number) => {
-      startup.tick(pod, now, probe(F).ask);
-      liveness.tick(pod, now, ask);
-    };
-    for (let i = 0; i < 12; i += 1) tickBoth(podWith({ started: false }), start + i * 10_000);
+    const tickBoth = (pod: ReturnType<typeof podWith>, now: number) => [
+      { on: startup, method: 'tick', args: [pod, now, probe(F).ask] },
+      { on: liveness, method: 'tick', args: [pod, now, ask] },
+    ];
+    const times = Array.from({ length: 12 }, (_, i) => start + i * 10_000);
+    callAll(times.flatMap((now) => tickBoth(podWith({ started: false }), now)));
     expect([startup.result, liveness.result, asked.times], 'Two minutes without success').toEqual([
       'unknown',
       S,
@@ -85,7 +87,7 @@ function endOfHoldTests(): void {
     startup.tick(podWith({ started: false }), start + 120_000, probe(S).ask);
     expect(startup.result, 'It has started').toBe(S);
     expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'It hangs').toEqual([S, S, S, F]);
-    tickBoth(podWith({ id: 'b', started: false }), later);
+    callAll(tickBoth(podWith({ id: 'b', started: false }), later));
     expect([startup.result, liveness.result, asked.times], 'The next one starts').toEqual([
       'unknown',
       S,

@@ -20,9 +20,13 @@ export function probe(...answers: (Answer | Error)[]) {
 }
 
 /** The results of one tick after another, each with the next answer, in one crossing. */
-export function resultsAfter(worker: ProbeWorker, pod: Pod, answers: readonly Answer[]): unknown[] {
+export function resultsAfter(
+  worker: ProbeWorker,
+  pod: Pod,
+  answers: readonly (Answer | Error)[],
+): unknown[] {
   const steps = answers.flatMap((answer) => [
-    { on: worker, method: 'tick', args: [pod, later, () => answer] },
+    { on: worker, method: 'tick', args: [pod, later, probe(answer).ask] },
     { on: worker, get: 'result' },
   ]);
   return valuesOf(batchAll(steps)).filter((_, i) => i % 2 === 1);

@@ -35,12 +35,15 @@ function startedAndReadyTests(): void {
 
   it('a running container without probes is started and ready (rules 12 and 13)', () => {
     expect(flags([], {})).toEqual([true, true]);
+    expect(flags([], {}, { running: {} }), 'Without startedAt').toEqual([true, true]);
   });
 
   it('a container that does not run is neither (rules 12 and 13)', () => {
     const all = { startup: S, readiness: S } as const;
     expect(flags([], {}, waiting), 'Without probes').toEqual([false, false]);
     expect(flags(['startup', 'readiness'], all, terminated)).toEqual([false, false]);
+    const done = { terminated: { exitCode: 0 } };
+    expect(flags([], {}, done), 'Exit code 0').toEqual([false, false]);
     const { state: _, ...stateless } = status();
     const found = withProbeResults({ name: 'app' }, stateless, believing({}));
     expect([found.started, found.ready], 'No state').toEqual([false, false]);
@@ -66,7 +69,7 @@ function startedAndReadyTests(): void {
   });
 
   it('all other fields stay, and the argument is not changed (rule 13)', () => {
-    const given = { ...status(), started: false, ready: false };
+    const given = { ...status(), lastState: terminated, started: false, ready: false };
     const found = withProbeResults({ name: 'app' }, given, believing({}));
     expect(found).toEqual({ ...given, started: true, ready: true });
     const { args } = copyBack(withProbeResults, { name: 'app' }, given, believing({}));

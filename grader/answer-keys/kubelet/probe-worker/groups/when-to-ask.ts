@@ -1,7 +1,9 @@
+import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
+import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
-import { F, probe, S } from './set-up.ts';
+import { F, open, probe, S, types } from './set-up.ts';
 
 /** The group of this part. */
 export function whenToAskGroup(): void {
@@ -38,9 +40,24 @@ function delayTests(): void {
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 60_000, ask);
     expect(asked.times, 'First seen a minute after the start').toBe(1);
-    const again = podWith({ id: 'b', state: { running: { startedAt: '2025-01-01T00:01:00Z' } } });
+    const again = podWith({
+      id: 'b',
+      state: { running: { startedAt: '2025-01-01T00:01:00Z' } },
+      startTime: formatTime(start),
+      more: { restartCount: 1 },
+    });
     worker.tick(again, start + 65_000, ask);
     expect(asked.times, 'Container b has run for 5 of 10 seconds').toBe(1);
+  });
+
+  it('a probe has its delay also after a startup probe (rule 4)', () => {
+    const { ask, asked } = probe(S);
+    const container = containerWith('liveness', { initialDelaySeconds: 120 }, { startupProbe: {} });
+    const worker = new ProbeWorker('liveness', container);
+    worker.tick(podWith(), start + 119_000, ask);
+    expect(asked.times, 'Started, after 119 of 120 seconds').toBe(0);
+    worker.tick(podWith(), start + 120_000, ask);
+    expect(asked.times, 'After 120 seconds').toBe(1);
   });
 
   it('a container that has run for a month is still asked (rule 4)', () => {
@@ -55,7 +72,7 @@ function delayTests(): void {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
-    worker.tick(podWith({ state: { running: {} } }), start, ask);
+    worker.tick(podWith({ state: { running: {} }, startTime: formatTime(start) }), start, ask);
     expect(asked.times).toBe(1);
   });
 }
@@ -70,6 +87,24 @@ function startedTests(): void {
       delete pod.status!.containerStatuses![0]!.started;
       worker.tick(pod, later, ask);
       expect(asked.times, `How often ${type} asked while started is false or absent`).toBe(0);
+    }
+  });
+
+  it('a worker asks in each tick, also while the Pod is pending and not ready (rules 2 and 5)', () => {
+    const probes = { startupProbe: {}, livenessProbe: {}, readinessProbe: {} };
+    for (const type of types) {
+      const { ask, asked } = probe(F);
+      const worker = new ProbeWorker(type, containerWith(type, {}, probes));
+      const pod = podWith({ ...open(type), phase: 'Pending', more: { ready: false } });
+      // A timer is not exact, so a tick can come a little early.
+      callAll(
+        [later, later + 9_990].map((now) => ({
+          on: worker,
+          method: 'tick',
+          args: [pod, now, ask],
+        })),
+      );
+      expect(asked.times, `How often ${type} asked in two ticks`).toBe(2);
     }
   });
 
