@@ -289,4 +289,61 @@ export const mutants: Mutant[] = [
     }`,
     fails: ['Rolling > a conflict comes out, too: the next sync reads again'],
   },
+  {
+    name: 'leaves-out-a-replicaset-that-is-being-deleted',
+    find: 'sumOf(oldSets, sizeOf);\n  return Math.min',
+    replace:
+      'sumOf(oldSets.filter((s) => !s.metadata?.deletionTimestamp), sizeOf);\n  return Math.min',
+    fails: ['The new one grows > an old ReplicaSet that is being deleted counts, too'],
+  },
+  {
+    name: 'begins-with-the-lowest-revision',
+    find: 'oldSets.toSorted(byAge)',
+    replace: 'oldSets.toSorted((a, b) => revisionOf(a) - revisionOf(b) || byAge(a, b))',
+    fails: [
+      'The old ones shrink > the age decides, though a rollback gave the oldest a higher revision',
+    ],
+  },
+  {
+    name: 'stops-rolling-after-the-deadline',
+    find: 'const size = newReplicaSetSize(deployment, newSet, oldSets);\n',
+    replace:
+      "const size = newReplicaSetSize(deployment, newSet, oldSets);\nif (deployment.status?.conditions?.some((c) => c.reason === 'ProgressDeadlineExceeded')) return false;",
+    fails: ['Rolling > a rollout goes on after its deadline'],
+  },
+  {
+    name: 'does-not-wait-for-a-pod-that-is-late',
+    find: '!hasEnded(pod) && oldSets.some((set) => isOf(pod, set))',
+    replace:
+      '!(pod.metadata.deletionTimestamp && Date.parse(pod.metadata.deletionTimestamp) < this.#options.clock.now()) && !hasEnded(pod) && oldSets.some((set) => isOf(pod, set))',
+    fails: ['Recreate > it waits however long a Pod needs to end'],
+  },
+  {
+    name: 'does-not-wait-for-a-pod-that-is-not-ready',
+    find: '!hasEnded(pod) && oldSets.some((set) => isOf(pod, set))',
+    replace:
+      "!pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'False') && !hasEnded(pod) && oldSets.some((set) => isOf(pod, set))",
+    fails: ['Recreate > it waits however long a Pod needs to end'],
+  },
+  {
+    name: 'stops-waiting-after-the-deadline',
+    find: '    return this.#options.pods\n',
+    replace:
+      "    if (deployment.status?.conditions?.some((c) => c.reason === 'ProgressDeadlineExceeded')) return false; return this.#options.pods\n",
+    fails: ['Recreate > it waits however long a Pod needs to end'],
+  },
+  {
+    name: 'does-not-wait-after-a-rollback',
+    find: '    return this.#options.pods\n',
+    replace:
+      '    if (findNewReplicaSet(deployment, this.#options.replicaSets.list(deployment.metadata.namespace))) return false; return this.#options.pods\n',
+    fails: ['Recreate > it also waits if the new ReplicaSet exists, as after a rollback'],
+  },
+  {
+    name: 'remembers-the-first-wanted-number',
+    find: '  const wanted = wantedPods(deployment);\n  const maxSurge',
+    replace:
+      '  const uid = deployment.metadata?.uid;\n  const wanted = uid ? (fencePosts[uid] ??= wantedPods(deployment)) : wantedPods(deployment);\n  const maxSurge',
+    fails: ['Fence posts > each call counts with what the Deployment says now'],
+  },
 ];

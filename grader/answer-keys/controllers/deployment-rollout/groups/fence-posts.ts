@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fencePosts } from '#exercise/controllers/deployment-rollout';
-import { attachCalls } from '#suite';
+import { attachCalls, batch, callAll } from '#suite';
 import { type Wish, web } from '../objects.ts';
 import { describeCall, describeDeployment } from '../sentences.ts';
 
@@ -9,11 +9,16 @@ function expectPosts(
   rule: string,
   ...rows: [wish: Wish, maxSurge: number, maxUnavailable: number][]
 ): void {
-  for (const [wish, maxSurge, maxUnavailable] of rows) {
-    const deployment = web(wish);
-    const line = describeDeployment(deployment);
+  const outcomes = batch(
+    fencePosts,
+    rows.map(([wish]) => [web(wish)]),
+  );
+  for (const [i, [wish, maxSurge, maxUnavailable]] of rows.entries()) {
+    const line = describeDeployment(web(wish));
     attachCalls(() => [describeCall('fencePosts(web)', [line])]);
-    expect(fencePosts(deployment), rule).toEqual({ maxSurge, maxUnavailable });
+    const outcome = outcomes[i]!;
+    if ('error' in outcome) throw outcome.error;
+    expect(outcome.value, rule).toEqual({ maxSurge, maxUnavailable });
   }
 }
 
@@ -73,6 +78,26 @@ export function testFencePosts(): void {
         [{ replicas: 0, surge: 1, unavailable: 10 }, 1, 0],
         [{ replicas: 0, surge: 0, unavailable: 0 }, 0, 0],
       );
+    });
+
+    it('each call counts with what the Deployment says now', () => {
+      const scaleTo = (replicas: number) => {
+        const { spec, metadata } = web({ replicas });
+        const strategy = { type: 'RollingUpdate' };
+        return [
+          {
+            spec: { ...spec, strategy },
+            metadata: { ...metadata, uid: 'uid-web', generation: replicas },
+          },
+        ];
+      };
+      const posts = callAll(
+        [4, 8].map((replicas) => ({ on: fencePosts, args: scaleTo(replicas) })),
+      );
+      expect(posts, 'Rule 1: 25 % of 4, then of 8').toEqual([
+        { maxSurge: 1, maxUnavailable: 1 },
+        { maxSurge: 2, maxUnavailable: 2 },
+      ]);
     });
 
     it('Recreate has none', () => {

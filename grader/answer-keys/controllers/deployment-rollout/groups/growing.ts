@@ -7,7 +7,7 @@ import { attachCalls } from '#suite';
 import { grow } from '../any/model.ts';
 import { anyMoment, deploymentOf, describeMoment, setsOf } from '../any/moments.ts';
 import { askEach } from '../ask-each.ts';
-import { set, type Wish, web } from '../objects.ts';
+import { set, time, type Wish, web } from '../objects.ts';
 import { describeCall, describeDeployment, describeSet } from '../sentences.ts';
 
 /** Asks for the size of the new ReplicaSet. */
@@ -61,6 +61,12 @@ export function testGrowing(): void {
       const leaving = set('old', 2, { running: 9, available: 9 });
       const one = { replicas: 10, surge: 1 };
       expect(askSize(one, set('young', 4), leaving), 'Rule 4: 4, and 11 - 6 more').toBe(9);
+    });
+
+    it('an old ReplicaSet that is being deleted counts, too', () => {
+      const { metadata, ...rest } = set('old', 10);
+      const leaving = { ...rest, metadata: { ...metadata, deletionTimestamp: time(0) } };
+      expect(askSize(ten, set('young', 0), leaving), 'Rule 4: 13 - 10').toBe(3);
     });
 
     it('a size that is absent is 1', () => {

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { anyWaits, describeWait, expectStep, takeSteps } from '../any/recreations.ts';
-import { set, type Wish } from '../objects.ts';
+import { progressing, set, time, type Wish } from '../objects.ts';
 import { imageOf, nameOutcome, ownerOf, podOf, World } from '../world.ts';
 
 const three: Wish = { replicas: 3, recreate: true };
@@ -69,6 +69,24 @@ export function testRecreate(): void {
       expect(world.step(), 'Rule 15: it still runs').toEqual([]);
       server.delete('pods', 'default', 'leaving', { gracePeriodSeconds: 0 });
       expect(world.step(), 'Rule 15: it is gone').toEqual(created);
+    });
+
+    it('it waits however long a Pod needs to end', () => {
+      const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
+      const world = new World(three, [old(0)], { status });
+      const { metadata } = podOf('stuck', 'old');
+      world.cluster.server.place('pods', {
+        metadata: { ...metadata, deletionTimestamp: time(-3600) },
+        status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] },
+      });
+      const why = 'Rule 15: it is not ready, and all deadlines have passed, but it still runs';
+      expect(world.step(), why).toEqual([]);
+    });
+
+    it('it also waits if the new ReplicaSet exists, as after a rollback', () => {
+      const world = new World(three, [old(0), young(0)]);
+      world.cluster.server.place('pods', podOf('leaving', 'old', 'Running'));
+      expect(world.step(), 'Rule 15: a Pod of `old` still runs').toEqual([]);
     });
 
     it('it does not wait for Pods that have ended', () => {

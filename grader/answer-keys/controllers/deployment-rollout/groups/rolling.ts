@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
 import { anyRun, Rollout, takeTurn } from '../any/rollout.ts';
-import { set, type Wish } from '../objects.ts';
+import { progressing, set, type Wish } from '../objects.ts';
 import { imageOf, nameOutcome, World, watchLimits } from '../world.ts';
 
 /** At least 8 must be available. */
@@ -36,6 +36,14 @@ export function testRolling(): void {
     it('without old ones, the new one still gets its size', () => {
       const world = new World(ten, [young(7)]);
       expect(world.step(), 'Rule 9').toEqual(['young size 10 revision 2']);
+    });
+
+    it('a rollout goes on after its deadline', () => {
+      const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
+      const world = new World(ten, [old(8), young(3)], { status });
+      expect(world.step(), 'Rule 9: the status says ProgressDeadlineExceeded').toEqual([
+        'young size 5 revision 2',
+      ]);
     });
 
     it('if all sizes are right, nothing is written', () => {

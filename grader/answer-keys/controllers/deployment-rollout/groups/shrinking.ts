@@ -89,6 +89,12 @@ export function testShrinking(): void {
       expect(sizes, 'Rule 8: 12 are available, 8 must be').toEqual({ a: 0, b: 1, c: 3 });
     });
 
+    it('the age decides, though a rollback gave the oldest a higher revision', () => {
+      const olds = [set('a', 4, { at: 1, revision: 3 }), set('b', 4, { at: 2, revision: 2 })];
+      const sizes = askSizes(ten, set('young', 2), ...olds);
+      expect(sizes, 'Rule 8: a is the oldest, and loses 10 - 8').toEqual({ a: 2, b: 4 });
+    });
+
     it('each ReplicaSet is counted with what it still has after its broken Pods are gone', () => {
       const half = set('old', 6, { available: 2 });
       const sizes = askSizes(ten, set('young', 10), half);
