@@ -239,4 +239,107 @@ export const mutants: Mutant[] = [
       "if (name.endsWith('.')) return [name.slice(0, -1)];\n  if (name.endsWith('.cluster.local')) return [name];",
     fails: ['Short names > a name with fewer than five dots counts as short'],
   },
+  {
+    name: 'a-slice-must-be-named-like-its-service',
+    find: "metadata.labels?.['kubernetes.io/service-name'] === name",
+    replace:
+      "metadata.labels?.['kubernetes.io/service-name'] === name && metadata.name.startsWith(name)",
+    fails: ['Headless Services > a slice can have any name, and a person can have made it'],
+  },
+  {
+    name: 'takes-only-slices-of-the-controller',
+    find: "metadata.labels?.['kubernetes.io/service-name'] === name",
+    replace:
+      "metadata.labels?.['kubernetes.io/service-name'] === name && (metadata.labels?.['endpointslice.kubernetes.io/managed-by'] ?? 'endpointslice-controller.k8s.io') === 'endpointslice-controller.k8s.io'",
+    fails: ['Headless Services > a slice can have any name, and a person can have made it'],
+  },
+  {
+    name: 'takes-the-name-of-the-pod-for-a-hostname',
+    find: '({ addresses, hostname }) =>\n            addresses.map((address) => ({ address, label: hostname || labelOf',
+    replace:
+      '({ addresses, hostname, targetRef }) =>\n            addresses.map((address) => ({ address, label: hostname || targetRef?.name || labelOf',
+    fails: ['Headless Services > the name of a Pod or of its node is no hostname'],
+  },
+  {
+    name: 'reads-a-hundred-endpoints-of-a-slice',
+    find: '        endpoints\n',
+    replace: '        endpoints.slice(0, 100)\n',
+    fails: ['Headless Services > a headless Service can have many endpoints'],
+  },
+  {
+    name: 'takes-any-character-for-the-dot',
+    find: "!`.${asked}`.endsWith('.cluster.local')",
+    replace: '!/(^|\\.)cluster.local$/.test(asked)',
+    fails: ['Cluster IPs > names of other domains are refused'],
+  },
+  {
+    name: 'gives-external-ips-too',
+    find: 'clusterIPs.map(addressRecord)',
+    replace: '[...clusterIPs, ...(service.spec?.externalIPs ?? [])].map(addressRecord)',
+    fails: ['Cluster IPs > only the cluster IPs count, whatever else a Service has'],
+  },
+  {
+    name: 'gives-the-address-of-the-load-balancer',
+    find: 'clusterIPs.map(addressRecord)',
+    replace:
+      '(service.status?.loadBalancer?.ingress?.map((i) => i.ip!) ?? clusterIPs).map(addressRecord)',
+    fails: ['Cluster IPs > only the cluster IPs count, whatever else a Service has'],
+  },
+  {
+    name: 'knows-only-the-type-cluster-ip',
+    find: 'return clusterIPs.map',
+    replace: "if (type && type !== 'ClusterIP') return []; return clusterIPs.map",
+    fails: ['Cluster IPs > only the cluster IPs count, whatever else a Service has'],
+  },
+  {
+    name: 'forgets-a-service-that-is-being-deleted',
+    find: 'return clusterIPs.map',
+    replace: 'if (service.metadata.deletionTimestamp) return []; return clusterIPs.map',
+    fails: ['Cluster IPs > only the cluster IPs count, whatever else a Service has'],
+  },
+  {
+    name: 'gives-the-node-port',
+    find: 'srvRecords(ports, port, protocol, name)',
+    replace:
+      'srvRecords(ports.map((p) => ({ ...p, port: p.nodePort ?? p.port })), port, protocol, name)',
+    fails: ['Ports > the port of a Service is not its port on the nodes'],
+  },
+  {
+    name: 'a-slice-without-ports-gets-those-of-the-service',
+    find: 'srvRecords(endpoint.ports,',
+    replace: 'srvRecords(endpoint.ports.length ? endpoint.ports : ports,',
+    fails: ['Ports > each endpoint of a headless Service serves the port of its slice'],
+  },
+  {
+    name: 'takes-the-address-of-the-node',
+    find: '.flatMap(({ status }) => status?.podIP ?? [])',
+    replace: '.flatMap(({ status }) => status?.podIP ?? status?.hostIP ?? [])',
+    fails: ['Other names > only the podIP counts, whatever state a Pod is in'],
+  },
+  {
+    name: 'forgets-a-pod-that-is-being-deleted',
+    find: '.flatMap(({ status }) => status?.podIP ?? [])',
+    replace:
+      '.filter((p) => !p.metadata.deletionTimestamp).flatMap(({ status }) => status?.podIP ?? [])',
+    fails: ['Other names > only the podIP counts, whatever state a Pod is in'],
+  },
+  {
+    name: 'knows-only-running-pods',
+    find: '.flatMap(({ status }) => status?.podIP ?? [])',
+    replace:
+      ".filter((p) => (p.status?.phase ?? 'Running') === 'Running').flatMap(({ status }) => status?.podIP ?? [])",
+    fails: ['Other names > only the podIP counts, whatever state a Pod is in'],
+  },
+  {
+    name: 'leaves-out-pods-in-the-network-of-the-node',
+    find: '.flatMap(({ status }) => status?.podIP ?? [])',
+    replace: '.filter((p) => !p.spec?.hostNetwork).flatMap(({ status }) => status?.podIP ?? [])',
+    fails: ['Other names > only the podIP counts, whatever state a Pod is in'],
+  },
+  {
+    name: 'only-exactly-five-dots-are-many',
+    find: 'dots < 5 ?',
+    replace: 'dots !== 5 ?',
+    fails: ['Short names > a name with five dots is tried as it is first'],
+  },
 ];

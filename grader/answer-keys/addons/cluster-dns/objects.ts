@@ -93,6 +93,11 @@ export function pod(key: string, podIP?: string): Pod {
   };
 }
 
+/** The same object, while it waits for its end. */
+export function beingDeleted<T extends KubernetesObject>(object: T): T {
+  return { ...object, metadata: { ...object.metadata, deletionTimestamp: '2025-01-01T00:00:00Z' } };
+}
+
 /** A lister of a few objects. */
 export class Shelf<T extends KubernetesObject> implements Lister<T> {
   #items: readonly T[] = [];

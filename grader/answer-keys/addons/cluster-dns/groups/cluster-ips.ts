@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { nameServer } from '../ask.ts';
-import { service } from '../objects.ts';
+import { beingDeleted, service } from '../objects.ts';
 
 /** Rules 1 to 5. */
 export function clusterIps(): void {
@@ -33,6 +33,23 @@ export function clusterIps(): void {
     expect(ask('web.shop.svc.cluster.local', 'AAAA'), 'rule 5').toBe('NOERROR, AAAA fd00::7');
   });
 
+  it('only the cluster IPs count, whatever else a Service has', () => {
+    const outside = { externalIPs: ['203.0.113.5'] };
+    const { metadata, spec } = service('shop/web', '10.96.0.7', {
+      type: 'LoadBalancer',
+      ...outside,
+    });
+    const status = { loadBalancer: { ingress: [{ ip: '203.0.113.9' }] } };
+    const { ask, shelves } = nameServer({ services: [{ metadata, spec, status }] });
+    expect(ask('web.shop.svc.cluster.local'), 'rule 5: a LoadBalancer').toBe(
+      'NOERROR, A 10.96.0.7',
+    );
+    shelves.become({ services: [beingDeleted(web)] });
+    expect(ask('web.shop.svc.cluster.local'), 'rule 5: it is being deleted, but still exists').toBe(
+      'NOERROR, A 10.96.0.7',
+    );
+  });
+
   it('capital letters make no difference', () => {
     const { ask } = nameServer({ services: [web] });
     expect(ask('Web.SHOP.svc.Cluster.Local'), 'rule 1').toBe('NOERROR, A 10.96.0.7');
@@ -41,7 +58,12 @@ export function clusterIps(): void {
 
   it('names of other domains are refused', () => {
     const { ask } = nameServer({ services: [web] });
-    for (const name of ['example.com', 'web.shop', 'web.shop.svc.cluster.local.example.com'])
+    for (const name of [
+      'example.com',
+      'web.shop',
+      'cluster-local',
+      'web.shop.svc.cluster.local.example.com',
+    ])
       expect(ask(name), `rule 2: ${name}`).toBe('REFUSED');
     expect(ask('web.shop.svc.mycluster.local'), 'rule 2').toBe('REFUSED');
     expect(ask('cluster.local'), 'rule 2: it belongs to the cluster').toBe('NOERROR');

@@ -14,11 +14,11 @@ export function headlessServices(): void {
   });
 
   it('a headless Service can have many endpoints', () => {
-    const addresses = Array.from({ length: 12 }, (_, i) => `10.244.1.${i + 10}`);
+    const addresses = Array.from({ length: 120 }, (_, i) => `10.244.1.${i + 10}`);
     const endpointSlices = [slice('shop/db', addresses.join(', '))];
     const { ask } = nameServer({ services: [db], endpointSlices });
-    const expected = ['NOERROR', ...addresses.map((address) => `A ${address}`)].join(', ');
-    expect(ask(name), 'rule 9: 12 endpoints').toBe(expected);
+    const records = ask(name).split(', ').slice(1);
+    expect(records.length, 'rule 9: the number of records for 120 endpoints').toBe(120);
   });
 
   it('all slices of the Service count, and no others', () => {
@@ -33,6 +33,17 @@ export function headlessServices(): void {
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(name), 'rule 6').toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
     expect(ask(name, 'AAAA'), 'rule 6').toBe('NOERROR, AAAA fd00::5');
+  });
+
+  it('a slice can have any name, and a person can have made it', () => {
+    const labels = {
+      'kubernetes.io/service-name': 'db',
+      'endpointslice.kubernetes.io/managed-by': 'staff',
+    };
+    const metadata = { namespace: 'shop', name: 'old-servers', labels };
+    const endpointSlices = [{ ...slice('shop/db', '10.244.1.4'), metadata }];
+    const { ask } = nameServer({ services: [db], endpointSlices });
+    expect(ask(name), 'rule 6').toBe('NOERROR, A 10.244.1.4');
   });
 
   it('an endpoint counts if it is ready', () => {
@@ -51,9 +62,12 @@ export function headlessServices(): void {
   });
 
   it('without a ready endpoint, the name does not exist', () => {
-    const endpointSlices = [slice('shop/db', '10.244.1.4 db-0 sick')];
+    const endpointSlices = [
+      slice('shop/db', '10.244.1.4 db-0 sick'),
+      slice('shop/db', '10.244.1.5 - leaving'),
+    ];
     const { ask, shelves } = nameServer({ services: [db], endpointSlices });
-    expect(ask(name), 'rule 7: it is not ready').toBe('NXDOMAIN');
+    expect(ask(name), 'rule 7: none is ready').toBe('NXDOMAIN');
     expect(ask(`db-0.${name}`), 'rule 7').toBe('NXDOMAIN');
     shelves.become({ services: [db], endpointSlices: [slice('shop/db', '10.244.1.4 db-0')] });
     expect(ask(name), 'now it is ready').toBe('NOERROR, A 10.244.1.4');
@@ -78,6 +92,14 @@ export function headlessServices(): void {
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(`10-244-1-4.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.4');
     expect(ask(`fd00--5.${name}`, 'AAAA'), 'rule 8').toBe('NOERROR, AAAA fd00::5');
+  });
+
+  it('the name of a Pod or of its node is no hostname', () => {
+    const targetRef = { kind: 'Pod', name: 'db-x7k2p' };
+    const endpoints = [{ addresses: ['10.244.1.4'], nodeName: 'node-1', targetRef }];
+    const endpointSlices = [{ ...slice('shop/db', '10.244.1.4'), endpoints }];
+    const { ask } = nameServer({ services: [db], endpointSlices });
+    expect(ask(`10-244-1-4.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.4');
   });
 
   it('each address of an endpoint counts', () => {

@@ -14,6 +14,14 @@ export function namedPorts(): void {
     expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 80 ${web}`);
   });
 
+  it('the port of a Service is not its port on the nodes', () => {
+    const ports = [{ name: 'http', port: 80, nodePort: 30080 }];
+    const { ask } = nameServer({
+      services: [service('shop/web', '10.96.0.7', { type: 'NodePort', ports })],
+    });
+    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 80 ${web}`);
+  });
+
   it('name and protocol choose the port', () => {
     const ports = servicePorts('dns 53 UDP', 'dns 5353 TCP', 'metrics 9153', '99');
     const { ask } = nameServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
@@ -28,6 +36,7 @@ export function namedPorts(): void {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4 db-0, 10.244.1.5, 10.244.1.9 db-9 sick', ['http 8080']),
       slice('shop/db', '10.244.1.6 db-2', ['http 9090', 'admin 9091']),
+      slice('shop/db', '10.244.1.7 db-3', []),
     ];
     const { ask } = nameServer({ services, endpointSlices });
     const expected = `NOERROR, SRV 8080 10-244-1-5.${db}, SRV 8080 db-0.${db}, SRV 9090 db-2.${db}`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { nameServer } from '../ask.ts';
-import { externalName, pod, service } from '../objects.ts';
+import { beingDeleted, externalName, pod, service } from '../objects.ts';
 
 /** Rules 12 and 13. */
 export function otherNames(): void {
@@ -30,6 +30,23 @@ export function otherNames(): void {
     const { ask } = nameServer({ pods });
     expect(ask('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
     expect(ask('fd00--7.shop.pod.cluster.local', 'AAAA'), 'rule 13').toBe('NOERROR, AAAA fd00::7');
+  });
+
+  it('only the podIP counts, whatever state a Pod is in', () => {
+    const pods = [
+      { ...pod('shop/starting'), status: { phase: 'Pending', podIP: '10.244.1.7' } },
+      beingDeleted(pod('shop/leaving', '10.244.1.8')),
+      { ...pod('shop/agent', '172.18.0.2'), spec: { hostNetwork: true, containers: [] } },
+      { ...pod('shop/new'), status: { phase: 'Pending', hostIP: '172.18.0.3' } },
+    ];
+    const { ask } = nameServer({ pods });
+    const find = (label: string) => ask(`${label}.shop.pod.cluster.local`);
+    expect(find('10-244-1-7'), 'rule 13: it is pending').toBe('NOERROR, A 10.244.1.7');
+    expect(find('10-244-1-8'), 'rule 13: it is being deleted').toBe('NOERROR, A 10.244.1.8');
+    expect(find('172-18-0-2'), 'rule 13: it uses the network of its node').toBe(
+      'NOERROR, A 172.18.0.2',
+    );
+    expect(find('172-18-0-3'), 'rule 13: this is a hostIP').toBe('NXDOMAIN');
   });
 
   it('a Pod is found only in its namespace, and while it exists', () => {

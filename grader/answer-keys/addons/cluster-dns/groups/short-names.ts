@@ -30,6 +30,8 @@ export function shortNames(): void {
       'a.b.c.d.e.f.svc.cluster.local',
       'a.b.c.d.e.f.cluster.local',
     ]);
+    const long = '_http._tcp.web.shop.svc.cluster.local';
+    expect(namesToTry(long, 'shop')[0], 'rule 15: six dots').toBe(long);
   });
 
   it('a dot at the end says that the name is complete', () => {
