@@ -260,4 +260,40 @@ export const mutants: Mutant[] = [
       'return Math.max(...this.#notes.filter(({ at }) => now - at <= windowMs).map(({ replicas }) => replicas));',
     fails: ['The window > a wish that is too old is forgotten'],
   },
+  {
+    name: 'rounds-the-ratio-to-whole-percents',
+    find: 'Math.abs(ratio - 1) <= 0.1',
+    replace: 'Math.abs(Math.round(ratio * 100) - 100) <= 10',
+    fails: ['The ratio > only the answer is rounded, and the ratio can have any size'],
+  },
+  {
+    name: 'rounds-a-small-part-of-a-pod-down',
+    find: 'Math.ceil(count * ratio)',
+    replace: 'Math.max(0, Math.ceil(count * ratio - 0.01))',
+    fails: ['The ratio > only the answer is rounded, and the ratio can have any size'],
+  },
+  {
+    name: 'leaves-out-pods-that-request-nothing',
+    find: '  const known = pods.filter(({ used,',
+    replace: '  pods = pods.filter((p) => p.requested > 0);\n  const known = pods.filter(({ used,',
+    fails: ['Missing numbers > for an amount, a Pod counts even if it requests nothing'],
+  },
+  {
+    name: 'takes-an-equal-proposal-for-a-missing-one',
+    find: 'known.length < proposals.length',
+    replace: 'new Set(known).size < proposals.length',
+    fails: ['Several metrics > the highest proposal wins'],
+  },
+  {
+    name: 'keeps-the-first-length-of-the-window',
+    find: 'now - at <= windowMs',
+    replace: 'now - at <= (this.windowMs ??= windowMs)',
+    fails: ['The window > a window can become shorter'],
+  },
+  {
+    name: 'keeps-one-wish-for-each-time',
+    find: 'this.#notes.push(',
+    replace: 'this.#notes = this.#notes.filter((n) => n.at !== now); this.#notes.push(',
+    fails: ['The window > two wishes at the same time both count'],
+  },
 ];

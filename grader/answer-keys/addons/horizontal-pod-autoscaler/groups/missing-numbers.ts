@@ -33,6 +33,12 @@ export function testMissingNumbers(): void {
     expect(replicasForMetric(3, pods, target), 'rule 4: 20000 / 15000').toBe(4);
   });
 
+  it('for an amount, a Pod counts even if it requests nothing', () => {
+    const pods = [using(900, { requested: 0 }), using(300)];
+    const target = { type: 'AverageValue', value: 300 } as const;
+    expect(replicasForMetric(2, pods, target), 'rule 4: 600 / 300').toBe(4);
+  });
+
   it('if no Pod is known, nothing is known', () => {
     expect(replicasForMetric(2, [unknown, unknown], share(50)), 'rule 4').toBeUndefined();
     expect(replicasForMetric(2, [starting(900)], share(50)), 'rule 4').toBeUndefined();
@@ -143,6 +149,11 @@ export function testMissingNumbers(): void {
       replicasForMetric(2, [using(100), using(100), unknown], share(50)),
       'rules 7 and 3: 10 / 50 becomes 40 / 50, with 3 Pods',
     ).toBe(2);
+  });
+
+  it('one known Pod among many is enough', () => {
+    const pods = [using(100), ...Array.from({ length: 11 }, () => starting())];
+    expect(replicasForMetric(12, pods, share(50)), 'rules 4 and 6: 10 / 50, with 1 Pod').toBe(1);
   });
 
   it('the Pods are not changed', () => {

@@ -8,6 +8,7 @@ export function testSeveralMetrics(): void {
     expect(replicasForAll(3, [4, 2]), 'rule 8').toBe(4);
     expect(replicasForAll(3, [2, 10, 9]), 'rule 8').toBe(10);
     expect(replicasForAll(3, [1, 2]), 'rule 8: all want fewer').toBe(2);
+    expect(replicasForAll(3, [2, 2]), 'rule 8: both want the same').toBe(2);
     expect(replicasForAll(3, [4, 5, 4, 6, 5, 7]), 'rule 8: six metrics').toBe(7);
   });
 

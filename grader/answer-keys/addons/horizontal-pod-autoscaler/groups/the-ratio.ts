@@ -15,6 +15,12 @@ export function testTheRatio(): void {
     expect(replicasForRatio(3, 3, 0.01), 'rule 1: 0.03').toBe(1);
   });
 
+  it('only the answer is rounded, and the ratio can have any size', () => {
+    expect(replicasForRatio(3, 3, 1.334), 'rule 1: 4.002').toBe(5);
+    expect(replicasForRatio(20, 20, 1.104), 'rule 1: 22.08').toBe(23);
+    expect(replicasForRatio(2, 2, 150), 'rule 1').toBe(300);
+  });
+
   it('no load at all needs no Pod', () => {
     expect(replicasForRatio(3, 3, 0), 'rule 1: 0').toBe(0);
   });
@@ -33,6 +39,7 @@ export function testTheRatio(): void {
 
   it('the ratio is multiplied with the Pods that were measured', () => {
     expect(replicasForRatio(3, 5, 2), 'rule 1: 5 Pods were measured').toBe(10);
+    expect(replicasForRatio(20, 14, 1.5), 'rule 1: 14 Pods were measured').toBe(21);
     expect(replicasForRatio(5, 4, 0.5), 'rule 1: 4 Pods were measured').toBe(2);
   });
 

@@ -54,6 +54,11 @@ export function testTheWindow(): void {
     expect(answers.slice(1), 'rule 11: 5 were there after 60 minutes').toEqual([5, 2]);
   });
 
+  it('two wishes at the same time both count', () => {
+    expect(ask(5, [2, 0]), 'rule 11: 5 were there at 0').toEqual([5]);
+    expect(ask(1, [8, minute], [2, minute]), 'rule 10').toEqual([8, 8]);
+  });
+
   it('two windows know nothing of each other', () => {
     const windowMs = 5 * minute;
     const [, , , second] = callAll([
@@ -73,6 +78,15 @@ export function testTheWindow(): void {
       { on: 0, method: 'highest', args: [2, 30_001, 30_000] },
     ]);
     expect(answers.slice(1), 'rule 10: 30 seconds').toEqual([9, 9, 2]);
+  });
+
+  it('a window can become shorter', () => {
+    const answers = callAll([
+      { new: ScaleDownWindow, args: [9, 0] },
+      { on: 0, method: 'highest', args: [2, minute, 5 * minute] },
+      { on: 0, method: 'highest', args: [2, 2 * minute, minute] },
+    ]);
+    expect(answers.slice(1), 'rule 10: the windowMs of each call counts').toEqual([9, 2]);
   });
 
   it('a window can be long, with hundreds of wishes in it', () => {
