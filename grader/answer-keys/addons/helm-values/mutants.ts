@@ -279,4 +279,87 @@ export const mutants: Mutant[] = [
     replace: '    objects.slice(0, 10).find((each) => isSame(each, object));',
     fails: ['Upgrades > a release can have many objects'],
   },
+  {
+    name: 'gives-texts-in-small-letters',
+    find: '/^(0|-?[1-9]\\d*)$/.test(text) ? Number(text) : text',
+    replace: '/^(0|-?[1-9]\\d*)$/.test(text) ? Number(text) : word',
+    fails: ['Settings > a text stays as it is, also if YAML would read it as another value'],
+  },
+  {
+    name: 'reads-yes-and-no-as-yaml-does',
+    find: "['null', null],",
+    replace: "['null', null], ['yes', true], ['no', false], ['on', true], ['off', false],",
+    fails: ['Settings > a text stays as it is, also if YAML would read it as another value'],
+  },
+  {
+    name: 'takes-a-line-of-digits-for-a-number',
+    find: '/^(0|-?[1-9]\\d*)$/.test(text) ? Number(text) : text',
+    replace: '/^(0|-?[1-9]\\d*)$/m.test(text) ? Number(text) : text',
+    fails: ['Settings > a text stays as it is, also if YAML would read it as another value'],
+  },
+  {
+    name: 'reads-a-plus-as-a-sign',
+    find: '/^(0|-?[1-9]\\d*)$/.test(text) ? Number(text) : text',
+    replace: '/^(0|[-+]?[1-9]\\d*)$/.test(text) ? Number(text) : text',
+    fails: ['Settings > a text stays as it is, also if YAML would read it as another value'],
+  },
+  {
+    name: 'takes-a-name-of-digits-for-a-place',
+    find: "if (typeof step === 'number') {",
+    replace: "if (typeof step === 'number' || /^\\d+$/.test(step)) {",
+    fails: ['Settings > a field can have any name'],
+  },
+  {
+    name: 'merges-a-table-that-is-set',
+    find: 'if (step === undefined) return value;',
+    replace:
+      'if (step === undefined) return isObject(place) && isObject(value) ? layValues(place, value) : value;',
+    fails: ['Settings > an empty path means the value itself'],
+  },
+  {
+    name: 'a-setting-of-null-deletes-at-once',
+    find: '  return Object.fromEntries(table);',
+    replace:
+      '  if (value === null && !rest.length) table.delete(step);\n  return Object.fromEntries(table);',
+    fails: ['Settings > null, 0, false and empty texts are values like any other'],
+  },
+  {
+    name: 'takes-0-in-a-list-for-an-empty-place',
+    find: '? [...place] : []',
+    replace: '? place.map((e) => e || null) : []',
+    fails: ['Settings > null, 0, false and empty texts are values like any other'],
+  },
+  {
+    name: 'merges-lists-by-names',
+    find: 'result.set(name, isObject(old) && isObject(value) ? layValues(old, value) : value);',
+    replace:
+      'if (Array.isArray(value) && Array.isArray(old) && value.length && [...old, ...value].every((e) => e?.name)) { result.set(name, [...old.filter((o) => !value.some((v) => v.name === o.name)), ...value]); continue; }result.set(name, isObject(old) && isObject(value) ? layValues(old, value) : value);',
+    fails: ['Layers > a list replaces the whole list'],
+  },
+  {
+    name: 'skips-a-subchart-that-is-not-enabled',
+    find: '    const own =',
+    replace: '    if (isObject(section) && section.enabled === false) continue;\n    const own =',
+    fails: ['Charts > a subchart gets its values, whatever they say'],
+  },
+  {
+    name: 'any-annotation-can-say-keep',
+    find: "metadata.annotations?.['helm.sh/resource-policy'] === 'keep'",
+    replace: "Object.values(metadata.annotations ?? {}).includes('keep')",
+    fails: ['Upgrades > no other annotation and no label keeps an object'],
+  },
+  {
+    name: 'never-deletes-some-kinds',
+    find: '&& !isKept(from)',
+    replace:
+      "&& !isKept(from) && !['PersistentVolumeClaim', 'Namespace', 'CustomResourceDefinition'].includes(from.kind)",
+    fails: ['Upgrades > all kinds follow the same rules'],
+  },
+  {
+    name: 'creates-namespaces-first',
+    find: 'wanted.filter((to) => !find(installed, to)),',
+    replace:
+      "wanted.filter((to) => !find(installed, to)).sort((a, b) => +(b.kind === 'Namespace') - +(a.kind === 'Namespace')),",
+    fails: ['Upgrades > all kinds follow the same rules'],
+  },
 ];

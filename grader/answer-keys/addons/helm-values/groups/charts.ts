@@ -48,6 +48,21 @@ export function computeValues(): void {
     ]);
   });
 
+  it('a subchart gets its values, whatever they say', () => {
+    const shop = chart('shop', {}, chart('db', { size: 1 }));
+    expect(chartValues(shop, { db: { enabled: false } }), 'rule 9').toEqual({
+      db: { size: 1, enabled: false, global: {} },
+    });
+  });
+
+  it('null in the global values removes a global value of a subchart', () => {
+    const shop = chart('shop', {}, chart('db', { global: { zone: 'a' } }));
+    expect(chartValues(shop, { global: { zone: null } }), 'rules 10 and 11').toEqual({
+      global: {},
+      db: { global: {} },
+    });
+  });
+
   it('null removes a value of a subchart', () => {
     const shop = chart('shop', { db: { size: null } }, chart('db', { size: 1, user: 'a', x: 1 }));
     expect(chartValues(shop, { db: { user: null } }), 'rules 7 and 11').toEqual({

@@ -32,6 +32,8 @@ export function layLayers(): void {
     expect(layValues({ a: [{ b: 1 }] }, { a: [{ c: 2 }] }), 'rule 7: tables in it').toEqual({
       a: [{ c: 2 }],
     });
+    const upper = { env: [{ name: 'B' }] };
+    expect(layValues({ env: [{ name: 'A' }] }, upper), 'rule 7: tables with names').toEqual(upper);
   });
 
   it('a table and another value replace each other', () => {

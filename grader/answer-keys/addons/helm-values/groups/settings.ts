@@ -1,7 +1,7 @@
 import type { JsonObject } from 'course/kit';
 import { expect, it } from 'vitest';
 import { applySettings, putValue, readValue } from '#exercise/addons/helm-values';
-import { copyBack } from '#suite';
+import { attachCalls, callAll, copyBack } from '#suite';
 
 /** Rules 1 to 5. */
 export function setValues(): void {
@@ -14,8 +14,11 @@ export function setValues(): void {
   });
 
   const reads = (rule: string, cases: readonly (readonly [string, unknown])[]) => {
-    for (const [text, value] of cases)
-      expect(readValue(text), `${rule}: ${JSON.stringify(text)}`).toEqual(value);
+    const values = callAll(cases.map(([text]) => ({ on: readValue, args: [text] })));
+    for (const [i, [text, value]] of cases.entries()) {
+      attachCalls(() => [`readValue(${JSON.stringify(text)})`]);
+      expect(values[i], `${rule}: ${JSON.stringify(text)}`).toEqual(value);
+    }
   };
 
   it('true, false and null are values, also in capital letters', () => {
@@ -64,8 +67,28 @@ export function setValues(): void {
       expect(readValue(text), `rule 2: ${text}`).toBe(text);
   });
 
+  it('a text stays as it is, also if YAML would read it as another value', () => {
+    const texts = [
+      'My-Password',
+      'yes',
+      'no',
+      'on',
+      'off',
+      '~',
+      '+49301234',
+      '-007',
+      'a\n1',
+      '1\n2',
+    ];
+    reads(
+      'rule 2',
+      texts.map((text) => [text, text]),
+    );
+  });
+
   it('an empty path means the value itself', () => {
     expect(putValue({ a: 1 }, [], 2), 'rule 3').toBe(2);
+    expect(putValue({ a: 1 }, [], { b: 2 }), 'rule 3: a table').toEqual({ b: 2 });
   });
 
   it('a path makes the tables that are missing', () => {
@@ -92,6 +115,11 @@ export function setValues(): void {
     });
   });
 
+  it('null, 0, false and empty texts are values like any other', () => {
+    expect(putValue({ a: 1 }, ['a'], null), 'rule 3').toEqual({ a: null });
+    expect(putValue([0, false, ''], [3], 0), 'rules 3 and 4').toEqual([0, false, '', 0]);
+  });
+
   it('a table or a list takes the place of what does not fit', () => {
     for (const old of ['text', 5, null, ['x']])
       expect(putValue({ a: old }, ['a', 'b'], 1), 'rule 4: a table').toEqual({ a: { b: 1 } });
@@ -109,6 +137,10 @@ export function setValues(): void {
     const entries = (...path: string[]) => Object.entries(putValue({}, path, 1) as JsonObject);
     expect(entries('constructor', 'name'), 'rule 5').toEqual([['constructor', { name: 1 }]]);
     expect(entries('__proto__', 'a'), 'rule 5').toEqual([['__proto__', { a: 1 }]]);
+    expect(entries('codes', '2'), 'rule 3: digits in a text are a name').toEqual([
+      ['codes', { 2: 1 }],
+    ]);
+    expect(entries('', 'a'), 'rule 5: an empty name').toEqual([['', { a: 1 }]]);
   });
 
   it('lists, escaped signs and texts work together', () => {

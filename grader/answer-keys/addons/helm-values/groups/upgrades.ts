@@ -107,6 +107,33 @@ export function planUpgrades(): void {
     });
   });
 
+  it('no other annotation and no label keeps an object', () => {
+    const [annotations, labels] = [{ backup: 'keep' }, { 'helm.sh/resource-policy': 'keep' }];
+    const web = make('Pod', 'web', { metadata: { name: 'web', annotations, labels } });
+    expect(planUpgrade([web], []), 'rule 14').toEqual({ ...nothing, deleted: [web] });
+  });
+
+  it('all kinds follow the same rules', () => {
+    const kinds = [
+      'Service',
+      'PersistentVolumeClaim',
+      'Namespace',
+      'Secret',
+      'CustomResourceDefinition',
+      'Job',
+    ];
+    const named = (name: string) => kinds.map((kind) => make(kind, name));
+    const { created, deleted } = planUpgrade(named('old'), named('new'));
+    expect(
+      created.map(({ kind }) => kind),
+      'rule 13: the kinds in created',
+    ).toEqual(kinds);
+    expect(
+      deleted.map(({ kind }) => kind),
+      'rules 13 and 14: the kinds in deleted',
+    ).toEqual(kinds);
+  });
+
   it('both lists are unchanged afterwards', () => {
     const makeLists = () =>
       [
