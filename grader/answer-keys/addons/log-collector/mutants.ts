@@ -250,4 +250,59 @@ export const mutants: Mutant[] = [
     replace: 'this.gaps = 1;',
     fails: ['Delivery > each file that is gone is counted'],
   },
+  {
+    name: 'cuts-the-time-to-milliseconds',
+    find: 'return { time, stream',
+    replace: "return { time: time.replace(/(\\.\\d{3})\\d+/, '$1'), stream",
+    fails: ['Log format > the time stays as the runtime has written it'],
+  },
+  {
+    name: 'does-not-send-only-empty-lines',
+    find: 'lines.length > 0 &&',
+    replace: 'lines.some((l) => l.text) &&',
+    fails: ['Delivery > an empty line is a line to send'],
+  },
+  {
+    name: 'drops-what-waits-when-its-file-is-gone',
+    find: 'before?.waiting ?? {}',
+    replace: 'before && files.some((f) => f.id === before.file) ? before.waiting : {}',
+    fails: ['Delivery > a piece that waits is not lost when its file is emptied or gone'],
+  },
+  {
+    name: 'drops-what-waits-when-its-file-is-emptied',
+    find: 'before?.waiting ?? {}',
+    replace:
+      'before?.file === place.file && place.position < before.position ? {} : before?.waiting ?? {}',
+    fails: ['Delivery > a piece that waits is not lost when its file is emptied or gone'],
+  },
+  {
+    name: 'reads-a-log-ten-times-in-a-call',
+    find: 'for (;;) {',
+    replace: 'for (let i = 0; ; i++) { if (i === 10) return true;',
+    fails: ['Delivery > a log is read to its end, in several reads'],
+  },
+  {
+    name: 'sends-a-thousand-lines-of-a-text',
+    find: 'store.send(path, lines)',
+    replace: 'store.send(path, lines.slice(0, 1000))',
+    fails: ['Delivery > a text can have very many lines'],
+  },
+  {
+    name: 'saves-after-send-has-thrown',
+    find: 'if (lines.length > 0 && !store.send(path, lines)) return false;',
+    replace: 'try { if (lines.length > 0 && !store.send(path, lines)) return false; } catch {}',
+    fails: ['Delivery > if send throws, no checkpoint is saved'],
+  },
+  {
+    name: 'gives-up-after-five-refusals',
+    find: '!store.send(path, lines)',
+    replace: '!store.send(path, lines) && (this.refusals = (this.refusals ?? 0) + 1) < 5',
+    fails: ['Delivery > what the store refuses comes again'],
+  },
+  {
+    name: 'a-log-without-files-ends-the-call',
+    find: 'const { disk, store, checkpoints } = this.#parts;',
+    replace: 'const { disk, store, checkpoints } = this.#parts; if (!files.length) return false;',
+    fails: ['Delivery > a log without files does not stop the other logs'],
+  },
 ];

@@ -13,7 +13,7 @@ interface File {
   text: string;
 }
 
-/** What a crash of the collector throws here. */
+/** What a crash of the collector or the store throws here. */
 export class Crash extends Error {
   override readonly name = 'Crash';
 }
@@ -37,8 +37,11 @@ class Store {
   sent: { readonly path: string; readonly lines: readonly LogLine[] }[] = [];
   /** So many batches it takes before it refuses; by default it never does. */
   room = Infinity;
+  /** It throws and keeps nothing. */
+  crashes = false;
 
   send(path: string, lines: readonly LogLine[]): boolean {
+    if (this.crashes) throw new Crash('the store has crashed');
     if (this.room <= 0) return false;
     this.room -= 1;
     this.sent.push({ path, lines: structuredClone(lines) });
@@ -125,15 +128,19 @@ export class LogWorld {
   crash(): string[] {
     const before = this.store.sent.length;
     this.checkpoints.crashes = true;
+    this.collectOrCrash();
+    this.checkpoints.crashes = false;
+    this.restart();
+    return this.#textsFrom(before);
+  }
+
+  /** Lets the collector work once. It can end with a crash. */
+  collectOrCrash(): void {
     try {
       this.#collector.collect(this.#list());
     } catch (error) {
       if (!String(error).includes('has crashed')) throw error;
-    } finally {
-      this.checkpoints.crashes = false;
-      this.restart();
     }
-    return this.#textsFrom(before);
   }
 
   /** A new collector starts, which knows only the checkpoints. */

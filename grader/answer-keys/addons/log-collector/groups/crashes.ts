@@ -40,10 +40,21 @@ export function crashes(): void {
     world.collect();
     world.print('two');
     world.store.room = 0;
-    expect([world.collect(), world.collect()], 'rule 13').toEqual([[], []]);
+    for (let call = 0; call < 6; call += 1) expect(world.collect(), 'rule 13').toEqual([]);
     world.print('three');
     world.store.room = 9;
     expect(world.collect(), 'rule 13').toEqual(['two', 'three']);
+  });
+
+  it('if send throws, no checkpoint is saved', () => {
+    const world = newWorld();
+    world.print('one');
+    world.store.crashes = true;
+    world.collectOrCrash();
+    expect(
+      world.checkpoints.saved.get('web'),
+      'rule 12: send has not returned true',
+    ).toBeUndefined();
   });
 
   it('a long line comes whole after a refusal', () => {

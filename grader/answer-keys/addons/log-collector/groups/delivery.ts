@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { LogCollector } from '#exercise/addons/log-collector';
+import { attachCalls } from '#suite';
 import { LogWorld, time } from '../world.ts';
 
 /** What arrives in the store, and what is read (rules 10 to 14). */
@@ -23,6 +24,12 @@ export function delivery(): void {
     const world = newWorld();
     world.write(`\n${time} stdout F 10 %\r\n${time} stdout F a\u2028b\n${time} stdout F \n`);
     expect(world.collect(), 'rules 2, 3 and 11').toEqual(['', '10 %\r', 'a\u2028b', '']);
+  });
+
+  it('an empty line is a line to send', () => {
+    const world = newWorld();
+    world.write(`${time} stdout F \n`);
+    expect(world.collect(), 'rules 2 and 10').toEqual(['']);
   });
 
   it('a container can print the same line again', () => {
@@ -53,6 +60,20 @@ export function delivery(): void {
     expect(world.collect(), 'rule 10: one call of send').toEqual(['one', 'two', 'three']);
   });
 
+  it('a text can have very many lines', () => {
+    const world = newWorld();
+    world.write('\n'.repeat(1001));
+    attachCalls(() => ['collect([web])  // its file has 1001 empty lines']);
+    expect(world.collect().length, 'rule 10: how many lines arrive').toBe(1001);
+  });
+
+  it('a log without files does not stop the other logs', () => {
+    const world = newWorld();
+    world.disk.logs.set('web', []);
+    world.print('one', 'db');
+    expect(world.collect(), 'rule 10').toEqual(['one']);
+  });
+
   it('half a line waits for its rest', () => {
     const world = newWorld();
     world.print('one');
@@ -72,9 +93,10 @@ export function delivery(): void {
 
   it('a log is read to its end, in several reads', () => {
     const world = newWorld();
-    world.disk.most = 100;
-    world.print('one two three four five six');
-    expect(world.collect(), 'rule 10').toEqual(['one', 'two', 'three', 'four', 'five', 'six']);
+    world.disk.most = 50;
+    const texts = Array.from({ length: 12 }, (_, i) => `line-${i}`);
+    world.print(texts.join(' '));
+    expect(world.collect(), 'rule 10').toEqual(texts);
   });
 
   it('all files of all logs are read, the oldest first', () => {
@@ -182,6 +204,21 @@ export function delivery(): void {
     }
     world.collect();
     expect(world.gaps, 'rule 14: two files').toBe(2);
+  });
+
+  it('a piece that waits is not lost when its file is emptied or gone', () => {
+    for (const change of ['emptied', 'gone']) {
+      const world = newWorld();
+      world.write(`${time} stdout P Hello\n`);
+      world.collect();
+      if (change === 'emptied') world.empty();
+      else {
+        world.rotate();
+        world.deleteOldest();
+      }
+      world.print('!');
+      expect(world.collect().join(''), `rule 5: the file is ${change}`).toBe('Hello!');
+    }
   });
 
   it('a new log is no gap', () => {

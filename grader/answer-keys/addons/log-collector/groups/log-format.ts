@@ -1,6 +1,15 @@
 import { expect, it } from 'vitest';
-import { parseLine } from '#exercise/addons/log-collector';
+import { type LogPiece, parseLine } from '#exercise/addons/log-collector';
+import { callAll } from '#suite';
 import { time } from '../world.ts';
+
+/** The texts that come back from lines with these texts. */
+function readTexts(texts: readonly string[]): string[] {
+  const pieces = callAll(
+    texts.map((text) => ({ on: parseLine, args: [`${time} stdout F ${text}`] })),
+  );
+  return (pieces as LogPiece[]).map(({ text }) => text);
+}
 
 /** What a line of a log file says (rules 1 to 3). */
 export function logFormat(): void {
@@ -16,6 +25,15 @@ export function logFormat(): void {
     expect(parseLine(`${time} stderr F oops`).stream, 'rule 1').toBe('stderr');
   });
 
+  it('the time stays as the runtime has written it', () => {
+    for (const each of [
+      '2026-12-21T09:00:00Z',
+      '2026-12-21T09:00:00.123456789Z',
+      '2026-12-21T10:00:00.5+01:00',
+    ])
+      expect(parseLine(`${each} stdout F ready`).time, 'rules 1 to 3').toBe(each);
+  });
+
   it('the tag P means that the line goes on', () => {
     expect(parseLine(`${time} stderr P Hel`), 'rule 1').toEqual({
       time,
@@ -26,7 +44,7 @@ export function logFormat(): void {
   });
 
   it('more words can follow the tag after colons', () => {
-    expect(parseLine(`${time} stdout P:a:b Hel`), 'rule 1').toEqual({
+    expect(parseLine(`${time} stdout P:a:b-2 Hel`), 'rule 1').toEqual({
       time,
       stream: 'stdout',
       full: false,
@@ -37,13 +55,13 @@ export function logFormat(): void {
 
   it('the text keeps all its spaces', () => {
     const texts = ['two words', '  at main.js:3  ', '\ttab', ' ', ''];
-    const read = texts.map((text) => parseLine(`${time} stdout F ${text}`).text);
+    const read = readTexts(texts);
     expect(read, 'rule 2').toEqual(texts);
   });
 
   it('the text can have any characters', () => {
     const texts = ['10 %\r20 %', 'a\u2028b', '\u001b[31mred', `${time} stdout P in a line`];
-    const read = texts.map((text) => parseLine(`${time} stdout F ${text}`).text);
+    const read = readTexts(texts);
     expect(read, 'rule 2').toEqual(texts);
     const line = `${time} stdout F Hello P. Smith`;
     expect(parseLine(line).full, 'rule 1: the tag is F, and the P is in the text').toBe(true);
