@@ -284,7 +284,7 @@ export const mutants: Mutant[] = [
     fails: [
       'Reading the past > the first of many versions can still be read',
       'Deleting > a range of many keys is deleted as a whole',
-      'Reading the changes > a reader that was away for long gets all changes after the compaction',
+      'Reading the changes > a long history is read as a whole, and compacted as a whole',
     ],
   },
   {
@@ -319,5 +319,35 @@ export const mutants: Mutant[] = [
     find: 'answerRange(found, options, this.#revision)',
     replace: 'answerRange(found, {}, this.#revision)',
     fails: ['Reading the past > a range of the past is sorted, cut and counted like any other'],
+  },
+  {
+    name: 'sorts-deleted-keys-as-javascript-does',
+    find: 'prevKvs: kvs }',
+    replace: 'prevKvs: kvs.toSorted((a, b) => (a.key < b.key ? -1 : 1)) }',
+    fails: ['Deleting > prevKvs are in the order in which range gives the keys'],
+  },
+  {
+    name: 'keeps-its-last-changes-while-the-history-has-the-same-length',
+    find: '  changes(fromRevision: number): KeyValueEvent[] {\n',
+    replace:
+      "  changes(fromRevision: number): KeyValueEvent[] {\n    if (fromRevision <= this.#compactRevision) throw new EtcdError('Compacted');\n    const id = [fromRevision, this.#history.length].join();\n    if (this.#last?.id !== id) this.#last = { id, events: this.#read(fromRevision) };\n    return this.#last.events;\n  }\n  #last?: { id: string; events: KeyValueEvent[] };\n  #read(fromRevision: number): KeyValueEvent[] {\n",
+    fails: [
+      'Reading the changes > a reader that asks again gets what is new, also after a compaction',
+    ],
+  },
+  {
+    name: 'takes-a-space-for-an-empty-key',
+    find: "PutResponse {\n    if (key === '')",
+    replace: "PutResponse {\n    if (key.trim() === '')",
+    fails: [
+      'Revisions and versions > texts that look alike are different keys, and values stay as they are',
+    ],
+  },
+  {
+    name: 'drops-at-most-1000-changes-at-a-time',
+    find: '(change) => change.modRevision > revision || change === this.#at(change.key, revision),',
+    replace:
+      '(change, i) => i >= 1000 || change.modRevision > revision || change === this.#at(change.key, revision),',
+    fails: ['Reading the changes > a long history is read as a whole, and compacted as a whole'],
   },
 ];

@@ -94,6 +94,12 @@ export function testDeleting(): void {
     });
   });
 
+  it('prevKvs are in the order in which range gives the keys', () => {
+    const store = makeStore(...putKeys('😀', 'a', 'Ａ', 'B'));
+    const { prevKvs = [] } = store.deleteRange('A', { rangeEnd: fromKey, prevKv: true });
+    expectKeys({ kvs: prevKvs }, ['B', 'a', 'Ａ', '😀'], 'Keys of prevKvs, in order, rule 9');
+  });
+
   it('deleteRange refuses an empty key', () => {
     const store = makeStore(put('a', 'x'));
     const all = () => store.deleteRange('', { rangeEnd: fromKey });

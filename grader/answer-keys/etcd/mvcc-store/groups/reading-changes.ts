@@ -89,11 +89,22 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('a reader that was away for long gets all changes after the compaction', () => {
+  it('a reader that asks again gets what is new, also after a compaction', () => {
+    const store = makeStore(...putKeys('a', 'a'));
+    expect(store.changes(4), 'Changes from the next revision on').toEqual([]);
+    callInRow(store, put('b', 'new'), compact(3));
+    expect(store.changes(4), 'The same after a put of b and compact(3), rule 13').toMatchObject([
+      { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
+    ]);
+  });
+
+  it('a long history is read as a whole, and compacted as a whole', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     store.compact(3);
     expect(store.changes(4).length, 'How many changes, after 1,100 puts and compact(3)').toBe(1098);
+    store.compact(1101);
+    expect(store.versionCount, 'versionCount after compact(1101), the last put, rule 12').toBe(1);
   });
 
   it('a reader who was too slow lists anew and goes on from there', () => {

@@ -1,5 +1,6 @@
-import { fromKey } from 'course/kit';
+import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
+import { callAll } from '#suite';
 import { expectKeys, expectRefused } from '../expectations.ts';
 import { callInRow, makeStore, put, putKeys } from '../make-store.ts';
 
@@ -93,10 +94,11 @@ export function testRevisions(): void {
   });
 
   it('texts that look alike are different keys, and values stay as they are', () => {
-    const texts = ['key', 'Key', ' key', 'key ', 'key\n', 'key\0', 'k\u00e9y', 'ke\u0301y'];
+    const texts = ['key', 'Key', ' key', 'key ', 'key\n', 'key\0', ' ', 'k\u00e9y', 'ke\u0301y'];
     const store = makeStore(...texts.map((text) => put(text, text)));
-    for (const text of texts)
-      expect(store.range(text).kvs, `Found for ${JSON.stringify(text)}`).toMatchObject([
+    const found = callAll(texts.map((text) => ({ on: store, method: 'range', args: [text] })));
+    for (const [i, text] of texts.entries())
+      expect((found[i] as RangeResponse).kvs, `Found for ${JSON.stringify(text)}`).toMatchObject([
         { key: text, value: text, version: 1 },
       ]);
   });
