@@ -389,4 +389,65 @@ export const mutants: Mutant[] = [
     replace: '.sort((a, b) => a.length - b.length || compareBytes(a, b))',
     fails: ['Revoking > the keys are deleted in the order of their bytes'],
   },
+  {
+    name: 'cuts-the-time-of-a-grant-to-32-bits',
+    find: 'now + granted * 1000',
+    replace: '(now >>> 0) + granted * 1000',
+    fails: ['Running out > now can be the time of a real clock, with 13 digits'],
+  },
+  {
+    name: 'cuts-the-time-of-a-renewal-to-32-bits',
+    find: 'now + lease.ttl * 1000',
+    replace: '(now >>> 0) + lease.ttl * 1000',
+    fails: ['Running out > now can be the time of a real clock, with 13 digits'],
+  },
+  {
+    name: 'forgets-a-lease-that-ran-out-long-ago',
+    find: 'now >= this.#find(id).expiry',
+    replace: 'now >= this.#find(id).expiry && now < this.#find(id).expiry + 3_600_000',
+    fails: ['Running out > now can be the time of a real clock, with 13 digits'],
+  },
+  {
+    name: 'tells-only-100-keys-of-a-lease',
+    find: 'keys: this.#keysOf(id) }',
+    replace: 'keys: this.#keysOf(id).slice(0, 100) }',
+    fails: ['Putting with a lease > a range of many keys leaves its lease as a whole'],
+  },
+  {
+    name: 'takes-false-for-ignore-lease',
+    find: 'if (ignoreLease) {',
+    replace: 'if (ignoreLease !== undefined) {',
+    fails: ['Putting with a lease > ignoreLease: false means the same as no ignoreLease'],
+  },
+  {
+    name: 'skips-a-put-of-the-same-value-and-lease',
+    find: '    const response = on.put',
+    replace:
+      '    const { kvs, revision } = on.range(key);\n    if (lease && kvs[0]?.lease === lease && kvs[0].value === value) return { revision };\n    const response = on.put',
+    fails: ['Putting with a lease > a put of the same value and lease is a put like any other'],
+  },
+  {
+    name: 'detaches-only-keys-that-the-store-had',
+    find: '      txn.deleteRange(key);\n      this.detach(key);',
+    replace: '      if (txn.deleteRange(key).deleted > 0) this.detach(key);',
+    fails: [
+      'Revoking > a lease without keys in the store makes no revision, and is revoked like any other',
+    ],
+  },
+  {
+    name: 'skips-a-renewal-soon-after-the-last',
+    find: '    this.#renew(lease, now);\n    return',
+    replace:
+      '    if (now + lease.ttl * 1000 - lease.expiry >= 100) this.#renew(lease, now);\n    return',
+    fails: ['Running out > now can be the time of a real clock, with 13 digits'],
+  },
+  {
+    name: 'remembers-that-a-lease-existed',
+    find: "    if (lease && !this.#leases.has(lease)) throw new EtcdError('LeaseNotFound');\n",
+    replace:
+      "    const self = this as { known?: number };\n    if (lease && lease !== self.known && !this.#leases.has(lease)) throw new EtcdError('LeaseNotFound');\n    self.known = lease;\n",
+    fails: [
+      'Putting with a lease > a put with a lease that was revoked is refused, and nothing changes',
+    ],
+  },
 ];

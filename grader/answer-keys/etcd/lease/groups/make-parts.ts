@@ -1,7 +1,7 @@
 import type { MultiVersionStore } from 'course/kit';
 import { LeasedStore, Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { batch, shown } from '#suite';
+import { batch, callAll, shown } from '#suite';
 
 /** The lessor of a server that does not lead, and its store. A failure shows the calls of both. */
 export function makeFollower() {
@@ -39,5 +39,5 @@ export function putAndAttach(
 }
 
 export function grantAll(lessor: Lessor, ...grants: [id: number, ttl: number][]): void {
-  for (const [id, ttl] of grants) lessor.grant(id, ttl, 0);
+  callAll(grants.map(([id, ttl]) => ({ on: lessor, method: 'grant', args: [id, ttl, 0] })));
 }

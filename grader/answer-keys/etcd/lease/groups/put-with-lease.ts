@@ -52,6 +52,20 @@ export function checkPut(): void {
     expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(0);
   });
 
+  it('ignoreLease: false means the same as no ignoreLease', () => {
+    const { leased, lessor } = makeLeasedStore();
+    leased.put('a', 'x', { lease: 7 });
+    leased.put('a', 'y', { ignoreLease: false });
+    expect(lessor.leaseOf('a'), 'leaseOf("a") after a put without a lease, rule 14').toBe(0);
+  });
+
+  it('a put of the same value and lease is a put like any other', () => {
+    const { leased } = makeLeasedStore();
+    leased.put('a', 'x', { lease: 7 });
+    const again = leased.put('a', 'x', { lease: 7 });
+    expect(again, 'What the store gives for the second put').toEqual({ revision: 3 });
+  });
+
   it('a put with a lease that does not exist is refused, and nothing changes', () => {
     const { leased, lessor, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
@@ -59,6 +73,15 @@ export function checkPut(): void {
     expectRefused(put, 'LeaseNotFound', 'A put with lease 9, which was never granted,');
     expect(lessor.leaseOf('a'), 'leaseOf("a") after the refused put').toBe(7);
     expect(store.revision, 'The revision of the store after the refused put').toBe(2);
+  });
+
+  it('a put with a lease that was revoked is refused, and nothing changes', () => {
+    const { leased, lessor, store } = makeLeasedStore();
+    leased.put('a', 'x', { lease: 7 });
+    lessor.revoke(7);
+    const put = () => leased.put('a', 'y', { lease: 7 });
+    expectRefused(put, 'LeaseNotFound', 'A put with lease 7, which was revoked,');
+    expect(store.revision, 'The revision of the store after the refused put, rule 16').toBe(3);
   });
 
   it('an empty value is a value, and a lease can have a long id', () => {
@@ -139,6 +162,7 @@ export function checkDelete(): void {
       leased,
       keys.map((key) => ['put', key, 'x', { lease: 7 }]),
     );
+    expect(lessor.timeToLive(7, 0).keys.length, 'Keys of lease 7 after 300 puts, rule 4').toBe(300);
     leased.deleteRange('k', { rangeEnd: fromKey });
     const left = lessor.timeToLive(7, 0).keys.length;
     expect(left, 'Keys of lease 7 after the deletion of all 300, rule 17').toBe(0);

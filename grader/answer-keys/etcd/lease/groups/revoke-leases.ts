@@ -92,12 +92,13 @@ export function checkRevoke(): void {
     expect(store.range('a').count, 'Is "a" in the store? It was not on the new lease').toBe(1);
   });
 
-  it('a lease without keys makes no revision', () => {
+  it('a lease without keys in the store makes no revision, and is revoked like any other', () => {
     const { lessor, store } = makeTwoLeases();
     store.put('a', 'x');
     expect(lessor.revoke(7), 'No key was on lease 7, rule 8').toEqual({ revision: 2 });
     lessor.attach('gone', 8);
     expect(lessor.revoke(8), 'Its only key is not in the store').toEqual({ revision: 2 });
+    expect(lessor.leaseOf('gone'), 'leaseOf("gone") after revoke(8), rule 9').toBe(0);
   });
 
   it('revoke ends each write that it opens, once', () => {

@@ -115,6 +115,18 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(end), 'Kept alive at 1000 for a year, rule 12').toEqual([id]);
   });
 
+  it('now can be the time of a real clock, with 13 digits', () => {
+    const { lessor } = makeLeader();
+    const now = 1_800_000_000_000;
+    lessor.grant(7, 10, now);
+    expect(lessor.timeToLive(7, now + 1000).ttl, 'One second after the grant, rule 4').toBe(9);
+    lessor.keepAlive(7, now + 1);
+    const what = `Kept alive at ${now + 1} for 10 s`;
+    expect(lessor.expired(now + 10_000), `${what}, rule 12`).toEqual([]);
+    expect(lessor.expired(now + 10_001), `${what}, rule 12`).toEqual([7]);
+    expect(lessor.expired(2 * now), `${what}, and never revoked, rule 10`).toEqual([7]);
+  });
+
   it('one client calls again and again, and all others are silent', () => {
     const { lessor } = makeLeader();
     const numbers = Array.from({ length: 1100 }, (_, index) => index + 1);
