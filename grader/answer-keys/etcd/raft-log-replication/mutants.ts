@@ -303,4 +303,64 @@ export const mutants: Mutant[] = [
     replace: '    (entries as Entry[]).length = 0;\n    return this.#accept(message, covered);',
     fails: ['Following > the message stays as it is'],
   },
+  {
+    name: 'compares-only-the-first-entries',
+    find: 'entries.some(isNew)',
+    replace: 'entries.slice(0, 10).some(isNew)',
+    fails: [
+      'Following > the term tells entries apart, and not the data, also at the end of a long append',
+    ],
+  },
+  {
+    name: 'a-heartbeat-commits-only-entries-of-its-term',
+    find: '    this.#log.commitTo(commit);',
+    replace: '    if (this.#log.termAt(commit) === term) this.#log.commitTo(commit);',
+    fails: [
+      'What a follower commits > a heartbeat also commits entries of an earlier term, and those after a late append',
+    ],
+  },
+  {
+    name: 'trims-the-data-of-a-proposal',
+    find: 'append(this.#term, data)',
+    replace: 'append(this.#term, data.trim())',
+    fails: ['Leading > each proposal is an entry, also with the same data or with none'],
+  },
+  {
+    name: 'drops-proposals-while-much-is-not-committed',
+    find: '    this.#log.append(this.#term, data);',
+    replace:
+      "    if (data !== '' && this.#log.lastIndex - this.#log.commit > 100) return [];\n    this.#log.append(this.#term, data);",
+    fails: [
+      'Committing > a large cluster with a long log works as a small one, also in a late term',
+    ],
+  },
+  {
+    name: 'gives-up-after-10-refusals',
+    find: '  #refused({ from, index, rejectHint, logTerm }: MsgAppResp): Message[] {\n',
+    replace:
+      '  #refusals = 0;\n  #refused({ from, index, rejectHint, logTerm }: MsgAppResp): Message[] {\n    if (++this.#refusals > 10) return [];\n',
+    fails: ['Bringing peers up to date > a leader goes back as often as a peer refuses'],
+  },
+  {
+    name: 'compares-32-bits-of-an-id',
+    find: 'if (id !== this.#id)',
+    replace: 'if ((id | 0) !== (this.#id | 0))',
+    fails: ['Leading > the nodes of a cluster can have any numbers'],
+  },
+  {
+    name: 'takes-an-append-for-the-same-place-for-a-double',
+    find: '  #take(message: MsgApp): MsgAppResp {\n',
+    replace:
+      "  #last = '';\n  #take(message: MsgApp): MsgAppResp {\n    const place = [message.index, message.logTerm, message.entries.length].join();\n    if (place === this.#last) return this.#accept(message, message.index + message.entries.length);\n    if (this.#log.termAt(message.index) === message.logTerm) this.#last = place;\n",
+    fails: ['Following > the next leader can send other entries for the same place'],
+  },
+  {
+    name: 'a-heartbeat-commits-only-what-the-last-append-covered',
+    find: "      case 'MsgApp':\n        return [this.#take(message)];\n      case 'MsgHeartbeat':\n        return [this.#hear(message)];\n",
+    replace:
+      "      case 'MsgApp':\n        Object.assign(this, { covered: message.index + message.entries.length });\n        return [this.#take(message)];\n      case 'MsgHeartbeat': {\n        const { covered = Infinity } = this as { covered?: number };\n        return [this.#hear({ ...message, commit: Math.min(message.commit, covered) })];\n      }\n",
+    fails: [
+      'What a follower commits > a heartbeat also commits entries of an earlier term, and those after a late append',
+    ],
+  },
 ];

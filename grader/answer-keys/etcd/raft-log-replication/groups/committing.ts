@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
-import { attachCalls } from '#suite';
+import { attachCalls, callAll } from '#suite';
 import { accept, app, empty, expectMessages, logOf, refuse } from '../messages.ts';
 import { startLeader } from '../nodes.ts';
 
@@ -127,6 +127,7 @@ export function committing(): void {
       `becomeLeader(${term})`,
       'step(MsgAppResp): node 9 refuses index 1100, because its log is empty',
       'step(MsgApp) of node 9: it gets 1,101 entries',
+      'propose("x")',
       'step(MsgAppResp): the nodes 2, 3 and 4, and then 5, have taken 1,101 entries',
     ]);
     const entries = logOf(...Array(1100).fill(70_000));
@@ -142,9 +143,13 @@ export function committing(): void {
     const other = new Replication(9, [1, 2, 3, 4, 5, 6, 7, 8, 9]);
     other.step(whole!);
     expect(other.lastIndex, 'How many entries node 9 has after this MsgApp').toBe(1101);
-    for (const from of [2, 3, 4]) node.step(accept(1101, { from, term }));
-    expect(node.commit, 'Commit index when four of nine have all').toBe(0);
+    node.propose('x');
+    expect(node.lastIndex, 'Last index of the leader after a proposal, rule 8').toBe(1102);
+    callAll(
+      [2, 3, 4].map((from) => ({ on: node, method: 'step', args: [accept(1101, { from, term })] })),
+    );
+    expect(node.commit, 'Commit index when four of nine have entry 1101').toBe(0);
     node.step(accept(1101, { from: 5, term }));
-    expect(node.commit, 'Commit index when five of nine have all').toBe(1101);
+    expect(node.commit, 'Commit index when five of nine have entry 1101').toBe(1101);
   });
 }

@@ -52,6 +52,13 @@ export function followerCommits(): void {
     expect(node.entries, 'Entries').toEqual(logOf(5, 5));
   });
 
+  it('a heartbeat also commits entries of an earlier term, and those after a late append', () => {
+    const node = startFollower(logOf(1, 4, 4));
+    node.step(app({ index: 1, logTerm: 1 }));
+    node.step(beat(3));
+    expect(node.commit, 'Commit index after a heartbeat with commit 3, rule 6').toBe(3);
+  });
+
   it('each entry is applied once, also when it is committed in several steps', () => {
     const node = startFollower(logOf(1, 5, 5), 1);
     expect(node.takeCommitted(), 'Taken when 1 is committed').toEqual(logOf(1));

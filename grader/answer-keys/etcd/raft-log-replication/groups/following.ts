@@ -1,7 +1,15 @@
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
-import { copyBack } from '#suite';
-import { app, entriesFrom, expectMessages, expectTaken, logOf, refuse } from '../messages.ts';
+import { attachCalls, copyBack } from '#suite';
+import {
+  app,
+  empty,
+  entriesFrom,
+  expectMessages,
+  expectTaken,
+  logOf,
+  refuse,
+} from '../messages.ts';
 import { startFollower } from '../nodes.ts';
 
 /** Rules 2 to 4. */
@@ -62,6 +70,24 @@ export function following(): void {
     const answer = node.step(app({ index: 1, logTerm: 1, entries: entriesFrom(2, 1, 3) }));
     expectTaken(answer, 3, 'The answer to entries 2 and 3, of which 2 is there');
     expect(node.entries, 'Entries').toEqual(logOf(1, 1, 3));
+  });
+
+  it('the term tells entries apart, and not the data, also at the end of a long append', () => {
+    const same = logOf(...Array(120).fill(1));
+    attachCalls(() => [
+      'new Replication: node 2, with 120 entries of term 1 and entry 121 of term 2, with data ""',
+      'step(MsgApp): the same 120 entries, and entry 121 of term 5, with data ""',
+    ]);
+    const node = startFollower([...same, empty(121, 2)]);
+    node.step(app({ index: 0, logTerm: 0, entries: [...same, empty(121, 5)] }));
+    expect(node.lastTerm, 'Term of entry 121, rule 3').toBe(5);
+  });
+
+  it('the next leader can send other entries for the same place', () => {
+    const node = startFollower(logOf(1));
+    node.step(app({ index: 1, logTerm: 1, entries: entriesFrom(2, 5) }));
+    node.step(app({ from: 3, term: 6, index: 1, logTerm: 1, entries: entriesFrom(2, 6) }));
+    expect(node.entries, 'Entries after the append of term 6, rule 3').toEqual(logOf(1, 6));
   });
 
   it('an old append whose entries are all there cuts nothing', () => {

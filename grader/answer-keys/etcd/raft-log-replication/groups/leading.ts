@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
+import { callAll } from '#suite';
 import { app, empty, expectMessages, logOf } from '../messages.ts';
 import { startLeader } from '../nodes.ts';
 
@@ -60,19 +61,21 @@ export function leading(): void {
 
   it('each proposal is an entry, also with the same data or with none', () => {
     const node = startLeader();
-    for (const data of ['x', 'x', '', '']) node.propose(data);
+    callAll(
+      ['x', 'x', '', '', ' X\n'].map((data) => ({ on: node, method: 'propose', args: [data] })),
+    );
     expect(
       node.entries.map(({ data }) => data),
       'Data of the entries',
-    ).toEqual(['', 'x', 'x', '', '']);
+    ).toEqual(['', 'x', 'x', '', '', ' X\n']);
   });
 
   it('the nodes of a cluster can have any numbers', () => {
-    const node = new Replication(7, [3, 7, 2 ** 32 + 3]);
+    const node = new Replication(7, [3, 7, 2 ** 32 + 7]);
     const about = { from: 7, index: 0, logTerm: 0, entries: [empty(1, 5)] };
     expectMessages(
       node.becomeLeader(5),
-      [app({ to: 3, ...about }), app({ to: 2 ** 32 + 3, ...about })],
+      [app({ to: 3, ...about }), app({ to: 2 ** 32 + 7, ...about })],
       'Sent by node 7, the leader of term 5',
     );
   });

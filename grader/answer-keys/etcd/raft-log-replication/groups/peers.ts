@@ -1,6 +1,7 @@
 import type { Entry, Message } from 'course/kit';
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
+import { callAll } from '#suite';
 import { agree, figure7, refusals } from '../figures.ts';
 import {
   accept,
@@ -144,6 +145,17 @@ export function peers(): void {
     );
     node.step(accept(2));
     expectMessages(node.step(showLife()), [], 'Sent to node 2, which has everything');
+  });
+
+  it('a leader goes back as often as a peer refuses', () => {
+    const terms = Array.from({ length: 12 }, (_, i) => i + 1);
+    const node = new Replication(1, [1, 2, 3], { entries: logOf(...terms), commit: 0, applied: 0 });
+    node.becomeLeader(13);
+    const refused = terms.toReversed().map((at) => refuse(at, at - 1, at - 1, { term: 13 }));
+    const gave = callAll(refused.map((each) => ({ on: node, method: 'step', args: [each] })));
+    const indexes = (gave as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
+    const what = 'index of each MsgApp after refusals of the indexes 12 down to 1, rule 12';
+    expect(indexes, what).toEqual(refused.map(({ rejectHint }) => rejectHint));
   });
 
   it('a node that is no voter gets no answer', () => {
