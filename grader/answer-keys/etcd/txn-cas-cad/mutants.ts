@@ -274,7 +274,7 @@ export const mutants: Mutant[] = [
     name: 'looks-at-ten-conditions-at-most',
     find: 'request.compare.every(',
     replace: 'request.compare.slice(0, 10).every(',
-    fails: ['Transactions > a request can have a hundred conditions and a hundred operations'],
+    fails: ['Transactions > a request can have 128 conditions and 128 operations'],
   },
   {
     name: 'gives-up-after-a-hundred-attempts',
@@ -325,5 +325,93 @@ export const mutants: Mutant[] = [
     find: 'const { createRevision } = claims[place] as KeyValue;',
     replace: 'const { modRevision: createRevision } = claims[place] as KeyValue;',
     fails: ['The queue for a lock > the order is that of creation, whoever writes to a key later'],
+  },
+  {
+    name: 'runs-only-100-operations',
+    find: 'operations.map((operation) => runOperation',
+    replace: 'operations.slice(0, 100).map((operation) => runOperation',
+    fails: ['Transactions > a request can have 128 conditions and 128 operations'],
+  },
+  {
+    name: 'checks-only-the-first-operations',
+    find: 'checkRevisions(store, operations)',
+    replace: 'checkRevisions(store, operations.slice(0, 10))',
+    fails: ['Transactions > the last of many operations is checked like the first'],
+  },
+  {
+    name: 'takes-a-key-with-a-slash-for-a-folder',
+    find: "{ op: 'deleteRange', key });",
+    replace: "{ op: 'deleteRange', key, ...(key.endsWith('/') && { rangeEnd: prefixEnd(key) }) });",
+    fails: [
+      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike',
+    ],
+  },
+  {
+    name: 'compares-values-without-their-spaces',
+    find: 'current.value === value',
+    replace: 'current.value.trim() === value.trim()',
+    fails: ['Read, change, write > a value that only looks like the old one is written'],
+  },
+  {
+    name: 'reads-only-100-claims-when-it-asks-again',
+    find: 'failure: [queue(lock)]',
+    replace: 'failure: [{ ...queue(lock), limit: 100 }]',
+    fails: ['The queue for a lock > a queue can be long'],
+  },
+  {
+    name: 'encodes-the-name-of-the-owner',
+    find: 'lease = 0): Claim {\n',
+    replace: 'lease = 0): Claim {\n  owner = encodeURIComponent(owner);\n',
+    fails: ['The queue for a lock > the name of an owner stays as it is'],
+  },
+  {
+    name: 'shares-the-lock-among-owners-of-one-lease',
+    find: 'if (!ahead) return',
+    replace: 'if (!ahead || (lease !== 0 && ahead.lease === lease)) return',
+    fails: ['The queue for a lock > leases make no difference to who waits for whom'],
+  },
+  {
+    name: 'passes-claims-without-a-lease',
+    find: 'const claims = foundIn(answer);',
+    replace:
+      'const claims = foundIn(answer).filter((claim) => claim.key === key || !lease || claim.lease);',
+    fails: ['The queue for a lock > leases make no difference to who waits for whom'],
+  },
+  {
+    name: 'asks-nothing-without-operations',
+    find: "    compare: [{ key, target: 'create', result: '=', than: createRevision }],",
+    replace:
+      "    compare: operations.length === 0 ? [] : [{ key, target: 'create', result: '=', than: createRevision }],",
+    fails: [
+      'Held, lost, given up > whileHeld asks for the claim also if it only reads, or has no operations',
+    ],
+  },
+  {
+    name: 'looks-up-conditions-in-a-plain-object',
+    find: '  const succeeded = request.compare.every((compare) =>\n    holds(compare, store.range(compare.key).kvs[0]),',
+    replace:
+      '  const seen: Record<string, KeyValue | undefined> = {};\n  const succeeded = request.compare.every((compare) =>\n    holds(compare, (seen[compare.key] ??= store.range(compare.key).kvs[0])),',
+    fails: ['Transactions > every condition looks at its own key'],
+  },
+  {
+    name: 'swallows-an-error-of-etcd',
+    find: 'const swap = compareAndSwap(etcd, key, current?.modRevision ?? 0, value);',
+    replace:
+      'let swap: Attempt;\n    try {\n      swap = compareAndSwap(etcd, key, current?.modRevision ?? 0, value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
+    fails: ['Read, change, write > after an error, update gives no revision unless it has written'],
+  },
+  {
+    name: 'swallows-an-error-of-the-change',
+    find: 'const value = change(current?.value);',
+    replace:
+      'let value: string;\n    try {\n      value = change(current?.value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
+    fails: ['Read, change, write > after an error, update gives no revision unless it has written'],
+  },
+  {
+    name: 'sorts-the-queue-by-revisions-as-texts',
+    find: 'const claims = foundIn(answer);',
+    replace:
+      'const claims = foundIn(answer).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
+    fails: ['The queue for a lock > revisions are numbers, not texts: 9 comes before 10'],
   },
 ];

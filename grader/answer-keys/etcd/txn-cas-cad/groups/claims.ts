@@ -68,6 +68,14 @@ export function testClaims(): void {
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
   });
 
+  it('whileHeld asks for the claim also if it only reads, or has no operations', () => {
+    const anna = claimOf('anna');
+    lost('anna');
+    const refused = { succeeded: false, responses: [] };
+    expect(whileHeld(server.etcd, anna, [get('report')]), 'rule 16').toMatchObject(refused);
+    expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(refused);
+  });
+
   it('a release is a single request', () => {
     const before = claimOf('anna');
     server.requests = 0;

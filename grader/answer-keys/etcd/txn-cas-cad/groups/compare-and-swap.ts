@@ -97,9 +97,11 @@ export function testCompareAndSwap(): void {
   });
 
   it('compareAndDelete deletes one key, not those that begin alike', () => {
-    for (const key of ['a', 'a/', 'ab']) server.store.put(key, 'mine');
+    for (const key of ['a', 'a/', 'a/b', 'ab']) server.store.put(key, 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine').succeeded).toBe(true);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['a/', 'ab']);
+    expect(keysOf(server.store), 'Keys afterwards').toEqual(['a/', 'a/b', 'ab']);
+    compareAndDelete(server.etcd, 'a/', 'mine');
+    expect(keysOf(server.store), 'Keys after the deletion of a/, rule 6').toEqual(['a/b', 'ab']);
   });
 
   it('compareAndDelete leaves a key that holds another value, and gives it', () => {

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire } from '#exercise/etcd/txn-cas-cad';
+import { attachCalls } from '#suite';
 import { all } from '../requests.ts';
 import { Server } from '../server.ts';
 
@@ -47,9 +48,22 @@ export function testLockQueue(): void {
   });
 
   it('a queue can be long', () => {
-    queued(...Array.from({ length: 12 }, (_, number) => `worker-${number}`));
-    const { waitFor } = acquire(server.etcd, 'jobs', 'anna');
-    expect(waitFor?.key, 'Key that anna watches, the 13th').toBe('jobs/worker-11');
+    attachCalls(() => [
+      'store.put("jobs/worker-0", ""), and the same up to worker-109',
+      'acquire(etcd, "jobs", "anna"), twice',
+    ]);
+    queued(...Array.from({ length: 110 }, (_, number) => `worker-${number}`));
+    for (const time of ['first', 'second']) {
+      const { waitFor } = acquire(server.etcd, 'jobs', 'anna');
+      const what = `Key that anna, the 111th, watches after her ${time} call, rule 14`;
+      expect(waitFor?.key, what).toBe('jobs/worker-109');
+    }
+  });
+
+  it('revisions are numbers, not texts: 9 comes before 10', () => {
+    for (let i = 0; i < 7; i++) server.store.put('other', 'x');
+    queued('anna');
+    expect(acquire(server.etcd, 'jobs', 'ben').held, 'held for ben, rule 13').toBe(false);
   });
 
   it('the order is that of coming, not that of names', () => {
@@ -141,6 +155,25 @@ export function testLockQueue(): void {
     const claim = acquire(server.etcd, 'jobs', `${pod}-y`);
     expect(claim.waitFor?.key, 'Key before that of the second Pod').toBe(`jobs/${pod}-x`);
     expect(acquire(server.etcd, 'jobs', 'ben').createRevision, 'Place of ben').toBe(8);
+  });
+
+  it('the name of an owner stays as it is', () => {
+    queued('system:node/web');
+    expect(acquire(server.etcd, 'jobs', 'system:node/Web'), 'rules 12 to 14').toEqual({
+      key: 'jobs/system:node/Web',
+      createRevision: 3,
+      held: false,
+      waitFor: { key: 'jobs/system:node/web', startRevision: 4 },
+    });
+  });
+
+  it('leases make no difference to who waits for whom', () => {
+    queued('anna');
+    const ben = acquire(server.etcd, 'jobs', 'ben', 7);
+    expect(ben.waitFor?.key, 'Key that ben watches; anna has no lease, rule 14').toBe('jobs/anna');
+    server.store.deleteRange('jobs/anna');
+    const cleo = acquire(server.etcd, 'jobs', 'cleo', 7);
+    expect(cleo.waitFor?.key, 'Key that cleo watches; ben has her lease, rule 14').toBe('jobs/ben');
   });
 
   it('the claim is attached to the lease, if there is one', () => {

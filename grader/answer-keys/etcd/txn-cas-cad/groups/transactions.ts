@@ -100,8 +100,8 @@ export function testTransactions(): void {
     ).toBe(false);
     store.put('web-2', 'x');
     expect(
-      txn(hidden, request({ compare: [absent('web')] })).succeeded,
-      'web does not exist, but web-2 does',
+      txn(hidden, request({ compare: [absent('web'), absent('constructor')] })).succeeded,
+      'web and constructor do not exist, but web-2 does',
     ).toBe(true);
   });
 
@@ -135,16 +135,13 @@ export function testTransactions(): void {
     ]);
   });
 
-  it('a request can have a hundred conditions and a hundred operations', () => {
-    const keys = Array.from({ length: 100 }, (_, index) => `key ${index}`);
-    const asked = request({
-      compare: keys.map(absent),
-      success: keys.map((key) => put(key)),
-      failure: [get('key 99')],
-    });
-    expect(txn(hidden, asked).responses.length, 'Responses').toBe(100);
-    expect(keysOf(store).length, 'How many keys are there afterwards?').toBe(100);
-    for (const key of keys.slice(0, 99)) hidden.deleteRange(key);
+  it('a request can have 128 conditions and 128 operations', () => {
+    const keys = Array.from({ length: 128 }, (_, index) => `key ${index}`);
+    const puts = request({ success: keys.map((key) => put(key)) });
+    expect(txn(hidden, puts).responses.length, 'Responses').toBe(128);
+    expect(keysOf(store).length, 'How many keys are there afterwards?').toBe(128);
+    for (const key of keys.slice(0, -1)) hidden.deleteRange(key);
+    const asked = request({ compare: keys.map(absent) });
     expect(txn(hidden, asked).succeeded, 'Only the last condition does not hold').toBe(false);
   });
 
@@ -203,6 +200,18 @@ export function testTransactions(): void {
     store.put('a', 'x');
     const asked = request({ success: [put('b'), { op: 'range', key: 'a', revision: 9 }] });
     expectRefusedWhole(asked, 'FutureRev', 'A transaction that puts b, then reads at revision 9,');
+  });
+
+  it('the last of many operations is checked like the first', () => {
+    const reads = Array.from({ length: 12 }, () => get('a'));
+    const asked = request({
+      success: [put('b'), ...reads, { op: 'range', key: 'a', revision: 9 }],
+    });
+    expectRefusedWhole(
+      asked,
+      'FutureRev',
+      'A transaction whose 14th operation reads at revision 9',
+    );
   });
 
   it('a range in the compacted past is refused before anything is written', () => {

@@ -1,3 +1,4 @@
+import { EtcdError } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import { acquire, update } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
@@ -27,6 +28,18 @@ export function testUpdate(): void {
   function updated(key: string, made: (value: string | undefined) => string): number {
     const change = (value: string | undefined) => made(value);
     return update(server.etcd, key, change);
+  }
+
+  /** The brief leaves open whether an error ends the update or leads to another attempt. */
+  function expectWrittenOrThrown(key: string, change: () => string, why: string): void {
+    try {
+      updated(key, change);
+    } catch (error) {
+      if (error instanceof EtcdError) return;
+      throw error;
+    }
+    const what = `Value of ${key}: ${why}, but update gave a revision, rule 9`;
+    expect(valueIn(server, key), what).toBe('new');
   }
 
   it('update writes what the change makes of the value, and gives the revision', () => {
@@ -78,6 +91,17 @@ export function testUpdate(): void {
     expect(valueIn(server, 'a'), 'Value of a, which others wrote 120 times').toBe('119+');
   });
 
+  it('after an error, update gives no revision unless it has written', () => {
+    const fail = (): never => {
+      throw new EtcdError('NoSpace');
+    };
+    server.meanwhile(nothing, fail);
+    expectWrittenOrThrown('a', () => 'new', 'etcd refused the first write');
+    let calls = 0;
+    const change = () => (calls++ === 0 ? fail() : 'new');
+    expectWrittenOrThrown('b', change, 'the first call of change threw');
+  });
+
   it('a value that came back is a change all the same', () => {
     server.store.put('a', 'x');
     const change = appending('+');
@@ -110,6 +134,14 @@ export function testUpdate(): void {
       'Revision at which a got its value; it was created at 2',
     ).toBe(3);
     expect(server.store.revision, "The store's revision afterwards").toBe(4);
+  });
+
+  it('a value that only looks like the old one is written', () => {
+    server.store.put('a', '1e3');
+    for (const value of ['1E3', '1E3\n', '1000']) {
+      updated('a', () => value);
+      expect(valueIn(server, 'a'), 'Value of a afterwards, rules 9 and 11').toBe(value);
+    }
   });
 
   it('an empty value is not a missing key', () => {
