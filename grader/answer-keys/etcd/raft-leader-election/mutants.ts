@@ -447,4 +447,74 @@ export const mutants: Mutant[] = [
     replace: "if (message.term > this.term && !(message.type === 'MsgAppResp' && message.reject))",
     fails: ['Terms > an answer with a newer term makes the node a follower of that term'],
   },
+  {
+    name: 'counts-votes-as-bits',
+    find: 'return this.#votes.size >',
+    replace: 'return new Set([...this.#votes].map((id) => 1 << id)).size >',
+    fails: ['Winning > a node with a long id is a node of its own'],
+  },
+  {
+    name: 'cuts-its-vote-to-32-bits',
+    find: '      this.vote = from;',
+    replace: '      this.vote = from | 0;',
+    fails: ['Votes > a vote for a node with a long id is kept as it is, also after a restart'],
+  },
+  {
+    name: 'cuts-a-saved-vote-to-32-bits',
+    find: 'config.hardState?.vote ?? 0',
+    replace: '(config.hardState?.vote ?? 0) | 0',
+    fails: ['Votes > a vote for a node with a long id is kept as it is, also after a restart'],
+  },
+  {
+    name: 'tells-the-longest-log-that-it-ever-had',
+    find: "    return this.#toOthers({ type: 'MsgVote', index: log.lastIndex, logTerm: log.lastTerm });\n  }\n",
+    replace:
+      "    this.#longest = Math.max(this.#longest, log.lastIndex);\n    return this.#toOthers({ type: 'MsgVote', index: this.#longest, logTerm: log.lastTerm });\n  }\n  #longest = 0;\n",
+    fails: ['Waiting for a leader > the request tells where the log ends at that moment'],
+  },
+  {
+    name: 'limits-the-ticks-between-heartbeats',
+    find: 'this.#waited < this.config.heartbeatTick',
+    replace: 'this.#waited < Math.min(this.config.heartbeatTick, 5)',
+    fails: [
+      'Leading and following > heartbeatTick can be large, and more than half of electionTick',
+    ],
+  },
+  {
+    name: 'steps-down-after-100-ticks',
+    find: '  tick(): Message[] {\n',
+    replace:
+      "  #led = 0;\n  tick(): Message[] {\n    if (this.role === 'leader' && ++this.#led > 100) this.role = 'follower';\n",
+    fails: ['Leading and following > a leader stays leader, however long nobody answers'],
+  },
+  {
+    name: 'does-not-follow-a-leader-that-is-ahead',
+    find: "      case 'MsgApp':\n      case 'MsgHeartbeat':\n",
+    replace:
+      "      case 'MsgApp':\n        return message.index > this.config.log.lastIndex ? [] : this.#follow(message.from);\n      case 'MsgHeartbeat':\n",
+    fails: [
+      'Leading and following > a follower learns from a MsgApp who leads, and answers nothing',
+    ],
+  },
+  {
+    name: 'looks-at-its-log-only-for-the-first-request',
+    find: '  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    const granted = free && isUpToDate(request, this.config.log);',
+    replace:
+      '  #end?: LogEnd;\n  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    this.#end ??= { lastIndex: this.config.log.lastIndex, lastTerm: this.config.log.lastTerm };\n    const granted = free && isUpToDate(request, this.#end);',
+    fails: ['Votes > a node looks at its own log as it is when the request arrives'],
+  },
+  {
+    name: 'gives-up-after-100-elections',
+    find: '  #campaign(): Message[] {\n',
+    replace:
+      '  #elections = 0;\n  #campaign(): Message[] {\n    if (++this.#elections > 100) return [];\n',
+    fails: ['Winning > a candidate never gives up'],
+  },
+  {
+    name: 'ignores-a-term-that-is-far-ahead',
+    find: '    if (message.term > this.term) this',
+    replace:
+      '    if (message.term > this.term + 100) return [];\n    if (message.term > this.term) this',
+    fails: ['Terms > a node that was away for many terms goes to the present one'],
+  },
 ];

@@ -138,8 +138,10 @@ export function heartbeat(from: number, term: number): Message {
   return { type: 'MsgHeartbeat', from, to: 1, term, commit: 0 };
 }
 
+/** Its leader is ahead of the node's log, which makes no difference to the election. */
 export function append(from: number, term: number): Message {
-  return { type: 'MsgApp', from, to: 1, term, index: 0, logTerm: 0, entries: [], commit: 0 };
+  const entries = [{ index: 8, term, data: 'x' }];
+  return { type: 'MsgApp', from, to: 1, term, index: 7, logTerm: term, entries, commit: 7 };
 }
 
 /** The other answers that can arrive; an election learns nothing from them but the term. */

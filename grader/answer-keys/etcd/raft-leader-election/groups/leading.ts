@@ -10,6 +10,7 @@ import {
   heartbeat,
   heartbeatTick,
   leader,
+  nodeAfter,
   pass,
   patience,
   voteRequest,
@@ -44,9 +45,16 @@ export function leading(): void {
 
   it('a leader stays leader, however long nobody answers', () => {
     const node = leader();
-    const gave = give(node, ...pass(3 * patience)).flat();
-    expect(kindsOf(gave), 'What a leader sends in 27 ticks').toEqual(['MsgHeartbeat of term 1']);
-    expectStanding(node, { role: 'leader', term: 1 }, 'After 27 ticks');
+    const gave = give(node, ...pass(120)).flat();
+    expect(kindsOf(gave), 'What a leader sends in 120 ticks').toEqual(['MsgHeartbeat of term 1']);
+    expectStanding(node, { role: 'leader', term: 1 }, 'After 120 ticks');
+  });
+
+  it('heartbeatTick can be large, and more than half of electionTick', () => {
+    const node = nodeAfter({ electionTick: 20, heartbeatTick: 12 }, ...pass(39), granted(2, 1));
+    const what =
+      'Ticks at which a new leader sent anything, of its first 25 (heartbeatTick is 12), rule 11';
+    expect(ticksOf(give(node, ...pass(25))), what).toEqual([12, 24]);
   });
 
   it.each(signs)('a follower learns from a %s who leads, and answers nothing', (_, sign) => {

@@ -150,6 +150,12 @@ export function terms(): void {
     expectStanding(node, next, 'After its election timeout');
   });
 
+  it('a node that was away for many terms goes to the present one', () => {
+    const node = follower({}, heartbeat(2, 5_000_000));
+    const what = 'A node of term 1 after a heartbeat of term 5000000, rule 13';
+    expectStanding(node, { term: 5_000_000, leader: 2 }, what);
+  });
+
   it('a follower answers random messages by the rules', () => {
     fc.assert(fc.property(casesOf(history, 60), expectModels), { numRuns: 1 });
   });

@@ -108,6 +108,10 @@ export function votes(): void {
       'The own log was empty when the node started, and ends with entry 4 of term 3. Asked with';
     expect(node.step(voteRequest(2, 5)), `${what} an empty log`).toEqual([answer(2, 5, true)]);
     expect(node.step(voteRequest(3, 5, mine)), `${what} the same`).toEqual([answer(3, 5, false)]);
+    log.end = { lastIndex: 5, lastTerm: 5 };
+    const late =
+      'The own log has grown to entry 5 of term 5. Asked again with entry 4 of term 3, rule 4';
+    expect(node.step(voteRequest(3, 5, mine)), late).toEqual([answer(3, 5, true)]);
   });
 
   it('a node that has refused a log that is behind can still vote for another', () => {
@@ -124,6 +128,15 @@ export function votes(): void {
     const what = 'Before the restart it voted for node 3. Its answer now to node';
     expect(again.step(voteRequest(2, 1)), `${what} 2`).toEqual([answer(2, 1, true)]);
     expect(again.step(voteRequest(3, 1)), `${what} 3`).toEqual([answer(3, 1, false)]);
+  });
+
+  it('a vote for a node with a long id is kept as it is, also after a restart', () => {
+    const long = 2 ** 32 + 2;
+    const voters = [1, 2, long];
+    const { term, vote } = standing(follower({ voters }, voteRequest(long, 1)));
+    expect(vote, 'The vote, rule 4').toBe(long);
+    const again = start({ voters, hardState: { term, vote } });
+    expectStanding(again, { vote: long }, 'After a restart, rule 1');
   });
 
   it('a candidate that was stopped is a follower after that, and keeps the vote for itself', () => {

@@ -65,6 +65,11 @@ export function waiting(): void {
       give(node, ...pass(patience)).flat()[0],
       'The log was empty when the node started, and ended with entry 9 of term 2 when it asked',
     ).toMatchObject({ type: 'MsgVote', index: 9, logTerm: 2 });
+    log.end = { lastIndex: 7, lastTerm: 3 };
+    expect(
+      give(node, ...pass(patience)).flat()[0],
+      'Before its next election, the log became shorter: it ends with entry 7 of term 3, rule 2',
+    ).toMatchObject({ type: 'MsgVote', index: 7, logTerm: 3 });
   });
 
   it('the timeout is a number of ticks from electionTick up to, not including, twice as many', () => {

@@ -6,6 +6,7 @@ import {
   follower,
   give,
   granted,
+  nodeAfter,
   otherAnswers,
   pass,
   patience,
@@ -107,6 +108,12 @@ export function winning(): void {
     expect(beats, 'Its first heartbeats').toMatchObject([{ to: 4 }, { to: 30 }]);
   });
 
+  it('a node with a long id is a node of its own', () => {
+    const long = 2 ** 32 + 1;
+    const node = candidate({ voters: [1, 2, long] }, granted(long, 1));
+    expect(node.role, `Role of node 1 of three after the vote of ${long}, rule 7`).toBe('leader');
+  });
+
   it('votes of an earlier election do not count in the next', () => {
     const node = candidate({ voters: votersOf(5) }, granted(2, 1), ...pass(patience));
     const { term } = standing(node);
@@ -145,6 +152,12 @@ export function winning(): void {
       'MsgVote of term 2',
     ]);
     expectStanding(node, { role: 'candidate', term: 2 }, 'After the second timeout');
+  });
+
+  it('a candidate never gives up', () => {
+    const node = nodeAfter({ electionTick: 1 }, ...pass(120));
+    const what = 'After 120 ticks with electionTick 1, where each timeout is one tick, rule 9';
+    expectStanding(node, { role: 'candidate', term: 120 }, what);
   });
 
   it('a node that is alone elects itself, and has nobody to tell', () => {
