@@ -329,14 +329,6 @@ export const mutants: Mutant[] = [
     ],
   },
   {
-    name: 'puts-the-previous-value-into-the-event-it-was-handed',
-    find: 'return prevKv ? { ...event, prevKv } : event;',
-    replace: 'return prevKv ? Object.assign(event, { prevKv }) : event;',
-    fails: [],
-    equivalent:
-      'events cross the boundary as copies, new ones for each call, so no other watcher gets the changed one',
-  },
-  {
     name: 'ends-nobody-at-the-compacted-revision-itself',
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next < compactRevision',
@@ -384,5 +376,76 @@ export const mutants: Mutant[] = [
     replace:
       "    const isFirst = !('drained' in watcher);\n    Object.assign(watcher, { drained: true });\n    if (isFirst && watcher.next <= compactRevision) {",
     fails: ['The end of a watcher > a watcher that has drained can be too late the next time'],
+  },
+  {
+    name: 'ends-a-watcher-that-is-far-behind',
+    find: 'if (watcher.next <= compactRevision)',
+    replace: 'if (watcher.next <= compactRevision || revision - watcher.next > 1000)',
+    fails: ['The end of a watcher > a watcher that was away for long gets all that it missed'],
+  },
+  {
+    name: 'compares-its-position-as-text',
+    find: 'Math.max(watcher.next, revision + 1)',
+    replace: 'String(watcher.next) > String(revision + 1) ? watcher.next : revision + 1',
+    fails: ['Replaying the past > a startRevision can be far in the future'],
+  },
+  {
+    name: 'takes-a-far-start-for-now',
+    find: 'options.startRevision || this.#history.revision + 1',
+    replace:
+      '(options.startRevision! <= this.#history.revision + 100 && options.startRevision) || this.#history.revision + 1',
+    fails: ['Replaying the past > a startRevision can be far in the future'],
+  },
+  {
+    name: 'shares-its-watchers-with-other-hubs',
+    find: '  readonly #watchers = new Map<number, Watcher>();',
+    replace:
+      '  static readonly #all = new Map<number, Watcher>();\n  readonly #watchers = WatchHub.#all;',
+    fails: ['Watching what comes > each hub has its own watchers'],
+  },
+  {
+    name: 'keeps-its-position-in-the-options',
+    find: 'this.#watchers.set(id, { key, options, next });',
+    replace: 'this.#watchers.set(id, Object.assign(options, { key, options, next }));',
+    fails: ['Watching what comes > two watchers can be made with the same object of options'],
+  },
+  {
+    name: 'writes-prev-kv-into-the-event-of-the-store',
+    find: '{ ...event, prevKv }',
+    replace: 'Object.assign(event, { prevKv })',
+    fails: [
+      'Filters and previous values > prevKv is only for its watcher, even if changes gives the same objects each time',
+    ],
+  },
+  {
+    name: 'compares-the-compaction-as-text',
+    find: 'watcher.next <= compactRevision',
+    replace: 'String(watcher.next) <= String(compactRevision)',
+    fails: ['The end of a watcher > a startRevision in the future is in time'],
+  },
+  {
+    name: 'remembers-the-cancel-of-an-unknown-id',
+    find: '    this.#watchers.delete(watchId);\n  }\n\n  #readNews({ key, options, next }: Watcher): KeyValueEvent[] {\n',
+    replace:
+      '    this.#watchers.delete(watchId);\n    this.#ended.add(watchId);\n  }\n  #ended = new Set<number>();\n\n  #readNews(watcher: Watcher): KeyValueEvent[] {\n    if ([...this.#ended].some((id) => this.#watchers.get(id) === watcher)) return [];\n    const { key, options, next } = watcher;\n',
+    fails: [
+      'The end of a watcher > a cancel of an id that no watcher has yet does not end a later watcher',
+    ],
+  },
+  {
+    name: 'keeps-previous-values-by-key-and-revision-in-one-text',
+    find: '  #addPrevious(event: KeyValueEvent): KeyValueEvent {\n    const { key, modRevision } = event.kv;\n    const [prevKv] = this.#history.range(key, { revision: modRevision - 1 }).kvs;\n',
+    replace:
+      "  #previous = new Map<string, KeyValueEvent['prevKv']>();\n  #addPrevious(event: KeyValueEvent): KeyValueEvent {\n    const { key, modRevision } = event.kv;\n    const id = key + modRevision;\n    if (!this.#previous.has(id)) this.#previous.set(id, this.#history.range(key, { revision: modRevision - 1 }).kvs[0]);\n    const prevKv = this.#previous.get(id);\n",
+    fails: [
+      'Filters and previous values > the key web1 at revision 3 is not the key web at revision 13',
+    ],
+  },
+  {
+    name: 'ends-a-watcher-after-100-empty-drains',
+    find: '    return events.length === 0',
+    replace:
+      '    const counted = watcher as { empty?: number };\n    counted.empty = events.length > 0 ? 0 : (counted.empty ?? 0) + 1;\n    if (counted.empty > 100) this.cancel(watchId);\n    return events.length === 0',
+    fails: ['The end of a watcher > a watcher goes on, however often it drains without an event'],
   },
 ];

@@ -4,7 +4,7 @@ import type { ChangeHistory, KeyValueEvent, RangeOptions, RangeResponse } from '
  * A store as a hub may see it: what does not belong to the contract stays on this side of the boundary.
  *
  * Whether a hub changes events that it was handed cannot be seen from here: they cross as copies, a new one for each
- * call, so that neither the store nor another watcher ever meets a changed one. The kit's etcd.ts forbids it all the same.
+ * call, so that neither the store nor another watcher ever meets a changed one. groups/run-beside-hub.ts looks for that.
  */
 export class StoreWindow implements ChangeHistory {
   readonly #store: ChangeHistory;

@@ -4,6 +4,11 @@ import { checkCancel, checkInTime, checkTooLate } from './groups/end-watchers.ts
 import { checkAnyHistory } from './groups/follow-any-history.ts';
 import { checkLargeStores } from './groups/follow-large-stores.ts';
 import { checkReplay } from './groups/replay-past.ts';
+import {
+  checkLongSilence,
+  checkSharedEvents,
+  checkSharedOptions,
+} from './groups/run-beside-hub.ts';
 import { checkStories } from './groups/tell-stories.ts';
 import { checkFilters, checkPreviousValues } from './groups/use-options.ts';
 import { checkManyWatchers, checkNews, checkWholeRevisions } from './groups/watch-changes.ts';
@@ -12,15 +17,18 @@ describe('Watching what comes', () => {
   checkNews();
   checkWholeRevisions();
   checkManyWatchers();
+  checkSharedOptions();
 });
 describe('Replaying the past', checkReplay);
 describe('Filters and previous values', () => {
   checkFilters();
   checkPreviousValues();
+  checkSharedEvents();
 });
 describe('The end of a watcher', () => {
   checkTooLate();
   checkInTime();
+  checkLongSilence();
   checkCancel();
   checkLargeStores();
   checkAnyHistory();

@@ -128,6 +128,8 @@ export function checkInTime(): void {
     putTimes(store, 'a', 3);
     store.compact(3);
     expectNoNews(hub.drain(id), 'At revision 4, with startRevision 6');
+    const later = hub.watch('a', { startRevision: 10 });
+    expectNoNews(hub.drain(later), 'With startRevision 10, compacted at 3, rule 12');
     putTimes(store, 'a', 2);
     expectNews(hub, id, ['PUT a=2 at 6'], 'At revision 6, with startRevision 6');
   });
@@ -156,6 +158,14 @@ export function checkCancel(): void {
     hub.cancel(id);
     hub.cancel(id);
     expectSilence(hub.drain(id), 'After two calls of cancel, rule 11');
+  });
+
+  it('a cancel of an id that no watcher has yet does not end a later watcher', () => {
+    const { hub, store } = makeHub();
+    hub.cancel(hub.watch('a') + 1);
+    const id = hub.watch('a');
+    store.put('a', 'x');
+    expectNews(hub, id, ['PUT a=x at 2'], 'The watcher that began after the cancel, rule 11');
   });
 
   it('a new watcher never has the id of one that has ended', () => {

@@ -4,7 +4,7 @@ import { attachCalls, batch, shown } from '#suite';
 import { age, OldStore } from '../../mvcc-store/old-store.ts';
 import { allEvents, expectTold, lineWithPrevious } from '../expectations.ts';
 import { StoreWindow } from '../store-window.ts';
-import { expectNews, makeHub } from './make-hub.ts';
+import { expectNews, makeHub, putTimes, writeTogether } from './make-hub.ts';
 
 export function checkLargeStores(): void {
   it('a store that has lived for long has large revisions', () => {
@@ -52,11 +52,14 @@ export function checkLargeStores(): void {
   });
 
   it('a watcher that was away for long gets all that it missed', () => {
-    const { hub, store } = makeHub();
+    const { hub, store, hidden } = makeHub();
+    attachCalls(() => [
+      'watchHub.watch("a")',
+      'store.put("a", ...), 1,101 times, in 1,052 revisions',
+    ]);
     const id = hub.watch('a');
-    const txn = store.write();
-    for (let i = 0; i < 1100; i++) txn.put('a', String(i));
-    txn.end();
+    putTimes(hidden, 'a', 1050);
+    writeTogether(hidden, ...Array(50).fill(['a', 'x']));
     store.put('a', 'last');
     const events = allEvents(hub.drain(id));
     expect(events.length, 'How many events has the watcher got? Rule 2').toBe(1101);

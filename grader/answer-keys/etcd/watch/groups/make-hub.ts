@@ -11,7 +11,7 @@ export function makeHub() {
   const window = new StoreWindow(hidden);
   const hub = new WatchHub(window);
   shown(window, 'store', hub);
-  return { hub, store: shown(hidden, 'store', hub) };
+  return { hub, hidden, store: shown(hidden, 'store', hub) };
 }
 
 /** As the options of a watcher: every key from its key on. */

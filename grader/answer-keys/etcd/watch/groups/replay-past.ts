@@ -51,6 +51,15 @@ export function checkReplay(): void {
     expectNews(hub, id, ['PUT a=z at 5'], 'At revision 5, with startRevision 5, rule 7');
   });
 
+  it('a startRevision can be far in the future', () => {
+    const { hub, store } = makeHub();
+    const id = hub.watch('a', { startRevision: 1_000_000 });
+    for (const value of ['x', 'y']) {
+      const { revision } = store.put('a', value);
+      expectNoNews(hub.drain(id), `At revision ${revision}, with startRevision 1000000, rule 7`);
+    }
+  });
+
   it('a startRevision in the future holds, if the first drain comes after it', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 4 });

@@ -94,6 +94,18 @@ export function checkPreviousValues(): void {
     expect(event?.prevKv, 'prevKv of the deletion, rule 9').toMatchObject({ key: 'a', value: '' });
   });
 
+  it('the key web1 at revision 3 is not the key web at revision 13', () => {
+    const { hub, store, hidden } = makeHub();
+    store.put('web1', 'x');
+    const id = hub.watch('web', { ...all, prevKv: true });
+    store.put('web1', 'y');
+    putTimes(hidden, 'other', 8);
+    store.put('web', 'v');
+    store.put('web', 'w');
+    const news = ['PUT web1=y at 3, was x of 2', 'PUT web=v at 12', 'PUT web=w at 13, was v of 12'];
+    expectPrevious(hub, id, news, 'The revisions 4 to 11 changed another key, rule 9');
+  });
+
   it('the revision before an event can be the compacted one', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 3);

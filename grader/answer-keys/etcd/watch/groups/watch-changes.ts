@@ -119,6 +119,14 @@ export function checkManyWatchers(): void {
     expectNews(hub, slow, news, 'The second watcher, which drains for the first time, rule 3');
   });
 
+  it('each hub has its own watchers', () => {
+    const { hub, store } = makeHub();
+    const id = hub.watch('a');
+    makeHub().hub.watch('b');
+    store.put('a', 'x');
+    expectNews(hub, id, ['PUT a=x at 2'], 'The watcher of the first hub, rule 2');
+  });
+
   it('a watcher can watch a key of any name', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('__proto__');

@@ -1,0 +1,84 @@
+// Objects cross the boundary as copies. These tests run beside the hub, where two calls can meet the same object,
+// and where many calls cost no crossing.
+import type { ChangeHistory, KeyValueEvent } from 'course/kit';
+import { it } from 'vitest';
+import { WatchHub } from '#exercise/etcd/watch';
+import { attachCalls, runBeside } from '#suite';
+import { expectTold, lineWithPrevious } from '../expectations.ts';
+import { expectNews, makeHub } from './make-hub.ts';
+
+export function checkSharedOptions(): void {
+  it('two watchers can be made with the same object of options', () => {
+    const { hub, store } = makeHub();
+    attachCalls(() => [
+      'const options = { rangeEnd: "c" }',
+      'watchHub.watch("a", options), twice',
+      'store.put("a", "x")',
+      'watchHub.drain, for the first watcher and then for the second',
+    ]);
+    const [first, second] = runBeside(hub, watchTwice, hub);
+    store.put('a', 'x');
+    expectNews(hub, first, ['PUT a=x at 2'], 'The first watcher, rule 2');
+    expectNews(hub, second, ['PUT a=x at 2'], 'The second watcher, rule 3');
+  });
+}
+
+export function checkSharedEvents(): void {
+  it('prevKv is only for its watcher, even if changes gives the same objects each time', () => {
+    const hub = new WatchHub(runBeside(WatchHub, makeHistory));
+    attachCalls(() => [
+      'store.put("a", "x"), store.put("a", "y"); this store keeps the events that it gives',
+      'watchHub.watch("a", { startRevision: 3, prevKv: true }), and its drain',
+      'watchHub.watch("a", { startRevision: 3 }), and its drain',
+    ]);
+    hub.drain(hub.watch('a', { startRevision: 3, prevKv: true }));
+    const told = hub.drain(hub.watch('a', { startRevision: 3 }));
+    expectTold(told, ['PUT a=y at 3'], 'The second watcher, rules 3 and 9', lineWithPrevious);
+  });
+}
+
+export function checkLongSilence(): void {
+  it('a watcher goes on, however often it drains without an event', () => {
+    const history = runBeside(WatchHub, makeHistory);
+    const hub = new WatchHub(history);
+    attachCalls(() => [
+      'store.put("a", "x")',
+      'watchHub.watch("a"), and 1,100 drains',
+      'store.put("a", "y")',
+      'watchHub.drain',
+    ]);
+    const id = runBeside(hub, watchInSilence, hub, history);
+    expectNews(hub, id, ['PUT a=y at 3'], 'After 1,100 drains without an event, rules 2 and 13');
+  });
+}
+
+function watchInSilence(hub: WatchHub, history: { revision: number }): number {
+  history.revision = 2;
+  const id = hub.watch('a');
+  for (let i = 0; i < 1100; i++) hub.drain(id);
+  history.revision = 3;
+  return id;
+}
+
+function watchTwice(hub: WatchHub): [number, number] {
+  const options = { rangeEnd: 'c' };
+  return [hub.watch('a', options), hub.watch('a', options)];
+}
+
+/** The history of a=x at 2 and a=y at 3. With a lower `revision`, the later changes are still to come. */
+function makeHistory(): ChangeHistory {
+  const x = { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 0 };
+  const y = { ...x, value: 'y', modRevision: 3, version: 2 };
+  const events = [x, y].map((kv): KeyValueEvent => ({ type: 'PUT', kv }));
+  return {
+    revision: 3,
+    compactRevision: 0,
+    changes(from) {
+      return events.slice(0, this.revision - 1).filter(({ kv }) => kv.modRevision >= from);
+    },
+    range: (_key, options) => {
+      const kvs = [x, y].filter((kv) => kv.modRevision === (options?.revision || 3));
+      return { revision: 3, kvs, count: kvs.length, more: false };
+    },
+  };
+}
