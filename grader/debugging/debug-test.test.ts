@@ -13,7 +13,7 @@ import { DevtoolsClient } from './testing/devtools-client.ts';
 const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const reference = readFileSync(join(exercise.answerKey, 'reference.ts'), 'utf8');
 const plainTest =
-  'Revisions and versions > an empty store is at revision 1, and each put makes the next revision';
+  'Revisions and versions > an empty store is at revision 1, and each put makes the next revision (rule 1)';
 const randomTest = 'Reading the changes > any calls give what a full copy of every revision gives';
 const urlRegex = 'mvcc-store\\.ts$';
 const root = mkdtempSync(join(tmpdir(), 'course-debug-'));

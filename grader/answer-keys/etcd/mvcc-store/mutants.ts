@@ -9,7 +9,7 @@ export const mutants: Mutant[] = [
     find: '#revision = 1;',
     replace: '#revision = 0;',
     fails: [
-      'Revisions and versions > an empty store is at revision 1, and each put makes the next revision',
+      'Revisions and versions > an empty store is at revision 1, and each put makes the next revision (rule 1)',
     ],
   },
   {
@@ -18,7 +18,7 @@ export const mutants: Mutant[] = [
     replace:
       '    if (previous?.value === value) return { revision: this.#revision };\n    const revision = this.#nextRevision();\n    this.#history.push({',
     fails: [
-      'Revisions and versions > a further put raises modRevision and version and leaves createRevision, even with the same value',
+      'Revisions and versions > a further put raises modRevision and version and leaves createRevision, even with the same value (rule 2)',
     ],
   },
   {
@@ -26,22 +26,22 @@ export const mutants: Mutant[] = [
     find: 'createRevision: previous?.createRevision ?? revision',
     replace: 'createRevision: revision',
     fails: [
-      'Revisions and versions > a further put raises modRevision and version and leaves createRevision, even with the same value',
-      'Reading the past > a key reads as it was at each revision',
+      'Revisions and versions > a further put raises modRevision and version and leaves createRevision, even with the same value (rule 2)',
+      'Reading the past > a key reads as it was at each revision (rule 5)',
     ],
   },
   {
     name: 'keeps-the-lease-of-an-earlier-put',
     find: 'lease: options.lease ?? 0',
     replace: 'lease: options.lease ?? previous?.lease ?? 0',
-    fails: ['Revisions and versions > a key has the lease of its last put, or none'],
+    fails: ['Revisions and versions > a key has the lease of its last put, or none (rule 2)'],
   },
   {
     name: 'gives-the-replaced-version-unasked',
     find: '...(options.prevKv && previous && { prevKv: previous })',
     replace: '...(previous && { prevKv: previous })',
     fails: [
-      'Revisions and versions > put gives the key-value that it replaced, when asked to and when there was one',
+      'Revisions and versions > put gives the key-value that it replaced, when asked to and when there was one (rule 3)',
     ],
   },
   {
@@ -49,7 +49,7 @@ export const mutants: Mutant[] = [
     find: '...(options.prevKv && previous && { prevKv: previous })',
     replace: '...(options.prevKv && previous && previous.value !== value && { prevKv: previous })',
     fails: [
-      'Revisions and versions > put gives the key-value that it replaced, when asked to and when there was one',
+      'Revisions and versions > put gives the key-value that it replaced, when asked to and when there was one (rule 3)',
     ],
   },
   {
@@ -57,14 +57,14 @@ export const mutants: Mutant[] = [
     find: 'const previous = this.#at(key, this.#revision);',
     replace:
       "const found = this.#at(key, this.#revision);\n    const previous = found?.value === '' ? undefined : found;",
-    fails: ['Revisions and versions > an empty value is a value'],
+    fails: ['Revisions and versions > an empty value is a value (rule 4)'],
   },
   {
     name: 'makes-a-revision-before-it-refuses',
     find: "    if (key === '') throw new EtcdError('EmptyKey');\n    const previous = this.#at(key, this.#revision);\n    const revision = this.#nextRevision();",
     replace:
       "    const previous = this.#at(key, this.#revision);\n    const revision = this.#nextRevision();\n    if (key === '') throw new EtcdError('EmptyKey');",
-    fails: ['Revisions and versions > put refuses an empty key and makes no revision'],
+    fails: ['Revisions and versions > put refuses an empty key and makes no revision (rule 4)'],
   },
   {
     name: 'finds-keys-that-begin-alike',
@@ -79,59 +79,63 @@ export const mutants: Mutant[] = [
     find: '    const revision = this.#nextRevision();\n    this.#history.push({',
     replace:
       '    this.#revision += 1;\n    const revision = this.#revision;\n    this.#history.push({',
-    fails: ['Revisions and versions > the puts of one write share one revision'],
+    fails: ['Revisions and versions > the puts of one write share one revision (rule 1)'],
   },
   {
     name: 'changes-what-it-keeps',
     find: '    this.#history.push({\n      key,',
     replace:
       '    if (previous) Object.assign(previous, { value });\n    this.#history.push({\n      key,',
-    fails: ['Reading the past > a key reads as it was at each revision'],
+    fails: ['Reading the past > a key reads as it was at each revision (rule 5)'],
   },
   {
     name: 'reads-only-the-present',
     find: ' && change.modRevision <= revision',
     replace: '',
-    fails: ['Reading the past > a key reads as it was at each revision'],
+    fails: ['Reading the past > a key reads as it was at each revision (rule 5)'],
   },
   {
     name: 'reads-what-was-one-revision-earlier',
     find: 'change.modRevision <= revision',
     replace: 'change.modRevision < revision',
-    fails: ['Reading the past > a key reads as it was at each revision'],
+    fails: ['Reading the past > a key reads as it was at each revision (rule 5)'],
   },
   {
     name: 'tells-the-revision-that-was-read',
     find: 'answerRange(found, options, this.#revision)',
     replace: 'answerRange(found, options, revision)',
-    fails: ['Reading the past > a range of keys reads as it was, and tells the revision of today'],
+    fails: [
+      'Reading the past > a range of keys reads as it was, and tells the revision of today (rule 5)',
+    ],
   },
   {
     name: 'reads-the-future-as-the-present',
     find: "    if (revision > this.#revision) throw new EtcdError('FutureRev');\n    if (revision < this",
     replace: '    if (revision < this',
-    fails: ['Reading the past > a revision that the store has not reached is refused'],
+    fails: ['Reading the past > a revision that the store has not reached is refused (rule 6)'],
   },
   {
     name: 'makes-a-revision-when-nothing-was-deleted',
     find: 'if (kvs.length > 0) {',
     replace: 'if (kvs.length >= 0) {',
-    fails: ['Deleting > deleting what does not exist makes no new revision'],
+    fails: ['Deleting > deleting what does not exist makes no new revision (rule 7)'],
   },
   {
     name: 'makes-a-revision-for-each-key-of-a-range-delete',
     find: `const revision = this.#nextRevision();\n      ${remember}`,
     replace: 'for (const kv of kvs) this.#history.push(deletion(kv.key, this.#nextRevision()));',
     fails: [
-      'Deleting > deleteRange deletes what range finds, and all of it shares one revision',
-      'Reading the changes > a deletion tells its key and its revision, and nothing else',
+      'Deleting > deleteRange deletes what range finds, and all of it shares one revision (rule 7)',
+      'Reading the changes > a deletion tells its key and its revision, and nothing else (rule 13)',
     ],
   },
   {
     name: 'deletes-only-the-first-key',
     find: 'this.range(key, { rangeEnd: options.rangeEnd })',
     replace: 'this.range(key)',
-    fails: ['Deleting > deleteRange deletes what range finds, and all of it shares one revision'],
+    fails: [
+      'Deleting > deleteRange deletes what range finds, and all of it shares one revision (rule 7)',
+    ],
   },
   {
     name: 'removes-a-key-from-the-past-too',
@@ -139,8 +143,8 @@ export const mutants: Mutant[] = [
     replace:
       'this.#history = this.#history.filter((kv) => !kvs.some((gone) => gone.key === kv.key));',
     fails: [
-      'Deleting > a key is gone at the revision of its deletion and there one revision earlier',
-      'Deleting > what was deleted by mistake is put back from the past',
+      'Deleting > a key is gone at the revision of its deletion and there one revision earlier (rule 8)',
+      'Deleting > what was deleted by mistake is put back from the past (rule 8)',
     ],
   },
   {
@@ -148,8 +152,8 @@ export const mutants: Mutant[] = [
     find: 'return last?.version === 0 ? undefined : last;',
     replace: 'return last;',
     fails: [
-      'Deleting > a deletion makes one new revision and the key is gone',
-      'Deleting > a key is gone at the revision of its deletion and there one revision earlier',
+      'Deleting > a deletion makes one new revision and the key is gone (rule 7)',
+      'Deleting > a key is gone at the revision of its deletion and there one revision earlier (rule 8)',
     ],
   },
   {
@@ -157,14 +161,14 @@ export const mutants: Mutant[] = [
     find: '(change) => change.key === key && change.modRevision <= revision',
     replace:
       '(change) => change.key === key && change.version > 0 && change.modRevision <= revision',
-    fails: ['Deleting > a deletion makes one new revision and the key is gone'],
+    fails: ['Deleting > a deletion makes one new revision and the key is gone (rule 7)'],
   },
   {
     name: 'refuses-the-compacted-revision-itself',
     find: 'if (revision < this.#compactRevision)',
     replace: 'if (revision <= this.#compactRevision)',
     fails: [
-      'Compaction > what lies before the compacted revision can no longer be read, the rest can',
+      'Compaction > what lies before the compacted revision can no longer be read, the rest can (rule 10)',
     ],
   },
   {
@@ -172,21 +176,23 @@ export const mutants: Mutant[] = [
     find: ' || change === this.#at(change.key, revision)',
     replace: '',
     fails: [
-      'Compaction > a key that has not changed for long stays, with its version and createRevision',
+      'Compaction > a key that has not changed for long stays, with its version and createRevision (rule 12)',
     ],
   },
   {
     name: 'keeps-only-what-exists-now',
     find: 'change === this.#at(change.key, revision)',
     replace: 'change === this.#at(change.key, this.#revision)',
-    fails: ['Compaction > a key that is deleted later can still be read at the compacted revision'],
+    fails: [
+      'Compaction > a key that is deleted later can still be read at the compacted revision (rule 12)',
+    ],
   },
   {
     name: 'hides-the-past-but-keeps-it',
     find: 'this.#history = this.#history.filter(',
     replace: 'this.#history.filter(',
     fails: [
-      'Compaction > each key keeps one change up to the compacted revision, none if that is a deletion, and all after it',
+      'Compaction > each key keeps one change up to the compacted revision, none if that is a deletion, and all after it (rule 12)',
     ],
   },
   {
@@ -195,28 +201,32 @@ export const mutants: Mutant[] = [
     replace:
       'change === this.#history.findLast((kv) => kv.key === change.key && kv.modRevision <= revision)',
     fails: [
-      'Compaction > each key keeps one change up to the compacted revision, none if that is a deletion, and all after it',
+      'Compaction > each key keeps one change up to the compacted revision, none if that is a deletion, and all after it (rule 12)',
     ],
   },
   {
     name: 'keeps-all-changes-that-share-a-revision',
     find: 'change === this.#at(change.key, revision)',
     replace: 'change.modRevision === this.#at(change.key, revision)?.modRevision',
-    fails: ['Compaction > of several changes that one write made to a key, the last one is kept'],
+    fails: [
+      'Compaction > of several changes that one write made to a key, the last one is kept (rule 12)',
+    ],
   },
   {
     name: 'compacts-the-same-revision-twice',
     find: 'if (revision <= this.#compactRevision)',
     replace: 'if (revision < this.#compactRevision)',
-    fails: ['Compaction > what is compacted already, or has not happened yet, cannot be compacted'],
+    fails: [
+      'Compaction > what is compacted already, or has not happened yet, cannot be compacted (rule 11)',
+    ],
   },
   {
     name: 'leaves-out-the-revision-it-was-asked-from',
     find: 'change.modRevision >= fromRevision',
     replace: 'change.modRevision > fromRevision',
     fails: [
-      'Reading the changes > the changes come in the order in which they were made, from the given revision on',
-      'Reading the changes > a reader who was too slow lists anew and goes on from there',
+      'Reading the changes > the changes come in the order in which they were made, from the given revision on (rule 13)',
+      'Reading the changes > a reader who was too slow lists anew and goes on from there (rule 14)',
     ],
   },
   {
@@ -224,7 +234,7 @@ export const mutants: Mutant[] = [
     find: '    return this.#history\n      .filter((change) => change.modRevision >= fromRevision)',
     replace:
       "    if (fromRevision > this.#revision + 1) throw new EtcdError('FutureRev');\n    return this.#history\n      .filter((change) => change.modRevision >= fromRevision)",
-    fails: ['Reading the changes > there are no changes yet at a revision to come'],
+    fails: ['Reading the changes > there are no changes yet at a revision to come (rule 13)'],
   },
   {
     name: 'replaces-what-the-same-write-has-put',
@@ -232,20 +242,22 @@ export const mutants: Mutant[] = [
     replace:
       '    const revision = this.#nextRevision();\n    this.#history = this.#history.filter((kv) => kv.key !== key || kv.modRevision < revision);\n    this.#history.push({',
     fails: [
-      'Reading the changes > a key that one write changes several times has all these changes',
+      'Reading the changes > a key that one write changes several times has all these changes (rule 13)',
     ],
   },
   {
     name: 'compacts-at-0',
     find: 'if (revision <= this.#compactRevision)',
     replace: 'if (revision && revision <= this.#compactRevision)',
-    fails: ['Compaction > what is compacted already, or has not happened yet, cannot be compacted'],
+    fails: [
+      'Compaction > what is compacted already, or has not happened yet, cannot be compacted (rule 11)',
+    ],
   },
   {
     name: 'tells-what-a-compaction-has-left',
     find: 'if (fromRevision <= this.#compactRevision)',
     replace: 'if (fromRevision < this.#compactRevision)',
-    fails: ['Reading the changes > changes up to the compacted revision are refused'],
+    fails: ['Reading the changes > changes up to the compacted revision are refused (rule 14)'],
   },
   {
     name: 'tells-the-changes-key-by-key',
@@ -253,20 +265,22 @@ export const mutants: Mutant[] = [
     replace:
       '      .filter((change) => change.modRevision >= fromRevision)\n      .sort((a, b) => a.modRevision - b.modRevision || (a.key < b.key ? -1 : 1))\n',
     fails: [
-      'Reading the changes > changes of one revision come in the order in which they were made',
+      'Reading the changes > changes of one revision come in the order in which they were made (rule 13)',
     ],
   },
   {
     name: 'tells-deletions-as-puts',
     find: "kv.version === 0 ? 'DELETE' : 'PUT'",
     replace: "'PUT'",
-    fails: ['Reading the changes > a deletion tells its key and its revision, and nothing else'],
+    fails: [
+      'Reading the changes > a deletion tells its key and its revision, and nothing else (rule 13)',
+    ],
   },
   {
     name: 'cuts-lease-ids-to-32-bits',
     find: 'lease: options.lease ?? 0',
     replace: 'lease: (options.lease ?? 0) | 0',
-    fails: ['Revisions and versions > a key has the lease of its last put, or none'],
+    fails: ['Revisions and versions > a key has the lease of its last put, or none (rule 2)'],
   },
   {
     name: 'ignores-spaces-around-a-key',
@@ -282,49 +296,51 @@ export const mutants: Mutant[] = [
     replace:
       '    const revision = this.#nextRevision();\n    if (this.#history.length === 1000) this.#history.shift();\n    this.#history.push({',
     fails: [
-      'Reading the past > the first of many versions can still be read',
-      'Deleting > a range of many keys is deleted as a whole',
-      'Reading the changes > a long history is read as a whole, and compacted as a whole',
+      'Reading the past > the first of many versions can still be read (rule 5)',
+      'Deleting > a range of many keys is deleted as a whole (rule 7)',
+      'Reading the changes > a long history is read as a whole, and compacted as a whole (rule 13)',
     ],
   },
   {
     name: 'cuts-a-long-key-in-its-deletion',
     find: 'deletion(kv.key, revision)',
     replace: 'deletion(kv.key.slice(0, 1000), revision)',
-    fails: ['Deleting > a long key is deleted like any other'],
+    fails: ['Deleting > a long key is deleted like any other (rule 7)'],
   },
   {
     name: 'compacts-with-an-object-as-its-table',
     find: '    this.#history = this.#history.filter(\n      (change) => change.modRevision > revision || change === this.#at(change.key, revision),\n    );\n',
     replace:
       '    const last: Record<string, KeyValue> = {};\n    for (const each of this.#history) if (each.modRevision <= revision) last[each.key] = each;\n    const kept = Object.values(last).filter(({ version }) => version > 0);\n    this.#history = [...kept, ...this.#history.filter((each) => each.modRevision > revision)];\n',
-    fails: ['Compaction > keys of any name stay'],
+    fails: ['Compaction > keys of any name stay (rule 12)'],
   },
   {
     name: 'compacts-without-regard-to-case',
     find: '    this.#history = this.#history.filter(\n      (change) => change.modRevision > revision || change === this.#at(change.key, revision),\n    );\n',
     replace:
       '    const last = new Map<string, KeyValue>();\n    for (const each of this.#history) if (each.modRevision <= revision) last.set(each.key.toLowerCase(), each);\n    const kept = [...last.values()].filter(({ version }) => version > 0);\n    this.#history = [...kept, ...this.#history.filter((each) => each.modRevision > revision)];\n',
-    fails: ['Compaction > keys of any name stay'],
+    fails: ['Compaction > keys of any name stay (rule 12)'],
   },
   {
     name: 'keeps-a-table-that-writes-do-not-change',
     find: '  #at(key: string, revision: number): KeyValue | undefined {\n',
     replace:
       '  #found = new Map<string, KeyValue | undefined>();\n  #at(key: string, revision: number): KeyValue | undefined {\n    const id = revision + key;\n    if (!this.#found.has(id)) this.#found.set(id, this.#find(key, revision));\n    return this.#found.get(id);\n  }\n  #find(key: string, revision: number): KeyValue | undefined {\n',
-    fails: ['Deleting > a write sees its own changes, and the store goes on with them'],
+    fails: ['Deleting > a write sees its own changes, and the store goes on with them (rule 7)'],
   },
   {
     name: 'forgets-the-options-of-a-range',
     find: 'answerRange(found, options, this.#revision)',
     replace: 'answerRange(found, {}, this.#revision)',
-    fails: ['Reading the past > a range of the past is sorted, cut and counted like any other'],
+    fails: [
+      'Reading the past > a range of the past is sorted, cut and counted like any other (rule 5)',
+    ],
   },
   {
     name: 'sorts-deleted-keys-as-javascript-does',
     find: 'prevKvs: kvs }',
     replace: 'prevKvs: kvs.toSorted((a, b) => (a.key < b.key ? -1 : 1)) }',
-    fails: ['Deleting > prevKvs are in the order in which range gives the keys'],
+    fails: ['Deleting > prevKvs are in the order in which range gives the keys (rule 9)'],
   },
   {
     name: 'keeps-its-last-changes-while-the-history-has-the-same-length',
@@ -332,7 +348,7 @@ export const mutants: Mutant[] = [
     replace:
       "  changes(fromRevision: number): KeyValueEvent[] {\n    if (fromRevision <= this.#compactRevision) throw new EtcdError('Compacted');\n    const id = [fromRevision, this.#history.length].join();\n    if (this.#last?.id !== id) this.#last = { id, events: this.#read(fromRevision) };\n    return this.#last.events;\n  }\n  #last?: { id: string; events: KeyValueEvent[] };\n  #read(fromRevision: number): KeyValueEvent[] {\n",
     fails: [
-      'Reading the changes > a reader that asks again gets what is new, also after a compaction',
+      'Reading the changes > a reader that asks again gets what is new, also after a compaction (rule 13)',
     ],
   },
   {
@@ -348,6 +364,8 @@ export const mutants: Mutant[] = [
     find: '(change) => change.modRevision > revision || change === this.#at(change.key, revision),',
     replace:
       '(change, i) => i >= 1000 || change.modRevision > revision || change === this.#at(change.key, revision),',
-    fails: ['Reading the changes > a long history is read as a whole, and compacted as a whole'],
+    fails: [
+      'Reading the changes > a long history is read as a whole, and compacted as a whole (rule 13)',
+    ],
   },
 ];

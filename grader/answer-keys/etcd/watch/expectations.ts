@@ -17,7 +17,10 @@ export function expectTold(
 ): void {
   const events = allEvents(responses);
   const ended = responses.some(({ canceled }) => canceled);
-  expect(ended, 'Was the watcher canceled? It is not too late').toBe(false);
+  expect(
+    ended,
+    'Has drain ended the watcher? It must go on, because it has missed no revision',
+  ).toBe(false);
   expect(events.map(asLine), what).toEqual(lines);
 }
 

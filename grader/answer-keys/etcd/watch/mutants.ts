@@ -222,7 +222,7 @@ export const mutants: Mutant[] = [
     name: 'counts-living-watchers-for-an-id',
     find: 'const id = this.#nextId++;',
     replace: 'const id = this.#watchers.size + 0 * this.#nextId++;',
-    fails: ['The end of a watcher > a new watcher never has the id of one that has ended'],
+    fails: ['The end of a watcher > a new watcher never has the id of one that has ended (rule 1)'],
   },
   {
     name: 'cancels-all-watchers-of-the-key',
@@ -230,8 +230,8 @@ export const mutants: Mutant[] = [
     replace:
       '    const ended = this.#watchers.get(watchId);\n    for (const [id, each] of this.#watchers) if (each.key === ended?.key) this.#watchers.delete(id);\n',
     fails: [
-      'The end of a watcher > after cancel, a watcher gets nothing more',
-      'The end of a watcher > a watcher that was too late has ended',
+      'The end of a watcher > after cancel, a watcher gets nothing more (rule 10)',
+      'The end of a watcher > a watcher that was too late has ended (rule 12)',
     ],
   },
   {
@@ -239,26 +239,32 @@ export const mutants: Mutant[] = [
     find: '    this.#watchers.delete(watchId);\n',
     replace:
       '    const watcher = this.#watchers.get(watchId);\n    if (watcher) watcher.next = this.#history.revision + 1;\n',
-    fails: ['The end of a watcher > after cancel, a watcher gets nothing more'],
+    fails: ['The end of a watcher > after cancel, a watcher gets nothing more (rule 10)'],
   },
   {
     name: 'throws-at-a-watcher-that-there-is-not',
     find: '    if (!watcher) return [];',
     replace: "    if (!watcher) throw new Error('no such watcher');",
-    fails: ['The end of a watcher > drain and cancel do nothing if no watcher has the id'],
+    fails: [
+      'The end of a watcher > drain and cancel do nothing if no watcher has the id (rule 11)',
+    ],
   },
   {
     name: 'throws-when-it-is-too-late',
     find: 'if (watcher.next <= compactRevision) {',
     replace: 'if (watcher.next < 0) {',
-    fails: ['The end of a watcher > a watcher that did not drain before a compaction is too late'],
+    fails: [
+      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+    ],
   },
   {
     name: 'is-too-late-only-for-keys-that-have-changed',
     find: 'if (watcher.next <= compactRevision) {',
     replace:
       'if (watcher.next <= compactRevision && this.#history.range(watcher.key).count === 0) watcher.next = compactRevision + 1;\n    if (watcher.next <= compactRevision) {',
-    fails: ['The end of a watcher > a watcher can be too late even if its key has not changed'],
+    fails: [
+      'The end of a watcher > a watcher can be too late even if its key has not changed (rule 12)',
+    ],
   },
   {
     name: 'refuses-a-compacted-start-in-watch',
@@ -266,21 +272,21 @@ export const mutants: Mutant[] = [
     replace:
       "    if (next <= this.#history.compactRevision) throw new Error('compacted');\n    this.#watchers.set(id, { key, options, next });",
     fails: [
-      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it',
+      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
     ],
   },
   {
     name: 'is-too-late-at-every-drain',
     find: '      this.cancel(watchId);\n',
     replace: '',
-    fails: ['The end of a watcher > a watcher that was too late has ended'],
+    fails: ['The end of a watcher > a watcher that was too late has ended (rule 12)'],
   },
   {
     name: 'goes-on-after-the-gap-as-if-nothing-was-lost',
     find: '      this.cancel(watchId);\n      return [{ watchId, revision, events: [], canceled: true, compactRevision }];\n',
     replace: '      watcher.next = compactRevision + 1;\n',
     fails: [
-      'The end of a watcher > a watcher that did not drain before a compaction is too late',
+      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
       'The end of a watcher > a client that was away for too long lists again and watches from there',
     ],
   },
@@ -289,21 +295,25 @@ export const mutants: Mutant[] = [
     find: 'revision, events: [], canceled: true',
     replace:
       'revision, events: this.#readNews({ ...watcher, next: compactRevision + 1 }), canceled: true',
-    fails: ['The end of a watcher > a watcher that did not drain before a compaction is too late'],
+    fails: [
+      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+    ],
   },
   {
     name: 'judges-by-the-start-instead-of-the-cursor',
     find: 'if (watcher.next <= compactRevision) {',
     replace: 'if ((watcher.options.startRevision || revision + 1) <= compactRevision) {',
-    fails: ['The end of a watcher > a watcher that did not drain before a compaction is too late'],
+    fails: [
+      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+    ],
   },
   {
     name: 'moves-on-only-with-events',
     find: '    watcher.next = Math.max(watcher.next, revision + 1);\n',
     replace: '    if (events.length > 0) watcher.next = Math.max(watcher.next, revision + 1);\n',
     fails: [
-      'The end of a watcher > a watcher that drains is in time, even if its key does not change for a long time',
-      'The end of a watcher > a watcher that drains is in time, even if its filters leave out all events',
+      'The end of a watcher > a watcher that drains is in time, even if its key does not change for a long time (rule 13)',
+      'The end of a watcher > a watcher that drains is in time, even if its filters leave out all events (rule 13)',
     ],
   },
   {
@@ -311,21 +321,23 @@ export const mutants: Mutant[] = [
     find: 'Math.max(watcher.next, revision + 1)',
     replace: 'Math.max(watcher.next, (events.at(-1)?.kv.modRevision ?? revision) + 1)',
     fails: [
-      'The end of a watcher > a watcher that drains is in time, even if its last event is old',
+      'The end of a watcher > a watcher that drains is in time, even if its last event is old (rule 13)',
     ],
   },
   {
     name: 'ends-who-is-just-in-time',
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next <= compactRevision + 1',
-    fails: ['The end of a watcher > a startRevision right after the compaction is in time'],
+    fails: [
+      'The end of a watcher > a startRevision right after the compaction is in time (rule 12)',
+    ],
   },
   {
     name: 'ends-who-is-too-late-one-revision-late',
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next <= compactRevision - 2',
     fails: [
-      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it',
+      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
     ],
   },
   {
@@ -333,7 +345,7 @@ export const mutants: Mutant[] = [
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next < compactRevision',
     fails: [
-      'The end of a watcher > a watcher that needs the very revision of the compaction is too late',
+      'The end of a watcher > a watcher that needs the very revision of the compaction is too late (rule 12)',
     ],
   },
   {
@@ -375,7 +387,9 @@ export const mutants: Mutant[] = [
     find: '    if (watcher.next <= compactRevision) {',
     replace:
       "    const isFirst = !('drained' in watcher);\n    Object.assign(watcher, { drained: true });\n    if (isFirst && watcher.next <= compactRevision) {",
-    fails: ['The end of a watcher > a watcher that has drained can be too late the next time'],
+    fails: [
+      'The end of a watcher > a watcher that has drained can be too late the next time (rule 12)',
+    ],
   },
   {
     name: 'ends-a-watcher-that-is-far-behind',
@@ -421,7 +435,7 @@ export const mutants: Mutant[] = [
     name: 'compares-the-compaction-as-text',
     find: 'watcher.next <= compactRevision',
     replace: 'String(watcher.next) <= String(compactRevision)',
-    fails: ['The end of a watcher > a startRevision in the future is in time'],
+    fails: ['The end of a watcher > a startRevision in the future is in time (rule 7)'],
   },
   {
     name: 'remembers-the-cancel-of-an-unknown-id',
@@ -429,7 +443,7 @@ export const mutants: Mutant[] = [
     replace:
       '    this.#watchers.delete(watchId);\n    this.#ended.add(watchId);\n  }\n  #ended = new Set<number>();\n\n  #readNews(watcher: Watcher): KeyValueEvent[] {\n    if ([...this.#ended].some((id) => this.#watchers.get(id) === watcher)) return [];\n    const { key, options, next } = watcher;\n',
     fails: [
-      'The end of a watcher > a cancel of an id that no watcher has yet does not end a later watcher',
+      'The end of a watcher > a cancel of an id that no watcher has yet does not end a later watcher (rule 11)',
     ],
   },
   {

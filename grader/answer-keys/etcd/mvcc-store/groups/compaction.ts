@@ -5,7 +5,7 @@ import { callInRow, compact, deleteRange, makeStore, put, putKeys } from '../mak
 
 /** Rules 10 to 12. */
 export function testCompaction(): void {
-  it('what lies before the compacted revision can no longer be read, the rest can', () => {
+  it('what lies before the compacted revision can no longer be read, the rest can (rule 10)', () => {
     const store = makeStore(put('a', 'x'), put('a', 'y'), put('a', 'z'));
     expect(store.compact(3)).toEqual({ revision: 4 });
     const before = () => store.range('a', { revision: 2 });
@@ -15,7 +15,7 @@ export function testCompaction(): void {
     expectValues(store.range('a'), ['z'], 'Values now');
   });
 
-  it('a key that has not changed for long stays, with its version and createRevision', () => {
+  it('a key that has not changed for long stays, with its version and createRevision (rule 12)', () => {
     const store = makeStore(
       ...[put('old', 'x'), put('old', 'y'), ...putKeys('a', 'b')],
       ...[compact(5), put('old', 'z')],
@@ -28,27 +28,27 @@ export function testCompaction(): void {
     ]);
   });
 
-  it('keys of any name stay', () => {
+  it('keys of any name stay (rule 12)', () => {
     const names = ['Key', '__proto__', 'constructor', 'key', 'toString'];
     const store = makeStore(...putKeys(...names), put('key', 'new'), compact(7));
     expectKeys(store.range('\0', { rangeEnd: fromKey }), names, 'Keys after the compaction');
   });
 
-  it('a key that was deleted before stays gone, and begins anew when it is put', () => {
+  it('a key that was deleted before stays gone, and begins anew when it is put (rule 12)', () => {
     const store = makeStore(put('a', 'x'), deleteRange('a'), put('b', 'y'), compact(4));
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Keys after the compaction');
     store.put('a', 'z');
     expect(store.range('a').kvs[0], 'a put anew').toMatchObject({ createRevision: 5, version: 1 });
   });
 
-  it('a key that is deleted later can still be read at the compacted revision', () => {
+  it('a key that is deleted later can still be read at the compacted revision (rule 12)', () => {
     const store = makeStore(...putKeys('a', 'b'), deleteRange('a'), compact(3));
     const at = (revision: number) => store.range('a', { rangeEnd: fromKey, revision });
     expectKeys(at(3), ['a', 'b'], 'Keys at revision 3, the compacted one');
     expectKeys(at(4), ['b'], 'Keys at revision 4, that of the deletion');
   });
 
-  it('each key keeps one change up to the compacted revision, none if that is a deletion, and all after it', () => {
+  it('each key keeps one change up to the compacted revision, none if that is a deletion, and all after it (rule 12)', () => {
     const store = makeStore(
       ...['1', '2', '3'].map((value) => put('a', value)), // 2, 3, 4
       put('b', '1'), // 5
@@ -64,7 +64,7 @@ export function testCompaction(): void {
     ).toBe(4);
   });
 
-  it('of several changes that one write made to a key, the last one is kept', () => {
+  it('of several changes that one write made to a key, the last one is kept (rule 12)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('a', 'x'), put('a', 'y'));
@@ -74,7 +74,7 @@ export function testCompaction(): void {
     expect(store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
   });
 
-  it('compactRevision is 0 at first, then that of the last compaction', () => {
+  it('compactRevision is 0 at first, then that of the last compaction (rule 10)', () => {
     const store = makeStore(...putKeys('a', 'b'));
     expect(store.compactRevision, 'compactRevision before any compaction').toBe(0);
     store.compact(1);
@@ -83,7 +83,7 @@ export function testCompaction(): void {
     expect(store.compactRevision, 'compactRevision after compact(3), the present').toBe(3);
   });
 
-  it('what is compacted already, or has not happened yet, cannot be compacted', () => {
+  it('what is compacted already, or has not happened yet, cannot be compacted (rule 11)', () => {
     const store = makeStore(...putKeys('a', 'a', 'a'), compact(3));
     expectRefused(() => store.compact(3), 'Compacted', 'compact at compactRevision');
     expectRefused(() => store.compact(2), 'Compacted', 'compact below compactRevision');

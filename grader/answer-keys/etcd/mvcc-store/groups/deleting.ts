@@ -6,14 +6,14 @@ import { callInRow, deleteRange, makeStore, put, putKeys } from '../make-store.t
 
 /** Rules 7 to 9. */
 export function testDeleting(): void {
-  it('a deletion makes one new revision and the key is gone', () => {
+  it('a deletion makes one new revision and the key is gone (rule 7)', () => {
     const store = makeStore(...putKeys('a', 'b'));
     expect(store.deleteRange('a')).toEqual({ revision: 4, deleted: 1 });
     expect(store.range('a')).toEqual({ revision: 4, kvs: [], count: 0, more: false });
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Keys left');
   });
 
-  it('deleteRange deletes what range finds, and all of it shares one revision', () => {
+  it('deleteRange deletes what range finds, and all of it shares one revision (rule 7)', () => {
     const store = makeStore(...putKeys('a', 'b', 'c', 'd', '😀'));
     expect(store.deleteRange('b', { rangeEnd: 'd' })).toEqual({ revision: 7, deleted: 2 });
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['a', 'd', '😀'], 'Keys left');
@@ -21,7 +21,7 @@ export function testDeleting(): void {
     expect(store.put('e', 'x')).toEqual({ revision: 9 });
   });
 
-  it('a range of many keys is deleted as a whole', () => {
+  it('a range of many keys is deleted as a whole (rule 7)', () => {
     const store = makeStore();
     const keys = Array.from({ length: 1100 }, (_, number) => `key ${number}`);
     batch(
@@ -33,7 +33,7 @@ export function testDeleting(): void {
     expect(store.range('k', all).count, 'How many keys are left?').toBe(0);
   });
 
-  it('a long key is deleted like any other', () => {
+  it('a long key is deleted like any other (rule 7)', () => {
     const path = 'path/'.repeat(250);
     attachCalls(() => [
       'const path = "path/".repeat(250)',
@@ -47,7 +47,7 @@ export function testDeleting(): void {
     expect(lengths, 'Length of the key that is left, and of its value').toEqual([[1251, 1250]]);
   });
 
-  it('deleting what does not exist makes no new revision', () => {
+  it('deleting what does not exist makes no new revision (rule 7)', () => {
     const store = makeStore(put('a', 'x'));
     expect(store.deleteRange('b')).toEqual({ revision: 2, deleted: 0 });
     store.deleteRange('a');
@@ -56,7 +56,7 @@ export function testDeleting(): void {
     expect(store.put('c', 'y')).toEqual({ revision: 4 });
   });
 
-  it('a key is gone at the revision of its deletion and there one revision earlier', () => {
+  it('a key is gone at the revision of its deletion and there one revision earlier (rule 8)', () => {
     const store = makeStore(
       ...putKeys('a', 'b'),
       deleteRange('a', { rangeEnd: fromKey }),
@@ -68,7 +68,7 @@ export function testDeleting(): void {
     expectKeys(at(5), ['a'], 'Keys at revision 5, that of the new put');
   });
 
-  it('a key that is put after its deletion begins a new life', () => {
+  it('a key that is put after its deletion begins a new life (rule 8)', () => {
     const store = makeStore(put('a', 'x'), put('a', 'y'), deleteRange('a'));
     const again = store.put('a', 'z', { prevKv: true });
     expect(again, 'A put after the deletion replaces nothing, so there is no prevKv').toEqual({
@@ -79,7 +79,7 @@ export function testDeleting(): void {
     ]);
   });
 
-  it('deleteRange gives what it deleted, by key, but only when asked to', () => {
+  it('deleteRange gives what it deleted, by key, but only when asked to (rule 9)', () => {
     const store = makeStore(put('b', 'y'), put('a', 'x', { lease: 7 }));
     const a = { key: 'a', value: 'x', createRevision: 3, modRevision: 3, version: 1, lease: 7 };
     const b = { key: 'b', value: 'y', createRevision: 2, modRevision: 2, version: 1, lease: 0 };
@@ -94,20 +94,20 @@ export function testDeleting(): void {
     });
   });
 
-  it('prevKvs are in the order in which range gives the keys', () => {
+  it('prevKvs are in the order in which range gives the keys (rule 9)', () => {
     const store = makeStore(...putKeys('😀', 'a', 'Ａ', 'B'));
     const { prevKvs = [] } = store.deleteRange('A', { rangeEnd: fromKey, prevKv: true });
     expectKeys({ kvs: prevKvs }, ['B', 'a', 'Ａ', '😀'], 'Keys of prevKvs, in order, rule 9');
   });
 
-  it('deleteRange refuses an empty key', () => {
+  it('deleteRange refuses an empty key (rule 4)', () => {
     const store = makeStore(put('a', 'x'));
     const all = () => store.deleteRange('', { rangeEnd: fromKey });
     expectRefused(all, 'EmptyKey', 'A deleteRange with an empty key');
     expect(store.revision, 'Revision after the refused deleteRange').toBe(2);
   });
 
-  it('a deletion and a put of one write share one revision', () => {
+  it('a deletion and a put of one write share one revision (rule 7)', () => {
     const store = makeStore(put('a', 'x'));
     const txn = store.write();
     expect(txn.deleteRange('a')).toEqual({ revision: 3, deleted: 1 });
@@ -117,7 +117,7 @@ export function testDeleting(): void {
     expect(store.range('a').kvs).toMatchObject([anew]);
   });
 
-  it('a write sees its own changes, and the store goes on with them', () => {
+  it('a write sees its own changes, and the store goes on with them (rule 7)', () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'));
     const txn = store.write();
     const versions = () => txn.range('a', { rangeEnd: fromKey }).kvs.map(({ version }) => version);
@@ -137,7 +137,7 @@ export function testDeleting(): void {
     ]);
   });
 
-  it('what was deleted by mistake is put back from the past', () => {
+  it('what was deleted by mistake is put back from the past (rule 8)', () => {
     const store = makeStore(
       put('config/colour', 'blue'),
       put('config/size', '10'),

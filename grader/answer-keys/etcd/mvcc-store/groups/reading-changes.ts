@@ -20,7 +20,7 @@ import { type Operation, told, toldAll } from '../operations.ts';
 
 /** Rules 13 and 14, and then all rules together. */
 export function testReadingChanges(): void {
-  it('the changes come in the order in which they were made, from the given revision on', () => {
+  it('the changes come in the order in which they were made, from the given revision on (rule 13)', () => {
     const store = makeStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));
     expect(store.changes(3)).toEqual([
       {
@@ -35,7 +35,7 @@ export function testReadingChanges(): void {
     expect(store.changes(2), 'All three changes, from revision 2 on').toHaveLength(3);
   });
 
-  it('a deletion tells its key and its revision, and nothing else', () => {
+  it('a deletion tells its key and its revision, and nothing else (rule 13)', () => {
     const store = makeStore(
       ...[put('b', 'x', { lease: 7 }), put('a', 'y')],
       deleteRange('a', { rangeEnd: fromKey }),
@@ -47,7 +47,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('changes of one revision come in the order in which they were made', () => {
+  it('changes of one revision come in the order in which they were made (rule 13)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
@@ -61,7 +61,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('a key that one write changes several times has all these changes', () => {
+  it('a key that one write changes several times has all these changes (rule 13)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('a', 'x'), put('a', 'y'));
@@ -72,13 +72,13 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('there are no changes yet at a revision to come', () => {
+  it('there are no changes yet at a revision to come (rule 13)', () => {
     const store = makeStore(put('a', 'x'));
     expect(store.changes(3), 'Changes from the next revision on').toEqual([]);
     expect(store.changes(9), 'Changes from revision 9 on; the store is at 2').toEqual([]);
   });
 
-  it('changes up to the compacted revision are refused', () => {
+  it('changes up to the compacted revision are refused (rule 14)', () => {
     const store = makeStore();
     expectRefused(() => store.changes(0), 'Compacted', 'changes(0) before any compaction');
     callInRow(store, ...putKeys('a', 'a', 'a'), compact(3));
@@ -89,7 +89,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('a reader that asks again gets what is new, also after a compaction', () => {
+  it('a reader that asks again gets what is new, also after a compaction (rule 13)', () => {
     const store = makeStore(...putKeys('a', 'a'));
     expect(store.changes(4), 'Changes from the next revision on').toEqual([]);
     callInRow(store, put('b', 'new'), compact(3));
@@ -98,7 +98,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('a long history is read as a whole, and compacted as a whole', () => {
+  it('a long history is read as a whole, and compacted as a whole (rule 13)', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     store.compact(3);
@@ -107,7 +107,7 @@ export function testReadingChanges(): void {
     expect(store.versionCount, 'versionCount after compact(1101), the last put, rule 12').toBe(1);
   });
 
-  it('a reader who was too slow lists anew and goes on from there', () => {
+  it('a reader who was too slow lists anew and goes on from there (rule 14)', () => {
     const store = makeStore(...putKeys('a', 'b', 'a', 'c'), deleteRange('b'), compact(5));
     const next =
       'changes(3), asked for by a reader that has seen up to 2 of a store compacted at 5,';

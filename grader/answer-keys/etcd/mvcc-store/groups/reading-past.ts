@@ -12,7 +12,7 @@ const sorts: RangeOptions['sort'][] = targets.flatMap((target) => [
 
 /** Rules 5 and 6. */
 export function testReadingPast(): void {
-  it('a key reads as it was at each revision', () => {
+  it('a key reads as it was at each revision (rule 5)', () => {
     const store = makeStore(put('a', 'x', { lease: 7 }), put('b', 'other'), put('a', 'y'));
     const first = { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 7 };
     const last = { key: 'a', value: 'y', createRevision: 2, modRevision: 4, version: 2, lease: 0 };
@@ -23,7 +23,7 @@ export function testReadingPast(): void {
     expect(at(4), 'a read at revision 4').toEqual([last]);
   });
 
-  it('a range of keys reads as it was, and tells the revision of today', () => {
+  it('a range of keys reads as it was, and tells the revision of today (rule 5)', () => {
     const store = makeStore(...putKeys('a', 'b'), put('a', 'new'), ...putKeys('c'));
     const past = store.range('a', { rangeEnd: fromKey, revision: 3 });
     expectValues(past, ['value of a', 'value of b'], 'Values at revision 3');
@@ -31,13 +31,13 @@ export function testReadingPast(): void {
     expectKeys(store.range('a', { rangeEnd: fromKey, revision: 2 }), ['a'], 'Keys at revision 2');
   });
 
-  it('revision 0 is the present', () => {
+  it('revision 0 is the present (rule 5)', () => {
     const store = makeStore(put('a', 'x'), put('a', 'y'));
     const now = store.range('a', { revision: 0 });
     expectValues(now, ['y'], 'Values read at revision 0, the present');
   });
 
-  it('a range of the past is sorted, cut and counted like any other', () => {
+  it('a range of the past is sorted, cut and counted like any other (rule 5)', () => {
     const texts: [string, string][] = [
       ['c', '2'],
       ['a', '3'],
@@ -67,7 +67,7 @@ export function testReadingPast(): void {
     expectRefused(() => store.range(''), 'EmptyKey', 'A range with an empty key');
   });
 
-  it('a revision that the store has not reached is refused', () => {
+  it('a revision that the store has not reached is refused (rule 6)', () => {
     const store = makeStore(put('a', 'x'));
     const now = store.range('a', { revision: 2 });
     expectValues(now, ['x'], 'Values read at the present revision');
@@ -75,7 +75,7 @@ export function testReadingPast(): void {
     expectRefused(ahead, 'FutureRev', "A range at a revision above the store's");
   });
 
-  it('the first of many versions can still be read', () => {
+  it('the first of many versions can still be read (rule 5)', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     const [first] = store.range('a', { revision: 2 }).kvs;
@@ -83,7 +83,7 @@ export function testReadingPast(): void {
     expect(store.range('a').kvs[0]?.version, 'Version of a now').toBe(1100);
   });
 
-  it('a list read page by page shows one moment, although others write meanwhile', () => {
+  it('a list read page by page shows one moment, although others write meanwhile (rule 5)', () => {
     const pods = '/registry/pods/';
     const rangeEnd = prefixEnd(pods);
     const store = makeStore(...putKeys(...['a', 'b', 'c', 'd'].map((name) => pods + name)));

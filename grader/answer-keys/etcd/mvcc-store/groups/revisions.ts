@@ -6,7 +6,7 @@ import { callInRow, makeStore, put, putKeys } from '../make-store.ts';
 
 /** Rules 1 to 4. */
 export function testRevisions(): void {
-  it('an empty store is at revision 1, and each put makes the next revision', () => {
+  it('an empty store is at revision 1, and each put makes the next revision (rule 1)', () => {
     const store = makeStore();
     expect(store.revision).toBe(1);
     expect(store.put('a', 'x')).toEqual({ revision: 2 });
@@ -15,7 +15,7 @@ export function testRevisions(): void {
     expect(store.revision).toBe(4);
   });
 
-  it('a new key is created and modified at the revision of its put and has version 1', () => {
+  it('a new key is created and modified at the revision of its put and has version 1 (rule 2)', () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'));
     expect(store.range('b')).toEqual({
       revision: 3,
@@ -25,7 +25,7 @@ export function testRevisions(): void {
     });
   });
 
-  it('a further put raises modRevision and version and leaves createRevision, even with the same value', () => {
+  it('a further put raises modRevision and version and leaves createRevision, even with the same value (rule 2)', () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'));
     expect(store.put('a', 'x')).toEqual({ revision: 4 });
     expect(store.range('a').kvs).toEqual([
@@ -35,7 +35,7 @@ export function testRevisions(): void {
     expect(store.range('a').kvs[0]?.version, 'Version of a after its third put').toBe(3);
   });
 
-  it('a key has the lease of its last put, or none', () => {
+  it('a key has the lease of its last put, or none (rule 2)', () => {
     const store = makeStore(put('a', 'x', { lease: 7 }));
     expect(store.range('a').kvs[0]?.lease, 'Lease of a after a put that names 7').toBe(7);
     store.put('a', 'y');
@@ -45,7 +45,7 @@ export function testRevisions(): void {
     expect(store.range('a').kvs[0]?.lease, 'Lease of a: its id can have 16 digits').toBe(lease);
   });
 
-  it('put gives the key-value that it replaced, when asked to and when there was one', () => {
+  it('put gives the key-value that it replaced, when asked to and when there was one (rule 3)', () => {
     const store = makeStore();
     expect(
       store.put('a', 'x', { lease: 7, prevKv: true }),
@@ -64,7 +64,7 @@ export function testRevisions(): void {
     ).toMatchObject({ value: 'z', modRevision: 4, version: 3 });
   });
 
-  it('an empty value is a value', () => {
+  it('an empty value is a value (rule 4)', () => {
     const store = makeStore(put('a', ''));
     expect(store.range('a')).toMatchObject({ count: 1, kvs: [{ key: 'a', value: '' }] });
     expect(
@@ -73,7 +73,7 @@ export function testRevisions(): void {
     ).toMatchObject({ value: '', version: 1 });
   });
 
-  it('put refuses an empty key and makes no revision', () => {
+  it('put refuses an empty key and makes no revision (rule 4)', () => {
     const store = makeStore();
     expectRefused(() => store.put('', 'x'), 'EmptyKey', 'A put with an empty key');
     expect(store.revision, 'Revision after the refused put').toBe(1);
@@ -103,7 +103,7 @@ export function testRevisions(): void {
       ]);
   });
 
-  it('the puts of one write share one revision', () => {
+  it('the puts of one write share one revision (rule 1)', () => {
     const store = makeStore(put('a', 'x'));
     const txn = store.write();
     expect(txn.put('a', 'y'), 'The first put of the write').toEqual({ revision: 3 });

@@ -3,7 +3,7 @@ import { expectNoNews, expectSilence, expectTooLate } from '../expectations.ts';
 import { expectNews, makeHub, putTimes } from './make-hub.ts';
 
 export function checkTooLate(): void {
-  it('a watcher that did not drain before a compaction is too late', () => {
+  it('a watcher that did not drain before a compaction is too late (rule 12)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     putTimes(store, 'a', 4);
@@ -15,7 +15,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a watcher that has drained can be too late the next time', () => {
+  it('a watcher that has drained can be too late the next time (rule 12)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -29,7 +29,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a startRevision that is gone is too late, but watch does not refuse it', () => {
+  it('a startRevision that is gone is too late, but watch does not refuse it (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(3);
@@ -43,7 +43,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a watcher can be too late even if its key has not changed', () => {
+  it('a watcher can be too late even if its key has not changed (rule 12)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 4);
@@ -55,7 +55,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a watcher that was too late has ended', () => {
+  it('a watcher that was too late has ended (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(4);
@@ -68,7 +68,7 @@ export function checkTooLate(): void {
     expectNews(hub, other, ['PUT a=new at 7'], 'Another watcher goes on');
   });
 
-  it('a watcher that needs the very revision of the compaction is too late', () => {
+  it('a watcher that needs the very revision of the compaction is too late (rule 12)', () => {
     const { hub, store } = makeHub();
     const waiting = hub.watch('a');
     putTimes(store, 'a', 3);
@@ -81,7 +81,7 @@ export function checkTooLate(): void {
       );
   });
 
-  it('a startRevision right after the compaction is in time', () => {
+  it('a startRevision right after the compaction is in time (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(4);
@@ -91,7 +91,7 @@ export function checkTooLate(): void {
 }
 
 export function checkInTime(): void {
-  it('a watcher that drains is in time, even if its key does not change for a long time', () => {
+  it('a watcher that drains is in time, even if its key does not change for a long time (rule 13)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 5);
@@ -101,7 +101,7 @@ export function checkInTime(): void {
     expectNews(hub, id, ['PUT quiet=new at 7'], 'It drained at 6, compacted at 5, rule 13');
   });
 
-  it('a watcher that drains is in time, even if its last event is old', () => {
+  it('a watcher that drains is in time, even if its last event is old (rule 13)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -112,7 +112,7 @@ export function checkInTime(): void {
     expectNews(hub, id, ['PUT a=y at 7'], 'It drained at 6, compacted at 5, rule 13');
   });
 
-  it('a watcher that drains is in time, even if its filters leave out all events', () => {
+  it('a watcher that drains is in time, even if its filters leave out all events (rule 13)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { filters: ['noput'] });
     putTimes(store, 'a', 5);
@@ -122,7 +122,7 @@ export function checkInTime(): void {
     expectNews(hub, id, ['DELETE a at 7'], 'It drained at 6, compacted at 5, rule 13');
   });
 
-  it('a startRevision in the future is in time', () => {
+  it('a startRevision in the future is in time (rule 7)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 6 });
     putTimes(store, 'a', 3);
@@ -136,7 +136,7 @@ export function checkInTime(): void {
 }
 
 export function checkCancel(): void {
-  it('after cancel, a watcher gets nothing more', () => {
+  it('after cancel, a watcher gets nothing more (rule 10)', () => {
     const { hub, store } = makeHub();
     const [id, other] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
@@ -147,7 +147,7 @@ export function checkCancel(): void {
     expectNews(hub, other, ['PUT a=x at 2', 'PUT a=y at 3'], 'Another watcher goes on');
   });
 
-  it('drain and cancel do nothing if no watcher has the id', () => {
+  it('drain and cancel do nothing if no watcher has the id (rule 11)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     for (const other of [id - 1, id + 1000])
@@ -160,7 +160,7 @@ export function checkCancel(): void {
     expectSilence(hub.drain(id), 'After two calls of cancel, rule 11');
   });
 
-  it('a cancel of an id that no watcher has yet does not end a later watcher', () => {
+  it('a cancel of an id that no watcher has yet does not end a later watcher (rule 11)', () => {
     const { hub, store } = makeHub();
     hub.cancel(hub.watch('a') + 1);
     const id = hub.watch('a');
@@ -168,7 +168,7 @@ export function checkCancel(): void {
     expectNews(hub, id, ['PUT a=x at 2'], 'The watcher that began after the cancel, rule 11');
   });
 
-  it('a new watcher never has the id of one that has ended', () => {
+  it('a new watcher never has the id of one that has ended (rule 1)', () => {
     const { hub } = makeHub();
     const ids = [hub.watch('a'), hub.watch('a'), hub.watch('b')];
     for (const id of [ids[2], ids[0]]) hub.cancel(id as number);

@@ -14,7 +14,7 @@ export function checkNews(): void {
     const { hub, store } = makeHub();
     store.put('a', 'old');
     const id = hub.watch('a');
-    expectSilence(hub.drain(id), 'Nothing new is written yet, rule 5');
+    expectSilence(hub.drain(id), 'The put of "old" came before the call of watch, rule 2');
     store.put('a', 'new');
     expectNews(hub, id, ['PUT a=new at 3'], 'After the put of new, rule 2');
   });
