@@ -12,6 +12,7 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { attachCalls, FakeCluster, type PlannedFailure } from '#suite';
+import { PodKeys } from './pod-keys.ts';
 import { sceneOf, told } from './scene.ts';
 import { SyncLog } from './sync-log.ts';
 
@@ -52,6 +53,7 @@ export class World {
   readonly server = this.narrated();
   private readonly meanwhile: string[] = [];
   private readonly log = new SyncLog();
+  private readonly podKeys: PodKeys;
   private readonly begins: string;
 
   /** Places the objects, lets the caches see them, then starts the controller. */
@@ -59,6 +61,7 @@ export class World {
     const { replicaSets, pods, burstReplicas = 500, hears } = beginning;
     const { cluster, queue, expectations } = this;
     this.begins = sceneOf(beginning);
+    this.podKeys = new PodKeys(pods ?? []);
     const { clock, events } = cluster;
     for (const each of replicaSets ?? []) cluster.server.place('replicasets', each);
     for (const each of pods ?? []) cluster.server.place('pods', each);
@@ -72,7 +75,7 @@ export class World {
       client: this.log.client(this.client()),
       replicaSets: hears ? informers.replicaSets : silent(informers.replicaSets),
       pods: hears ? informers.pods : this.silentPods(informers.pods),
-      expectations: this.log.expectations(expectations),
+      expectations: this.podKeys.watch(this.log.expectations(expectations)),
       queue,
       clock,
       events,
@@ -153,9 +156,30 @@ export class World {
     return { controller: this.controller, queue: this.queue };
   }
 
-  /** What the expectations say, in words. */
-  waits(): 'waits' | 'can go on' {
-    return this.expectations.satisfied('default/web') ? 'can go on' : 'waits';
+  /** Expects what `satisfied` says of the ReplicaSet. */
+  expectSatisfied(expected: boolean, note: string, key = 'default/web'): void {
+    const satisfied = this.expectations.satisfied(key);
+    if (satisfied === expected) return;
+    const cause = this.podKeys.tellWrongKey() ?? this.scene;
+    expect(satisfied, `${cause}. ${note}. Then satisfied("${key}") must be ${expected}`).toBe(
+      expected,
+    );
+  }
+
+  /** Syncs, and expects that it ends without an error. */
+  expectSync(): void {
+    const ending = this.sync();
+    if ('result' in ending) this.expect(ending.result, 'What sync gave').toEqual(undefined);
+    else this.expect(`${ending.refused}`, 'sync should throw nothing').toBe('no error');
+  }
+
+  /** Syncs, and expects that it throws this refusal. */
+  expectSyncToThrow(error: ApiError): void {
+    const ending = this.sync();
+    const nothing =
+      'Rule 7: sync should throw the ApiError, but it threw nothing. It throws the error that #adjust returns';
+    if ('refused' in ending) this.expect(ending.refused, 'Rule 7: what sync threw').toEqual(error);
+    else this.expect('no error', nothing).toBe(`${error}`);
   }
 
   sync(key = 'default/web'): Ending {

@@ -26,12 +26,9 @@ export function expectActions(cases: readonly Case[]): void {
   for (const [i, [scene, expected]] of cases.entries()) {
     const one = found[i]!;
     if ('error' in one) throw one.error;
-    const which = cases.length > 1 ? `Call ${i + 1} of ${cases.length}:\n` : '';
     try {
       const actions = one.value as PodActions;
-      expect(comparable(actions, expected), which + told(scene)).toEqual(
-        comparable(expected, actions),
-      );
+      expect(comparable(actions, expected), told(scene)).toEqual(comparable(expected, actions));
     } catch (failure) {
       if (isProbed(scene)) computePodActions(...argumentsOf(scene));
       throw failure;

@@ -138,13 +138,16 @@ export function isProbed({ init = {}, main = {} }: Scene): boolean {
 export function told(scene: Scene): string {
   const { policy, hostNetwork, sandboxes: known = ['ready'], init = {}, main = {} } = scene;
   const attempt = scene.removed ? ` (attempt ${scene.removed + known.length - 1})` : '';
+  const sandbox = `${known.join('; before that: ') || 'none'}${attempt}`;
   const part = (title: string, containers: Readonly<Record<string, Runs>>) => {
-    const list = Object.entries(containers).map(([name, one]) => `${name} ${inWords(one)}`);
+    const list = Object.entries(containers).map(([name, one]) => {
+      const kind = containers === init && name.startsWith('side') ? ' (a sidecar)' : '';
+      return `${name}${kind} ${inWords(one)}`;
+    });
     return list.length === 0 ? [] : [`${title}: ${list.join(', ')}`];
   };
   return [
-    `restartPolicy ${policy ?? 'absent'}${hostNetwork ? ', hostNetwork' : ''}`,
-    `sandbox: ${known.join('; before that: ') || 'none'}${attempt}`,
+    `restartPolicy ${policy ?? 'absent'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
     ...part('initContainers', init),
     ...part('containers', main),
   ].join('\n');

@@ -8,7 +8,6 @@ import {
   tellStep,
   tracePacket,
 } from 'course/kit';
-import { expect } from 'vitest';
 import { attachTrace } from '#suite';
 
 /** The node `n1` and its cluster, whose network is none of the sizes that people guess. */
@@ -45,7 +44,7 @@ export const standIns = { SVC: '10.180.9.1:80', SVL: '10.180.9.2:80' };
 export type Restored = IptablesRules | string;
 
 /** From a Pod to the cluster IP of `port`, unless told otherwise. */
-interface Way {
+export interface Way {
   readonly from?: Sender;
   readonly to?: string;
   readonly protocol?: ServicePortInfo['protocol'];
@@ -59,37 +58,32 @@ export function waysOf(rules: Restored, way: Way = {}, source = senders[way.from
   return typeof rules === 'string' ? [] : tracePacket(rules, packet, way.host ?? host);
 }
 
-/** Where one packet ends, in words. */
-export function endsOf(rules: Restored, way?: Way, source?: string): string[] {
+/** One packet: the rules that it met, its ways, and where they end in words. */
+export interface Sent {
+  readonly rules: Restored;
+  readonly ways: readonly PacketOutcome[];
+  readonly ends: readonly string[];
+}
+
+/** Sends one packet. */
+export function send(rules: Restored, way?: Way, source?: string): Sent {
   const ways = waysOf(rules, way, source);
-  attachTrace(() => (typeof rules === 'string' ? [rules] : ways.flatMap(walkOf)));
-  return told(rules, ways);
+  return { rules, ways, ends: told(rules, ways) };
+}
+
+/** Has the trace of a failure tell the ways of these packets. */
+export function traceWays(...sent: readonly Sent[]): void {
+  const rules = sent[0]?.rules;
+  attachTrace(() =>
+    typeof rules === 'string' ? [rules] : sent.flatMap(({ ways }) => ways.flatMap(walkOf)),
+  );
 }
 
 /** Where one packet can end, however often. */
 export function possibleEndsOf(rules: Restored, way?: Way, source?: string): string[] {
-  return endsOf(rules, way, source)
-    .map((end) => end.replace(/^[\d.]+% /, ''))
-    .sort();
-}
-
-/** Expects where the packets of each sender end; the trace begins with a wrong one. */
-export function expectEnds(
-  rules: Restored,
-  expected: Readonly<Partial<Record<Sender, readonly string[]>>>,
-  why: string,
-  way: Omit<Way, 'from'> = {},
-): void {
-  const sent = (Object.keys(expected) as Sender[]).map((from) => {
-    const ways = waysOf(rules, { ...way, from });
-    const ends = told(rules, ways);
-    return { from, ways, ends, right: ends.join() === expected[from]?.join() };
-  });
-  const wrongFirst = sent.toSorted((a, b) => Number(a.right) - Number(b.right));
-  const walks = () => wrongFirst.flatMap(({ ways }) => ways.flatMap(walkOf));
-  // A property tries on after a failure: what is right must not take the place of what was wrong.
-  if (!wrongFirst[0]?.right) attachTrace(() => (typeof rules === 'string' ? [rules] : walks()));
-  expect(Object.fromEntries(sent.map(({ from, ends }) => [from, ends])), why).toEqual(expected);
+  const sent = send(rules, way, source);
+  traceWays(sent);
+  return sent.ends.map((end) => end.replace(/^[\d.]+% /, '')).sort();
 }
 
 /** The same end for all three. */

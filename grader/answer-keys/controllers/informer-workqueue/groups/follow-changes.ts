@@ -30,7 +30,9 @@ export function checkFirstList(): void {
     const look = (object: Stored<Pod>) => informer.get('d', object.metadata.name ?? '');
     informer.addEventHandler({ onAdd: (object) => void found.push(look(object) !== undefined) });
     informer.poll();
-    expect(found, 'Was it in the cache at each onAdd? Rule 2').toEqual([true, true]);
+    expect(found.length, 'Rule 1: how often onAdd was called for two objects').toBe(2);
+    const why = 'Rule 2: the handler calls informer.get in onAdd. Does it find the new object?';
+    expect(found.every(Boolean), why).toBe(true);
   });
 
   it('a handler that comes later hears at once of everything in the cache', () => {

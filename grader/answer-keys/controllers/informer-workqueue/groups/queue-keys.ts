@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import type { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';
-import { advise, attachCalls, callAll, countLeft } from '#suite';
+import { advise, attachCalls, countLeft } from '#suite';
 import { type QueueCall, QueueModel } from '../queue-model.ts';
+import { call, expectAnswers } from './call-queue.ts';
 import { makeQueue, makeQuickQueue } from './make-parts.ts';
 
 const get: QueueCall = ['get'];
@@ -11,11 +12,6 @@ const length: QueueCall = ['length'];
 const add = (key: string): QueueCall => ['add', key];
 const done = (key: string): QueueCall => ['done', key];
 const nothing = undefined;
-
-/** Makes these calls in one crossing; gives what each gave. */
-function call(queue: RateLimitingQueue, ...calls: QueueCall[]): unknown[] {
-  return callAll(calls.map(([method, ...args]) => ({ on: queue, method, args })));
-}
 
 /** A released solution keeps something of each key, so this gets advice and passes. */
 function adviseOnKeysThatStay(): void {
@@ -35,74 +31,74 @@ export function checkQueue(): void {
 
   it('keys come in the order in which they were added', () => {
     call(queue, add('b'), add('c'), add('a'));
-    expect(call(queue, get, get, get, get), 'rule 9').toEqual(['b', 'c', 'a', nothing]);
+    expectAnswers(queue, [get, get, get, get], ['b', 'c', 'a', nothing], 'Rule 9');
   });
 
   it('an empty queue gives nothing', () => {
-    expect(call(queue, length, get), 'rule 9').toEqual([0, nothing]);
+    expectAnswers(queue, [length, get], [0, nothing], 'Rule 9');
   });
 
   it('a key that waits is not added again and keeps its place', () => {
     call(queue, add('a'), add('b'), add('a'));
-    expect(call(queue, length), 'length, rules 9 and 10').toEqual([2]);
-    expect(call(queue, get, get, get), 'rule 10').toEqual(['a', 'b', nothing]);
+    expectAnswers(queue, [length], [2], 'Rules 9 and 10');
+    expectAnswers(queue, [get, get, get], ['a', 'b', nothing], 'Rule 10');
   });
 
   it('several keys can be worked on at once, and length counts only those that wait', () => {
     call(queue, add('a'), add('b'));
-    expect(call(queue, get, length, get, length), 'rule 9').toEqual(['a', 1, 'b', 0]);
+    expectAnswers(queue, [get, length, get, length], ['a', 1, 'b', 0], 'Rule 9');
   });
 
   it('a key that is added while somebody works on it is not given to a second worker', () => {
     call(queue, add('a'), get, add('a'));
-    expect(call(queue, get, length), 'rule 11').toEqual([nothing, 0]);
+    expectAnswers(queue, [get, length], [nothing, 0], 'Rule 11');
   });
 
   it('at done it comes back, once', () => {
     call(queue, add('a'), get, add('a'), add('a'), done('a'));
-    expect(call(queue, length, get, done('a'), get), 'rule 11').toEqual([1, 'a', nothing, nothing]);
+    expectAnswers(queue, [length, get, done('a'), get], [1, 'a', nothing, nothing], 'Rule 11');
   });
 
   it('at done it joins the end', () => {
     call(queue, add('a'), get, add('a'), add('b'), done('a'));
-    expect(call(queue, get, get, get), 'rule 11').toEqual(['b', 'a', nothing]);
+    expectAnswers(queue, [get, get, get], ['b', 'a', nothing], 'Rule 11');
   });
 
   it('done of one key leaves the others with their workers', () => {
     call(queue, add('a'), add('b'), get, get, add('a'), add('b'), done('b'));
-    expect(call(queue, get, get), 'Only b is done, rule 11').toEqual(['b', nothing]);
-    expect(call(queue, done('a'), get), 'Now a is done, too').toEqual([nothing, 'a']);
+    expectAnswers(queue, [get, get], ['b', nothing], 'Rule 11');
+    expectAnswers(queue, [done('a'), get], [nothing, 'a'], 'Rule 11');
   });
 
   it('a key that was not added during the work does not come back', () => {
     call(queue, add('a'), get, done('a'));
-    expect(call(queue, length, get), 'rule 12').toEqual([0, nothing]);
+    expectAnswers(queue, [length, get], [0, nothing], 'Rule 12');
   });
 
   it('after done a key can be added like any other', () => {
     call(queue, add('a'), get, done('a'), add('a'));
-    expect(call(queue, get, get), 'rules 9 and 12').toEqual(['a', nothing]);
+    expectAnswers(queue, [get, get], ['a', nothing], 'Rules 9 and 12');
   });
 
   it('done of a key that waits, or is not there, does nothing', () => {
     call(queue, add('a'), done('a'), done('x'));
-    expect(call(queue, length), 'length, rule 12').toEqual([1]);
-    expect(call(queue, get, get), 'rule 12').toEqual(['a', nothing]);
+    expectAnswers(queue, [length], [1], 'Rule 12');
+    expectAnswers(queue, [get, get], ['a', nothing], 'Rule 12');
   });
 
   it('a second done does nothing', () => {
     call(queue, add('a'), get, add('a'), done('a'), done('a'));
-    expect(call(queue, get, get), 'rule 12').toEqual(['a', nothing]);
+    expectAnswers(queue, [get, get], ['a', nothing], 'Rule 12');
   });
 
   it('many workers can have a key each', () => {
     const queue = makeQuickQueue();
     const keys = Array.from({ length: 120 }, (_, i) => `d/a${i}`);
     const take = keys.map(() => get);
-    expect(call(queue, ...keys.map(add), ...take).slice(keys.length), 'rule 9').toEqual(keys);
-    attachCalls(() => ['Each of 120 workers has a key. Then each of these keys is added again.']);
+    expectAnswers(queue, [...keys.map(add), ...take], keys, 'Rule 9');
     call(queue, ...keys.map(add));
-    expect(call(queue, get, length), 'get and length, rule 11').toEqual([nothing, 0]);
+    const why = 'Each of 120 workers has a key, and each of these keys is added again. Rule 11';
+    expectAnswers(queue, [get, length], [nothing, 0], why);
   });
 
   it('the queue does not grow with each time that a key comes back', () => {
@@ -122,11 +118,7 @@ export function checkQueue(): void {
 
   it('a key can have any name', () => {
     call(queue, add('constructor'), add('__proto__'), add('constructor'));
-    expect(call(queue, get, get, get), 'rules 9 and 10').toEqual([
-      'constructor',
-      '__proto__',
-      nothing,
-    ]);
+    expectAnswers(queue, [get, get, get], ['constructor', '__proto__', nothing], 'Rules 9 and 10');
   });
 }
 
@@ -145,8 +137,7 @@ export function checkAnyCalls(): void {
       for (const calls of cases) {
         const model = new QueueModel();
         const expected = calls.map((each) => model.run(each));
-        const told = calls.map(([method, ...args]) => `${method}(${args.join('')})`).join(' ');
-        expect(call(makeQueue(), ...calls), `rules 9 to 12, ${told}`).toEqual(expected);
+        expectAnswers(makeQueue(), calls, expected, 'Rules 9 to 12');
       }
     });
     fc.assert(property, { numRuns: 1 });

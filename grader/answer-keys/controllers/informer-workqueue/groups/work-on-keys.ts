@@ -5,7 +5,6 @@ import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { makeError, makePod } from '../server.ts';
 
-const nothing = undefined;
 const synced = { hasSynced: () => true };
 const unsynced = { hasSynced: () => false };
 
@@ -15,6 +14,12 @@ function makeOwnQueue(...keys: string[]) {
   const queue = new RateLimitingQueue(clock);
   for (const key of keys) queue.add(key);
   return { queue, clock };
+}
+
+/** Takes all keys that wait. */
+function takeKeys(queue: RateLimitingQueue): string[] {
+  const key = queue.get();
+  return key === undefined ? [] : [key, ...takeKeys(queue)];
 }
 
 /** A controller that writes down the keys it is given, and then does this. */
@@ -35,24 +40,20 @@ export function checkEnqueueKeys(): void {
     handler.onUpdate?.(makePod('d/b', 1), makePod('d/b', 2));
     handler.onDelete?.(makePod('d/c', 3));
     handler.onAdd?.(makePod('n1', 4), true);
-    const keys = [1, 2, 3, 4, 5].map(() => queue.get());
-    expect(keys, 'rule 13').toEqual(['d/a', 'd/b', 'd/c', 'n1', nothing]);
+    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a', 'd/b', 'd/c', 'n1']);
   });
 
   it('also the key of an object in which nothing has changed', () => {
     const { queue } = makeOwnQueue();
     const pod = makePod('d/a', 1);
     enqueueKeys(queue).onUpdate?.(pod, pod);
-    expect([queue.get(), queue.get()], 'onUpdate after a new list, rule 13').toEqual([
-      'd/a',
-      nothing,
-    ]);
+    expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
   });
 
   it('also the key of an object whose deletion was missed', () => {
     const { queue } = makeOwnQueue();
     enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: makePod('d/a', 1) });
-    expect([queue.get(), queue.get()], 'rule 13').toEqual(['d/a', nothing]);
+    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a']);
   });
 }
 
@@ -64,8 +65,8 @@ export function checkWorkItem(): void {
     expect(result, 'rule 15').toEqual({ key: 'd/a' });
     expect(keys, 'Keys that sync was called with, rule 15').toEqual(['d/a']);
     queue.add('d/a');
-    const left = [1, 2, 3].map(() => queue.get());
-    expect(left, 'd/a is done, so it can be added again. Rule 17').toEqual(['d/b', 'd/a', nothing]);
+    const why = 'Rule 17: d/a must be done, and the test adds it again. The keys in the queue';
+    expect(takeKeys(queue), why).toEqual(['d/b', 'd/a']);
   });
 
   it('an empty queue is no work', () => {
@@ -96,7 +97,7 @@ export function checkWorkItem(): void {
       expect(queue.get(), 'A second worker, during sync: rule 17').toBeUndefined();
     });
     processNextWorkItem(queue, controller, [synced]);
-    expect([queue.get(), queue.get()], 'After sync, rule 17').toEqual(['d/a', nothing]);
+    expect(takeKeys(queue), 'Rule 17: the keys in the queue after sync').toEqual(['d/a']);
   });
 
   it('sync can ask to be called again later', () => {
@@ -145,9 +146,8 @@ export function checkWorkItem(): void {
       const result = processNextWorkItem(queue, controller, [synced]);
       const why = `sync throws an ApiError ${error.code}, rule 16`;
       expect(String(result?.error), why).toBe(String(error));
-      expect([queue.numRequeues('d/a'), queue.length()], `Requeues and length, ${why}`).toEqual([
-        1, 0,
-      ]);
+      expect(queue.numRequeues('d/a'), `numRequeues after ${why}`).toBe(1);
+      expect(queue.length(), `length right after ${why}`).toBe(0);
     }
     const { queue } = makeOwnQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({

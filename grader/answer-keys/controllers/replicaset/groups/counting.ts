@@ -8,19 +8,22 @@ import { world } from './graded-world.ts';
 /** Which Pods count, and to whom they belong. */
 export function testCounting(): void {
   describe('Which Pods count', () => {
-    const active = (pods: readonly Pod[]) =>
-      callAll(pods.map((each) => ({ on: isActive, args: [each] })));
+    function expectActive(pods: readonly Pod[], expected: readonly boolean[]): void {
+      const answers = callAll(pods.map((each) => ({ on: isActive, args: [each] })));
+      for (const [i, wanted] of expected.entries())
+        expect(answers[i], 'Rule 1: the last call of isActive below').toEqual(wanted);
+    }
 
     it('those that have ended do not, all others do (rule 1)', () => {
       const phases = ['Succeeded', 'Failed', 'Pending', 'Running', 'Unknown', ''];
       const pods = [...phases.map((phase) => pod('a', { phase })), {}];
-      expect(active(pods)).toEqual([false, false, true, true, true, true, true]);
+      expectActive(pods, [false, false, true, true, true, true, true]);
     });
 
     it('one that is being deleted does not, whatever its phase (rule 1)', () => {
       const deleted = secondsAgo(-30);
       const pods = ['Running', 'Pending', 'Failed'].map((phase) => pod('a', { deleted, phase }));
-      expect(active(pods)).toEqual([false, false, false]);
+      expectActive(pods, [false, false, false]);
     });
   });
 
@@ -31,7 +34,7 @@ export function testCounting(): void {
       const stranger = pod('c', { labels: { app: 'x' } });
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b'), stranger] });
       w.sync();
-      w.expect(w.writes()).toEqual([]);
+      w.expect(w.writes(), 'The requests of sync').toEqual([]);
       w.expect(w.status()?.replicas).toBe(2);
     });
 
@@ -63,7 +66,7 @@ export function testCounting(): void {
       const strays = own('b', { labels: { app: 'x' } });
       const w = world({ replicaSets: [web(1)], pods: [own('a'), strays] });
       w.sync();
-      w.expect(w.writes()).toEqual(['patch default/b']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/b']);
       w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
       w.expect(w.status()?.replicas).toBe(1);
     });
@@ -72,7 +75,7 @@ export function testCounting(): void {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
       const w = world({ replicaSets: [web(2)], pods: [own('a'), orphan] });
       w.sync();
-      w.expect(w.writes()).toEqual(['patch default/b']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/b']);
       const [, b] = w.pods();
       expect(b?.metadata.ownerReferences).toEqual([mine]);
       w.expect(w.status()?.replicas).toBe(2);
@@ -82,7 +85,7 @@ export function testCounting(): void {
       const theirs = [own('b', { owner: other }), own('c', { owner: other, labels: { app: 'x' } })];
       const w = world({ replicaSets: [web(1)], pods: [own('a'), ...theirs] });
       w.sync();
-      w.expect(w.writes()).toEqual([]);
+      w.expect(w.writes(), 'The requests of sync').toEqual([]);
       w.expect(w.status()?.replicas).toBe(1);
     });
 
@@ -128,7 +131,7 @@ export function testCounting(): void {
       ];
       const w = world({ replicaSets: [web(1)], pods });
       w.sync();
-      w.expect(w.writes()).toEqual([]);
+      w.expect(w.writes(), 'The requests of sync').toEqual([]);
       w.expect(w.status()?.replicas).toBe(1);
     });
   });

@@ -8,14 +8,14 @@ export function testCreating(): void {
   describe('Creating', () => {
     it('creates what is missing (rule 5)', () => {
       const w = world({ replicaSets: [web(3)], pods: [own('a')] });
-      w.expect(w.sync()).toEqual({ result: undefined });
-      w.expect(w.writes()).toEqual(['create web-', 'create web-']);
+      w.expectSync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
     });
 
     it('creates nothing when enough Pods count (rule 5)', () => {
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b')] });
       w.sync();
-      w.expect(w.writes()).toEqual([]);
+      w.expect(w.writes(), 'The requests of sync').toEqual([]);
     });
 
     it('only Pods that count are there, whatever the old status says (rule 5)', () => {
@@ -28,26 +28,34 @@ export function testCreating(): void {
     it('without replicas it wants 1, with 0 none (rule 5)', () => {
       const w = world({ replicaSets: [web(undefined)] });
       w.sync();
-      w.expect(w.writes()).toEqual(['create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-']);
       const bare = world({ replicaSets: [{ metadata: { name: 'web' } }], pods: [pod('a')] });
       bare.sync();
       bare.expect(bare.writes(), 'It has no spec').toEqual(['create web-']);
       const none = world({ replicaSets: [web(0)] });
       none.sync();
-      none.expect(none.writes()).toEqual([]);
+      none.expect(none.writes(), 'The requests of sync').toEqual([]);
     });
 
     it('at most burstReplicas in one sync (rule 6)', () => {
       const w = world({ replicaSets: [web(9)], burstReplicas: 3 });
       w.sync();
-      w.expect(w.writes()).toEqual(['create web-', 'create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create web-',
+        'create web-',
+        'create web-',
+      ]);
     });
 
     it('a refusal goes into the status, and sync throws it (rule 7)', () => {
       const w = world({ replicaSets: [web(9)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
-      w.expect(w.sync()).toEqual({ refused: failed });
-      w.expect(w.writes()).toEqual(['create web-', 'create web- (500)', 'create web-']);
+      w.expectSyncToThrow(failed);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create web-',
+        'create web- (500)',
+        'create web-',
+      ]);
       w.expect(w.status()?.conditions).toMatchObject([
         { type: 'ReplicaFailure', reason: 'FailedCreate', message: 'etcd is away' },
       ]);
@@ -61,7 +69,7 @@ export function testCreating(): void {
         const error = new ApiError({ code, reason, message: 'not now' });
         const w = world({ replicaSets: [web(1)] });
         w.fail({ verb: 'create', resource: 'pods', error });
-        w.expect(w.sync()).toEqual({ refused: error });
+        w.expectSyncToThrow(error);
       }
     });
   });
@@ -70,7 +78,7 @@ export function testCreating(): void {
     it('does not create again what the cache has not yet seen (rules 8 and 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes()).toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
       w.sync();
       w.expect(w.writes(), 'A second sync; the cache has seen neither').toEqual([]);
       w.expectations.creationObserved('default/web');
@@ -81,7 +89,7 @@ export function testCreating(): void {
     it('goes on when all was seen (rules 8 and 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes()).toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
       for (let i = 0; i < 2; i++) w.expectations.creationObserved('default/web');
       w.server.delete('pods', 'default', nameOf(w.pods()[0]!));
       w.cluster.deliver();
@@ -92,19 +100,19 @@ export function testCreating(): void {
     it('expects only those that it creates in this sync (rules 6 and 9)', () => {
       const w = world({ replicaSets: [web(9)], burstReplicas: 2 });
       w.sync();
-      w.expect(w.writes()).toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
       w.expectations.creationObserved('default/web');
-      w.expect(w.waits(), 'One of the two was observed').toBe('waits');
+      w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
-      w.expect(w.waits(), 'Both were observed').toBe('can go on');
+      w.expectSatisfied(true, 'Both were observed');
     });
 
     it('expects before it creates: the watch may be faster than the answer (rule 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();
-      w.expect(w.writes()).toHaveLength(2);
-      w.expect(w.waits(), 'Each Pod is observed before its create is answered').toBe('can go on');
+      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
+      w.expectSatisfied(true, 'Each Pod is observed before its create is answered');
     });
 
     it('asks before it lists: what arrives while it claims is not in its list (rule 8)', () => {
@@ -124,8 +132,8 @@ export function testCreating(): void {
     it('while it waits it still claims Pods and writes the status (rule 8)', () => {
       const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
       w.expectations.expectCreations('default/web', 1);
-      w.expect(w.sync()).toEqual({ result: undefined });
-      w.expect(w.writes()).toEqual(['patch default/a']);
+      w.expectSync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/a']);
       w.expect(w.status()?.replicas).toBe(1);
     });
 
@@ -133,12 +141,12 @@ export function testCreating(): void {
       const w = world({ replicaSets: [web(5)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.sync();
-      w.expect(w.writes()).toHaveLength(3);
-      w.expect(w.waits(), 'Two were created and not observed').toBe('waits');
+      w.expect(w.writes(), 'The requests of sync').toHaveLength(3);
+      w.expectSatisfied(false, 'Two were created and not observed');
       w.expectations.creationObserved('default/web');
-      w.expect(w.waits(), 'One of the two was observed').toBe('waits');
+      w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
-      w.expect(w.waits(), 'Both were observed').toBe('can go on');
+      w.expectSatisfied(true, 'Both were observed');
     });
 
     it('what was observed before its answer is not waited for after a refusal (rules 9 and 10)', () => {
@@ -146,10 +154,10 @@ export function testCreating(): void {
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();
-      w.expect(
-        w.waits(),
+      w.expectSatisfied(
+        true,
         'Two Pods were created, and the cache showed both before the apiserver answered',
-      ).toBe('can go on');
+      );
     });
   });
 }

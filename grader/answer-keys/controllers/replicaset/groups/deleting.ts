@@ -9,8 +9,11 @@ export function testDeleting(): void {
     it('deletes what is too much, in the order of podsToDelete (rule 13)', () => {
       const pods = [own('a', { ready: hoursAgo(1) }), own('b'), own('c', { phase: 'Pending' })];
       const w = world({ replicaSets: [web(1)], pods });
-      w.expect(w.sync()).toEqual({ result: undefined });
-      w.expect(w.writes()).toEqual(['delete default/c', 'delete default/b']);
+      w.expectSync();
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'delete default/c',
+        'delete default/b',
+      ]);
     });
 
     it('deletes no more than what is too much, though others have not started either (rule 13)', () => {
@@ -24,7 +27,7 @@ export function testDeleting(): void {
       const pods = ['a', 'b', 'c', 'd'].map((name) => own(name));
       const w = world({ replicaSets: [web(0)], pods, burstReplicas: 2 });
       w.sync();
-      w.expect(w.writes()).toHaveLength(2);
+      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
     });
 
     it('Pods of the same Deployment crowd a node, too (rule 13)', () => {
@@ -68,12 +71,12 @@ export function testDeleting(): void {
       const w = world({ replicaSets: [web(2)], pods });
       w.sync();
       const [first = ''] = w.writes();
-      w.expect(first).toMatch(/^delete/);
+      w.expect(first, 'The first request of sync').toMatch(/^delete/);
       w.sync();
       w.expect(w.writes(), 'A second sync; the cache has not seen the deletion').toEqual([]);
       w.expectations.deletionObserved('default/web', first.replace('delete ', ''));
       w.cluster.deliver();
-      w.expect(w.waits(), 'Observed').toBe('can go on');
+      w.expectSatisfied(true, 'The cache shows the deletion');
       w.sync();
       w.expect(w.writes(), 'A third sync').toEqual([]);
     });
@@ -82,20 +85,21 @@ export function testDeleting(): void {
       const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
       w.afterWrite = (key) => w.expectations.deletionObserved('default/web', key);
       w.sync();
-      w.expect(w.writes()).toHaveLength(2);
-      w.expect(w.waits(), 'Each is observed before its delete is answered').toBe('can go on');
+      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
+      w.expectSatisfied(true, 'Each is observed before its delete is answered');
     });
 
     it('a refusal is thrown, and its Pod is not waited for (rules 7 and 14)', () => {
       const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
       w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
-      w.expect(w.sync()).toEqual({ refused: failed });
+      w.expectSyncToThrow(failed);
       const [refused, done = ''] = w.writes();
-      w.expect([refused?.slice(-5), done.slice(0, 14)]).toEqual(['(500)', 'delete default']);
+      w.expect(refused ?? '', 'The first request of sync').toMatch(/\(500\)$/);
+      w.expect(done, 'The second request of sync').toMatch(/^delete default/);
       w.expect(w.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
-      w.expect(w.waits(), 'The other one was not observed yet').toBe('waits');
+      w.expectSatisfied(false, 'The other one was not observed yet');
       w.expectations.deletionObserved('default/web', done.replace('delete ', ''));
-      w.expect(w.waits(), 'The other one was observed').toBe('can go on');
+      w.expectSatisfied(true, 'The other one was observed');
     });
 
     it('none that is refused is waited for, in any namespace (rule 14)', () => {
@@ -105,9 +109,9 @@ export function testDeleting(): void {
       for (const nth of [1, 2]) w.fail({ verb: 'delete', resource: 'pods', nth, error: failed });
       w.sync('dev/web');
       const [, , done = ''] = w.writes();
-      w.expect(w.expectations.satisfied('dev/web'), 'The third was not observed').toBe(false);
+      w.expectSatisfied(false, 'The third was not observed', 'dev/web');
       w.expectations.deletionObserved('dev/web', done.replace('delete ', ''));
-      w.expect(w.expectations.satisfied('dev/web'), 'The third was observed').toBe(true);
+      w.expectSatisfied(true, 'The third was observed', 'dev/web');
     });
 
     it('waits only for what it deletes now, though the watch may be faster (rules 6 and 14)', () => {
@@ -116,18 +120,18 @@ export function testDeleting(): void {
       w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
       w.afterWrite = (key) => w.expectations.deletionObserved('default/web', key);
       w.sync();
-      w.expect(
-        w.waits(),
+      w.expectSatisfied(
+        true,
         'It deletes two Pods. One is refused, and the cache shows the other one before the apiserver answers',
-      ).toBe('can go on');
+      );
     });
 
     it('a Pod that is gone already is not waited for, and is no error (rule 14)', () => {
       const w = world({ replicaSets: [web(0)], pods: [own('a')] });
       w.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
-      w.expect(w.sync()).toEqual({ result: undefined });
-      w.expect(w.writes()).toEqual(['delete default/a (404)']);
-      w.expect(w.waits()).toBe('can go on');
+      w.expectSync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a (404)']);
+      w.expectSatisfied(true, 'The delete finds no Pod');
     });
   });
 }

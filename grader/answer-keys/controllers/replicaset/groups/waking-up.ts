@@ -19,9 +19,7 @@ export function testWakingUp(): void {
       ] as const) {
         w.server.place('pods', own(name));
         w.expect(w.takeKeys(), 'The keys in the queue').toEqual(['default/web']);
-        w.expect(w.waits(), `Two were expected, the cache shows ${name}`).toBe(
-          isLast ? 'can go on' : 'waits',
-        );
+        w.expectSatisfied(isLast, `Two were expected, the cache shows ${name}`);
       }
     });
 
@@ -31,10 +29,10 @@ export function testWakingUp(): void {
       w.expectations.expectDeletions('default/web', ['default/a', 'default/b']);
       w.server.delete('pods', 'default', 'a');
       w.expect(w.takeKeys(), 'a shuts down. The keys in the queue').toEqual(['default/web']);
-      w.expect(w.waits(), 'a and b were expected, a was seen').toBe('waits');
+      w.expectSatisfied(false, 'a and b were expected, a was seen');
       w.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
       w.expect(w.takeKeys(), 'b is gone at once. The keys in the queue').toEqual(['default/web']);
-      w.expect(w.waits(), 'Both were seen').toBe('can go on');
+      w.expectSatisfied(true, 'Both were seen');
     });
 
     it('a ReplicaSet is born, grows, loses a Pod, shrinks, whatever the cache has seen', () => {

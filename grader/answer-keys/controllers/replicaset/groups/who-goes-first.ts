@@ -3,27 +3,27 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { podsToDelete } from '#exercise/controllers/replicaset';
-import { attachCalls, batch, callAll, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
 import { alike, inOrder, type RandomPod, randomPod } from '../model.ts';
 import { hoursAgo, nameOf, pod, secondsAgo, start, values } from '../objects.ts';
+import { expectGone } from './expect-gone.ts';
 
 /** Who goes first. */
 export function testWhoGoesFirst(): void {
   describe('Who goes first', () => {
     /** Asks with both in either order, so that a list left as it is does not pass. */
     function expectFirst(first: Pod, second: Pod, related: readonly Pod[] = []): void {
-      const asked = [
-        [[first, second], related, 1, start],
-        [[second, first], related, 1, start],
+      const why = `Rule 11: the Pod "${nameOf(first)}" must go before the Pod "${nameOf(second)}"`;
+      const orders = [
+        [first, second],
+        [second, first],
       ];
-      const gone = callAll(asked.map((args) => ({ on: podsToDelete, args })));
-      expect(
-        namesOf(gone),
-        `Of ${nameOf(first)} and ${nameOf(second)}, then of the two swapped`,
-      ).toEqual([[nameOf(first)], [nameOf(first)]]);
+      expectGone(
+        orders.map((pods) => ({ pods, related, count: 1, gone: [nameOf(first)] })),
+        why,
+      );
     }
 
-    const namesOf = (lists: unknown[]) => lists.map((pods) => (pods as Pod[]).map(nameOf));
     const running = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
       pod(name, { phase: 'Running', node: 'n1', ...facts });
     const ready = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
@@ -93,14 +93,10 @@ export function testWhoGoesFirst(): void {
 
     it('gives as many as asked for, in order, or all there are (rule 12)', () => {
       const pods = [ready('d'), running('c'), pod('b', { phase: 'Pending', node: 'n1' }), pod('a')];
-      const asked = [0, 2, 4, 9].map((count) => [pods, [], count, start]);
-      const names = namesOf(callAll(asked.map((args) => ({ on: podsToDelete, args }))));
-      expect(names, '0, 2, 4 and 9 of 4 Pods').toEqual([
-        [],
-        ['a', 'b'],
-        ['a', 'b', 'c', 'd'],
-        ['a', 'b', 'c', 'd'],
-      ]);
+      const asked = [0, 2, 4, 9].map((count) => {
+        return { pods, related: [], count, gone: ['a', 'b', 'c', 'd'].slice(0, count) };
+      });
+      expectGone(asked, 'Rule 12: the Pods that podsToDelete gave');
     });
 
     it('looks at all Pods, however many there are (rule 12)', () => {
@@ -114,7 +110,8 @@ export function testWhoGoesFirst(): void {
     it('changes nothing that it is given (rule 12)', () => {
       const pods = [ready('b'), pod('a')];
       const { args } = copyBack(podsToDelete, pods, pods, 1, start);
-      expect(args).toEqual([pods, pods, 1, start]);
+      expect(args[0], 'Rule 12: the list pods after the call').toEqual(pods);
+      expect(args[1], 'Rule 12: the list related after the call').toEqual(pods);
     });
 
     it('a Pod may have no parts at all (rule 11)', () => {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { namespaces, oneOf } from '#lifelike';
+import { expectEnds } from '../expect-ends.ts';
 import { rulesFor } from '../made.ts';
 import { type Plan, type PlannedPort, portsOf, tellPlan } from '../objects.ts';
-import { expectEnds } from '../packets.ts';
 
 const policy = fc.constantFrom('Cluster' as const, 'Local' as const);
 const fate = fc.tuple(

@@ -1,8 +1,9 @@
 import type { EndpointInfo } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { clusterIPRules, externalRules, type Usable } from '#exercise/proxy/service-proxy';
+import { byRule, expectEnd, expectEnds } from '../expect-ends.ts';
 import { made, restored, tellEndpoints, tellPort } from '../made.ts';
-import { all, endsOf, expectEnds, node, port, type Restored, standIns } from '../packets.ts';
+import { all, node, port, type Restored, send, standIns } from '../packets.ts';
 
 const endpoint = (address: string, local: boolean): EndpointInfo => ({
   address,
@@ -65,21 +66,21 @@ export function testDestinations(): void {
       expectEnds(
         rulesOf(clusterIPRules, everywhere),
         toAny,
-        'Rules 6 and 7: one endpoint is here, one elsewhere',
+        byRule('Rule 6', 'Rule 7', 'one endpoint is here, one elsewhere'),
       );
     });
 
     it('with the policy Local, it leads to an endpoint on this node', () => {
       const local = { internalPolicy: 'Local' } as const;
       const rules = rulesOf(clusterIPRules, everywhere, local);
-      expectEnds(rules, toLocal, 'Rules 6 and 7: internalPolicy Local');
+      expectEnds(rules, toLocal, byRule('Rule 6', 'Rule 7', 'internalPolicy Local'));
       const why = 'Rule 6: internalPolicy Local, and the one of this node is leaving';
       expectEnds(rulesOf(clusterIPRules, leavingHere, local), toLocal, why);
     });
 
     it('the policy for connections from outside does not matter', () => {
       const rules = rulesOf(clusterIPRules, onlyElsewhere, { externalPolicy: 'Local' });
-      expect(endsOf(rules), 'Rule 6: externalPolicy Local').toEqual(['to SVC']);
+      expectEnd(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
     });
 
     it('catches only its own address, port and protocol', () => {
@@ -93,19 +94,24 @@ export function testDestinations(): void {
           [{ to: '172.30.0.41:81' }, 'to 172.30.0.41:81', 'port'],
           [{ protocol: 'udp' }, 'to 172.30.0.41:80', 'protocol'],
         ] as const)
-          expect(endsOf(rules, way), `${rule}: a packet for another ${other}`).toEqual([end]);
+          expectEnd(send(rules, way), `${rule}: a packet for another ${other}`, [end]);
       }
     });
 
     it('a port can have five digits', () => {
       const rules = rulesOf(clusterIPRules, everywhere, { port: 50_051 });
       const to = '172.30.0.41:50051';
-      expect(endsOf(rules, { to }), 'Rule 6: port 50051').toEqual(['to SVC']);
+      expectEnd(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
     });
 
     it('works for udp, which DNS needs', () => {
       const udp = { protocol: 'udp' } as const;
-      expectEnds(rulesOf(clusterIPRules, everywhere, udp), toAny, 'Rules 6 and 7: udp', udp);
+      expectEnds(
+        rulesOf(clusterIPRules, everywhere, udp),
+        toAny,
+        byRule('Rule 6', 'Rule 7', 'udp'),
+        udp,
+      );
       expectEnds(rulesOf(clusterIPRules, nowhere, udp), all('REJECT'), 'Rule 8: udp', udp);
     });
 
@@ -129,7 +135,12 @@ export function testDestinations(): void {
   describe('From outside', () => {
     it('the node port leads to any endpoint, always masqueraded', () => {
       const rules = rulesOf(externalRules, everywhere, nodePort);
-      expectEnds(rules, all('to SVC, masqueraded'), 'Rules 9 and 10: the node port', toNodePort);
+      expectEnds(
+        rules,
+        all('to SVC, masqueraded'),
+        byRule('Rules 9 and 10', 'Rule 10', 'the node port'),
+        toNodePort,
+      );
     });
 
     it('each external address leads there, too', () => {
@@ -139,9 +150,11 @@ export function testDestinations(): void {
       ] as const) {
         const rules = rulesOf(externalRules, everywhere, wishes);
         for (const ip of externalIPs.externalIPs)
-          expect(endsOf(rules, { to: `${ip}:80` }), `Rules 9 and 10: ${ip}, ${why}`).toEqual([
-            'to SVC, masqueraded',
-          ]);
+          expectEnd(
+            send(rules, { to: `${ip}:80` }),
+            byRule('Rules 9 and 10', 'Rule 10', `${ip}, ${why}`),
+            ['to SVC, masqueraded'],
+          );
       }
     });
 
@@ -159,9 +172,9 @@ export function testDestinations(): void {
     });
 
     it('a port with only a cluster IP needs no rule', () => {
-      const made = [everywhere, nowhere].map((usable) => externalRules(port, usable, node));
-      const nothing = { nat: [], filter: [] };
-      expect(made, 'Rule 9: no node port, no external address').toEqual([nothing, nothing]);
+      const why = 'Rule 9: no node port, no external address';
+      for (const usable of [everywhere, nowhere])
+        expect(externalRules(port, usable, node), why).toEqual({ nat: [], filter: [] });
     });
   });
 

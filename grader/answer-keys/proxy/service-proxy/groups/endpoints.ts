@@ -6,8 +6,9 @@ import {
   endpointRules,
   usableEndpoints,
 } from '#exercise/proxy/service-proxy';
+import { expectEnd, expectShares } from '../expect-ends.ts';
 import { called, made, restored, tellEndpoints, tellPort } from '../made.ts';
-import { chains, endsOf, host, port, possibleEndsOf, senders, waysOf } from '../packets.ts';
+import { chains, host, port, possibleEndsOf, send, senders, waysOf } from '../packets.ts';
 
 /** `r`, `s`, `t`: ready, serving, terminating. */
 const endpoint = (states: string, address = '10.180.0.1:80'): EndpointInfo => ({
@@ -73,16 +74,16 @@ export function testEndpoints(): void {
 
     it('the packet gets the address and port of the endpoint', () => {
       for (const ip of ['10.180.0.9', '10.180.0.10', senders.pod])
-        expect(endsOf(arriving().rules, {}, ip), `Rule 2: from another Pod, ${ip}`).toEqual([
+        expectEnd(send(arriving().rules, {}, ip), `Rule 2: from another Pod, ${ip}`, [
           'to 10.180.0.1:80',
         ]);
     });
 
     it('whatever the protocol', () => {
       const { rules } = arriving({ protocol: 'udp' }, '10.180.0.1:53');
-      expect(endsOf(rules, { protocol: 'udp' }), 'Rule 2: udp').toEqual(['to 10.180.0.1:53']);
+      expectEnd(send(rules, { protocol: 'udp' }), 'Rule 2: udp', ['to 10.180.0.1:53']);
       const { rules: others } = arriving({ protocol: 'sctp' });
-      expect(endsOf(others, { protocol: 'sctp' }), 'Rule 2: sctp').toEqual(['to 10.180.0.1:80']);
+      expectEnd(send(others, { protocol: 'sctp' }), 'Rule 2: sctp', ['to 10.180.0.1:80']);
     });
 
     it('a packet from the endpoint itself is masqueraded', () => {
@@ -90,15 +91,13 @@ export function testEndpoints(): void {
         [{}, 'Rule 2: the packet is from 10.180.0.1'],
         [sticky, 'Rule 2: the same with affinity'],
       ] as const) {
-        const received = endsOf(arriving(wishes).rules, {}, '10.180.0.1');
-        expect(received, why).toEqual(['to 10.180.0.1:80, masqueraded']);
+        const sent = send(arriving(wishes).rules, {}, '10.180.0.1');
+        expectEnd(sent, why, ['to 10.180.0.1:80, masqueraded']);
       }
       for (const address of ['10.180.0.1:9', '10.180.0.100:8080', '10.180.100.100:50051']) {
         const [ip = ''] = address.split(':');
-        const received = endsOf(arriving({}, address).rules, {}, ip);
-        expect(received, `Rule 2: the packet is from ${ip}`).toEqual([
-          `to ${address}, masqueraded`,
-        ]);
+        const sent = send(arriving({}, address).rules, {}, ip);
+        expectEnd(sent, `Rule 2: the packet is from ${ip}`, [`to ${address}, masqueraded`]);
       }
     });
 
@@ -154,17 +153,18 @@ export function testEndpoints(): void {
     };
 
     it('a single endpoint gets everything', () => {
-      expect(endsOf(balanced(1).rules), 'Rule 4: one endpoint').toEqual(['to 10.180.0.1:80']);
+      expectEnd(send(balanced(1).rules), 'Rule 4: one endpoint', ['to 10.180.0.1:80']);
     });
 
     it('each of several gets the same share', () => {
-      const thirds = addresses(3).map((address) => `33.3% to ${address}`);
-      expect(endsOf(balanced(3).rules), 'Rule 4: three endpoints').toEqual(thirds);
-      const twelfths = addresses(12).map((address) => `8.3% to ${address}`);
-      expect(endsOf(balanced(12).rules), 'Rule 4: twelve endpoints').toEqual(twelfths.sort());
+      expectShares(send(balanced(3).rules), 'Rule 4: three endpoints', addresses(3), '33.3%');
+      expectShares(send(balanced(12).rules), 'Rule 4: twelve endpoints', addresses(12), '8.3%');
       const twoPorts = ['10.180.0.1:8080', '10.180.0.1:8081'];
-      expect(endsOf(balancedOver(twoPorts).rules), 'Rule 4: two ports of one address').toEqual(
-        twoPorts.map((address) => `50% to ${address}`),
+      expectShares(
+        send(balancedOver(twoPorts).rules),
+        'Rule 4: two ports of one address',
+        twoPorts,
+        '50%',
       );
       const ends = possibleEndsOf(balanced(50).rules);
       expect(ends.length, 'Rule 4: how many of fifty endpoints get packets?').toBe(50);

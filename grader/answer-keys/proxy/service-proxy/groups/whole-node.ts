@@ -1,7 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { describe, it } from 'vitest';
+import { expectEnd, expectEnds } from '../expect-ends.ts';
 import { rulesFor } from '../made.ts';
 import type { Plan } from '../objects.ts';
-import { endsOf, expectEnds, host, senders, waysOf } from '../packets.ts';
+import { host, send, senders, waysOf } from '../packets.ts';
 
 const web: Plan = {
   name: 'svc1',
@@ -27,7 +28,7 @@ export function testWholeNode(): void {
         ['192.168.0.2:30081', ['REJECT'], 'the node port of gone'],
         ['172.30.0.44:80', ['to 172.30.0.44:80'], 'no such Service'],
       ] as const)
-        expect(endsOf(rules, { to }), `${to}: ${why}`).toEqual(ends);
+        expectEnd(send(rules, { to }), `${to}: ${why}`, ends);
     });
 
     it('a rollout: a Pod that leaves gets new connections only if no other is ready', () => {
@@ -40,7 +41,7 @@ export function testWholeNode(): void {
         ],
         ['10.180.0.1 here leaving, 10.180.0.2 here', 'to 10.180.0.2:80', 'the new Pod is ready'],
       ] as const)
-        expect(endsOf(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`).toEqual([end]);
+        expectEnd(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [end]);
     });
 
     it('with the policy Local, a Pod that leaves still answers clients from outside', () => {
@@ -66,9 +67,7 @@ export function testWholeNode(): void {
       const back = { from: 'outside', host: { ...host, recent } } as const;
       const same = `to ${first?.destination}:80, masqueraded`;
       for (const to of ['172.30.0.41:80', '192.168.0.2:30080'])
-        expect(endsOf(rules, { ...back, to }), 'Rules 3 and 5: 500 of 600 seconds later').toEqual([
-          same,
-        ]);
+        expectEnd(send(rules, { ...back, to }), 'Rules 3 and 5: 500 of 600 seconds later', [same]);
     });
   });
 }
