@@ -40,9 +40,10 @@ export type { DebugDoor } from './debugging/debug-door.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';
 export { kitTypes } from './kit-types.ts';
 export { MachineFault } from './machine-fault.ts';
-export { chooseCalls } from './report/choose-calls.ts';
+export { chooseCalls, countCalls, type ToldCall } from './report/choose-calls.ts';
 export { isReceivedTold } from './report/failure-text.ts';
 export { githubSummary } from './report/github.ts';
+export { joinAlike } from './report/join-alike.ts';
 export { linesReport } from './report/lines.ts';
 export { numberCode } from './report/number-code.ts';
 export { ansiPaint, type Paint, plainPaint } from './report/paint.ts';
@@ -58,7 +59,11 @@ export { listAdvice } from './verdict/advice.ts';
 export { classView } from './verdict/class-view.ts';
 export { groupPassed } from './verdict/group-passed.ts';
 export type { Difference, Place, ResultRecord, TestResult } from './verdict/record.ts';
-export { type GroupPoints, listGroupPoints, scoresNothing } from './verdict/rules/group-points.ts';
+export {
+  findBlockingTests,
+  type GroupPoints,
+  listGroupPoints,
+} from './verdict/rules/group-points.ts';
 export {
   isFailure,
   judgeTests,

@@ -75,10 +75,11 @@ function isOfTest(call: string): boolean {
   return /^[^\s.]/.test(call);
 }
 
-const gap = /^\.\.\. (\d+) more/;
+const gap = /^\.\.\. (\d+) (?:more|earlier)/;
 
-function countCalls(call: string): number {
-  return Number(gap.exec(call)?.[1] ?? 1);
+/** How many calls this stands for. */
+export function countCalls(call: ToldCall): number {
+  return typeof call === 'number' ? call : Number(gap.exec(call)?.[1] ?? 1);
 }
 
 /** One number for all calls that are left out at a place, also for those that were before. */
@@ -88,12 +89,8 @@ function joinGaps(told: readonly ToldCall[]): ToldCall[] {
     const before = joined.at(-1);
     const isGap = typeof call === 'number' || gap.test(call);
     const wasGap = typeof before === 'number' || (before !== undefined && gap.test(before));
-    if (isGap && wasGap) joined[joined.length - 1] = countOf(before) + countOf(call);
+    if (isGap && wasGap) joined[joined.length - 1] = countCalls(before) + countCalls(call);
     else joined.push(call);
   }
   return joined;
-}
-
-function countOf(call: ToldCall): number {
-  return typeof call === 'number' ? call : countCalls(call);
 }

@@ -1,5 +1,6 @@
 import type { Difference, ResultRecord, TestResult } from '../verdict/record.ts';
 import { chooseCalls } from './choose-calls.ts';
+import { joinAlike } from './join-alike.ts';
 import { numberCode } from './number-code.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { typeErrorsAt } from './type-remarks.ts';
@@ -28,7 +29,7 @@ export function failureText(
       paint('bad', `✗ ${test.group}: `) + paint('strong', test.name),
       ...(test.message ? indent(test.message) : []),
     ],
-    differenceLines(differences, fold, paint),
+    differenceLines(fold ? joinAlike(differences) : differences, fold, paint),
     placeLines(test, typeErrors, paint),
     ...inFull.map(([label, value, tone]) => valueLines(label, value, tone, paint)),
     callLines(test.did, fold, paint),

@@ -1,6 +1,6 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { scoresNothing } from '../verdict/rules/group-points.ts';
+import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import {
   findFailures,
@@ -42,7 +42,9 @@ export function stepReport(
     `${paint('strong', record.exercise)}  ${record.points} of ${record.maxPoints} points`,
     [
       ...judged.map((step) => stepRow(step, record, paint)),
-      ...(scoresNothing(record.tests) ? [`  ${paint('quiet', words.firstTestCounts)}`] : []),
+      ...findBlockingTests(record.tests)
+        .slice(0, 1)
+        .map((test) => `  ${paint('quiet', words.firstTestCounts(test))}`),
     ].join('\n'),
     record.problem
       ? paint('bad', words.problem(record.problem))

@@ -1,6 +1,6 @@
 import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
-import { scoresNothing } from '../verdict/rules/group-points.ts';
+import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { failureText } from './failure-text.ts';
 import { groupRows, isOnlyWaiting, type ReportedExercise } from './graded.ts';
@@ -67,8 +67,8 @@ function groups(record: ResultRecord, exercise: ReportedExercise, paint: Paint):
       return `  ${told[standing]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${good} of ${all} tests`)}`;
     },
   );
-  const isOdd = scoresNothing(record.tests);
-  return [...rows, ...(isOdd ? [`  ${paint('quiet', words.firstTestCounts)}`] : [])].join('\n');
+  const notes = findBlockingTests(record.tests).slice(0, 1).map(words.firstTestCounts);
+  return [...rows, ...notes.map((note) => `  ${paint('quiet', note)}`)].join('\n');
 }
 
 function problemText({ problem }: ResultRecord, paint: Paint): string {

@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../verdict/record.ts';
+import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import type { TestsState } from '../verdict/rules/judge-tests.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 import { numberCode } from './number-code.ts';
@@ -31,7 +31,8 @@ export const words = {
     `The type checker says of line ${line}: ${message}`,
   callsLeft: (count: number) =>
     `... ${count} more ${count === 1 ? 'call' : 'calls'}; --unfold shows all ...`,
-  firstTestCounts: 'A group of tests has 0 points until its first test passes.',
+  firstTestCounts: ({ group, name }: TestResult) =>
+    `“${group}” gives no points until this test passes: ${name}`,
   output: 'Your code printed',
   seed: (seed: number) => `Random input from seed ${seed}; --seed ${seed} repeats it.`,
   folded: (count: number) => (count === 1 ? 'One more test fails:' : `${count} more tests fail:`),

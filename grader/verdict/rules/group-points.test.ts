@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { earnPoints, listGroupPoints } from './group-points.ts';
+import { earnPoints, findBlockingTests, listGroupPoints } from './group-points.ts';
 
 /** Tests of two groups, told by signs: `earned({ Put: '+-', Get: '+' })`. */
 function made(groups: Record<string, string>) {
@@ -50,4 +50,15 @@ describe('an old record, which says nothing of its groups', () => {
       { group: 'Put', earned: 5, worth: 5 },
     ]);
   });
+});
+
+it('a first test blocks the points of its group only where another test of it passes', () => {
+  const blocking = { group: 'A', status: 'failed' };
+  const others = [
+    { group: 'A', status: 'passed' },
+    { group: 'B', status: 'failed' },
+    { group: 'C', status: 'passed' },
+    { group: 'C', status: 'failed' },
+  ];
+  expect(findBlockingTests([blocking, ...others])).toEqual([blocking]);
 });

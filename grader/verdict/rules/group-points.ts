@@ -52,11 +52,11 @@ export function listGroupPoints(
   });
 }
 
-/** Does a group earn nothing although some of its tests pass? Its first one failed. */
-export function scoresNothing(tests: readonly GroupedTest[]): boolean {
-  return tests.some((test) => {
-    const first = tests.find(({ group }) => group === test.group)!;
-    return isPassed(test) && !isPassed(first);
+/** Of each group that earns nothing although some of its tests pass, the first test: it did not pass. */
+export function findBlockingTests<Test extends GroupedTest>(tests: readonly Test[]): Test[] {
+  return [...new Set(tests.map(({ group }) => group))].flatMap((group) => {
+    const own = tests.filter((test) => test.group === group);
+    return own.some(isPassed) && !isPassed(own[0]!) ? [own[0]!] : [];
   });
 }
 

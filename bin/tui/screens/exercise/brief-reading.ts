@@ -1,4 +1,4 @@
-import { type JudgedStep, stepInFront } from '../../../../grader/index.ts';
+import type { JudgedStep } from '../../../../grader/index.ts';
 import { plainText } from '../../../text/line.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
@@ -6,6 +6,7 @@ import { positionAt } from '../../text/page.ts';
 import { type SearchAction, seekWords } from '../../text/page-search.ts';
 import { exercisePages } from './exercise-pages.ts';
 import { type ExerciseAction, type ExerciseState, updateExercise } from './exercise-state.ts';
+import { stepAtHand } from './step-at-hand.ts';
 
 /** Searches the brief. */
 export function searchBrief(
@@ -37,7 +38,7 @@ export function turnToStep(
   before: JudgedStep | undefined,
   world: World,
 ): ExerciseState {
-  const step = stepInFront(state.steps);
+  const step = stepAtHand(state);
   if (!state.text || !step || step.number === (before?.number ?? 1)) return state;
   const { brief } = exercisePages(state, world);
   const line = brief.lines.findIndex((row) => plainText(row).startsWith(`${step.title} (step `));

@@ -1,4 +1,3 @@
-import { stepInFront } from '../../../../grader/index.ts';
 import type { ResultRecord } from '../../ports.ts';
 import type { World } from '../../session/world.ts';
 import type { News } from '../screen.ts';
@@ -15,6 +14,7 @@ import {
 } from './exercise-state.ts';
 import { readBySteps } from './record-by-steps.ts';
 import { startsWithPicture } from './starts-with-picture.ts';
+import { stepAtHand } from './step-at-hand.ts';
 import { failsIn, showFailure } from './verdict/fold-page.ts';
 
 /** What an open exercise does with news from the disk and from the grader. */
@@ -70,7 +70,7 @@ function showVerdict(
     pane: turn ? 'verdict' : state.pane,
     unseen: state.unseen || (turn && state.sheet !== null),
   };
-  const shown = turnToStep(judged, stepInFront(state.steps), world);
+  const shown = turnToStep(judged, stepAtHand(state), world);
   // Where there is a picture, it changes before the words do, so it stays in sight.
   if (startsWithPicture(state.id)) return shown;
   return { ...shown, folds: showFailure(shown.folds, exercisePages(shown, world).verdict) };

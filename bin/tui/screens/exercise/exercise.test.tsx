@@ -401,6 +401,7 @@ it('advice stands right below a pass', async () => {
   stage = play(inExercise, small);
   const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
   verdict({ ...passedRecord, tests });
+  stage.press('tab');
   expect(await stage.picture()).toContain('Advice, which costs no point: Keep less.');
 });
 

@@ -9,7 +9,10 @@ export const words = {
     editor
       ? `Press e to open ${file} in ${editor}. Each save is graded at once; the verdict appears here.`
       : `Open ${file} in your editor. Each save is graded at once; the verdict appears here.`,
-  pointsByGroup: 'A group has 0 points until its first test passes.',
+  noPointsUntilNext: 'You get 0 points here until the test below passes.',
+  noPointsUntil: (test: string) => `You get 0 points here until this test passes: ${test}`,
+  passedSteps: (last: number) => `Steps 1 ${last === 2 ? 'and' : 'to'} ${last}`,
+  passedParts: (count: number) => `${count} parts`,
   grading: 'grading …',
   running: 'Your code runs in a small cluster …',
   /** From the most to the least that can be said. */
@@ -36,6 +39,7 @@ export const words = {
   bothValues: 'both values in full',
   moreRows: (count: number) => `… ${count} more lines; npx course grade shows all`,
   callsLeft: (count: number) => `… ${countNoun(count, 'more call')}; t replays all`,
+  earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; t replays all`,
   gradedMeanwhile: ({ points, maxPoints }: ResultRecord) =>
     `Graded: ${points} of ${maxPoints} points. Esc shows the verdict.`,
   failsNoMore: 'That test does not fail any more.',
@@ -51,6 +55,8 @@ export const words = {
   noTestRan: 'no test ran',
   stepBroke: ({ number, title }: Step) =>
     `Step ${number} worked before and does not work now: ${title}`,
+  brokeToo: (broken: Step, first: Step) =>
+    `Step ${broken.number} worked before and fails now, too. Begin with step ${first.number}.`,
   notRun: (count: number) => `${countNoun(count, 'test')} not run`,
   confirmReset: 'Put the stub back? Your file is saved; u brings it back.',
   wasReset: 'The stub is back. Your file was saved; u brings it back.',

@@ -1,34 +1,34 @@
-import {
-  chooseCalls,
-  likelyTypeError,
-  numberCode,
-  typeErrorsAt,
-} from '../../../../../grader/index.ts';
+import { likelyTypeError, numberCode, typeErrorsAt } from '../../../../../grader/index.ts';
 import { indentLines, type Line, type Span, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { FilePlace, ResultRecord, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import { rulesText } from './brief-rules.ts';
+import { callRows } from './call-rows.ts';
 import { labelLines, labelWidth, wrapRecordText } from './label-lines.ts';
 import { valueRows, wholeRows } from './value-rows.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
 const margin = '      ';
 
-/** A failure unfolded: what differs, or where it threw, then what the test did and what to read. */
+/** A failure unfolded: what differs, or where it threw, then what the test did and what to read. `room` rows of it are seen. */
 export function failureLines(
   test: TestResult,
   typeErrors: ResultRecord['typeErrors'],
   setting: VerdictSetting,
+  room: number,
 ): Line[] {
   const whole = setting.width - margin.length;
   const width = whole - labelWidth;
-  const lines = [
+  const cause = [
     ...(test.message.trim() ? wrapRecordText(test.message.trim(), whole) : []),
     ...valueRows(test, width),
     ...labelLines('at', placeRows(test, typeErrors, setting, width)),
     ...labelLines('types', typeRows(test, typeErrors, width)),
-    ...labelLines('did', callRows(test.did, width)),
+  ];
+  const lines = [
+    ...cause,
+    ...labelLines('did', callRows(test.did, width, room - cause.length)),
     ...labelLines('your log', test.output ? wrapRecordText(test.output, width) : []),
     ...labelLines('seed', test.seed === null ? [] : wrapRecordText(words.seed(test.seed), width)),
     ...labelLines('read', whatToRead(test, setting, width)),
@@ -61,14 +61,6 @@ function placeRows(
 function typeRows(test: TestResult, typeErrors: ResultRecord['typeErrors'], width: number): Line[] {
   const error = likelyTypeError(test, typeErrors);
   return error ? wrapLine([span(words.typeError(error), 'warning')], width) : [];
-}
-
-function callRows(calls: readonly string[], width: number): Line[] {
-  return chooseCalls(calls).flatMap((call) =>
-    typeof call === 'number'
-      ? [[span(words.callsLeft(call), 'muted')]]
-      : wrapRecordText(call, width),
-  );
 }
 
 function whatToRead(test: TestResult, setting: VerdictSetting, width: number): Line[] {

@@ -29,6 +29,11 @@ export function foldPageOf(parts: readonly Fold[], height: number): FoldPage {
   return { lines, folds, height };
 }
 
+/** The rows that these parts take. */
+export function countRows(parts: readonly Fold[]): number {
+  return parts.reduce((sum, { lines }) => sum + lines.length, 0);
+}
+
 /** The fold of a group; a test's fold has the test's id, which holds a `>`. */
 export function groupFold(group: string): string {
   return `group ${group}`;

@@ -7,6 +7,7 @@ import {
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../text/width.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
+import { words } from '../wording.ts';
 import { rulesText } from './brief-rules.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
@@ -30,13 +31,28 @@ interface Facts {
   readonly rules: string | null;
 }
 
-/** The longest note that has room with the longest title says how the groups are told. */
-export function groupNotes(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
-  const groups = listGroupPoints(record, setting.points).map((points) => {
+/** A group, or several that have passed. */
+interface Row {
+  readonly group: string;
+  readonly standing: TestsState;
+  readonly facts: Facts;
+}
+
+/**
+ * The longest note that has room with the longest title says how the groups are told. If `isTight`, the first groups share one
+ * note as far as they have passed.
+ */
+export function groupNotes(
+  record: ResultRecord,
+  setting: VerdictSetting,
+  isTight: boolean,
+): GroupNote[] {
+  const all = listGroupPoints(record, setting.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
     return { group, standing: judgeTests(tests), facts: factsOf(points, tests, setting) };
   });
+  const groups = isTight ? joinPassed(all, setting) : all;
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
   const room = setting.width - marks - titleWidth;
   const telling =
@@ -48,6 +64,19 @@ export function groupNotes(record: ResultRecord, setting: VerdictSetting): Group
     title: group + ' '.repeat(titleWidth - widthOf(group)),
     text: telling(facts),
   }));
+}
+
+function joinPassed(rows: readonly Row[], { steps }: VerdictSetting): readonly Row[] {
+  const count = rows.findIndex(({ standing }) => standing !== 'passed');
+  if (count < 2) return rows;
+  const joined = rows.slice(0, count);
+  const sum = (fact: 'all' | 'earned' | 'worth') =>
+    joined.reduce((total, { facts }) => total + facts[fact], 0);
+  const [all, earned, worth] = [sum('all'), sum('earned'), sum('worth')];
+  const facts = { passed: all, all, earned, worth, step: null, rules: null };
+  const lastStep = steps.find(({ groups }) => groups.at(-1) === joined.at(-1)?.group)?.number ?? 0;
+  const group = lastStep > 1 ? words.passedSteps(lastStep) : words.passedParts(count);
+  return [{ group, standing: 'passed', facts }, ...rows.slice(count)];
 }
 
 /** Columns for the signs before a title. */

@@ -1,25 +1,54 @@
-import { isFailure, stepWaitedFor } from '../../../../../grader/index.ts';
+import { findBlockingTests, isFailure, stepWaitedFor } from '../../../../../grader/index.ts';
 import { indentLines, type Line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import type { Folds } from '../exercise-state.ts';
 import { words } from '../wording.ts';
 import { failureLines, wholeValueLines } from './failure-lines.ts';
-import { type Fold, foldSign, groupFold, valuesFold } from './fold-page.ts';
+import {
+  countRows,
+  type Fold,
+  firstFailure,
+  foldSign,
+  groupFold,
+  valuesFold,
+} from './fold-page.ts';
 import { type GroupNote, groupNotes } from './group-notes.ts';
 import { hasMoreValues } from './value-rows.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
-/** A line for each group; below it, once it is unfolded, its tests that did not pass. */
-export function groupParts(record: ResultRecord, folds: Folds, setting: VerdictSetting): Fold[] {
+/**
+ * A line for each group; below it, once it is unfolded, its tests that did not pass. `room` says how many rows of this are seen,
+ * where they are too few for the first failure.
+ */
+export function groupParts(
+  record: ResultRecord,
+  folds: Folds,
+  setting: VerdictSetting,
+  room: number | null,
+): Fold[] {
   if (record.tests.length === 0) return [];
-  return groupNotes(record, setting).flatMap((note) => {
-    const { group, standing } = note;
-    if (standing === 'passed') return [{ id: null, lines: [[span('  '), ...groupLine(note)]] }];
-    const open = folds.unfolded.includes(groupFold(group));
-    const head = { id: groupFold(group), lines: [[foldSign(open), ...groupLine(note)]] };
-    return open ? [head, ...testParts(group, record, folds, setting)] : [head];
-  });
+  const parts: Fold[] = [];
+  const first = firstFailure(record);
+  // The screen scrolls to any other failure when it is unfolded.
+  const roomFor = (test: TestResult) =>
+    test === first && room !== null ? room - countRows(parts) : setting.height;
+  for (const note of groupNotes(record, setting, room !== null)) {
+    const tests = record.tests.filter((test) => test.group === note.group);
+    const open = note.standing !== 'passed' && folds.unfolded.includes(groupFold(note.group));
+    parts.push(groupHead(note, open));
+    if (!open) continue;
+    parts.push(...quietParts(noPointsTexts(tests), setting));
+    for (const test of tests.filter(isFailure))
+      parts.push(...foldsOf(test, record.typeErrors, folds, setting, roomFor(test)));
+    parts.push(...quietParts(idleTexts(tests), setting));
+  }
+  return parts;
+}
+
+function groupHead(note: GroupNote, open: boolean): Fold {
+  if (note.standing === 'passed') return { id: null, lines: [[span('  '), ...groupLine(note)]] };
+  return { id: groupFold(note.group), lines: [[foldSign(open), ...groupLine(note)]] };
 }
 
 const signs = {
@@ -33,20 +62,18 @@ function groupLine({ standing, title, text }: GroupNote): Line {
   return [signs[standing], span(title, look), span(text, 'muted')];
 }
 
-/** The failures, each of which unfolds; then who waits for which step, and how many were not run. */
-function testParts(
-  group: string,
-  { tests: all, typeErrors }: ResultRecord,
-  folds: Folds,
-  setting: VerdictSetting,
-): Fold[] {
-  const tests = all.filter((test) => test.group === group);
+/** Why a group has no points although tests pass. One that only waits for its step shows no points, so it needs no reason. */
+function noPointsTexts(tests: readonly TestResult[]): string[] {
+  if (!tests.some(isFailure)) return [];
+  return findBlockingTests(tests).map((test) =>
+    isFailure(test) ? words.noPointsUntilNext : words.noPointsUntil(test.name),
+  );
+}
+
+/** Who waits for which step, and how many were not run. */
+function idleTexts(tests: readonly TestResult[]): string[] {
   const idle = tests.filter((test) => test.status === 'not-run').length;
-  const quiet = [...waitingTexts(tests), ...(idle > 0 ? [words.notRun(idle)] : [])];
-  return [
-    ...tests.filter(isFailure).flatMap((test) => foldsOf(test, typeErrors, folds, setting)),
-    ...quiet.map((text) => ({ id: null, lines: quietLines(text, setting) })),
-  ];
+  return [...waitingTexts(tests), ...(idle > 0 ? [words.notRun(idle)] : [])];
 }
 
 /** `2 tests wait for step 4: deleteRange`, one line a step. */
@@ -57,8 +84,11 @@ function waitingTexts(tests: readonly TestResult[]): string[] {
   );
 }
 
-function quietLines(text: string, { width }: VerdictSetting): Line[] {
-  return indentLines(wrapLine([span(text, 'muted')], width - 6), '    ');
+function quietParts(texts: readonly string[], { width }: VerdictSetting): Fold[] {
+  return texts.map((text) => ({
+    id: null,
+    lines: indentLines(wrapLine([span(text, 'muted')], width - 4), '    '),
+  }));
 }
 
 /** A failure, and below it both values as a whole where they say more. */
@@ -67,13 +97,14 @@ function foldsOf(
   typeErrors: ResultRecord['typeErrors'],
   folds: Folds,
   setting: VerdictSetting,
+  room: number,
 ): Fold[] {
   const open = folds.unfolded.includes(test.id);
   const sign = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
   const name = wrapLine([span(test.name)], setting.width - 6);
   const head = indentLines(name, [span('  '), foldSign(open), sign]);
   if (!open) return [{ id: test.id, lines: head }];
-  const lines = [...head, ...failureLines(test, typeErrors, setting)];
+  const lines = [...head, ...failureLines(test, typeErrors, setting, room - head.length)];
   if (!hasMoreValues(test)) return [{ id: test.id, lines: [...lines, []] }];
   return [{ id: test.id, lines }, valuesPart(test, folds, setting)];
 }

@@ -1,4 +1,4 @@
-import { isReceivedTold } from '../../../../../grader/index.ts';
+import { isReceivedTold, joinAlike } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
@@ -14,7 +14,7 @@ const mostPlaces = 3;
 
 /** Where what came is not what was expected; both as a whole where that says it best. */
 export function valueRows(test: TestResult, width: number): Line[] {
-  const differences = test.differences ?? [];
+  const differences = joinAlike(test.differences ?? []);
   if (differences.length === 0) return wholeRows(test, width);
   const more = differences.length - mostPlaces;
   return [

@@ -1,22 +1,21 @@
 import {
-  isFailure,
   type JudgedStep,
   judgeTests,
   listAdvice,
   nextStep,
   numberCode,
-  scoresNothing,
   stepInFront,
 } from '../../../../../grader/index.ts';
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord } from '../../../ports.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
+import { stepAtHand } from '../step-at-hand.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
 import { counts, headline, problemAdvice, words } from '../wording.ts';
 import type { RuleNumbers } from './brief-rules.ts';
 import { placeSpan } from './failure-lines.ts';
-import { type Fold, foldSign } from './fold-page.ts';
+import { countRows, type Fold, firstFailure, foldSign } from './fold-page.ts';
 import { groupParts } from './group-parts.ts';
 import { wrapRecordText } from './label-lines.ts';
 import { signOfRecord } from './record-sign.ts';
@@ -49,13 +48,12 @@ export interface VerdictSetting {
 export const typeErrorsId = 'type errors';
 export const outputId = 'output';
 
-/** The whole verdict, part by part, top down. */
+/** The whole verdict, part by part, top down. Where the first failure is open and ends below the edge, what is above it makes room. */
 export function verdictParts(record: ResultRecord, folds: Folds, setting: VerdictSetting): Fold[] {
+  const roomy = mainParts(record, folds, setting, false);
+  const isTight = isFailureCut(roomy, record, folds, setting);
   return [
-    ...(setting.picture ? [{ id: null, lines: warmUpLines(setting.picture, setting.width) }] : []),
-    { id: null, lines: headLines(record, setting) },
-    ...problemPart(record, setting),
-    ...groupParts(record, folds, setting),
+    ...(isTight ? mainParts(record, folds, setting, true) : roomy),
     ...addAirAbove([
       ...typeErrorPart(record, folds, setting),
       ...outputPart(record, folds, setting),
@@ -63,12 +61,44 @@ export function verdictParts(record: ResultRecord, folds: Folds, setting: Verdic
   ];
 }
 
+const air: Fold = { id: null, lines: [[]] };
+
+function mainParts(
+  record: ResultRecord,
+  folds: Folds,
+  setting: VerdictSetting,
+  isTight: boolean,
+): Fold[] {
+  const { picture, width, height } = setting;
+  const above = [
+    ...(picture ? [{ id: null, lines: warmUpLines(picture, width, isTight) }] : []),
+    { id: null, lines: headLines(record, setting) },
+    ...(isTight ? [] : [air]),
+    ...problemPart(record, setting),
+  ];
+  return [
+    ...above,
+    ...groupParts(record, folds, setting, isTight ? height - countRows(above) : null),
+  ];
+}
+
+function isFailureCut(
+  parts: readonly Fold[],
+  record: ResultRecord,
+  { unfolded }: Folds,
+  { height }: VerdictSetting,
+): boolean {
+  const first = firstFailure(record);
+  if (!first || !unfolded.includes(first.id)) return false;
+  const at = parts.findIndex(({ id }) => id === first.id);
+  return countRows(parts.slice(0, at + 1)) > height;
+}
+
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const { width, simulation, attempts } = setting;
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
     span(counts(record, attempts)),
-    ...(showsNoPoints(record) ? [span(words.pointsByGroup, 'muted')] : []),
     ...(record.status === 'passed' ? [span(words.afterPass(simulation))] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
@@ -76,7 +106,6 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   return [
     ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
-    [],
   ];
 }
 
@@ -93,20 +122,17 @@ function titleLines(record: ResultRecord, steps: readonly JudgedStep[]): Line[] 
     const [sign, look] = signOfRecord(record);
     return [span(`${sign} `, look), span(headline(record), look, 'strong')];
   };
-  const front = stepInFront(steps);
+  const front = stepAtHand({ record, steps });
   if (!front || record.status !== 'failed') return [whole()];
   const broken = [line(`✗ ${words.stepBroke(front)}`, 'fail', 'strong')];
   if (front.standing === 'broken') return broken;
+  const atHand = line(`▸ ${words.stepAtHand(front, steps.length)}`, 'strong');
+  const later = steps.find(({ standing }) => standing === 'broken');
+  if (later) return [atHand, line(`✗ ${words.brokeToo(later, front)}`, 'fail')];
   const last = steps[front.number - 2];
   const works = last ? [line(`✓ ${words.stepWorks(last, steps.length)}`, 'pass', 'strong')] : [];
   if (judgeTests(record.tests) === 'waiting') return last ? works : [whole()];
-  return [...works, line(`▸ ${words.stepAtHand(front, steps.length)}`, 'strong')];
-}
-
-/** A group that waits for its step shows no points, so there is nothing to explain. */
-function showsNoPoints({ tests }: ResultRecord): boolean {
-  const failed = tests.filter(isFailure).map(({ group }) => group);
-  return scoresNothing(tests.filter(({ group }) => failed.includes(group)));
+  return [...works, atHand];
 }
 
 function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[] {
@@ -165,5 +191,5 @@ function outputPart({ tests }: ResultRecord, folds: Folds, setting: VerdictSetti
 
 /** What stands beside the verdict, with air above it. */
 function addAirAbove(parts: readonly Fold[]): Fold[] {
-  return parts.length > 0 ? [{ id: null, lines: [[]] }, ...parts] : [];
+  return parts.length > 0 ? [air, ...parts] : [];
 }

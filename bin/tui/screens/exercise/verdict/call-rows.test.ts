@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { plainText } from '../../../../text/line.ts';
+import { callRows } from './call-rows.ts';
+
+const did = [
+  'new Queue()',
+  'queue.add("a")',
+  'queue.add("b")',
+  'queue.add("c")',
+  'queue.get() -> "b"',
+];
+const rows = (calls: readonly string[], room: number) => callRows(calls, 40, room).map(plainText);
+
+it('all calls are told where they have room, and where none of them would be seen', () => {
+  expect(rows(did, 5)).toEqual(did);
+  expect(rows(did, 0)).toEqual(did);
+});
+
+it('the constructor is the first that gives way', () => {
+  expect(rows(did, 4)).toEqual(did.slice(1));
+});
+
+it('earlier calls give way to the last one, and are counted', () => {
+  expect(rows(did, 3)).toEqual(['… 3 earlier calls; t replays all', ...did.slice(3)]);
+  expect(rows(['f()', '... 8 more calls ...', 'g()', 'h()'], 3)[0]).toBe(
+    '… 9 earlier calls; t replays all',
+  );
+});
+
+it('the last call comes first where there is room for no other', () => {
+  expect(rows(did, 1)).toEqual([did[4], '… 4 earlier calls; t replays all']);
+});
+
+it('what follows the last call is not taken for a call', () => {
+  const told = ['rules(port)', '  your code called name()', 'Your rules: none'];
+  expect(rows(told, 1)).toEqual(told);
+});
