@@ -160,7 +160,9 @@ export class World {
   expectSatisfied(expected: boolean, note: string, key = 'default/web'): void {
     const satisfied = this.expectations.satisfied(key);
     if (satisfied === expected) return;
-    const cause = this.podKeys.tellWrongKey() ?? this.scene;
+    const wrongKey = this.podKeys.findWrongKey();
+    if (wrongKey) attachCalls(() => [wrongKey.call]);
+    const cause = wrongKey?.cause ?? this.scene;
     expect(satisfied, `${cause}. ${note}. Then satisfied("${key}") must be ${expected}`).toBe(
       expected,
     );
