@@ -19,13 +19,6 @@ const short = [
   'cluster/addons/helm/**/*.test.ts',
   'grader/classroom/{assignment,export,gradebook,matching,pages,similar,tables}/**/*.test.ts',
 ];
-/** These replace modules that their subjects import, so vitest itself must load them all. */
-const mocking = [
-  'bin/grading/watch-file.test.ts',
-  'cluster/pods/log/log-writer.test.ts',
-  'cluster/supervisor/store/append-whole.test.ts',
-  'grader/answer-keys/apiserver/registry/given.test.ts',
-];
 const noTests = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 const usual = {
@@ -33,11 +26,14 @@ const usual = {
   testTimeout: 120_000,
   hookTimeout: 120_000,
   expect: { poll: { timeout: 30_000 } },
+  setupFiles: ['.ci/vitest/set-up.ts'],
   // The workspaces of tests keep their second copies there.
   env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests') },
 };
-const resolve = { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } };
-const shared = { plugins: [loadPlainly(pathOf('.'))], resolve };
+const shared = {
+  plugins: [loadPlainly(pathOf('.'))],
+  resolve: { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } },
+};
 
 // The course's own tests. The hidden suites are not among them: the author check and vitest.suites.config.ts run those.
 export default defineConfig({
@@ -52,7 +48,7 @@ export default defineConfig({
           ...usual,
           name: 'long',
           include: ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'],
-          exclude: [...noTests, ...mocking, ...short, ...(process.env.DAILY ? listResting() : [])],
+          exclude: [...noTests, ...short, ...(process.env.DAILY ? listResting() : [])],
         },
       },
       {
@@ -61,11 +57,10 @@ export default defineConfig({
           ...usual,
           name: 'short',
           include: short,
-          exclude: [...noTests, ...mocking],
+          exclude: noTests,
           isolate: false,
         },
       },
-      { resolve, test: { ...usual, name: 'mocking', include: mocking } },
     ],
   },
 });

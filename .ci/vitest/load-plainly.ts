@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Plugin } from 'vitest/config';
@@ -30,7 +31,13 @@ export function loadPlainly(root: string): Plugin {
         built ??= promisify(execFile)(process.execPath, ['.ci/build-when-old.mjs'], { cwd: root });
         await built;
       }
-      return module;
+      return importer && isPlainTest(importer) ? module : source;
     },
   };
+}
+
+/** A test that mocks or resets modules needs those of vitest, and so do the modules that it gets. */
+function isPlainTest(path: string): boolean {
+  if (!/\.test\.tsx?$/.test(path)) return false;
+  return !/\bvi\.(mock|doMock|resetModules)\(/.test(readFileSync(path, 'utf8'));
 }

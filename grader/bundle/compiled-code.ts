@@ -32,8 +32,8 @@ export function keepCompiled(code: string): void {
   writeFileSync(path, deflateRawSync(script.createCachedData()));
 }
 
-/** V8 itself compares only how long a text is. So its hash is the name, with all else on which the result depends. */
+/** V8 itself compares only how long a text is. So its hash is the name, with the version and the processor. Flags it compares. */
 export function pathOf(code: string): string {
-  const { arch, execArgv, versions } = process;
-  return builtFile('compiled', hashText([versions.v8, arch, ...execArgv, code].join('\n')));
+  const { arch, versions } = process;
+  return builtFile('compiled', hashText([versions.v8, arch, code].join('\n')));
 }

@@ -9,7 +9,6 @@ import type {
   ThreadStart,
 } from './thread/protocol.ts';
 import { Pulse } from './thread/pulse.ts';
-import { tuneV8 } from './tune-v8.ts';
 
 /** Who serves the suite thread during one piece of work. */
 export interface ThreadHost {
@@ -34,7 +33,6 @@ export class SuiteThread {
   }
 
   static start(): SuiteThread {
-    tuneV8();
     const pulse = new Pulse();
     const worker = new Worker(builtFile('suite-thread.js'), {
       workerData: { pulse: pulse.memory } satisfies ThreadStart,

@@ -1,6 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 
-/** Sets V8 for gradings. The build does the same before it compiles ahead, because V8 takes that code only with the same flags. */
+/**
+ * Sets V8 for work that lasts seconds, in all threads. V8 takes compiled code only with the flags that it was made with. So the build
+ * calls this before it compiles suites, and a program calls it after its imports, for which Node has such code.
+ */
 export function tuneV8(): void {
   // Helpers that collect garbage beside a grading take the processors from its box, and from the other gradings of a class.
   setFlagsFromString('--no-parallel-scavenge');
