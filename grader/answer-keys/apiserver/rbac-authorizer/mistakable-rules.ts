@@ -21,13 +21,19 @@ function pairs(words: readonly string[]): [entry: string, word: string][] {
   );
 }
 
+/** Entries that would fit the word if `*` or `.` stood for other letters. */
+function starsFor(word: string): [entry: string, word: string][] {
+  const entries = [`${word.slice(0, 4)}*`, word.replace(/^[^.]*/, '*'), `.${word.slice(1)}`];
+  return entries.map((entry) => [entry, word]);
+}
+
 const ofVerbs = pairs(verbs).map(([entry, verb]) => ({
   why: `rule 1: the verb ${entry} is not ${verb}`,
   rule: allow(entry, 'pods'),
   asked: request(verb, 'pods'),
 }));
 
-const ofGroups = pairs(groups).map(([entry, apiGroup]) => ({
+const ofGroups = [...pairs(groups), ...starsFor('apps.example.com')].map(([entry, apiGroup]) => ({
   why: `rule 1: the group '${entry}' is not '${apiGroup}'`,
   rule: allow('get', 'pods', { apiGroups: [entry] }),
   asked: request('get', 'pods', { apiGroup }),
@@ -45,7 +51,7 @@ const ofResources = [...pairs(resources), ...patterns].map(([entry = '', resourc
   asked: request('get', resource),
 }));
 
-const ofNames = pairs(names).map(([entry, name]) => ({
+const ofNames = [...pairs(names), ...starsFor('web-0.example.com')].map(([entry, name]) => ({
   why: `rule 5: the name '${entry}' is not '${name}'`,
   rule: allow('get', 'pods', { resourceNames: [entry] }),
   asked: request('get', 'pods', { name }),

@@ -309,4 +309,155 @@ export const mutants: Mutant[] = [
     replace: "roles.get(home, name) : clusterRoles.get('', name)",
     fails: ['Namespaces > a reference to another kind names no role'],
   },
+  {
+    name: 'a-star-at-the-end-of-a-name-is-a-pattern',
+    find: '(resourceNames.length === 0 || resourceNames.includes(name))',
+    replace:
+      "(resourceNames.length === 0 || resourceNames.some((n) => n === name || (n.length > 1 && n.endsWith('*') && name.startsWith(n.slice(0, -1)))))",
+    fails: ['Resources > no entry stands for another one'],
+  },
+  {
+    name: 'a-star-before-a-group-is-a-pattern',
+    find: 'listed(apiGroups, apiGroup) &&',
+    replace:
+      "(listed(apiGroups, apiGroup) || (apiGroups ?? []).some((g) => g.startsWith('*.') && apiGroup.endsWith(g.slice(1)))) &&",
+    fails: ['Resources > no entry stands for another one'],
+  },
+  {
+    name: 'capitals-of-groups-do-not-count',
+    find: 'user.groups.includes(name)',
+    replace: 'user.groups.some((g) => g.toLowerCase() === name.toLowerCase())',
+    fails: ['Subjects > names that are alike are not the same'],
+  },
+  {
+    name: 'guesses-groups-from-the-name-of-the-user',
+    find: 'user.groups.includes(name)',
+    replace:
+      "user.groups.includes(name) || (name === 'system:serviceaccounts' && user.name.startsWith('system:serviceaccount:'))",
+    fails: ['Subjects > a user has only the name and the groups that it comes with'],
+  },
+  {
+    name: 'a-user-is-never-a-service-account',
+    find: 'return user.name === name;',
+    replace: "return user.name === name && !name.startsWith('system:serviceaccount:');",
+    fails: ['Subjects > a User is found by its name alone'],
+  },
+  {
+    name: 'a-user-has-a-namespace',
+    find: 'return user.name === name;',
+    replace:
+      'return user.name === name && (!subject.namespace || subject.namespace === bindingNamespace);',
+    fails: ['Subjects > a User is found by its name alone'],
+  },
+  {
+    name: 'the-name-of-an-account-is-a-regular-expression',
+    find: 'return user.name === `system:serviceaccount:${namespace}:${name}`;',
+    replace:
+      "return name !== '*' && new RegExp(`^system:serviceaccount:${namespace}:${name}$`).test(user.name);",
+    fails: ['Subjects > a service account has its whole long name'],
+  },
+  {
+    name: 'a-user-is-also-meant-by-its-uid',
+    find: 'return user.name === name;',
+    replace: 'return user.name === name || (user as any).uid === name;',
+    fails: ['Subjects > a user has only the name and the groups that it comes with'],
+  },
+  {
+    name: 'refuses-all-that-is-anonymous',
+    find: 'const grants = this.#grantsOf(attributes.user, attributes.namespace);',
+    replace:
+      "if (attributes.user.name === 'system:anonymous') return { allowed: false, reason: '' };\nconst grants = this.#grantsOf(attributes.user, attributes.namespace);",
+    fails: ['Bindings > no user and no role is special, whatever its name is'],
+  },
+  {
+    name: 'skips-bindings-that-are-being-deleted',
+    find: 'const subject = binding.subjects?.find((each) => subjectMatches(each, user, home));',
+    replace:
+      'if (binding.metadata.deletionTimestamp) return [];\nconst subject = binding.subjects?.find((each) => subjectMatches(each, user, home));',
+    fails: ['Bindings > a role and a binding count as long as the listers have them'],
+  },
+  {
+    name: 'skips-roles-that-are-being-deleted',
+    find: "if (kind === 'ClusterRole') return clusterRoles.get('', name);",
+    replace:
+      "if (kind === 'ClusterRole') { const r = clusterRoles.get('', name); return r?.metadata.deletionTimestamp ? undefined : r; }",
+    fails: ['Bindings > a role and a binding count as long as the listers have them'],
+  },
+  {
+    name: 'skips-collected-rules',
+    find: "if (kind === 'ClusterRole') return clusterRoles.get('', name);",
+    replace:
+      "if (kind === 'ClusterRole') { const r = clusterRoles.get('', name); return r?.aggregationRule ? { ...r, rules: [] } : r; }",
+    fails: ['Bindings > the rules of a role count, also if a controller has collected them'],
+  },
+  {
+    name: 'takes-each-name-of-a-role-once',
+    find: 'const grants = this.#grantsOf(attributes.user, attributes.namespace);',
+    replace:
+      'const seen = new Set<string>(); const grants = this.#grantsOf(attributes.user, attributes.namespace).filter((g) => !g.role || (!seen.has(g.binding.roleRef.name) && seen.add(g.binding.roleRef.name)));',
+    fails: ['Namespaces > Role and ClusterRole of the same name are two things'],
+  },
+  {
+    name: 'reads-only-50-bindings',
+    find: '...clusterRoleBindings.list(),',
+    replace: '...clusterRoleBindings.list().slice(0, 50),',
+    fails: ['Bindings > every binding, subject, group and rule counts, also the last of many'],
+  },
+  {
+    name: 'reads-only-10-subjects',
+    find: 'binding.subjects?.find(',
+    replace: 'binding.subjects?.slice(0, 10).find(',
+    fails: ['Bindings > every binding, subject, group and rule counts, also the last of many'],
+  },
+  {
+    name: 'reads-only-10-rules',
+    find: 'rulesOf([grant]).some(',
+    replace: 'rulesOf([grant]).slice(0, 10).some(',
+    fails: ['Bindings > every binding, subject, group and rule counts, also the last of many'],
+  },
+  {
+    name: 'reads-only-10-groups',
+    find: 'user.groups.includes(name)',
+    replace: 'user.groups.slice(0, 10).includes(name)',
+    fails: ['Bindings > every binding, subject, group and rule counts, also the last of many'],
+  },
+  {
+    name: 'no-role-binding-counts-for-its-own-namespace-object',
+    find: 'const grants = this.#grantsOf(attributes.user, attributes.namespace);',
+    replace:
+      "const grants = this.#grantsOf(attributes.user, attributes.resource === 'namespaces' ? '' : attributes.namespace);",
+    fails: [
+      'Namespaces > the request says what its namespace is, not its resource and not its user',
+    ],
+  },
+  {
+    name: 'no-namespace-is-that-of-the-account',
+    find: 'const grants = this.#grantsOf(attributes.user, attributes.namespace);',
+    replace:
+      "const grants = this.#grantsOf(attributes.user, attributes.namespace || (attributes.user.name.startsWith('system:serviceaccount:') ? attributes.user.name.split(':')[2]! : ''));",
+    fails: [
+      'Namespaces > the request says what its namespace is, not its resource and not its user',
+    ],
+  },
+  {
+    name: 'cluster-admin-needs-no-rules',
+    find: 'rulesOf([grant]).some((rule) => ruleAllows(rule, attributes)),',
+    replace:
+      "grant.binding.roleRef.name === 'cluster-admin' || rulesOf([grant]).some((rule) => ruleAllows(rule, attributes)),",
+    fails: ['Bindings > no user and no role is special, whatever its name is'],
+  },
+  {
+    name: 'remembers-subjects-by-the-name-of-the-user',
+    find: 'const subject = binding.subjects?.find((each) => subjectMatches(each, user, home));',
+    replace:
+      'const known = ((this as any).known ??= new WeakMap());\n      const byName = known.get(binding) ?? known.set(binding, new Map()).get(binding);\n      if (!byName.has(user.name))\n        byName.set(user.name, binding.subjects?.find((each) => subjectMatches(each, user, home)));\n      const subject = byName.get(user.name);',
+    fails: ['Bindings > the groups of a user can be others in the next request'],
+  },
+  {
+    name: 'a-deleted-role-keeps-its-last-rules',
+    find: "if (kind === 'ClusterRole') return clusterRoles.get('', name);",
+    replace:
+      "const last = ((this as any).last ??= new Map());\n    if (kind === 'ClusterRole') return last.set(name, clusterRoles.get('', name) ?? last.get(name)).get(name);",
+    fails: ['Bindings > a change counts for the next question'],
+  },
 ];

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { namesLike } from '#lifelike';
-import { authorizer } from '../authorizer.ts';
+import { attachCalls } from '#suite';
+import { authorizer, makeQuickAuthorizer } from '../authorizer.ts';
 import {
   allow,
   allowPath,
@@ -15,6 +16,11 @@ import {
   visit,
 } from '../objects.ts';
 import { answers } from './answers.ts';
+
+/** `team-0`, `team-1` and so on. */
+function countUp(name: string, length: number): string[] {
+  return Array.from({ length }, (_, i) => `${name}-${i}`);
+}
 
 /** Rules 8 to 12. */
 export function bindings(): void {
@@ -60,7 +66,7 @@ export function bindings(): void {
   });
 
   it('a user can have a dozen roles', () => {
-    const lost = Array.from({ length: 12 }, (_, i) => `lost-${i}`);
+    const lost = countUp('lost', 12);
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [...lost, 'view'].map((each) =>
@@ -68,6 +74,45 @@ export function bindings(): void {
       ),
     };
     expect(answers(world, ann, get), 'rule 10: the last of 13 roles').toEqual([true]);
+  });
+
+  it('every binding, subject, group and rule counts, also the last of many', () => {
+    const rules = countUp('things', 30).map((each) => allow('get', each));
+    const others = countUp('User user', 30);
+    const world = {
+      clusterRoles: [clusterRole('view', ...rules, reader)],
+      clusterRoleBindings: [
+        ...countUp('other', 110).map((each) => bindAll(each, 'ClusterRole view')),
+        bindAll('last', 'ClusterRole view', ...others, 'Group devs'),
+      ],
+    };
+    attachCalls(() => [
+      `authorize(ann gets a Pod)
+  The last of 111 ClusterRoleBindings gives the ClusterRole view to 31 subjects.
+  The last subject is the Group devs, which is the last of ann's 31 groups.
+  The last of the 31 rules of view allows the request.`,
+    ]);
+    const busy = user('ann', ...countUp('team', 30), 'devs');
+    expect(answers(world, busy, get), 'rules 8 and 10').toEqual([true]);
+  });
+
+  it('a role and a binding count as long as the listers have them', () => {
+    const leaving = { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['example.com/keep'] };
+    const binding = bindAll('all', 'ClusterRole view', 'User ann');
+    const world = {
+      clusterRoles: [{ metadata: { name: 'view', ...leaving }, rules: [reader] }],
+      clusterRoleBindings: [{ ...binding, metadata: { name: 'all', ...leaving } }],
+    };
+    expect(answers(world, ann, get), 'rules 8 and 9: both are being deleted').toEqual([true]);
+  });
+
+  it('the rules of a role count, also if a controller has collected them', () => {
+    const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { to: 'view' } }] };
+    const world = {
+      clusterRoles: [{ aggregationRule, ...clusterRole('view', reader) }],
+      clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'User ann')],
+    };
+    expect(answers(world, ann, get), 'rule 10: view has an aggregationRule').toEqual([true]);
   });
 
   it('rules do not mix: one of them must allow the whole request', () => {
@@ -128,6 +173,31 @@ export function bindings(): void {
     expect(answers({}, masters, get), 'rule 10: nothing is bound').toEqual([false]);
   });
 
+  it('no user and no role is special, whatever its name is', () => {
+    const world = {
+      clusterRoles: [clusterRole('cluster-admin', reader)],
+      clusterRoleBindings: [
+        bindAll('all', 'ClusterRole cluster-admin', 'Group system:unauthenticated'),
+      ],
+    };
+    const anonymous = user('system:anonymous', 'system:unauthenticated');
+    const what = 'rule 10: get and delete by system:anonymous. Here, cluster-admin can only read';
+    expect(answers(world, anonymous, get, remove), what).toEqual([true, false]);
+  });
+
+  it('the groups of a user can be others in the next request', () => {
+    const graded = makeQuickAuthorizer({
+      clusterRoles: [clusterRole('view', reader)],
+      clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'Group devs')],
+    });
+    attachCalls(() => [
+      'authorize(ann of the group devs gets a Pod)\n  A ClusterRoleBinding allows this to the Group devs.',
+      'authorize(ann of the group ops gets a Pod)',
+    ]);
+    const got = [ann, user('ann', 'ops')].map((who) => graded.authorize(by(who, get)).allowed);
+    expect(got, 'rule 8: ann in devs, then ann in ops').toEqual([true, false]);
+  });
+
   it('the reason names the binding that allows the request, and its first subject that fits', () => {
     const graded = authorizer({
       clusterRoles: [clusterRole('a', allow('list', 'jobs')), clusterRole('view', reader)],
@@ -164,6 +234,9 @@ export function bindings(): void {
     expect(may(), 'rule 12: the role has lost its verb get').toBe(false);
     clusterRoles.hold(clusterRole('view', reader));
     expect(may(), 'rule 12: the role has it again').toBe(true);
+    clusterRoles.hold();
+    expect(may(), 'rule 12: the role is deleted').toBe(false);
+    clusterRoles.hold(clusterRole('view', reader));
     clusterRoleBindings.hold();
     expect(may(), 'rule 12: unbound').toBe(false);
   });

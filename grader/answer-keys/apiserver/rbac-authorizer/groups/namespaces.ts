@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { batch } from '#suite';
-import { authorizer } from '../authorizer.ts';
+import { attachCalls, batch } from '#suite';
+import { authorizer, makeQuickAuthorizer } from '../authorizer.ts';
 import * as model from '../model.ts';
 import {
   allow,
@@ -49,6 +49,9 @@ export function namespaces(): void {
     expect(may(), 'rule 12: the Role has lost its verb get').toBe(false);
     roles.hold(role('dev', 'reader', reader));
     expect(may(), 'rule 12: the Role has it again').toBe(true);
+    roles.hold();
+    expect(may(), 'rule 12: the Role is deleted').toBe(false);
+    roles.hold(role('dev', 'reader', reader));
     roleBindings.hold();
     expect(may(), 'rule 12: unbound').toBe(false);
   });
@@ -63,6 +66,17 @@ export function namespaces(): void {
     const got = answers(world, ann, everywhere, nodes, dev, visit('get', '/healthz'));
     const what = 'rule 13: all Pods, Nodes, the list of Namespaces named dev, a path';
     expect(got, what).toEqual([false, false, false, false]);
+  });
+
+  it('the request says what its namespace is, not its resource and not its user', () => {
+    const world = {
+      roles: [role('dev', 'all', allow('*', '*'))],
+      roleBindings: [bind('dev', 'ci', 'Role all', 'ServiceAccount dev/ci')],
+    };
+    const dev = request('get', 'namespaces', { namespace: 'dev', name: 'dev' });
+    const got = answers(world, user('system:serviceaccount:dev:ci'), dev, everywhere);
+    const what = 'rule 13: an account of dev gets the Namespace dev, and lists all Pods';
+    expect(got, what).toEqual([true, false]);
   });
 
   it('a ClusterRole in a RoleBinding counts in that namespace only', () => {
@@ -83,6 +97,9 @@ export function namespaces(): void {
     expect(answers(world, ann, inDev, remove), 'rule 14: get, delete').toEqual([false, true]);
     const asRole = { ...world, roleBindings: [bind('dev', 'one', 'Role same', 'User ann')] };
     expect(answers(asRole, ann, inDev, remove), 'rule 14: get, delete').toEqual([true, false]);
+    const second = bind('dev', 'two', 'Role same', 'User ann');
+    const both = { ...world, roleBindings: [...world.roleBindings, second] };
+    expect(answers(both, ann, inDev, remove), 'rule 14: both are bound').toEqual([true, true]);
   });
 
   it('a Role of another namespace is another Role', () => {
@@ -162,7 +179,8 @@ export function namespaces(): void {
 
   it('random clusters allow what their grants, all written down, allow', () => {
     const property = fc.property(random.worlds, random.questions, (world, questions) => {
-      const graded = authorizer(world);
+      const graded = makeQuickAuthorizer(world);
+      attachCalls(() => questions.map((asked) => `authorize(${toldRequest(asked)})`));
       const outcomes = batch(
         graded,
         questions.map((asked) => ['authorize', asked]),

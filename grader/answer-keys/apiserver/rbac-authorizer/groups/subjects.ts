@@ -1,8 +1,26 @@
+import type { Subject, User } from 'course/kit';
 import { expect, it } from 'vitest';
 import { subjectMatches } from '#exercise/apiserver/rbac-authorizer';
 import { namesLike } from '#lifelike';
-import { copyBack } from '#suite';
+import { batch, copyBack } from '#suite';
 import { ann, subject, user } from '../objects.ts';
+
+/** A subject, and a user who is not meant by it. */
+type Stranger = [why: string, subject: Subject, user: User];
+
+/** Asks about all of them together. One that goes wrong is asked alone, so that a learner reads one small case. */
+function expectStrangers(bindingNamespace: string, strangers: readonly Stranger[]): void {
+  const answers = batch(
+    subjectMatches,
+    strangers.map(([, named, who]) => [named, who, bindingNamespace]),
+  );
+  for (const [i, [why, named, who]] of strangers.entries()) {
+    const answer = answers[i]!;
+    if ('value' in answer && answer.value === false) continue;
+    expect(subjectMatches(named, who, bindingNamespace), why).toBe(false);
+    expect(answer, why).toEqual({ value: false });
+  }
+}
 
 /** Rules 6 and 7. */
 export function subjects(): void {
@@ -25,14 +43,33 @@ export function subjects(): void {
 
   it('names that are alike are not the same', () => {
     const [, ...like] = namesLike('ops');
-    for (const name of [...like, 'devops', 'ops:guests', 'ops@example.com', 'constructor']) {
-      const inGroup = subjectMatches(subject('Group ops'), user('bob', name), '');
-      expect(inGroup, `rule 6: Group ops, for a user in ${name}`).toBe(false);
-      const isUser = subjectMatches(subject('User ops'), user(name, 'ops'), '');
-      expect(isUser, `rule 6: User ops, for the user ${name}`).toBe(false);
-    }
-    for (const name of ['constructor', 'system:masters', 'system:authenticated'])
-      expect(subjectMatches(subject(`Group ${name}`), ann, ''), `rule 6: ${name}`).toBe(false);
+    const names = [...like, 'Ops', 'devops', 'ops:guests', 'ops@example.com', 'constructor'];
+    expectStrangers(
+      '',
+      names.flatMap((name): Stranger[] => [
+        [`rule 6: Group ops, for a user in ${name}`, subject('Group ops'), user('bob', name)],
+        [`rule 6: User ops, for the user ${name}`, subject('User ops'), user(name, 'ops')],
+      ]),
+    );
+  });
+
+  it('a user has only the name and the groups that it comes with', () => {
+    const builder = { ...user('system:serviceaccount:ci:builder', 'devs'), uid: '1000' };
+    const ofSystem = ['masters', 'authenticated', 'serviceaccounts', 'serviceaccounts:ci'];
+    const groups = ['constructor', ...ofSystem.map((name) => `system:${name}`)];
+    const texts = [...groups.map((name) => `Group ${name}`), 'User builder', 'User 1000'];
+    expectStrangers(
+      'ci',
+      texts.map((text) => [`rule 6: ${text}`, subject(text), builder]),
+    );
+  });
+
+  it('a User is found by its name alone', () => {
+    const name = 'system:serviceaccount:ci:builder';
+    const isMeant = subjectMatches(subject(`User ${name}`), user(name), 'dev');
+    expect(isMeant, 'rule 6: the long name of a service account').toBe(true);
+    const elsewhere = { ...subject('User ann'), namespace: 'prod' };
+    expect(subjectMatches(elsewhere, ann, 'dev'), 'rule 6: a User with a namespace').toBe(true);
   });
 
   it('* is a name like others', () => {
@@ -59,11 +96,17 @@ export function subjects(): void {
   it('a service account has its whole long name', () => {
     const long = ['my-ci:builder', 'ci:builder2', 'ci:builder:x', 'x:ci:builder', 'ci2:builder'];
     const names = [...long.map((each) => `system:serviceaccount:${each}`), 'ci:builder', 'builder'];
-    for (const name of names)
-      expect(
-        subjectMatches(subject('ServiceAccount ci/builder'), user(name), 'ci'),
-        `rule 7: ci/builder, for the user ${name}`,
-      ).toBe(false);
+    const builder = subject('ServiceAccount ci/builder');
+    expectStrangers('ci', [
+      ...names.map(
+        (name): Stranger => [`rule 7: ci/builder, for the user ${name}`, builder, user(name)],
+      ),
+      [
+        'rule 7: a dot is only a dot',
+        subject('ServiceAccount ci/web.app'),
+        user('system:serviceaccount:ci:web-app'),
+      ],
+    ]);
   });
 
   it('its namespace is that of the binding when it names none', () => {
