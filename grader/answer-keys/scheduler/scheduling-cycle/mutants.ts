@@ -309,4 +309,179 @@ export const mutants: Mutant[] = [
       'Score and pick > if several nodes have the highest score, each is equally likely (rule 4)',
     ],
   },
+  {
+    name: 'stops-at-100-feasible-nodes',
+    find: '    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
+    replace:
+      'if (feasible.length >= 100) break;\n    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
+    fails: ['Filter > all feasible nodes are listed, also in a large cluster (rule 2)'],
+  },
+  {
+    name: 'filters-only-100-nodes',
+    find: 'const nodeInfos = this.nodeInfos();',
+    replace: 'const nodeInfos = this.nodeInfos().slice(0, 100);',
+    fails: ['One attempt > the best node can be the last of many (rules 5 and 6)'],
+  },
+  {
+    name: 'scores-only-10-nodes',
+    find: 'scoreNodes(plugins, pod, feasible, nodeInfos), random',
+    replace: 'scoreNodes(plugins, pod, feasible.slice(0, 10), nodeInfos), random',
+    fails: ['One attempt > the best node can be the last of many (rules 5 and 6)'],
+  },
+  {
+    name: 'a-no-needs-a-reason',
+    find: "status.code !== 'Success')\n",
+    replace: 'status.reasons.length > 0)\n',
+    fails: [
+      'Filter > the code decides, whatever the reasons and the weight of the plugin are (rule 1)',
+    ],
+  },
+  {
+    name: 'leaves-out-unschedulable-nodes-itself',
+    find: 'const nodeInfos = this.nodeInfos();',
+    replace: 'const nodeInfos = this.nodeInfos().filter(({ node }) => !node.spec?.unschedulable);',
+    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+  },
+  {
+    name: 'leaves-out-nodes-that-are-being-deleted',
+    find: 'const nodeInfos = this.nodeInfos();',
+    replace:
+      'const nodeInfos = this.nodeInfos().filter(({ node }) => !node.metadata?.deletionTimestamp);',
+    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+  },
+  {
+    name: 'hides-pods-that-are-being-deleted',
+    find: 'const nodeInfos = this.nodeInfos();',
+    replace:
+      'const nodeInfos = this.nodeInfos().map(({ node, pods }) => ({ node, pods: pods.filter((p) => !p.metadata?.deletionTimestamp) }));',
+    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+  },
+  {
+    name: 'a-weight-of-0-turns-the-filter-off',
+    find: '    const status = askFilter(plugin, pod, nodeInfo, nodeInfos);',
+    replace:
+      'if (plugin.weight === 0) continue; const status = askFilter(plugin, pod, nodeInfo, nodeInfos);',
+    fails: [
+      'Filter > the code decides, whatever the reasons and the weight of the plugin are (rule 1)',
+    ],
+  },
+  {
+    name: 'a-plugin-that-filters-does-not-score',
+    find: 'scoreNodes(plugins, pod, feasible, nodeInfos), random',
+    replace: 'scoreNodes(plugins.filter((p) => !p.filter), pod, feasible, nodeInfos), random',
+    fails: ['One attempt > one plugin can both filter and score (rule 6)'],
+  },
+  {
+    name: 'picks-among-the-first-10-equals',
+    find: 'random.intn(best.length)',
+    replace: 'random.intn(Math.min(10, best.length))',
+    fails: [
+      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
+    ],
+  },
+  {
+    name: 'nearly-the-highest-score-is-enough',
+    find: 'score === highest',
+    replace: 'score >= highest * 0.99',
+    fails: [
+      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
+    ],
+  },
+  {
+    name: 'gives-up-after-15-attempts',
+    find: 'const pod = this.#queue.pop(now)?.pod;',
+    replace:
+      'const q = this.#queue.pop(now); if (q && q.attempts > 15) { this.#queue.delete(keyOf(q.pod)); return undefined; } const pod = q?.pod;',
+    fails: ['Failed attempts > a Pod is tried again however often it has failed (rule 8)'],
+  },
+  {
+    name: 'a-forbidden-binding-drops-the-pod',
+    find: 'if (!(error instanceof ApiError)) throw error;',
+    replace:
+      'if (!(error instanceof ApiError)) throw error; if (error.code === 403) this.#queue.delete(keyOf(pod));',
+    fails: [
+      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+    ],
+  },
+  {
+    name: 'binds-again-at-once-after-429',
+    find: '      this.#options.bind(pod, nodeName);',
+    replace:
+      'try { this.#options.bind(pod, nodeName); } catch (e) { if (e instanceof ApiError && e.code === 429) this.#options.bind(pod, nodeName); else throw e; }',
+    fails: [
+      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+    ],
+  },
+  {
+    name: 'a-timeout-leaves-the-pod-on-its-node',
+    find: '      this.#forget(pod);\n      return',
+    replace: 'if (error.code !== 504) this.#forget(pod);\n return',
+    fails: [
+      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+    ],
+  },
+  {
+    name: 'waits-for-only-two-plugins',
+    find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
+    replace: 'const refusedBy = [...new Set(refusals.map(({ plugin }) => plugin))].slice(0, 2);',
+    fails: ['Failed attempts > the last of many plugins that refused it counts, too (rule 8)'],
+  },
+  {
+    name: 'takes-an-api-error-for-a-plugin-error',
+    find: 'if (!(error instanceof PluginError)) throw error;',
+    replace: 'if (!(error instanceof PluginError || error instanceof ApiError)) throw error;',
+    fails: ['Failed attempts > any other error is a bug, and is thrown (rule 10)'],
+  },
+  {
+    name: 'cuts-the-time-to-32-bits',
+    find: 'this.#queue.requeue(keyOf(pod), refusedBy, now);',
+    replace: 'this.#queue.requeue(keyOf(pod), refusedBy, now | 0);',
+    fails: [
+      'Failed attempts > `now` can be a time of a real clock, which needs more than 32 bits (rule 8)',
+    ],
+  },
+  {
+    name: 'gives-up-after-5-refused-bindings',
+    find: '      this.#forget(pod);\n      return',
+    replace:
+      '      this.#forget(pod);\n      if (((this as any).refused ??= []).push(pod) >= 5) this.#queue.delete(keyOf(pod));\n      return',
+    fails: [
+      'Refused bindings > a Pod is tried again however often its binding was refused (rule 13)',
+    ],
+  },
+  {
+    name: 'binds-each-name-only-once',
+    find: '      this.#options.bind(pod, nodeName);',
+    replace:
+      '      const bound = ((this as any).bound ??= new Set());\n      if (!bound.has(keyOf(pod))) this.#options.bind(pod, nodeName);\n      bound.add(keyOf(pod));',
+    fails: [
+      'Binding > a Pod that was made again under its name is bound again, to its new node (rule 11)',
+    ],
+  },
+  {
+    name: 'remembers-the-first-node-of-each-name',
+    find: 'const nodeName = pod.spec!.nodeName!;',
+    replace: 'const nodeName = (((this as any).first ??= {})[keyOf(pod)] ??= pod.spec!.nodeName!);',
+    fails: [
+      'Binding > a Pod that was made again under its name is bound again, to its new node (rule 11)',
+    ],
+  },
+  {
+    name: 'waits-for-the-plugins-of-all-attempts',
+    find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
+    replace:
+      'const refusedBy = (((this as any).refusedBy ??= {})[keyOf(pod)] ??= []);\n      refusedBy.push(...refusals.map(({ plugin }) => plugin));',
+    fails: [
+      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
+    ],
+  },
+  {
+    name: 'waits-for-the-plugins-of-the-first-attempt',
+    find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
+    replace:
+      'const refusedBy = (((this as any).refusedBy ??= {})[keyOf(pod)] ??= refusals.map(({ plugin }) => plugin));',
+    fails: [
+      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
+    ],
+  },
 ];

@@ -22,6 +22,11 @@ export function empty(...names: string[]): NodeInfo[] {
   return names.map((name) => ({ node: node(name), pods: [] }));
 }
 
+/** The names `n1`, `n2` and so on. */
+export function nameNodes(length: number): string[] {
+  return Array.from({ length }, (_, i) => `n${i + 1}`);
+}
+
 export const fits: Status = { code: 'Success', reasons: [] };
 
 /** A no, for these reasons. */

@@ -1,10 +1,12 @@
-import { keyOf, type Pod, type SchedulerPlugin, seededRandom } from 'course/kit';
+import { keyOf, type Node, type Pod, type SchedulerPlugin, seededRandom } from 'course/kit';
 import { Scheduler, type SchedulerOptions } from '#exercise/scheduler/scheduling-cycle';
-import { attachCalls } from '#suite';
+import { attachCalls, callAll } from '#suite';
 import { keyOfPod, node, pod } from './objects.ts';
 
 /** The learner's scheduler, or the reference. */
 type AnyScheduler = new (options: SchedulerOptions) => Pick<Scheduler, keyof Scheduler>;
+
+type Call = [method: keyof Scheduler, ...args: unknown[]];
 
 /** A scheduler and what it hears. If a test fails, it shows these calls in few words. */
 export class World {
@@ -32,7 +34,16 @@ export class World {
   }
 
   addNodes(...names: string[]): void {
-    for (const name of names) this.changeNode(name);
+    const isMany = names.length > 5;
+    const told = isMany ? [`${names[0]} to ${names.at(-1)}, one by one`] : names;
+    this.#calls.push(...told.map((each) => `nodeChanged(${each})`));
+    this.#callEach(names.map((name) => ['nodeChanged', node(name)]));
+  }
+
+  /** A node with more than a name and labels. `told` says what is special about it. */
+  addOddNode(odd: Node, told: string): void {
+    this.#calls.push(`nodeChanged(${keyOf(odd)}, ${told})`);
+    this.#scheduler.nodeChanged(odd);
   }
 
   changeNode(name: string, labels?: Record<string, string>): void {
@@ -48,7 +59,8 @@ export class World {
 
   /** New Pods without a node, one a millisecond, from the time `now`. */
   addPods(now: number, ...names: string[]): void {
-    for (const [i, name] of names.entries()) this.changePod(pod(name), now + i);
+    this.#calls.push(...names.map((name, i) => `podChanged(${name}, ${now + i})`));
+    this.#callEach(names.map((name, i) => ['podChanged', pod(name), now + i]));
   }
 
   changePod(changed: Pod, now = 0): void {
@@ -69,6 +81,22 @@ export class World {
     return this.#ask(`bindOne(${now})`, () => this.#scheduler.bindOne(now));
   }
 
+  /** Calls `scheduleOne` and `bindOne` so many times, 10 seconds apart, from the time 0. */
+  repeatCycle(times: number): void {
+    const at = this.#calls.push(
+      `scheduleOne(now) and bindOne(now), ${times} times, 10 seconds apart`,
+    );
+    const nows = Array.from({ length: times }, (_, i) => i * 10_000);
+    this.#callEach(
+      nows.flatMap((now): Call[] => [
+        ['scheduleOne', now],
+        ['bindOne', now],
+      ]),
+    );
+    // One binding shows what all of them were like.
+    this.#calls.splice(at + 1);
+  }
+
   /** Which Pods are on which nodes, as the scheduler sees it. */
   listPlaces(): Record<string, string[]> {
     const infos = this.#scheduler.nodeInfos();
@@ -80,6 +108,10 @@ export class World {
     );
   }
 
+  #callEach(calls: readonly Call[]): void {
+    callAll(calls.map(([method, ...args]) => ({ on: this.#scheduler, method, args })));
+  }
+
   #ask(call: string, ask: () => unknown): unknown {
     const at = this.#calls.push(call) - 1;
     const outcome = ask();
@@ -89,11 +121,12 @@ export class World {
 }
 
 function describePod(told: Pod): string {
-  const { spec, status } = told;
+  const { metadata, spec, status } = told;
   const facts = [
     spec?.nodeName && `on ${spec.nodeName}`,
     spec?.priority !== undefined && `priority ${spec.priority}`,
     status?.phase,
+    metadata?.deletionTimestamp && 'being deleted',
   ].filter(Boolean);
   return [keyOfPod(told), ...facts].join(' ');
 }

@@ -53,6 +53,19 @@ export function checkBinding(): void {
     expect(world.bindings).toEqual(['a to n1']);
   });
 
+  it('a Pod that was made again under its name is bound again, to its new node (rule 11)', () => {
+    const world = new World([]);
+    for (const [now, nodeName] of ['n1', 'n2'].entries()) {
+      world.addNodes(nodeName);
+      world.addPods(now, 'db-0');
+      world.schedule(now);
+      world.bind(now);
+      world.deletePod('db-0');
+      world.deleteNode(nodeName);
+    }
+    expect(world.bindings).toEqual(['db-0 to n1', 'db-0 to n2']);
+  });
+
   it('a Pod that meanwhile has a node, has ended or is deleted is not bound (rule 11)', () => {
     const world = new World([]);
     world.addNodes('n1');

@@ -1,4 +1,10 @@
-import type { NodeInfo, SchedulerPlugin, Status } from 'course/kit';
+import {
+  ApiError,
+  type NodeInfo,
+  type SchedulerPlugin,
+  type SchedulingEvent,
+  type Status,
+} from 'course/kit';
 import { expect, it } from 'vitest';
 import { fits, label, likes, no, pod, room } from '../objects.ts';
 import { failed, placed, thrownBy, unschedulable, World } from '../world.ts';
@@ -32,6 +38,13 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(5000), 'Label waits for nodes that change').toEqual(
       unschedulable('web', full),
     );
+    world.changeNode('n1', { for: 'web', more: 'yes' });
+    expect(world.schedule(60_000), 'In the last attempt, only Room refused').toBeUndefined();
+    world.changePod(pod('old', { nodeName: 'n1' }), 60_001);
+    world.deletePod('old');
+    expect(world.schedule(60_002), 'Room waits for Pods that go').toEqual(
+      unschedulable('web', full),
+    );
   });
 
   it('of several plugins that refused it, each one counts (rule 8)', () => {
@@ -51,11 +64,43 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(3000), 'Label refused n1').toMatchObject({ reason: 'Unschedulable' });
   });
 
+  it('the last of many plugins that refused it counts, too (rule 8)', () => {
+    const refuse = (name: string, ...events: SchedulingEvent[]): SchedulerPlugin => ({
+      name: `Refuses ${name}`,
+      events,
+      filter: (_pod, { node }) => (node.metadata?.name === name ? no('Not here') : fits),
+    });
+    const world = new World([refuse('n1'), refuse('n2'), refuse('n3', 'NodeAdd')]);
+    world.addNodes('n1', 'n2', 'n3');
+    world.addPods(0, 'web');
+    world.schedule(0);
+    world.addNodes('n4');
+    expect(world.schedule(1000), 'The last plugin waits for new nodes').toEqual(
+      placed('web', 'n4'),
+    );
+  });
+
   it('without any node, the Pod is tried again after its back-off (rule 8)', () => {
     const world = new World([room(1)]);
     world.addPods(0, 'web');
     const sorry = unschedulable('web', 'no nodes available to schedule pods');
     expect([50, 1049, 1050].map((now) => world.schedule(now))).toEqual([sorry, undefined, sorry]);
+  });
+
+  it('a Pod is tried again however often it has failed (rule 8)', () => {
+    const world = new World([]);
+    world.addPods(0, 'web');
+    world.repeatCycle(40);
+    world.addNodes('n1');
+    expect(world.schedule(400_000), 'At last there is a node').toEqual(placed('web', 'n1'));
+  });
+
+  it('`now` can be a time of a real clock, which needs more than 32 bits (rule 8)', () => {
+    const start = 1_800_000_000_000;
+    const world = new World([]);
+    world.addPods(start, 'web');
+    world.schedule(start);
+    expect(world.schedule(start + 999), 'The back-off takes a second').toBeUndefined();
   });
 
   it('if a plugin fails, the Pod is tried again after its back-off (rule 9)', () => {
@@ -93,13 +138,15 @@ export function checkFailedAttempts(): void {
   });
 
   it('any other error is a bug, and is thrown (rule 10)', () => {
-    const filter = () => {
-      throw new RangeError('a bug');
-    };
-    const world = new World([{ name: 'Buggy', filter }]);
-    world.addNodes('n1');
-    world.addPods(0, 'web');
-    expect(thrownBy(() => world.schedule(0))).toBe('RangeError: a bug');
+    for (const bug of [new RangeError('a bug'), new ApiError({ code: 500, message: 'a bug' })]) {
+      const filter = () => {
+        throw bug;
+      };
+      const world = new World([{ name: 'Buggy', filter }]);
+      world.addNodes('n1');
+      world.addPods(0, 'web');
+      expect(thrownBy(() => world.schedule(0))).toBe(`${bug.name}: a bug`);
+    }
   });
 
   it('a Pod that waits lets the others pass (rule 8)', () => {

@@ -2,7 +2,8 @@ import type { SchedulerPlugin, Status } from 'course/kit';
 import { expect, it } from 'vitest';
 import { filterNodes } from '#exercise/scheduler/scheduling-cycle';
 import { objectNames } from '#lifelike';
-import { empty, fits, likes, no, pod, room } from '../objects.ts';
+import { attachCalls } from '#suite';
+import { empty, fits, likes, nameNodes, no, pod, room } from '../objects.ts';
 
 /** Checks which nodes are left, and what is said about the others. */
 export function checkFilter(): void {
@@ -39,6 +40,19 @@ export function checkFilter(): void {
     const left = names.filter((name) => !full.includes(name));
     expect(feasible.map(({ node }) => node.metadata?.name)).toEqual(left);
     expect(refusals.map(({ nodeName }) => nodeName)).toEqual(full);
+  });
+
+  it('all feasible nodes are listed, also in a large cluster (rule 2)', () => {
+    attachCalls(() => ['filterNodes([], web, nodes), with 120 nodes']);
+    const { feasible } = filterNodes([], web, empty(...nameNodes(120)));
+    expect(feasible.length, 'How many nodes are feasible').toBe(120);
+  });
+
+  it('the code decides, whatever the reasons and the weight of the plugin are (rule 1)', () => {
+    const plugin = { ...answers('A', { n1: no() }), weight: 0 };
+    expect(filterNodes([plugin], web, empty('n1')).refusals).toEqual([
+      { nodeName: 'n1', plugin: 'A', status: no() },
+    ]);
   });
 
   it('the plugins after the first refusal are not asked (rule 1)', () => {

@@ -1,6 +1,6 @@
 import type { SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
-import { likes, pod, room } from '../objects.ts';
+import { likes, nameNodes, pod, room } from '../objects.ts';
 import { placed, World } from '../world.ts';
 
 /** Checks that the next Pod gets a node, and counts there at once. */
@@ -13,6 +13,37 @@ export function checkOneAttempt(): void {
     expect(world.schedule(0)).toEqual(placed('web', 'n3'));
     expect(world.listPlaces()).toEqual({ n1: ['old'], n2: [], n3: ['web'] });
     expect(world.bindings, 'Calls of `bind` before bindOne').toEqual([]);
+  });
+
+  it('the best node can be the last of many (rules 5 and 6)', () => {
+    const world = new World([likes('LikesTheLast', { n120: 1 })]);
+    world.addNodes(...nameNodes(120));
+    world.addPods(0, 'web');
+    expect(world.schedule(0)).toEqual(placed('web', 'n120'));
+  });
+
+  it('one plugin can both filter and score (rule 6)', () => {
+    const both = { ...room(1), ...likes('FiltersAndLikesN2', { n2: 50 }) };
+    const world = new World([both, likes('LikesN1Less', { n1: 10 })]);
+    world.addNodes('n1', 'n2');
+    world.addPods(0, 'web');
+    expect(world.schedule(0)).toEqual(placed('web', 'n2'));
+  });
+
+  it('only plugins refuse a node, and they see all Pods on it (rule 5)', () => {
+    const deletionTimestamp = '2026-01-01T00:00:00Z';
+    const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
+    world.addNodes('n1');
+    const old = pod('old', { nodeName: 'n1' });
+    world.changePod({ ...old, metadata: { ...old.metadata, deletionTimestamp } });
+    world.addOddNode(
+      { metadata: { name: 'n2', deletionTimestamp }, spec: { unschedulable: true } },
+      'unschedulable and being deleted',
+    );
+    world.addPods(0, 'web');
+    expect(world.schedule(0), 'Room refuses n1, and no plugin refuses n2').toEqual(
+      placed('web', 'n2'),
+    );
   });
 
   it('if no Pod is active, there is nothing to do (rule 5)', () => {

@@ -1,6 +1,6 @@
 import { ApiError, apiResources, conflict, type SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
-import { fits, label, no, pod, room } from '../objects.ts';
+import { fits, label, likes, no, pod, room } from '../objects.ts';
 import { failed, placed, thrownBy, unschedulable, World } from '../world.ts';
 
 /** Checks that a refused binding frees the node and brings the Pod back into the queue. */
@@ -47,6 +47,23 @@ export function checkRefusedBindings(): void {
     expect(world.schedule(5000), 'n1 is full, and n2 is new').toEqual(placed('a', 'n2'));
   });
 
+  it('the next attempt can choose the same node (rules 6 and 13)', () => {
+    const world = new World([likes('LikesN1', { n1: 100 })], refuseOnce());
+    world.addNodes('n1', 'n2');
+    world.addPods(0, 'a');
+    world.schedule(0);
+    world.bind(1);
+    expect(world.schedule(5000), 'n1 still has the highest score').toEqual(placed('a', 'n1'));
+  });
+
+  it('a Pod is tried again however often its binding was refused (rule 13)', () => {
+    const world = new World([], taken);
+    world.addNodes('n1');
+    world.addPods(0, 'a');
+    world.repeatCycle(20);
+    expect(world.bindings.length, 'Calls of `bind`').toBe(20);
+  });
+
   it('the free place helps a Pod that found no room (rule 13)', () => {
     const world = new World([room(1)], refuseOnce());
     world.addNodes('n1');
@@ -69,14 +86,18 @@ export function checkRefusedBindings(): void {
   });
 
   it('every error of the apiserver is a refusal, not only a conflict (rule 13)', () => {
-    for (const code of [404, 429, 500, 503]) {
-      const error = new ApiError({ code, message: `error ${code}` });
-      const world = new World([room(1)], () => error);
-      world.addNodes('n1');
-      world.addPods(0, 'a');
-      world.schedule(0);
-      expect(world.bind(0)).toEqual(failed('a', error.message));
-      expect(world.schedule(1000), 'After its back-off').toEqual(placed('a', 'n1'));
+    const codes = [400, 401, 403, 404, 422, 429, 500, 503, 504];
+    let error: ApiError;
+    const world = new World([], () => error);
+    world.addNodes('n1');
+    world.addPods(0, 'a');
+    world.schedule(0);
+    for (const [i, code] of codes.entries()) {
+      error = new ApiError({ code, message: `error ${code}` });
+      expect(world.bind(i * 10_000)).toEqual(failed('a', error.message));
+      expect(world.bindings.length, 'Calls of `bind`, one for each `bindOne`').toBe(i + 1);
+      expect(world.listPlaces(), 'The Pod is not on its node').toEqual({ n1: [] });
+      expect(world.schedule((i + 1) * 10_000), 'After its back-off').toEqual(placed('a', 'n1'));
     }
   });
 

@@ -1,7 +1,7 @@
 import { type SchedulerPlugin, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { pickNode, scoreNodes } from '#exercise/scheduler/scheduling-cycle';
-import { attachCalls, callAll } from '#suite';
+import { attachCalls, callAll, runBeside } from '#suite';
 import { empty, likes, pod, room } from '../objects.ts';
 
 /** Checks that the best node wins, and that chance decides among equal ones. */
@@ -12,6 +12,12 @@ export function checkScoreAndPick(): void {
     Object.entries(scores).map(([nodeName, each]) => ({ nodeName, score: each }));
   const pick = (scores: Record<string, number>, by = 1) =>
     pickNode(listScores(scores), seededRandom(by));
+  /** The source of chance stands beside the graded code, because each call of one of ours takes time. */
+  const pickOften = (scores: Record<string, number>, times: number) => {
+    const args = [listScores(scores), runBeside(pickNode, seededRandom, 1)];
+    attachCalls(() => [`pickNode(scores, random), ${times} times, with ${JSON.stringify(scores)}`]);
+    return callAll(Array.from({ length: times }, () => ({ on: pickNode, args })));
+  };
 
   it('the score of a node is the sum over all plugins, each with its weight (rule 3)', () => {
     const plugins = [likes('A', { n1: 10, n2: 100 }, 3), room(1), likes('B', { n1: 7 }, 2)];
@@ -73,22 +79,16 @@ export function checkScoreAndPick(): void {
   });
 
   it('if several nodes have the highest score, each of them can win (rule 4)', () => {
-    const random = seededRandom(1);
-    const scores = { a: 5, low: 4, b: 5, c: 5 };
-    const picks = callAll(
-      Array.from({ length: 25 }, () => ({ on: pickNode, args: [listScores(scores), random] })),
-    );
-    attachCalls(() => [`pickNode(scores, random), 25 times, with ${JSON.stringify(scores)}`]);
-    expect([...new Set(picks)].sort(), 'The nodes picked in 25 turns').toEqual(['a', 'b', 'c']);
+    const best = [...'abcdefghijkl'];
+    const scores = { low: 999, ...Object.fromEntries(best.map((name) => [name, 1000])) };
+    const picks = pickOften(scores, 150);
+    const picked = [...new Set(picks)].sort().join(' ');
+    expect(picked, 'The nodes picked in 150 turns').toBe(best.join(' '));
   });
 
   it('if several nodes have the highest score, each is equally likely (rule 4)', () => {
-    const random = seededRandom(1);
     const scores = { low: 4, lower: 3, 'also-low': 4, low2: 4, a: 5, b: 5, c: 5 };
-    const picks = callAll(
-      Array.from({ length: 350 }, () => ({ on: pickNode, args: [listScores(scores), random] })),
-    );
-    attachCalls(() => [`pickNode(scores, random), 350 times, with ${JSON.stringify(scores)}`]);
+    const picks = pickOften(scores, 350);
     const third = 'about 117 times';
     const count = (name: string) => {
       const times = picks.filter((pick) => pick === name).length;
