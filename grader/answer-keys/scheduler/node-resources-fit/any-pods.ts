@@ -77,7 +77,7 @@ export const anyCases: fc.Arbitrary<Case[]> = casesOf(
       { cpu: 1, 'example.com/gpu': 3, memory: 2 },
     ]),
   }),
-  80,
+  70,
 );
 
 /** The new Pod, and those on a node, with the facts that every real Pod has. Equal names are in other namespaces. */

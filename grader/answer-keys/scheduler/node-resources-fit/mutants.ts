@@ -395,4 +395,153 @@ export const mutants: Mutant[] = [
       'What does not fit > a Pod that was made again under its name can request something else (rule 7)',
     ],
   },
+  {
+    name: 'skips-init-containers-that-have-ended',
+    find: 'for (const container of initContainers) {',
+    replace:
+      'for (const container of initContainers) { if (pod.status?.initContainerStatuses?.some((s) => s.name === container.name && s.state?.terminated)) continue;',
+    fails: [
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+    ],
+  },
+  {
+    name: 'skips-containers-that-have-ended',
+    find: 'for (const container of containers)',
+    replace:
+      'for (const container of containers.filter((c) => !pod.status?.containerStatuses?.some((s) => s.name === c.name && s.state?.terminated)))',
+    fails: [
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+    ],
+  },
+  {
+    name: 'a-job-has-no-sidecars',
+    find: "container.restartPolicy === 'Always'",
+    replace: "container.restartPolicy === 'Always' && pod.spec?.restartPolicy !== 'Never'",
+    fails: [
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+    ],
+  },
+  {
+    name: 'takes-the-limit-of-a-gpu',
+    find: 'running = add(running, requestsOf(container, ifMissing));',
+    replace:
+      "running = add(running, { ...Object.fromEntries(Object.entries(container.resources?.limits ?? {}).filter(([n]) => n.includes('/'))), ...requestsOf(container, ifMissing) });",
+    fails: ['What a Pod requests > limits do not matter (rule 1)'],
+  },
+  {
+    name: 'takes-the-limits-of-init-containers',
+    find: 'const atOnce = add(running, requestsOf(container, ifMissing));',
+    replace:
+      'const atOnce = add(running, { ...container.resources?.limits, ...requestsOf(container, ifMissing) });',
+    fails: [
+      'Init containers and overhead > neither names nor limits of init containers matter (rules 1 and 5)',
+    ],
+  },
+  {
+    name: 'the-overhead-has-only-cpu-and-memory',
+    find: 'running), overhead)',
+    replace:
+      "running), Object.fromEntries(Object.entries(overhead).filter(([n]) => n === 'cpu' || n === 'memory')))",
+    fails: ['Init containers and overhead > the overhead can name any resource (rule 6)'],
+  },
+  {
+    name: 'pods-of-daemon-sets-take-no-room',
+    find: '  for (const pod of pods)\n',
+    replace:
+      "for (const pod of pods.filter((p) => p.metadata?.ownerReferences?.[0]?.kind !== 'DaemonSet'))\n",
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'pods-from-files-take-no-room',
+    find: '  for (const pod of pods)\n',
+    replace:
+      "for (const pod of pods.filter((p) => !p.metadata?.annotations?.['kubernetes.io/config.mirror']))\n",
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'pods-of-kube-system-take-no-room',
+    find: '  for (const pod of pods)\n',
+    replace: "for (const pod of pods.filter((p) => p.metadata?.namespace !== 'kube-system'))\n",
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'less-important-pods-take-no-room',
+    find: 'const used = requestsOn(nodeInfo);',
+    replace:
+      'const used = requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((p) => (p.spec?.priority ?? 0) >= (pod.spec?.priority ?? 0)) });',
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'pods-in-the-network-of-the-node-need-no-place',
+    find: 'used: nodeInfo.pods.length,',
+    replace: 'used: nodeInfo.pods.filter((p) => !p.spec?.hostNetwork).length,',
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'no-node-has-more-than-110-places',
+    find: 'capacity: capacity.pods ?? 0,',
+    replace: 'capacity: Math.min(110, capacity.pods ?? 0),',
+    fails: [
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+    ],
+  },
+  {
+    name: 'counts-only-100-pods',
+    find: '  for (const pod of pods)\n',
+    replace: 'for (const pod of pods.slice(0, 100))\n',
+    fails: [
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+    ],
+  },
+  {
+    name: 'sums-lose-their-last-digits',
+    find: 'sum[name] = (sum[name] ?? 0) + amount;',
+    replace: 'sum[name] = Math.fround((sum[name] ?? 0) + amount);',
+    fails: [
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+    ],
+  },
+  {
+    name: 'a-critical-pod-always-fits',
+    find: '  const used = requestsOn(nodeInfo);',
+    replace: 'if ((pod.spec?.priority ?? 0) >= 2e9) return []; const used = requestsOn(nodeInfo);',
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+  },
+  {
+    name: 'sorts-init-containers-by-name',
+    find: 'for (const container of initContainers) {',
+    replace:
+      'for (const container of [...initContainers].sort((a, b) => a.name.localeCompare(b.name))) {',
+    fails: [
+      'Init containers and overhead > neither names nor limits of init containers matter (rules 1 and 5)',
+    ],
+  },
+  {
+    name: 'counts-only-5-containers',
+    find: 'for (const container of containers)',
+    replace: 'for (const container of containers.slice(0, 5))',
+    fails: ['What a Pod requests > every container counts, also the last of many (rule 1)'],
+  },
+  {
+    name: 'scores-only-100-nodes',
+    find: 'return nodeInfos.map((nodeInfo) => {',
+    replace: 'return nodeInfos.map((nodeInfo, i) => { if (i >= 100) return 0;',
+    fails: ['Score > every node gets its score, also the last of many (rule 13)'],
+  },
+  {
+    name: 'remembers-what-a-node-has-by-its-uid',
+    find: '  return toAmounts(node.status?.allocatable ?? {});\n}\n',
+    replace:
+      '  const has = toAmounts(node.status?.allocatable ?? {});\n  return node.metadata?.uid ? (known[node.metadata.uid] ??= has) : has;\n}\n\nconst known: Record<string, Amounts> = {};\n',
+    fails: ['What does not fit > what a node has can change while it runs (rule 8)'],
+  },
+  {
+    name: 'remembers-a-request-whatever-if-missing-is',
+    find: '  return toAmounts(add(larger(most, running), overhead));\n}\n',
+    replace:
+      '  if (!known.has(pod)) known.set(pod, toAmounts(add(larger(most, running), overhead)));\n  return known.get(pod)!;\n}\n\nconst known = new WeakMap<Pod, Amounts>();\n',
+    fails: [
+      'What a Pod requests > the same Pod can be asked about with and without ifMissing (rule 3)',
+    ],
+  },
 ];

@@ -1,7 +1,9 @@
 import type { Container, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { podRequest } from '#exercise/scheduler/node-resources-fit';
+import { listKindsOf } from '../kinds-of-pods.ts';
 import { container, gi, mi, pod, sidecar, startingPod } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks what a Pod requests in its largest moment. */
 export function checkInitContainers(): void {
@@ -74,6 +76,22 @@ export function checkInitContainers(): void {
     ).toEqual({ cpu: 2000 });
   });
 
+  it('neither names nor limits of init containers matter (rules 1 and 5)', () => {
+    const resources = { requests: { cpu: '2' }, limits: { cpu: '4', memory: '1Gi' } };
+    const inits = [
+      { ...sidecar({ cpu: '1' }), name: 'proxy' },
+      { name: 'migrate', resources },
+    ];
+    expect(podRequest(startingPod(inits, {}))).toEqual({ cpu: 3000 });
+  });
+
+  it('all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)', () => {
+    const inits = [sidecar({ cpu: '1' }), container({ cpu: '2' })];
+    const kinds = listKindsOf(startingPod(inits, { cpu: '1', memory: '1Gi' }));
+    const calls = kinds.map(([words, who]) => [`A Pod ${words}`, who] as const);
+    expectEach(podRequest, calls, { cpu: 3000, memory: gi });
+  });
+
   it('the overhead is added to the largest moment (rule 6)', () => {
     const overhead = { cpu: '250m', memory: '120Mi' };
     const withOverhead = (who: Pod): Pod => ({ spec: { ...who.spec!, overhead } });
@@ -86,6 +104,14 @@ export function checkInitContainers(): void {
     expect(podRequest(withOverhead(pod())), 'A Pod without containers').toEqual({
       cpu: 250,
       memory: 120 * mi,
+    });
+  });
+
+  it('the overhead can name any resource (rule 6)', () => {
+    const overhead = { 'ephemeral-storage': '1Gi', 'hugepages-2Mi': '2Mi' };
+    expect(podRequest({ spec: { containers: [], overhead } })).toEqual({
+      'ephemeral-storage': gi,
+      'hugepages-2Mi': 2 * mi,
     });
   });
 

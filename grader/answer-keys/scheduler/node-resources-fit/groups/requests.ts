@@ -1,7 +1,23 @@
+import type { Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { podRequest } from '#exercise/scheduler/node-resources-fit';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack, runBeside } from '#suite';
 import { container, gi, mi, pod, sidecar, startingPod } from '../objects.ts';
+
+/** Plain data is copied for each call. An instance with a method stays beside the graded code, so each call gets the very same object. */
+function keepBeside(who: Pod): Pod {
+  return runBeside(
+    podRequest,
+    (fields: Pod) =>
+      Object.assign(
+        new (class {
+          stay() {}
+        })(),
+        fields,
+      ),
+    who,
+  );
+}
 
 /** Checks what a Pod without init containers requests. */
 export function checkRequests(): void {
@@ -16,13 +32,18 @@ export function checkRequests(): void {
     });
   });
 
+  it('every container counts, also the last of many (rule 1)', () => {
+    const twelve = Array.from({ length: 12 }, () => ({ cpu: '1' }));
+    expect(podRequest(pod(...twelve)), '12 containers').toEqual({ cpu: 12_000 });
+  });
+
   it('a Pod without requests requests nothing (rule 1)', () => {
     for (const who of [{}, pod(), pod({}), { spec: { containers: [{ name: 'c' }] } }])
       expect(podRequest(who)).toEqual({});
   });
 
   it('limits do not matter (rule 1)', () => {
-    const limits = { cpu: '2', memory: '1Gi' };
+    const limits = { cpu: '2', memory: '1Gi', 'example.com/gpu': '1' };
     const resources = { requests: { cpu: '1' }, limits };
     expect(podRequest({ spec: { containers: [{ name: 'c', resources }] } })).toEqual({ cpu: 1000 });
   });
@@ -64,6 +85,20 @@ export function checkRequests(): void {
     for (const empty of [pod(), {}])
       expect(podRequest(empty, ifMissing), 'A Pod without containers').toEqual({});
     expect(podRequest(pod({ cpu: '0' }), { cpu: '100m' }), 'A request of 0').toEqual({ cpu: 0 });
+  });
+
+  it('the same Pod can be asked about with and without ifMissing (rule 3)', () => {
+    const web = { ...pod({ memory: '1' }), metadata: { name: 'web', uid: 'u1' } };
+    attachCalls(() => [
+      `const web = ${JSON.stringify(web)}`,
+      'podRequest(web)',
+      "podRequest(web, { cpu: '100m' })",
+    ]);
+    const same = keepBeside(web);
+    expect(
+      [podRequest(same).cpu ?? 0, podRequest(same, { cpu: '100m' }).cpu],
+      'cpu in the two answers',
+    ).toEqual([0, 100]);
   });
 
   it('podRequest changes neither the Pod nor ifMissing', () => {

@@ -6,7 +6,7 @@ import {
   type InsufficientResource,
   insufficientResources,
 } from '#exercise/scheduler/node-resources-fit';
-import { batch, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
 import {
   anyCases,
   capacityOf,
@@ -17,7 +17,9 @@ import {
   resources,
   sumOf,
 } from '../any-pods.ts';
+import { listKindsOf } from '../kinds-of-pods.ts';
 import { container, gi, nodeInfo, pod, startingPod } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks which resources of a node are too few for a Pod. */
 export function checkRoom(): void {
@@ -51,6 +53,41 @@ export function checkRoom(): void {
     expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([
       places(2, 2),
       row('cpu', 1000, 3000, 3000),
+    ]);
+  });
+
+  it('the rules are the same for every kind of Pod (rules 7, 9 and 10)', () => {
+    const plain = pod({ cpu: '1' });
+    const fill = (who: Pod) => nodeInfo({ cpu: '1', pods: '1' }, who);
+    const calls = listKindsOf(plain).flatMap(([words, who]) => [
+      [`On the node is a Pod ${words}`, plain, fill(who)] as const,
+      [`The new one is a Pod ${words}`, who, fill(plain)] as const,
+    ]);
+    expectEach(insufficientResources, calls, [places(1, 1), row('cpu', 1000, 1000, 1000)]);
+  });
+
+  it('a large node counts each of its Pods, to the byte (rules 7 and 10)', () => {
+    const many = Array.from({ length: 120 }, () => pod({ memory: '1000000001' }));
+    const on = nodeInfo({ memory: '120000000120', pods: '250' }, ...many);
+    attachCalls(() => [
+      `insufficientResources(pod, nodeInfo)
+  The node has 250 places and 120000000120 bytes of memory.
+  Each of its 120 Pods requests 1000000001 bytes, and the new Pod requests 1.`,
+    ]);
+    expect(insufficientResources(pod({ memory: '1' }), on)).toEqual([
+      row('memory', 1, 120_000_000_120, 120_000_000_120),
+    ]);
+  });
+
+  it('what a node has can change while it runs (rule 8)', () => {
+    const withGpus = (gpus: string): NodeInfo => {
+      const { node, pods } = nodeInfo({ 'example.com/gpu': gpus });
+      return { node: { metadata: { name: 'n1', uid: 'u1' }, ...node }, pods };
+    };
+    const who = pod({ 'example.com/gpu': '1' });
+    expect(insufficientResources(who, withGpus('1')), 'At first').toEqual([]);
+    expect(insufficientResources(who, withGpus('0')), 'The GPU is broken').toEqual([
+      row('example.com/gpu', 1, 0, 0),
     ]);
   });
 

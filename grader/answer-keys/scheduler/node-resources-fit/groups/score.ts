@@ -2,9 +2,11 @@ import type { Pod } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scoreLeastAllocated } from '#exercise/scheduler/node-resources-fit';
-import { batch, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
 import { anyCases, describeCase, nodeOf, podOf, scoreOf } from '../any-pods.ts';
+import { listKindsOf } from '../kinds-of-pods.ts';
 import { nodeInfo, pod } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks how many points each node gets for what would be left on it. */
 export function checkScore(): void {
@@ -48,6 +50,22 @@ export function checkScore(): void {
     };
     const on = nodeInfo({ cpu: '10', memory: '20000' }, leaving);
     expect(scoreLeastAllocated(three, [on]), '40 for cpu and 75 for memory').toEqual([57]);
+  });
+
+  it('every kind of Pod on the node counts here, too (rules 7 and 12)', () => {
+    const calls = listKindsOf(pod({ cpu: '3', memory: '0' })).map(([words, who]) => {
+      const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, who)];
+      return [`On the node is a Pod ${words}: 40 for cpu and 75 for memory`, three, nodes] as const;
+    });
+    expectEach(scoreLeastAllocated, calls, [57]);
+  });
+
+  it('every node gets its score, also the last of many (rule 13)', () => {
+    const nodes = Array.from({ length: 110 }, () => nodeInfo({ cpu: '4' }));
+    attachCalls(() => [
+      'scoreLeastAllocated(pod, nodeInfos), with 110 empty nodes of 4 CPUs and a Pod that requests 3',
+    ]);
+    expect(scoreLeastAllocated(three, nodes)[109], 'The score of the last node').toBe(25);
   });
 
   it('the capacity is the allocatable amount here, too (rules 8 and 12)', () => {

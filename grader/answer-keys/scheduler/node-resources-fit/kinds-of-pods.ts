@@ -1,0 +1,42 @@
+import type { ContainerStatus, Pod } from 'course/kit';
+
+const ended = (name: string): ContainerStatus => ({
+  name,
+  state: { terminated: { exitCode: 0 } },
+  ready: false,
+  restartCount: 0,
+  image: name,
+  imageID: name,
+});
+
+const ownedBy = (kind: string) => ({
+  ownerReferences: [{ kind, name: 'owner', apiVersion: 'apps/v1', uid: 'u1', controller: true }],
+});
+
+/** What real Pods say about themselves. None of it changes what they request, or whether they count. */
+const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
+  'that runs': { status: { phase: 'Running' } },
+  'that has not started': { status: { phase: 'Pending' } },
+  'that is being deleted': { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } },
+  'whose init container has ended': { status: { initContainerStatuses: [ended('c')] } },
+  'whose container has ended': { status: { containerStatuses: [ended('c')] } },
+  'of a Job': { metadata: ownedBy('Job'), spec: { restartPolicy: 'Never' } },
+  'of a DaemonSet': { metadata: ownedBy('DaemonSet') },
+  'in kube-system': { metadata: { namespace: 'kube-system' } },
+  'that a kubelet has from a file': {
+    metadata: { annotations: { 'kubernetes.io/config.mirror': 'a1' } },
+  },
+  'in the network of its node': { spec: { hostNetwork: true } },
+  'with a low priority': { spec: { priority: -10 } },
+  'with the highest priority': {
+    spec: { priority: 2_000_001_000, priorityClassName: 'system-node-critical' },
+  },
+};
+
+/** The same Pod in many kinds, each with its words, such as `of a Job`. */
+export function listKindsOf(plain: Pod): [words: string, pod: Pod][] {
+  return Object.entries(kinds).map(([words, more]) => [
+    words,
+    { ...more, spec: { ...more.spec, ...plain.spec! } } as Pod,
+  ]);
+}
