@@ -314,4 +314,127 @@ export const mutants: Mutant[] = [
       '    if (!answer.succeeded) return undefined;\n    ((this as any).written ??= []).push(object);\n',
     fails: ['Update > the registry keeps no object itself (rule 3)'],
   },
+  {
+    name: 'a-right-version-excuses-a-wrong-uid',
+    find: 'target.uid && target.uid',
+    replace: '!target.resourceVersion && target.uid && target.uid',
+    fails: ['Update > a delete names uid and resourceVersion in its preconditions (rule 4)'],
+  },
+  {
+    name: 'the-first-uid-that-it-read-becomes-a-condition',
+    find: 'const wanted = next(stored);',
+    replace: 'target = { ...target, uid };\n      const wanted = next(stored);',
+    fails: [
+      'Update > if another object takes the name meanwhile, an update without a uid changes it (rule 6)',
+    ],
+  },
+  {
+    name: 'compares-only-in-the-first-round',
+    find: 'if (deepEqual(wanted, stored)) return stored;',
+    replace:
+      "if (!('isAgain' in target) && deepEqual(wanted, stored)) return stored;\n      Object.assign(target, { isAgain: true });",
+    fails: [
+      'Update > if a faster client has made the same change, nothing is left to write (rules 5 and 6)',
+    ],
+  },
+  {
+    name: 'a-status-update-keeps-only-metadata-and-spec',
+    find: '{ ...stored, status: object.status }',
+    replace:
+      '{ apiVersion: stored.apiVersion, kind: stored.kind, metadata: stored.metadata, spec: stored.spec, status: object.status }',
+    fails: ['Status > all the rest stays, also what is neither metadata nor spec (rule 7)'],
+  },
+  {
+    name: 'encodes-the-name-in-the-key',
+    find: 'namespace) + name;',
+    replace: 'namespace) + encodeURIComponent(name!);',
+    fails: [
+      'Create and get > the name is in the key as it is, with capitals and colons (rules 1 and 2)',
+    ],
+  },
+  {
+    name: 'looks-for-the-name-in-small-letters',
+    find: 'namespace) + name).kvs',
+    replace: 'namespace) + name.toLowerCase()).kvs',
+    fails: [
+      'Create and get > the name is in the key as it is, with capitals and colons (rules 1 and 2)',
+    ],
+  },
+  {
+    name: 'a-failure-of-etcd-is-404',
+    find: 'const [kv] = this.#options.store.range(keyPrefix(resource, namespace) + name).kvs;',
+    replace:
+      'let kv; try { [kv] = this.#options.store.range(keyPrefix(resource, namespace) + name).kvs; } catch {}',
+    fails: ['Create and get > an object that exists is not 404, even if etcd fails (rule 1)'],
+  },
+  {
+    name: 'keeps-the-last-object-of-every-key',
+    find: '    return decode(kv);\n',
+    replace: '    ((this as any).last ??= new Map()).set(kv.key, kv);\n    return decode(kv);\n',
+    fails: ['Update > the registry keeps no object itself (rule 3)'],
+  },
+  {
+    name: 'a-watch-begins-with-one-page',
+    find: 'this.list(namespace, options);',
+    replace: 'this.list(namespace, { ...options, limit: 500 });',
+    fails: ['Watch > a watch begins with all objects, also if they are more than a page (rule 10)'],
+  },
+  {
+    name: 'asks-only-the-labels-before-the-change',
+    find: 'const didMatch = before && matches(before, options);',
+    replace:
+      'const didMatch = before && matches(before, { labelSelector: options.labelSelector });',
+    fails: ['Watch > a fieldSelector counts before the change, too (rule 11)'],
+  },
+  {
+    name: 'a-watch-begins-without-what-is-being-deleted',
+    find: '(list?.items ?? []).map(',
+    replace: '(list?.items ?? []).filter((o) => !o.metadata.deletionTimestamp).map(',
+    fails: ['Watch > an object that is being deleted is told like any other (rules 10 and 11)'],
+  },
+  {
+    name: 'never-adds-what-is-being-deleted',
+    find: 'const didMatch = before && matches(before, options);',
+    replace:
+      'const didMatch = before && matches(before, options); if (!didMatch && now?.metadata.deletionTimestamp) return undefined;',
+    fails: ['Watch > an object that is being deleted is told like any other (rules 10 and 11)'],
+  },
+  {
+    name: 'version-1-is-like-version-0',
+    find: "resourceVersion !== '0'",
+    replace: 'Number(resourceVersion) > 1',
+    fails: ['Watch > every change after the version is told, of whatever part (rules 9 and 11)'],
+  },
+  {
+    name: 'a-watch-of-one-name-begins-at-this-name',
+    find: 'store.watch(prefix, {\n        rangeEnd: prefixEnd(prefix),',
+    replace:
+      "store.watch(prefix + (options.fieldSelector?.match(/^metadata.name=([^,=]+)$/)?.[1] ?? ''), {\n rangeEnd: prefixEnd(prefix),",
+    fails: [
+      'Watch > a watch tells of all names, from the first to the last in the order of keys (rule 8)',
+    ],
+  },
+  {
+    name: 'the-watched-keys-end-at-z',
+    find: 'rangeEnd: prefixEnd(prefix),',
+    replace: "rangeEnd: prefix + 'z',",
+    fails: [
+      'Watch > a watch tells of all names, from the first to the last in the order of keys (rule 8)',
+    ],
+  },
+  {
+    name: 'no-bookmarks-after-a-list',
+    find: 'hasBookmarks: allowWatchBookmarks,',
+    replace: 'hasBookmarks: allowWatchBookmarks && Boolean(resumes),',
+    fails: ['Watch > a watch that began with a list has bookmarks, too (rules 8 and 10)'],
+  },
+  {
+    name: 'all-watches-have-the-options-of-the-last-one',
+    find: 'eventOf: (change) => this.#eventOf(change, options),',
+    replace:
+      'eventOf: (((this as any).last = options), (change) => this.#eventOf(change, (this as any).last)),',
+    fails: [
+      'Watch > a watch tells of all names, from the first to the last in the order of keys (rule 8)',
+    ],
+  },
 ];

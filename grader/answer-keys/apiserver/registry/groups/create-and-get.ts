@@ -1,3 +1,4 @@
+import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { objectNames } from '#lifelike';
 import { callAll } from '#suite';
@@ -64,6 +65,13 @@ export function createAndGet(): void {
       labels: { by: 'others' },
       resourceVersion: '3',
     });
+    etcd.deleteRange(webKey);
+    others(webKey, () => web(1, { uid: 'u2' }))();
+    others(webKey, relabel('others'))();
+    expect(registry.get('default', 'web').metadata, 'Others have made web again').toMatchObject({
+      uid: 'u2',
+      resourceVersion: '6',
+    });
   });
 
   it('the same name in two namespaces is two objects (rules 1 and 2)', () => {
@@ -84,6 +92,27 @@ export function createAndGet(): void {
       names.map((name) => ({ on: registry, method: 'get', args: ['default', name] })),
     );
     expect(found).toEqual(created);
+  });
+
+  it('the name is in the key as it is, with capitals and colons (rules 1 and 2)', () => {
+    const registry = registryOf();
+    const name = 'system:Web.v1';
+    const created = registry.create(named(name));
+    expect(storedAt(`/registry/deployments/default/${name}`)).toMatchObject({ metadata: { name } });
+    expect(registry.get('default', name)).toEqual(created);
+  });
+
+  it('an object that exists is not 404, even if etcd fails (rule 1)', () => {
+    const registry = registryOf();
+    registry.create(web());
+    hidden.fails(new Error('etcdserver: request timed out'));
+    let isMissing = false;
+    try {
+      registry.get('default', 'web');
+    } catch (error) {
+      isMissing = error instanceof ApiError && error.code === 404;
+    }
+    expect(isMissing, 'Does get say that web does not exist?').toBe(false);
   });
 
   it('a resource without namespaces has keys without them (rules 1 and 2)', () => {

@@ -81,6 +81,26 @@ export function loseRaces(): void {
     );
   });
 
+  it('if another object takes the name meanwhile, an update without a uid changes it (rule 6)', () => {
+    const { registry } = holdWeb();
+    hidden.meanwhile(() => {
+      etcd.deleteRange(webKey);
+      seed(web());
+    });
+    expect(registry.update(web(2))).toMatchObject({
+      metadata: { uid: 'u2' },
+      spec: { replicas: 2 },
+    });
+  });
+
+  it('if a faster client has made the same change, nothing is left to write (rules 5 and 6)', () => {
+    const registry = registryOf();
+    seed(web());
+    hidden.meanwhile(others(webKey, relabel('both')));
+    const { metadata } = registry.update(web(1, { labels: { by: 'both' } }));
+    expect(metadata.resourceVersion, 'The version that the other client wrote').toBe('3');
+  });
+
   it('if another client deletes the object meanwhile, the update is 404 (rule 6)', () => {
     const { registry } = holdWeb();
     hidden.meanwhile(() => etcd.deleteRange(webKey));

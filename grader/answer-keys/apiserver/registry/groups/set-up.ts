@@ -8,7 +8,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { Registry } from '#exercise/apiserver/registry';
-import { callAll, shown } from '#suite';
+import { callAll, runBeside, shown } from '#suite';
 import { deployments, Etcd, selects, web } from '../world.ts';
 
 /** What the graded registry is given, and the same etcd as the tests use it, which shows their calls. Anew with each registryOf. */
@@ -44,6 +44,12 @@ export function over(store: Etcd, strategy: ResourceStrategy, random?: Random) {
     matches: selects,
     random: random ?? seededRandom(1),
   });
+}
+
+/** A registry for hundreds of objects. Its `matches` takes all and stands beside it, because each call of ours takes time. */
+export function makeQuickRegistry(store: Etcd): Registry {
+  const matches = runBeside(Registry, () => () => true);
+  return new Registry(deployments, { store, clock, newUid, matches, random: seededRandom(1) });
 }
 
 /** Makes a call again and again in one crossing. */

@@ -2,7 +2,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { callAll, copyBack } from '#suite';
-import { deployments, expectRefused, refused, web, webKey } from '../world.ts';
+import { deployments, expectRefused, named, refused, web, webKey } from '../world.ts';
 import { etcd, hidden, others, registryOf, relabel, seed, wrong } from './set-up.ts';
 
 /** Rule 7. */
@@ -43,6 +43,12 @@ export function status(): void {
       status: { ready: 1 },
     });
     expect(registry.get('default', 'web')).toEqual(updated);
+  });
+
+  it('all the rest stays, also what is neither metadata nor spec (rule 7)', () => {
+    seed({ ...named('kept', {}, 'dev'), data: { key: 'stored' } });
+    const updated = registry.updateStatus({ ...named('kept', {}, 'dev'), status: { ready: 1 } });
+    expect(updated).toMatchObject({ data: { key: 'stored' }, status: { ready: 1 } });
   });
 
   it('the new status replaces all of the old one (rule 7)', () => {

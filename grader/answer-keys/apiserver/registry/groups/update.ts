@@ -139,6 +139,7 @@ export function update(): void {
     expectRefused(given({ uid: 'u2' }), 'Conflict', 'The uid of another object');
     expectRefused(given({ resourceVersion: '3' }), 'Conflict', 'Another resourceVersion');
     expectRefused(given({ uid: 'u1', resourceVersion: '1' }), 'Conflict', 'One of two is wrong');
+    expectRefused(given({ uid: 'u2', resourceVersion: '2' }), 'Conflict', 'The other one is wrong');
     expect(registry.get('default', 'web')).toEqual(created);
     expect(given({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
   });
@@ -148,12 +149,15 @@ export function update(): void {
 export function keepNothing(): void {
   it('the registry keeps no object itself (rule 3)', () => {
     const times = 25;
-    const calls = [['create', web()] as const, ['delete', 'default', 'web'] as const];
-    const left = countLeft(over(new ForgetfulEtcd(), deployments), calls, times);
+    const calls = Array.from({ length: times }, (_, i) => `web-${i}`).flatMap((name) => [
+      ['create', named(name)] as const,
+      ['delete', 'default', name] as const,
+    ]);
+    const left = countLeft(over(new ForgetfulEtcd(), deployments), calls, 1);
     attachCalls(() => [
       `for (let i = 0; i < ${times}; i++) {
-  registry.create(web);
-  registry.delete('default', 'web');
+  registry.create({ metadata: { name: 'web-' + i } });
+  registry.delete('default', 'web-' + i);
 }`,
     ]);
     const kept = left < times ? 'little' : `a map, a set or an array of ${left}`;

@@ -1,8 +1,18 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { expect, it } from 'vitest';
+import { attachCalls, runBeside } from '#suite';
 import { LateEtcd } from '../late-etcd.ts';
-import { deployments, expectRefused, named, pods, web } from '../world.ts';
-import { createAll, etcd, hidden, names, over, registryOf, seed } from './set-up.ts';
+import { deployments, Etcd, expectRefused, named, pods, web, webKey } from '../world.ts';
+import {
+  createAll,
+  etcd,
+  hidden,
+  makeQuickRegistry,
+  names,
+  over,
+  registryOf,
+  seed,
+} from './set-up.ts';
 
 /** Rules 8 to 12, and what they are good for. */
 export function watch(): void {
@@ -105,6 +115,17 @@ export function watch(): void {
     expect(told.map(({ type }) => type)).toEqual(many.map(() => 'ADDED'));
   });
 
+  it('a watch begins with all objects, also if they are more than a page (rule 10)', () => {
+    const store = new Etcd();
+    for (let i = 0; i < 501; i++) store.put(`/registry/deployments/default/${i}`, '{}');
+    attachCalls(() => ['registry.watch().drain(), while etcd has 501 Deployments']);
+    const watch = makeQuickRegistry(store).watch();
+    expect(
+      runBeside(watch, (open) => open.drain().length, watch),
+      'How many events',
+    ).toBe(501);
+  });
+
   it('etcd can have seen more writes than 32 bits can count (rules 2 to 4 and 9)', () => {
     const registry = over(new LateEtcd(), deployments);
     const created = registry.create(web());
@@ -169,6 +190,53 @@ export function watch(): void {
     expect(brief(watch.drain())).toEqual(['MODIFIED a 3', 'DELETED a 4']);
   });
 
+  it('a watch tells of all names, from the first to the last in the order of keys (rule 8)', () => {
+    const registry = registryOf();
+    const all = registry.watch('', { resourceVersion: '1' });
+    const one = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
+    seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
+    expect(brief(all.drain()), 'The watch of all').toEqual(['ADDED 0 2', 'ADDED zoo 3']);
+    expect(brief(one.drain()), 'The watch of the name zoo').toEqual(['ADDED zoo 3']);
+  });
+
+  it('every change after the version is told, of whatever part (rules 9 and 11)', () => {
+    const registry = registryOf();
+    const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u9' };
+    const parts = [
+      { annotations: { a: '1' } },
+      { finalizers: ['x/y'] },
+      { ownerReferences: [owner] },
+    ];
+    for (const metadata of [{}, ...parts]) etcd.put(webKey, JSON.stringify(web(1, metadata)));
+    const told = registry.watch('', { resourceVersion: '1' }).drain();
+    expect(brief(told)).toEqual([
+      'ADDED web 2',
+      'MODIFIED web 3',
+      'MODIFIED web 4',
+      'MODIFIED web 5',
+    ]);
+  });
+
+  it('an object that is being deleted is told like any other (rules 10 and 11)', () => {
+    const registry = registryOf();
+    const leaving = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
+    seed(web(1, leaving));
+    const [all, some] = [registry.watch(), registry.watch('', { labelSelector: 'app=x' })];
+    registry.update(web(1, { ...leaving, labels: { app: 'x' } }));
+    expect(brief(all.drain()), 'The watch without a selector').toEqual([
+      'ADDED web 2',
+      'MODIFIED web 3',
+    ]);
+    expect(brief(some.drain()), 'The watch of app=x').toEqual(['ADDED web 3']);
+  });
+
+  it('a fieldSelector counts before the change, too (rule 11)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
+    for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));
+    expect(brief(watch.drain())).toEqual(['ADDED web 4']);
+  });
+
   it('a watch from a compacted revision ends with ERROR 410 (rule 9)', () => {
     const registry = registryOf();
     seed(named('a'), named('b'), named('c'));
@@ -221,6 +289,13 @@ export function watch(): void {
     expect(watch.drain(), 'Nothing has happened since').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
     expect(brief(watch.drain())).toEqual(['BOOKMARK 4']);
+  });
+
+  it('a watch that began with a list has bookmarks, too (rules 8 and 10)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { allowWatchBookmarks: true });
+    etcd.put('/registry/pods/default/p', '{}');
+    expect(brief(watch.drain())).toEqual(['BOOKMARK 2']);
   });
 
   it('without the option there are no bookmarks (rule 8)', () => {
