@@ -193,4 +193,222 @@ export const mutants: Mutant[] = [
     replace: '...lower',
     fails: ['Victims > a protected Pod is put back once, and takes its room once (rule 9)'],
   },
+  {
+    name: 'finds-the-node-by-the-beginning-of-its-name',
+    find: 'keyOf(node) === pod.status?.nominatedNodeName',
+    replace: "keyOf(node).startsWith(pod.status?.nominatedNodeName || '\\0')",
+    fails: ['May it preempt? > a victim on another node does not matter (rule 2)'],
+  },
+  {
+    name: 'waits-only-for-victims-of-its-namespace',
+    find: 'isPreempted(each) && priorityOf(each) < priorityOf(pod)',
+    replace:
+      'isPreempted(each) && priorityOf(each) < priorityOf(pod) && each.metadata?.namespace === pod.metadata?.namespace',
+    fails: [
+      'May it preempt? > one victim with a lower priority is enough, of whatever kind it is (rule 2)',
+    ],
+  },
+  {
+    name: 'looks-only-at-the-first-victim',
+    find: 'nominated?.pods.some((each) => isPreempted(each) && priorityOf(each) < priorityOf(pod))',
+    replace:
+      'nominated?.pods.filter(isPreempted).slice(0, 1).some((each) => priorityOf(each) < priorityOf(pod))',
+    fails: [
+      'May it preempt? > one victim with a lower priority is enough, of whatever kind it is (rule 2)',
+    ],
+  },
+  {
+    name: 'a-critical-pod-never-waits',
+    find: "if (pod.spec?.preemptionPolicy === 'Never') return false;",
+    replace:
+      "if (pod.spec?.preemptionPolicy === 'Never') return false; if (priorityOf(pod) >= 2e9) return true;",
+    fails: ['May it preempt? > a Pod of the highest priority waits for its victims, too (rule 2)'],
+  },
+  {
+    name: 'waits-only-for-victims-that-have-started',
+    find: 'isPreempted(each) && priorityOf(each) < priorityOf(pod)',
+    replace:
+      "isPreempted(each) && priorityOf(each) < priorityOf(pod) && each.status?.phase !== 'Pending'",
+    fails: [
+      'May it preempt? > one victim with a lower priority is enough, of whatever kind it is (rule 2)',
+    ],
+  },
+  {
+    name: 'no-budget-covers-a-pod-that-is-being-deleted',
+    find: 'if (!covers(budget, pod)) continue;',
+    replace: 'if (!covers(budget, pod) || pod.metadata?.deletionTimestamp) continue;',
+    fails: [
+      'Protected Pods > every kind of Pod takes from a budget that covers it (rules 5 and 6)',
+    ],
+  },
+  {
+    name: 'no-budget-covers-a-pod-that-is-not-ready',
+    find: 'if (!covers(budget, pod)) continue;',
+    replace:
+      "if (!covers(budget, pod) || pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'False')) continue;",
+    fails: [
+      'Protected Pods > every kind of Pod takes from a budget that covers it (rules 5 and 6)',
+    ],
+  },
+  {
+    name: 'no-budget-covers-a-pod-that-has-not-started',
+    find: 'if (!covers(budget, pod)) continue;',
+    replace: "if (!covers(budget, pod) || pod.status?.phase === 'Pending') continue;",
+    fails: [
+      'Protected Pods > every kind of Pod takes from a budget that covers it (rules 5 and 6)',
+    ],
+  },
+  {
+    name: 'without-a-status-the-spec-counts',
+    find: '({ status }) => status?.disruptionsAllowed ?? 0',
+    replace:
+      '({ spec, status }) => status?.disruptionsAllowed ?? Number(spec?.maxUnavailable ?? 0)',
+    fails: ['Protected Pods > only disruptionsAllowed says how many may go (rule 4)'],
+  },
+  {
+    name: 'subtracts-disrupted-pods-again',
+    find: 'status?.disruptionsAllowed ?? 0',
+    replace: '(status?.disruptionsAllowed ?? 0) - Object.keys(status?.disruptedPods ?? {}).length',
+    fails: ['Protected Pods > only disruptionsAllowed says how many may go (rule 4)'],
+  },
+  {
+    name: 'skips-a-budget-with-an-old-status',
+    find: 'if (!covers(budget, pod)) continue;',
+    replace:
+      'if (!covers(budget, pod) || (budget.status?.observedGeneration ?? 0) < (budget.metadata?.generation ?? 0)) continue;',
+    fails: ['Protected Pods > only disruptionsAllowed says how many may go (rule 4)'],
+  },
+  {
+    name: 'victims-must-be-of-the-same-namespace',
+    find: 'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod));',
+    replace:
+      'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod) && each.metadata?.namespace === pod.metadata?.namespace);',
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'spares-kube-system',
+    find: 'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod));',
+    replace:
+      "const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod) && each.metadata?.namespace !== 'kube-system');",
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'spares-pods-of-daemon-sets',
+    find: 'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod));',
+    replace:
+      "const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod) && each.metadata?.ownerReferences?.[0]?.kind !== 'DaemonSet');",
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'spares-pods-that-never-preempt',
+    find: 'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod));',
+    replace:
+      "const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod) && each.spec?.preemptionPolicy !== 'Never');",
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'spares-critical-pods',
+    find: 'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod));',
+    replace:
+      'const lower = nodeInfo.pods.filter((each) => priorityOf(each) < priorityOf(pod) && priorityOf(each) < 2e9);',
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'a-pod-that-is-being-deleted-takes-no-room',
+    find: 'let staying = nodeInfo.pods.filter((each) => !lower.includes(each));',
+    replace:
+      'let staying = nodeInfo.pods.filter((each) => !lower.includes(each) && !each.metadata?.deletionTimestamp);',
+    fails: ['Victims > only its priority says whether a Pod can go (rules 7 and 8)'],
+  },
+  {
+    name: 'takes-away-all-pods-of-a-name',
+    find: '!lower.includes(each));',
+    replace: '!lower.some((o) => o.metadata?.name === each.metadata?.name));',
+    fails: ['Victims > Pods of the same name in two namespaces are two Pods (rules 7 to 10)'],
+  },
+  {
+    name: 'counts-violations-by-name',
+    find: 'victims.filter((each) => safe.includes(each))',
+    replace: 'victims.filter((each) => safe.some((o) => o.metadata?.name === each.metadata?.name))',
+    fails: ['Victims > Pods of the same name in two namespaces are two Pods (rules 7 to 10)'],
+  },
+  {
+    name: 'puts-back-one-pod-of-each-name',
+    find: '!safe.includes(one)',
+    replace: '!safe.some((o) => o.metadata?.name === one.metadata?.name)',
+    fails: ['Victims > Pods of the same name in two namespaces are two Pods (rules 7 to 10)'],
+  },
+  {
+    name: 'puts-back-only-10-pods',
+    find: '  lower.sort(byImportance);',
+    replace: 'lower.sort(byImportance); lower.splice(10);',
+    fails: ['Victims > a large Pod can have many victims (rule 9)'],
+  },
+  {
+    name: 'gives-up-at-more-than-10-victims',
+    find: '  return {\n    nodeName',
+    replace: 'if (victims.length > 10) return undefined; return {\n    nodeName',
+    fails: ['Victims > a large Pod can have many victims (rule 9)'],
+  },
+  {
+    name: 'counts-the-victims-before-the-sum',
+    find: 'sumPriorities(a) - sumPriorities(b) ||',
+    replace: 'a.victims.length - b.victims.length || sumPriorities(a) - sumPriorities(b) ||',
+    fails: [
+      'The node where it hurts least > every difference counts, however small or large it is (rules 11 to 14)',
+    ],
+  },
+  {
+    name: 'compares-priorities-in-32-bits',
+    find: 'priorityOf(first) - priorityOf(second) ||',
+    replace: '((priorityOf(first) - priorityOf(second)) | 0) ||',
+    fails: [
+      'The node where it hurts least > every difference counts, however small or large it is (rules 11 to 14)',
+    ],
+  },
+  {
+    name: 'compares-times-in-32-bits',
+    find: 'startOf(second) - startOf(first)',
+    replace:
+      '(startOf(first) > 9e15 || startOf(second) > 9e15 ? startOf(second) - startOf(first) : (startOf(second) - startOf(first)) | 0)',
+    fails: [
+      'The node where it hurts least > every difference counts, however small or large it is (rules 11 to 14)',
+    ],
+  },
+  {
+    name: 'asks-only-whether-there-are-violations',
+    find: 'a.violations - b.violations',
+    replace: 'Math.sign(a.violations) - Math.sign(b.violations)',
+    fails: [
+      'The node where it hurts least > every difference counts, however small or large it is (rules 11 to 14)',
+    ],
+  },
+  {
+    name: 'compares-only-100-candidates',
+    find: 'for (const candidate of candidates)',
+    replace: 'for (const candidate of candidates.slice(0, 100))',
+    fails: ['The node where it hurts least > the best candidate can be the last of many (rule 12)'],
+  },
+  {
+    name: 'a-victim-that-is-being-deleted-costs-nothing',
+    find: 'victims.reduce(',
+    replace: 'victims.filter((p) => !p.metadata?.deletionTimestamp).reduce(',
+    fails: ['The node where it hurts least > every kind of victim adds to the sum (rule 13)'],
+  },
+  {
+    name: 'takes-the-time-of-creation',
+    find: 'startOf(second) - startOf(first)',
+    replace:
+      "Date.parse(second.metadata?.creationTimestamp ?? '') - Date.parse(first.metadata?.creationTimestamp ?? '') || startOf(second) - startOf(first)",
+    fails: [
+      'The node where it hurts least > every difference counts, however small or large it is (rules 11 to 14)',
+    ],
+  },
+  {
+    name: 'a-budget-stays-used-up-for-the-next-call',
+    find: '      left[i]! -= 1;\n',
+    replace:
+      '      const used = ((findProtected as any).used ??= new WeakMap());\n      left[i] = (used.get(budget) ?? left[i]) - 1;\n      used.set(budget, left[i]);\n',
+    fails: ['Protected Pods > each call begins with the whole budget (rule 4)'],
+  },
 ];

@@ -33,6 +33,11 @@ export function leaving(each: Pod): Pod {
   return { ...each, metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T10:00:00Z' } };
 }
 
+/** The same Pod or budget, but in this namespace. */
+export function moveTo<T extends Pod | PodDisruptionBudget>(namespace: string, each: T): T {
+  return { ...each, metadata: { ...each.metadata, namespace } };
+}
+
 export function nodeInfo(name: string, ...pods: Pod[]): NodeInfo {
   return { node: { metadata: { name } }, pods };
 }

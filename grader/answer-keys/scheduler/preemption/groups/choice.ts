@@ -1,10 +1,13 @@
+import type { Pod } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type Candidate, pickNode } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
-import { batch, copyBack } from '#suite';
+import { attachCalls, batch, copyBack } from '#suite';
+import { listKindsOf } from '../kinds-of-pods.ts';
 import { candidate, pod, started } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks on which node Pods must go. */
 export function checkChoice(): void {
@@ -40,6 +43,25 @@ export function checkChoice(): void {
     expect(pickNode([lowest, one])?.nodeName).toBe(one.nodeName);
   });
 
+  it('every kind of victim adds to the sum (rule 13)', () => {
+    const cases = listKindsOf(pod('b', 10)).map(([words, b]) =>
+      preferSecond(
+        `b is a Pod ${words}`,
+        candidate('n1', [pod('a', 50), b]),
+        candidate('n2', [pod('c', 50)]),
+      ),
+    );
+    expectEach(pickNode, cases);
+  });
+
+  it('the best candidate can be the last of many (rule 12)', () => {
+    const many = Array.from({ length: 110 }, (_, i) => candidate(`n${i + 1}`, [pod('a', 110 - i)]));
+    attachCalls(() => [
+      'pickNode(candidates)\n  Each of n1 to n110 has one victim. The priorities go down from 110 to 1.',
+    ]);
+    expect(pickNode(many)?.nodeName).toBe('n110');
+  });
+
   it('then the victim that was started last goes (rule 14)', () => {
     const old = candidate('n1', [started('a', 10, 5)]);
     const recent = candidate('n2', [started('b', 10, 30)]);
@@ -54,6 +76,36 @@ export function checkChoice(): void {
     const one = candidate('n1', [started('a', 10, 20), started('b', 5, 21)]);
     const two = candidate('n2', [started('c', 10, 10), started('d', 5, 59)]);
     expect(pickNode([two, one])?.nodeName).toBe(one.nodeName);
+  });
+
+  it('every difference counts, however small or large it is (rules 11 to 14)', () => {
+    const [low, high] = [-2_000_000_000, 1_000_000_000];
+    const withPriorities = (...all: number[]) => all.map((each, i) => pod(`web${i}`, each));
+    const since = (startTime: string, creationTimestamp: string) => [
+      { ...pod('web', 10, { startTime }), metadata: { name: 'web', creationTimestamp } },
+    ];
+    const pairs: Record<string, [worse: Pod[], better: Pod[]]> = {
+      'Rule 12: the priorities are far apart': [withPriorities(high), withPriorities(low)],
+      'Rule 13: the sums differ by 1': [withPriorities(50, 11), withPriorities(50, 10)],
+      'Rule 13: three victims have a smaller sum than two': [
+        withPriorities(high, high),
+        withPriorities(high, low, low),
+      ],
+      'Rule 14: one victim has run for 30 days longer, though it was created later': [
+        since('2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'),
+        since('2026-01-31T00:00:00Z', '2025-12-31T00:00:00Z'),
+      ],
+    };
+    expectEach(pickNode, [
+      ...Object.entries(pairs).map(([why, [worse, better]]) =>
+        preferSecond(why, candidate('n1', worse), candidate('n2', better)),
+      ),
+      preferSecond(
+        'Rule 11: two violations or one',
+        candidate('n1', withPriorities(10, 10), 2),
+        candidate('n2', withPriorities(50), 1),
+      ),
+    ]);
   });
 
   it('if all are equal, the first one wins (rule 15)', () => {
@@ -86,6 +138,11 @@ export function checkChoice(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** A case in which the second of two candidates hurts less. */
+function preferSecond(why: string, worse: Candidate, better: Candidate) {
+  return { why, args: [[worse, better]] as [Candidate[]], expected: better };
 }
 
 const anyVictim = fc

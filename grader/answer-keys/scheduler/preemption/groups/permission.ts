@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { mayPreempt } from '#exercise/scheduler/preemption';
 import { copyBack } from '#suite';
+import { listKindsOf } from '../kinds-of-pods.ts';
 import { leaving, nodeInfo, pod, preempted } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks which Pods may push others out, and when. */
 export function checkPermission(): void {
@@ -28,6 +30,7 @@ export function checkPermission(): void {
   it('a victim on another node does not matter (rule 2)', () => {
     const nodes = [nodeInfo('n1', pod('db', 500)), nodeInfo('n10', preempted('old', 10))];
     expect(mayPreempt(waiting, nodes)).toBe(true);
+    expect(mayPreempt(waiting, nodes.toReversed()), 'n10 comes first').toBe(true);
     const fresh = pod('shop', 100);
     expect(mayPreempt(fresh, nodes), 'The Pod has no nominated node').toBe(true);
   });
@@ -41,6 +44,20 @@ export function checkPermission(): void {
     expect(mayPreempt(waiting, [nodeInfo('n1', preempted('old', 99))])).toBe(false);
     const below = pod('shop', -5, { nominatedNodeName: 'n1' });
     expect(mayPreempt(below, [nodeInfo('n1', preempted('old', -10))])).toBe(false);
+  });
+
+  it('one victim with a lower priority is enough, of whatever kind it is (rule 2)', () => {
+    const cases = listKindsOf(preempted('old', 10)).map(([words, old]) => ({
+      why: `The second victim is a Pod ${words}`,
+      args: [waiting, [nodeInfo('n1', preempted('db', 500), old)]] as Parameters<typeof mayPreempt>,
+      expected: false,
+    }));
+    expectEach(mayPreempt, cases);
+  });
+
+  it('a Pod of the highest priority waits for its victims, too (rule 2)', () => {
+    const critical = pod('dns', 2_000_001_000, { nominatedNodeName: 'n1' });
+    expect(mayPreempt(critical, [nodeInfo('n1', preempted('old', 10))])).toBe(false);
   });
 
   it('the nominated node can be missing (rule 3)', () => {

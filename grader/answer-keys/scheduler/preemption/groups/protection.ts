@@ -4,8 +4,10 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { findProtected } from '#exercise/scheduler/preemption';
 import { namespaces, oneOf } from '#lifelike';
-import { batch, copyBack } from '#suite';
-import { budget, labeled, nameOf } from '../objects.ts';
+import { attachCalls, batch, copyBack, runBeside } from '#suite';
+import { listKindsOf } from '../kinds-of-pods.ts';
+import { budget, labeled, moveTo, nameOf } from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks which Pods the budgets protect. */
 export function checkProtection(): void {
@@ -19,6 +21,39 @@ export function checkProtection(): void {
 
   it('a budget whose status is not written yet allows nothing (rule 4)', () => {
     expect(namesOf(findProtected([labeled('web1')], [budget('web')]))).toEqual(['web1']);
+  });
+
+  it('only disruptionsAllowed says how many may go (rule 4)', () => {
+    const { metadata, spec, status } = budget('web', 1);
+    const disruptedPods = { web0: '2026-01-01T10:00:00Z' };
+    const busy = {
+      metadata: { ...metadata, generation: 2 },
+      spec: { ...spec, maxUnavailable: 3 },
+      status: { ...status!, observedGeneration: 1, disruptedPods },
+    };
+    expect(namesOf(findProtected(webs, [busy]))).toEqual(['web2', 'web3']);
+    const fresh = { metadata: busy.metadata, spec: busy.spec };
+    expect(namesOf(findProtected([labeled('web1')], [fresh])), 'No status').toEqual(['web1']);
+  });
+
+  it('each call begins with the whole budget (rule 4)', () => {
+    const same = keepBeside(budget('web', 1));
+    attachCalls(() => [
+      'findProtected([web1], [budget]), twice. The budget says that one Pod may go.',
+    ]);
+    const ask = () => namesOf(findProtected([labeled('web1')], [same]));
+    expect([ask(), ask()], 'The two answers').toEqual([[], []]);
+  });
+
+  it('every kind of Pod takes from a budget that covers it (rules 5 and 6)', () => {
+    const cases = listKindsOf(moveTo('default', labeled('web1'))).map(([words, web]) => ({
+      why: `A Pod ${words}`,
+      args: [[web], [moveTo(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
+        typeof findProtected
+      >,
+      expected: [web],
+    }));
+    expectEach(findProtected, cases);
   });
 
   it('only Pods that a budget covers take from it (rule 5)', () => {
@@ -70,6 +105,18 @@ export function checkProtection(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** Plain data is copied for each call. An instance with a method stays beside the graded code, so each call gets the very same object. */
+function keepBeside(one: PodDisruptionBudget): PodDisruptionBudget {
+  const makeInstance = (fields: PodDisruptionBudget) =>
+    Object.assign(
+      new (class {
+        stay() {}
+      })(),
+      fields,
+    );
+  return runBeside(findProtected, makeInstance, one);
 }
 
 function namesOf(pods: readonly Pod[]): string[] {

@@ -1,14 +1,33 @@
-import type { Pod, PodDisruptionBudget } from 'course/kit';
+import { deepEqual, type Pod, type PodDisruptionBudget } from 'course/kit';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { type Candidate, selectVictims } from '#exercise/scheduler/preemption';
+import { beforeAll, expect, it } from 'vitest';
+import { casesOf } from '#cases';
+import { type Candidate, type Fits, selectVictims } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
-import { copyBack } from '#suite';
-import { budget, labeled, leaving, nodeInfo, pod, room, shorten, started } from '../objects.ts';
+import { attachCalls, batch, copyBack, runBeside } from '#suite';
+import { listKindsOf } from '../kinds-of-pods.ts';
+import {
+  budget,
+  candidate,
+  labeled,
+  leaving,
+  moveTo,
+  nodeInfo,
+  pod,
+  room,
+  shorten,
+  started,
+} from '../objects.ts';
+import { expectEach } from './expect-each.ts';
 
 /** Checks who must leave a node. */
 export function checkVictims(): void {
   const shop = pod('shop', 100);
+  /** For 0 to 12 free CPUs. They stand beside the graded code, because each call of a function of ours takes time. */
+  let quickRooms: Fits[];
+  beforeAll(() => {
+    quickRooms = runBeside(selectVictims, makeRooms);
+  });
 
   it('the Pods that must go are victims, and all others stay (rules 7 to 10)', () => {
     const on = nodeInfo('n1', pod('batch', 10), pod('db', 500), pod('web', 50));
@@ -82,6 +101,52 @@ export function checkVictims(): void {
     expect(shorten(selectVictims(shop, on, [], room(0)))).toEqual(victims('old'));
   });
 
+  it('only its priority says whether a Pod can go (rules 7 and 8)', () => {
+    const fits = room(0);
+    const ask = (why: string, who: Pod, pods: Pod[], expected: Candidate | undefined) => ({
+      why: `${why}. The new Pod needs the whole node`,
+      args: [who, nodeInfo('n1', ...pods), [], fits] as Parameters<typeof selectVictims>,
+      expected,
+    });
+    const critical = pod('dns', 2_000_000_000);
+    expectEach(selectVictims, [
+      ...listKindsOf(pod('old', 10)).map(([words, old]) =>
+        ask(`old is a Pod ${words}`, shop, [old], candidate('n1', [old])),
+      ),
+      ...listKindsOf(pod('db', 500)).map(([words, db]) =>
+        ask(`db is a Pod ${words}`, shop, [db, pod('old', 10)], undefined),
+      ),
+      ask(
+        'Both priorities are very high',
+        pod('proxy', 2_000_001_000),
+        [critical],
+        candidate('n1', [critical]),
+      ),
+    ]);
+  });
+
+  it('Pods of the same name in two namespaces are two Pods (rules 7 to 10)', () => {
+    const web = (namespace: string, priority: number) =>
+      moveTo(namespace, labeled('web', priority));
+    const on = nodeInfo('n1', web('prod', 500), web('test', 20), web('dev', 10));
+    const answer = selectVictims(shop, on, [moveTo('dev', budget('web', 0))], room(1));
+    const gone = answer?.victims.map(({ metadata }) => metadata?.namespace);
+    expect(gone, 'The namespaces of the victims. There is room for one Pod').toEqual([
+      'test',
+      'dev',
+    ]);
+    expect(answer?.violations, 'Only web in dev is protected').toBe(1);
+  });
+
+  it('a large Pod can have many victims (rule 9)', () => {
+    const pods = Array.from({ length: 30 }, (_, i) => pod(`web${i}`, i));
+    attachCalls(() => [
+      'selectVictims(shop, nodeInfo, [], fits)\n  The node has 30 Pods of lower priorities. shop fits beside 5 of them.',
+    ]);
+    const answer = selectVictims(shop, nodeInfo('n1', ...pods), [], quickRooms[5]!);
+    expect(answer?.victims.length, 'How many victims').toBe(25);
+  });
+
   it('neither the node nor the budgets are changed', () => {
     const before = [
       shop,
@@ -93,22 +158,30 @@ export function checkVictims(): void {
   });
 
   it('random nodes', () => {
-    const property = fc.property(anyNode, ({ pods, freeCpus, disruptionsAllowed }) => {
-      const on = nodeInfo(
-        'n1',
-        ...pods.map(({ startedAt, priority }) =>
-          labelAs('web', started(`web${startedAt}`, priority, startedAt)),
-        ),
+    const rooms = makeRooms();
+    const property = fc.property(casesOf(anyNode, 60), (nodes) => {
+      const cases = nodes.map(({ pods, freeCpus, disruptionsAllowed }) => {
+        const on = nodeInfo('n1', ...pods.map(makeWebPod));
+        const budgets = disruptionsAllowed === undefined ? [] : [budget('web', disruptionsAllowed)];
+        return { on, budgets, freeCpus };
+      });
+      const answers = batch(
+        selectVictims,
+        cases.map(({ on, budgets, freeCpus }) => [shop, on, budgets, quickRooms[freeCpus]]),
       );
-      const sizes = Object.fromEntries(
-        pods.map(({ startedAt, cpus }) => [`web${startedAt}`, cpus]),
-      );
-      const budgets = disruptionsAllowed === undefined ? [] : [budget('web', disruptionsAllowed)];
-      const fits = room(freeCpus, sizes);
-      const expected = choose(on.pods, budgets, fits);
-      expect(shorten(selectVictims(shop, on, budgets, fits))).toEqual(shorten(expected));
+      for (const [i, { on, budgets, freeCpus }] of cases.entries()) {
+        const answer = answers[i]!;
+        const fits: Fits = (pods) => rooms[freeCpus]!(pods);
+        const expected = shorten(choose(on.pods, budgets, fits));
+        const got = 'value' in answer ? shorten(answer.value as Candidate | undefined) : answer;
+        if (deepEqual(got, expected)) continue;
+        // Asked alone, so that a learner reads one case with its calls of `fits`.
+        const why = `Beside shop, the node has room for ${freeCpus} CPUs`;
+        expect(shorten(selectVictims(shop, on, budgets, fits)), why).toEqual(expected);
+        expect(got, why).toEqual(expected);
+      }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: 1 });
   });
 
   /** The same by a list of those that may still stay, which is tried from its front. */
@@ -132,13 +205,32 @@ export function checkVictims(): void {
   }
 }
 
+/** Nodes with 0 to 12 free CPUs. A Pod takes what it requests, or else 1. Goes to the graded code as text. */
+function makeRooms(): Fits[] {
+  return Array.from({ length: 13 }, (_, free) => (pods) => {
+    const cpus = pods.map(({ spec }) => Number(spec?.containers[0]?.resources?.requests?.cpu ?? 1));
+    return cpus.reduce((sum, each) => sum + each, 0) <= free;
+  });
+}
+
 /** An answer without violations. */
 function victims(...names: string[]) {
   return { nodeName: 'n1', victims: names, violations: 0 };
 }
 
-function labelAs(app: string, each: Pod): Pod {
-  return { ...each, metadata: { ...each.metadata, labels: { app } } };
+/** A Pod that the budget of `web` covers. Its name ends with the minute of its start. */
+function makeWebPod({
+  startedAt,
+  priority,
+  cpus,
+}: Record<'startedAt' | 'priority' | 'cpus', number>): Pod {
+  const name = `web${startedAt}`;
+  const containers = [{ name: 'c', resources: { requests: { cpu: `${cpus}` } } }];
+  return {
+    ...started(name, priority, startedAt),
+    metadata: { name, labels: { app: 'web' } },
+    spec: { priority, containers },
+  };
 }
 
 function minuteOf({ status }: Pod): number {
