@@ -437,4 +437,18 @@ export const mutants: Mutant[] = [
       'Watch > a watch tells of all names, from the first to the last in the order of keys (rule 8)',
     ],
   },
+  {
+    name: 'takes-an-error-of-etcd-for-a-lost-race',
+    find: '  #write(object: Unstructured, revision: number): StoredObject | undefined {',
+    replace: `  #write(object: Unstructured, revision: number): StoredObject | undefined {
+    try {
+      return this.#send(object, revision);
+    } catch {
+      return undefined;
+    }
+  }
+
+  #send(object: Unstructured, revision: number): StoredObject | undefined {`,
+    fails: ['Create and get > a name is not taken just because etcd fails (rule 3)'],
+  },
 ];

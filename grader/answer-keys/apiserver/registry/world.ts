@@ -52,9 +52,6 @@ export class Etcd extends EtcdServer {
 
   override range(key: string, options?: RangeOptions): RangeResponse {
     this.#arrived();
-    const fault = this.#fault;
-    this.#fault = undefined;
-    if (fault) throw fault;
     const answer = super.range(key, options);
     this.#thereupon.shift()?.();
     return answer;
@@ -75,12 +72,15 @@ export class Etcd extends EtcdServer {
     return answer;
   }
 
-  /** The next range fails with this error. */
+  /** The next range or transaction fails with this error. */
   fails(error: Error): void {
     this.#fault = error;
   }
 
   #arrived(): void {
+    const fault = this.#fault;
+    this.#fault = undefined;
+    if (fault) throw fault;
     this.#requests += 1;
     if (this.#requests > patience)
       throw new Error(

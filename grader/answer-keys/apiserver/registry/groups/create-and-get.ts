@@ -115,6 +115,18 @@ export function createAndGet(): void {
     expect(isMissing, 'Does get say that web does not exist?').toBe(false);
   });
 
+  it('a name is not taken just because etcd fails (rule 3)', () => {
+    const registry = registryOf();
+    hidden.fails(new Error('etcdserver: request timed out'));
+    let isTaken = false;
+    try {
+      registry.create(web());
+    } catch (error) {
+      isTaken = error instanceof ApiError && error.code === 409;
+    }
+    expect(isTaken, 'etcd has thrown an error. Does create say that web exists?').toBe(false);
+  });
+
   it('a resource without namespaces has keys without them (rules 1 and 2)', () => {
     const registry = registryOf(nodes);
     createAll(registry, named('n1'), named('n2', undefined, 'dropped'));

@@ -107,10 +107,13 @@ export function checkScore(): void {
   it('a container without requests counts with 100m and 200Mi (rule 14)', () => {
     const silent = pod({});
     const on = (...pods: Pod[]) => nodeInfo({ cpu: '1', memory: '2000Mi' }, ...pods);
-    expect(scoreLeastAllocated(silent, [on()]), 'In the new Pod').toEqual([90]);
+    expect(
+      scoreLeastAllocated(silent, [on()]),
+      'The new Pod has such a container, and the node is empty',
+    ).toEqual([90]);
     expect(
       scoreLeastAllocated(silent, [on(silent, pod({}, {}))]),
-      'In the new Pod, and three on the node',
+      'The node has three such containers, and each of them counts with 100m and 200Mi, too',
     ).toEqual([60]);
     expect(
       scoreLeastAllocated(pod({ cpu: '500m' }), [on()]),
