@@ -412,4 +412,72 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
       "  if (before === 'Failed' && conditions.length > 0) return pod.status!;\n  const phase = before === 'Succeeded' || before === 'Failed' ?",
     fails: ['The next status > a Pod that has succeeded or failed stays so (rules 13, 14)'],
   },
+  {
+    name: 'sees-the-last-end-only-in-a-crash-loop',
+    find: '(waiting && status',
+    replace: "(waiting && (!waiting.reason || waiting.reason === 'CrashLoopBackOff') && status",
+    fails: [
+      'Phase > only the state and the last end say whether a container has started (rules 1 to 3)',
+    ],
+  },
+  {
+    name: 'waits-for-the-startup-probe',
+    find: 'if (running) return',
+    replace:
+      "if (running && status?.started === false) return 'not started';\n  if (running) return",
+    fails: [
+      'Phase > only the state and the last end say whether a container has started (rules 1 to 3)',
+    ],
+  },
+  {
+    name: 'takes-the-earlier-end-first',
+    find: 'terminated ?? (waiting && status?.lastState?.terminated)',
+    replace: '((waiting || terminated) && status?.lastState?.terminated) || terminated',
+    fails: [
+      'When it ends > only the exit code of the last end counts, however many came before (rules 1, 5)',
+    ],
+  },
+  {
+    name: 'gives-up-after-many-restarts',
+    find: '  // All have stopped.',
+    replace:
+      "  if (restartPolicy === 'OnFailure' && pod.status?.containerStatuses?.some((s) => s.restartCount > 6)) return 'Failed';\n  // All have stopped.",
+    fails: [
+      'When it ends > only the exit code of the last end counts, however many came before (rules 1, 5)',
+    ],
+  },
+  {
+    name: 'takes-a-deletion-for-the-end',
+    find: '  const main = stagesOf(containers);',
+    replace:
+      '  const main = stagesOf(containers);\n  ended ||= pod.metadata?.deletionTimestamp !== undefined;',
+    fails: [
+      'When it ends > only the argument ended says that a Pod was stopped for good (rules 4 to 6)',
+    ],
+  },
+  {
+    name: 'a-pod-that-is-being-deleted-is-never-ready',
+    find: '  const conditions = pod.status?.conditions ?? [];',
+    replace:
+      "  if (pod.metadata?.deletionTimestamp) return { type, status: 'False', reason: 'Terminating' };\n  const conditions = pod.status?.conditions ?? [];",
+    fails: [
+      'Ready > only its containers and its gates decide whether a Pod is ready (rules 11, 12)',
+    ],
+  },
+  {
+    name: 'takes-every-condition-of-others-for-a-gate',
+    find: 'if (closed.length === 0) return',
+    replace:
+      "if (closed.length === 0 && !conditions.some((c) => c.type.includes('/') && c.status === 'False')) return",
+    fails: [
+      'Ready > only its containers and its gates decide whether a Pod is ready (rules 11, 12)',
+    ],
+  },
+  {
+    name: 'a-new-message-is-a-transition',
+    find: 'old?.status === condition.status ?',
+    replace:
+      'old?.status === condition.status && (old.reason !== condition.reason || old.message === condition.message) ?',
+    fails: ['The next status > another message is no transition (rules 14, 15)'],
+  },
 ];

@@ -102,6 +102,18 @@ export function testNextStatus(): void {
       });
     });
 
+    it('another message is no transition (rules 14, 15)', () => {
+      const unready = (names: string) => ({
+        status: 'False',
+        reason: 'ContainersNotReady',
+        message: `containers with unready status: [${names}]`,
+        lastTransitionTime: earlier,
+      });
+      const conditions = [{ type: 'Ready', ...unready('app log') }];
+      const { Ready } = askConditions(podOf({ main: { app: 'runs', log: 'ready' }, conditions }));
+      expect(Ready, 'log has become ready, but app has not').toEqual(unready('app'));
+    });
+
     it('the first status is a transition, and so is one after Unknown (rule 15)', () => {
       for (const [app, status] of [
         ['ready', 'True'],

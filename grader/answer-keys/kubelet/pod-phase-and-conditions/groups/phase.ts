@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { expectPhases, underAll } from '../expected.ts';
-import { podOf } from '../pods.ts';
+import { ended, podOf } from '../pods.ts';
 
 export function testPhase(): void {
   describe('Phase', () => {
@@ -37,6 +37,16 @@ export function testPhase(): void {
       expectPhases([
         ...underAll({ app: 'runs', log: 'waits after 1' }, 'Running'),
         ...underAll({ app: 'waits after 0', log: 'runs' }, 'Running'),
+      ]);
+    });
+
+    it('only the state and the last end say whether a container has started (rules 1 to 3)', () => {
+      const pulling = { state: { waiting: { reason: 'ImagePullBackOff' } } };
+      expectPhases([
+        [{ main: { app: 'runs' }, app: { started: false } }, 'Running'],
+        [{ main: { app: 'runs' }, app: { restartCount: 1, lastState: ended(1) } }, 'Running'],
+        [{ main: { app: 'waits', log: 'runs' }, app: pulling }, 'Pending'],
+        [{ main: { app: 'waits after 1', log: 'runs' }, app: pulling }, 'Running'],
       ]);
     });
 

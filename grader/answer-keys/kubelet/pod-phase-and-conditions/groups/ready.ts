@@ -1,7 +1,7 @@
 import type { PodCondition } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { podReady } from '#exercise/kubelet/pod-phase-and-conditions';
-import { copyBack } from '#suite';
+import { callAll, copyBack } from '#suite';
 import { podOf, type Scene } from '../pods.ts';
 
 const isReady = { type: 'Ready', status: 'True' };
@@ -32,8 +32,11 @@ export function testReady(): void {
     it('a Pod that is over is not ready, whatever its containers say (rule 11)', () => {
       const pod = podOf({ phase: 'Running', main: { app: 'ready' } });
       const over = { type: 'Ready', status: 'False' };
-      expect(podReady(pod, 'Failed')).toEqual({ ...over, reason: 'PodFailed' });
-      expect(podReady(pod, 'Succeeded')).toEqual({ ...over, reason: 'PodCompleted' });
+      const [failed, succeeded] = callAll(
+        ['Failed', 'Succeeded'].map((phase) => ({ on: podReady, args: [pod, phase] })),
+      );
+      expect(failed, 'The phase is Failed').toEqual({ ...over, reason: 'PodFailed' });
+      expect(succeeded, 'The phase is Succeeded').toEqual({ ...over, reason: 'PodCompleted' });
     });
 
     it('each readiness gate needs its condition, with the status True (rule 12)', () => {
@@ -48,6 +51,20 @@ export function testReady(): void {
       expect(dns2, 'There is a dns2, but no dns').toMatchObject(closed);
       const fresh = podReady(podOf({ main: { app: 'ready' }, gates: ['lb'] }), 'Running');
       expect(fresh, 'The Pod has no conditions').toMatchObject(closed);
+    });
+
+    it('only its containers and its gates decide whether a Pod is ready (rules 11, 12)', () => {
+      const main = { app: 'ready' } as const;
+      const conditions = [lb, { type: 'example.com/backup', status: 'False' }];
+      const pods = [
+        podOf({ main, gates: ['lb'], conditions }),
+        podOf({ main, isBeingDeleted: true }),
+      ];
+      const [other, deleted] = callAll(
+        pods.map((pod) => ({ on: podReady, args: [pod, 'Running'] })),
+      );
+      expect(other, 'A condition is False, but no gate names it').toEqual(isReady);
+      expect(deleted, 'The Pod has a deletionTimestamp, and app is still ready').toEqual(isReady);
     });
 
     it('a gate can have any name (rule 12)', () => {

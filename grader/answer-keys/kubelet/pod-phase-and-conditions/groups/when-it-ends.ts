@@ -1,7 +1,6 @@
-import { describe, expect, it } from 'vitest';
-import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
+import { describe, it } from 'vitest';
 import { type Case, expectPhases, underAll } from '../expected.ts';
-import { type Known, podOf, type Scene } from '../pods.ts';
+import { ended, type Known, type Scene } from '../pods.ts';
 
 export function testWhenItEnds(): void {
   describe('When it ends', () => {
@@ -29,11 +28,26 @@ export function testWhenItEnds(): void {
 
     it('every exit code but 0 is a failure (rules 1, 5)', () => {
       const codes = [2, 137, 255, -1, 2 ** 32 - 1];
-      for (const exitCode of codes) {
-        const pod = podOf({ policy: 'Never', main: { app: 'ended 0' } });
-        pod.status!.containerStatuses![0]!.state = { terminated: { exitCode } };
-        expect(podPhase(pod, false), `app has exited with ${exitCode}`).toBe('Failed');
-      }
+      expectPhases(
+        codes.map(
+          (code): Case => [
+            { policy: 'Never', main: { app: 'ended' }, app: { state: ended(code) } },
+            'Failed',
+          ],
+        ),
+      );
+    });
+
+    it('only the exit code of the last end counts, however many came before (rules 1, 5)', () => {
+      const policy = 'OnFailure';
+      const restarted = (code: number) => ({ restartCount: 200, lastState: ended(code) });
+      const killed = { state: { terminated: { exitCode: 0, reason: 'OOMKilled' } } };
+      expectPhases([
+        [{ policy, main: { app: 'ended 0' }, app: restarted(1) }, 'Succeeded'],
+        [{ policy, main: { app: 'ended 1' }, app: restarted(0) }, 'Running'],
+        [{ policy, main: { app: 'waits after 1' }, app: restarted(1) }, 'Running'],
+        [{ policy, main: { app: 'ended' }, app: killed }, 'Succeeded'],
+      ]);
     });
 
     it('each of many containers counts (rules 2, 5)', () => {
@@ -71,6 +85,13 @@ export function testWhenItEnds(): void {
         ],
         true,
       );
+    });
+
+    it('only the argument ended says that a Pod was stopped for good (rules 4 to 6)', () => {
+      expectPhases([
+        [{ isBeingDeleted: true, main: { app: 'ended 0' } }, 'Running'],
+        [{ isBeingDeleted: true, policy: 'OnFailure', main: { app: 'ended 1' } }, 'Running'],
+      ]);
     });
 
     it('what still runs, or never started, comes first (rules 2, 3, 6)', () => {
