@@ -325,4 +325,32 @@ export const mutants: Mutant[] = [
 const untimely = new Set<string>();`,
     fails: ['Time and audience > nbf and iat can be 60 s in the future, and no more (rule 14)'],
   },
+  {
+    name: 'takes-the-issuers-for-audiences',
+    find: 'isMeantFor(audiences, claims)',
+    replace: 'isMeantFor([...audiences, ...issuers], claims)',
+    fails: ['Time and audience > an issuer is not one of our audiences (rule 15)'],
+  },
+  {
+    name: 'a-failed-lookup-makes-the-token-wrong',
+    find: 'return findServiceAccount(claims, lookup, now);',
+    replace:
+      'try { return findServiceAccount(claims, lookup, now); } catch (error) { throw new CredentialError((error as Error).message); }',
+    fails: [
+      'Service account tokens > a token is not wrong because lookup cannot find out (rules 4 and 13)',
+    ],
+  },
+  {
+    name: 'takes-an-api-error-for-a-wrong-credential',
+    find: 'if (!(error instanceof CredentialError)) throw',
+    replace:
+      "if (!(error instanceof CredentialError) && (error as Error).name !== 'ApiError') throw",
+    fails: ['A chain > an error that is not about the credential goes through at once (rule 4)'],
+  },
+  {
+    name: 'asks-only-the-first-authority',
+    find: 'authenticateCertificate(authorities,',
+    replace: 'authenticateCertificate(authorities.slice(0, 1),',
+    fails: ['All together > each of the authorities counts (rule 16)'],
+  },
 ];

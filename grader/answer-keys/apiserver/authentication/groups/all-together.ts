@@ -25,7 +25,7 @@ const unauthorized = 'throws ApiError 401 Unauthorized';
 
 /** Rule 16, and all the others. */
 export function allTogether(): void {
-  const { ann, authority, forged } = certificates;
+  const { ann, authority, forged, formerAuthority } = certificates;
   const bearer = (text: string) => ({ authorization: [`Bearer ${text}`] });
   const config = { authorities: [authority], serviceAccounts: tokensOf(), anonymous: true };
   const { get: bootstrapSecrets } = secretsIn(
@@ -47,6 +47,14 @@ export function allTogether(): void {
       name: 'ann',
       groups: ['dev', 'ops', 'system:authenticated'],
     });
+  });
+
+  it('each of the authorities counts (rule 16)', () => {
+    const found = asking(
+      { headers: {}, clientCertificate: ann },
+      { authorities: [formerAuthority, authority] },
+    );
+    expect(nameOf(found), 'the first of two authorities has expired').toBe('ann');
   });
 
   it('the token of a service account finds its authenticator (rule 16)', () => {

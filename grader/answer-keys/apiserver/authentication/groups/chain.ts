@@ -2,7 +2,7 @@ import type { User } from 'course/kit';
 import { expect, it } from 'vitest';
 import { union } from '#exercise/apiserver/authentication';
 import { ending, now, user } from '../world.ts';
-import { fails, knows, messageOf, refuses, silent, wrong } from './words.ts';
+import { fails, knows, messageOf, refuses, silent, unavailable, wrong } from './words.ts';
 
 /** Rules 1 to 4. */
 export function chain(): void {
@@ -78,5 +78,9 @@ export function chain(): void {
       messageOf(() => union([refuses('forged'), fails, late], 'x', now)),
       'a wrong credential, and then a database that does not answer',
     ).toBe('the database does not answer');
+    expect(
+      ending(() => union([unavailable], 'x', now)),
+      'an ApiError is another error, too',
+    ).toBe('throws ApiError 503 ServiceUnavailable');
   });
 }

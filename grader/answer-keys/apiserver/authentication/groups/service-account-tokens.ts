@@ -10,8 +10,8 @@ import {
   tokensOf,
   web,
 } from '../world.ts';
-import { judged } from './judged.ts';
-import { wrong } from './words.ts';
+import { expectOfAll, judged } from './judged.ts';
+import { unavailable, wrong } from './words.ts';
 
 /** Rules 11 to 13. */
 export function serviceAccountTokens(): void {
@@ -23,8 +23,11 @@ export function serviceAccountTokens(): void {
   });
 
   it('a text that is no such token is not ours to judge (rule 11)', () => {
-    for (const text of [bootstrapToken, 'x', 'a.b.c', '..'])
-      judged(text, { why: JSON.stringify(text) }).toBeUndefined();
+    const texts = [bootstrapToken, 'x', 'a.b.c', '..'];
+    expectOfAll(
+      undefined,
+      texts.map((text) => [text, JSON.stringify(text)]),
+    );
   });
 
   it('the token of another issuer is not ours to judge, however wrong it is (rule 11)', () => {
@@ -89,5 +92,12 @@ export function serviceAccountTokens(): void {
     judged(bound, { why: 'the Pod ended an hour ago', config: tokensOf(ended) }).toBe(wrong);
     const config = tokensOf({ 'serviceaccounts/shop/web': { uid: 'u7' } });
     judged(token(claims()), { why: 'another account has its name', config }).toBe(wrong);
+  });
+
+  it('a token is not wrong because lookup cannot find out (rules 4 and 13)', () => {
+    const config = tokensOf(shop, { lookup: unavailable });
+    judged(token(claims()), { why: 'lookup throws an ApiError 503', config }).toBe(
+      'throws ApiError 503 ServiceUnavailable',
+    );
   });
 }

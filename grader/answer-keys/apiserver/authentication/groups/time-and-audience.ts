@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { token } from '../tokens.ts';
 import { claims, now, nowSeconds, shop, tokensOf, web } from '../world.ts';
-import { judged } from './judged.ts';
+import { expectOfAll, judged } from './judged.ts';
 import { wrong } from './words.ts';
 
 /** Rules 14 and 15. */
@@ -54,8 +54,17 @@ export function timeAndAudience(): void {
 
   it('aud can be one text, and whole texts are compared (rule 15)', () => {
     judged(token(claims({ aud: 'api' })), { why: 'for api' }).toEqual(web);
-    for (const aud of ['api2', 'ap', 'API', 'vault api', 'vault,api', 'kubernetes'])
-      judged(token(claims({ aud })), { why: `for '${aud}'` }).toBe(wrong);
+    const others = ['api2', 'ap', 'API', 'vault api', 'vault,api', 'kubernetes'];
+    expectOfAll(
+      wrong,
+      others.map((aud) => [token(claims({ aud })), `for '${aud}'`]),
+    );
+  });
+
+  it('an issuer is not one of our audiences (rule 15)', () => {
+    judged(token(claims({ aud: ['https://api'] })), { why: 'our only audience is api' }).toBe(
+      wrong,
+    );
   });
 
   it('an apiserver without names takes no token for others (rule 15)', () => {

@@ -1,4 +1,11 @@
-import { base64url, CredentialError, type Credentials, hmacSha256, type User } from 'course/kit';
+import {
+  ApiError,
+  base64url,
+  CredentialError,
+  type Credentials,
+  hmacSha256,
+  type User,
+} from 'course/kit';
 import { user } from '../world.ts';
 
 /** How a call ends that finds a credential wrong. */
@@ -28,6 +35,11 @@ export function refuses(message: string): () => never {
 /** An authenticator that cannot find out. */
 export const fails = () => {
   throw new RangeError('the database does not answer');
+};
+
+/** The same with the kind of error that the apiserver's own storage throws. */
+export const unavailable = () => {
+  throw new ApiError({ code: 503, reason: 'ServiceUnavailable', message: 'etcd does not answer' });
 };
 
 /** A signature as anybody else computes it. */
