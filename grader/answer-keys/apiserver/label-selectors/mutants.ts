@@ -353,4 +353,44 @@ function readSet(reader: SelectorReader): string[] {
       'return [key, key.toLowerCase()].map((each) => new Map(Object.entries(labels ?? {})).get(each)).find((each) => each !== undefined);',
     fails: ['Matching > keys and values are whole texts, and capitals count'],
   },
+  {
+    name: 'not-in-looks-for-a-part-of-the-values',
+    find: 'values.every((value) => value !== label)',
+    replace: "!(label ? values.join(',').includes(label) : values.includes(label!))",
+    fails: ['Matching > keys and values are whole texts, and capitals count'],
+  },
+  {
+    name: 'tries-the-key-without-its-prefix',
+    find: 'labelOf(labels, requirement.key)',
+    replace:
+      "labelOf(labels, requirement.key) ?? labelOf(labels, requirement.key.split('/').pop()!)",
+    fails: ['Matching > keys and values are whole texts, and capitals count'],
+  },
+  {
+    name: 'takes-zero-for-no-integer',
+    find: 'integerOf(label) <',
+    replace: '!!integerOf(label) && integerOf(label) <',
+    fails: ['Matching > gt and lt compare integers, not text, and equal is neither'],
+  },
+  {
+    name: 'notes-the-values-in-a-plain-object',
+    find: `  const values = new Set<string>();
+  do values.add(reader.takeWord() ?? '');
+  while`,
+    replace: `  const values: string[] = [];
+  const seen: Record<string, boolean> = {};
+  do {
+    const value = reader.takeWord() ?? '';
+    if (!seen[value]) values.push(value);
+    seen[value] = true;
+  } while`,
+    fails: ['Sets > a value can be any word, even constructor'],
+  },
+  {
+    name: 'no-labels-match-no-selector',
+    find: 'return requirements !== undefined &&',
+    replace:
+      'if (requirements?.length && !labels) return false;\n  return requirements !== undefined &&',
+    fails: ['Selector objects > an object without labels matches a selector that only excludes'],
+  },
 ];

@@ -1,10 +1,10 @@
-import type { SelectorOperator } from 'course/kit';
+import type { SelectorOperator, SelectorRequirement } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { matches } from '#exercise/apiserver/label-selectors';
 import { namesLike } from '#lifelike';
-import { batch, copyBack } from '#suite';
+import { batch, callAll, copyBack } from '#suite';
 import { selected } from '../model.ts';
 import { objects, written } from '../random-selectors.ts';
 import { requirement } from '../requirement.ts';
@@ -13,6 +13,16 @@ type Labels = Record<string, string>;
 
 const holds = (labels: Labels, key: string, operator: SelectorOperator, ...values: string[]) =>
   matches([requirement(key, operator, ...values)], labels);
+
+type Case = readonly [why: string, labels: Labels, asked: SelectorRequirement, answer: boolean];
+
+/** Asks about many requirements in one crossing, and compares the answers one by one. */
+function expectAnswers(cases: readonly Case[]): void {
+  const answers = callAll(
+    cases.map(([, labels, asked]) => ({ on: matches, args: [[asked], labels] })),
+  );
+  for (const [i, [why, , , answer]] of cases.entries()) expect(answers[i], why).toBe(answer);
+}
 
 /** Rules 1 to 5. */
 export function matchLabels(): void {
@@ -67,6 +77,8 @@ export function matchLabels(): void {
     expect(holds({ cores: '16' }, 'cores', 'gt', '9'), 'rule 4: 16 > 9').toBe(true);
     expect(holds({ cores: '16' }, 'cores', 'lt', '9'), 'rule 4: 16 < 9').toBe(false);
     expect(holds({ cores: '9' }, 'cores', 'lt', '16'), 'rule 4: 9 < 16').toBe(true);
+    expect(holds({ gpus: '0' }, 'gpus', 'lt', '1'), 'rule 4: 0 < 1').toBe(true);
+    expect(holds({ gpus: '1' }, 'gpus', 'gt', '0'), 'rule 4: 1 > 0').toBe(true);
     for (const bound of ['8', '08']) {
       expect(holds({ cores: '8' }, 'cores', 'gt', bound), `rule 4: 8 > ${bound}`).toBe(false);
       expect(holds({ cores: '8' }, 'cores', 'lt', bound), `rule 4: 8 < ${bound}`).toBe(false);
@@ -92,15 +104,27 @@ export function matchLabels(): void {
 
   it('keys and values are whole texts, and capitals count', () => {
     const long = 'a'.repeat(62);
-    for (const key of [...namesLike('app').slice(1), 'App', 'example.com/app', `${long}.io/app`])
-      expect(holds({ [key]: 'web' }, 'app', 'exists'), `rule 3: app, on ${key}`).toBe(false);
-    expect(holds({ app: 'web' }, 'App', 'exists'), 'rule 3: App, on app').toBe(false);
-    for (const value of [...namesLike('web').slice(1), 'Web', 'web.', 'web_1'])
-      expect(holds({ app: value }, 'app', '=', 'web'), `rule 2: web, on ${value}`).toBe(false);
-    expect(holds({ app: `${long}a` }, 'app', '=', `${long}b`), 'rule 2: 63 letters').toBe(false);
-    const key = `${long}.example.com/a`;
-    expect(holds({ [key]: '' }, `${key}b`, 'exists'), 'rule 3: a long key').toBe(false);
-    expect(holds({ size: '016' }, 'size', '=', '16'), 'rule 2: 016 is not 16').toBe(false);
+    const keys = [...namesLike('app').slice(1), 'App', 'example.com/app', `${long}.io/app`];
+    const values = [...namesLike('web').slice(1), 'Web', 'web.', 'web_1'];
+    const longKey = `${long}.example.com/a`;
+    expectAnswers([
+      ...keys.flatMap((key): Case[] => [
+        [`rule 3: app, on ${key}`, { [key]: 'web' }, requirement('app', 'exists'), false],
+        [`rule 3: ${key}, on app`, { app: 'web' }, requirement(key, 'exists'), false],
+      ]),
+      ...values.flatMap((app): Case[] => [
+        [`rule 2: web, on ${app}`, { app }, requirement('app', '=', 'web'), false],
+        [
+          `rule 2: notin (db, web), on ${app}`,
+          { app },
+          requirement('app', 'notin', 'db', 'web'),
+          true,
+        ],
+      ]),
+      ['rule 2: 63 letters', { app: `${long}a` }, requirement('app', '=', `${long}b`), false],
+      ['rule 3: a long key', { [longKey]: '' }, requirement(`${longKey}b`, 'exists'), false],
+      ['rule 2: 016 is not 16', { size: '016' }, requirement('size', '=', '16'), false],
+    ]);
   });
 
   it('all requirements must hold, also those on one key', () => {

@@ -135,6 +135,11 @@ export function readObjects(): void {
     }
   });
 
+  it('an object without labels matches a selector that only excludes', () => {
+    const selector = expressions(['tier', 'NotIn', 'test'], ['canary', 'DoesNotExist']);
+    expect(matchesSelector(selector, undefined), 'rules 1 to 3: there are no labels').toBe(true);
+  });
+
   it('random selector objects match the labels that meet each of their entries', () => {
     const property = fc.property(casesOf(selectorObjects, 800), (cases) => {
       const answers = batch(

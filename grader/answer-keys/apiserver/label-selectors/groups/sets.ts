@@ -22,6 +22,10 @@ export function readSets(): void {
     ]);
   });
 
+  it('a value can be any word, even constructor', () => {
+    read('rule 11', 'x in (constructor,a)').toEqual([requirement('x', 'in', 'a', 'constructor')]);
+  });
+
   it('a set can have a dozen values', () => {
     const values = 'abcdefghijkl'.split('');
     read('rule 11', `x in (${values.join()})`).toEqual([requirement('x', 'in', ...values)]);
@@ -59,6 +63,13 @@ export function readSets(): void {
 
   it('after a set or a negation there is a comma or the end', () => {
     expectRefusals('rule 13', 'x in (a) b', 'x in (a))', 'a in (b)c notin (d)', '!x in (a)');
+  });
+
+  it('a refused set leaves nothing behind for the next text', () => {
+    const [, next] = batch(parseSelector, [['x in (a b)'], ['app in (web)']]);
+    expect(next, 'rule 11: app in (web), after x in (a b)').toEqual({
+      value: [requirement('app', 'in', 'web')],
+    });
   });
 
   it('random texts mean what they were made of, also after a refused one', () => {
