@@ -351,4 +351,38 @@ export function filterUnschedulable(pod: Pod, node: Node): Status {
       "if (effect && effect !== taint.effect && !(effect === 'NoExecute' && taint.effect === 'NoSchedule')) return false;",
     fails: ['One toleration, one taint > Exists still needs the key and the effect (rule 1)'],
   },
+  {
+    name: 'the-filter-skips-tolerations-with-seconds',
+    find: '.some((toleration) => toleratesTaint',
+    replace: '.some((toleration) => toleration.tolerationSeconds === undefined && toleratesTaint',
+    fails: ['Filter > the times in a taint and in a toleration do not matter (rules 5 and 6)'],
+  },
+  {
+    name: 'skips-taints-with-a-time',
+    find: 'forbids(each) &&',
+    replace: 'forbids(each) && !each.timeAdded &&',
+    fails: ['Filter > the times in a taint and in a toleration do not matter (rules 5 and 6)'],
+  },
+  {
+    name: 'leaves-the-taint-of-a-cordoned-node-to-the-other-filter',
+    find: 'forbids(each) &&',
+    replace:
+      'forbids(each) && !(node.spec?.unschedulable && each.key === unschedulableTaint.key) &&',
+    fails: ['Filter > spec.unschedulable does not matter (rule 9)'],
+  },
+  {
+    name: 'lets-every-pod-of-a-daemonset-in',
+    find: 'node.spec?.unschedulable &&',
+    replace:
+      "node.spec?.unschedulable && !pod.metadata?.ownerReferences?.some((o) => o.kind === 'DaemonSet') &&",
+    fails: [
+      'Cordoned nodes > even a Pod of a DaemonSet in kube-system needs the toleration (rule 8)',
+    ],
+  },
+  {
+    name: 'counts-nothing-on-cordoned-nodes',
+    find: '(node) => taintsOf(node).filter',
+    replace: '(node) => (node.spec?.unschedulable ? [] : taintsOf(node)).filter',
+    fails: ['Score > the taints count even on a node that a filter refuses (rule 10)'],
+  },
 ];

@@ -35,6 +35,18 @@ export function checkCordonedNodes(): void {
       expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(refused);
   });
 
+  it('even a Pod of a DaemonSet in kube-system needs the toleration (rule 8)', () => {
+    const owner = { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid: 'u1' };
+    const metadata = {
+      namespace: 'kube-system',
+      ownerReferences: [{ ...owner, controller: true }],
+    };
+    expect(
+      filterUnschedulable({ ...pod(), metadata }, cordoned),
+      'The Pod has no tolerations',
+    ).toEqual(refused);
+  });
+
   it('after kubectl uncordon, the node is open again (rule 8)', () => {
     const metadata = { name: 'node-1' };
     expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'Cordoned').toEqual(refused);

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTaints } from '#exercise/scheduler/taints-tolerations';
-import { batch, copyBack } from '#suite';
+import { batch, callAll, copyBack } from '#suite';
 import { anyCases, describeCase, nodeWith, uncovered } from '../any-taints.ts';
-import { fits, node, pod, refuseFor } from '../objects.ts';
+import { fits, node, pod, refuseFor, taint } from '../objects.ts';
 
 /** Checks which nodes refuse a Pod because of their taints, and the reason. */
 export function checkFilter(): void {
@@ -19,9 +19,11 @@ export function checkFilter(): void {
   });
 
   it('a node without taints refuses no Pod (rule 6)', () => {
-    for (const on of [{}, { spec: {} }, node()])
-      for (const who of [{}, pod(), pod({ key: 'dedicated', operator: 'Exists' })])
-        expect(filterTaints(who, on)).toEqual(fits);
+    const pods = [{}, pod(), pod({ key: 'dedicated', operator: 'Exists' })];
+    const calls = [{}, { spec: {} }, node()].flatMap((on) =>
+      pods.map((who) => ({ on: filterTaints, args: [who, on] })),
+    );
+    for (const answer of callAll(calls)) expect(answer).toEqual(fits);
   });
 
   it('one toleration that fits is enough (rule 6)', () => {
@@ -73,6 +75,16 @@ export function checkFilter(): void {
     );
   });
 
+  it('the times in a taint and in a toleration do not matter (rules 5 and 6)', () => {
+    const key = 'node.kubernetes.io/not-ready';
+    const on = {
+      spec: { taints: [{ ...taint(`${key}:NoExecute`), timeAdded: '2025-01-01T00:00:00Z' }] },
+    };
+    expect(filterTaints(pod(), on), 'The taint has a timeAdded').toEqual(refuseFor(`${key}: `));
+    const who = pod({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
+    expect(filterTaints(who, on), 'The toleration has tolerationSeconds').toEqual(fits);
+  });
+
   it('a node that was made again under its name can have other taints (rule 6)', () => {
     const nodes = [node('old:NoSchedule'), node()];
     const answers = nodes.map((each) =>
@@ -91,6 +103,11 @@ export function checkFilter(): void {
 
   it('spec.unschedulable does not matter (rule 9)', () => {
     expect(filterTaints(pod(), { spec: { unschedulable: true } })).toEqual(fits);
+    const key = 'node.kubernetes.io/unschedulable';
+    const both = { spec: { unschedulable: true, taints: [taint(`${key}:NoSchedule`)] } };
+    expect(filterTaints(pod(), both), 'The cordoned node has a taint, too').toEqual(
+      refuseFor(`${key}: `),
+    );
   });
 
   it('the filter changes neither the Pod nor the node', () => {

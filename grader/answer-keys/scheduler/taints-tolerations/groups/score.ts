@@ -85,6 +85,12 @@ export function checkScore(): void {
     expect(scoreTaints(pod(), [hard, node(old), node()])).toEqual([100, 0, 100]);
   });
 
+  it('the taints count even on a node that a filter refuses (rule 10)', () => {
+    const cordoned = { spec: { ...node(old, slow).spec, unschedulable: true } };
+    const nodes = [node(), node(old, 'a:NoSchedule'), cordoned];
+    expect(scoreTaints(pod(), nodes), 'The counts are 0, 1 and 2').toEqual([100, 50, 0]);
+  });
+
   it('without nodes there are no scores (rule 12)', () => {
     expect(scoreTaints(pod(), [])).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import type { Toleration } from 'course/kit';
 import { expect, it } from 'vitest';
 import { toleratesTaint } from '#exercise/scheduler/taints-tolerations';
+import { callAll } from '#suite';
 import { taint } from '../objects.ts';
 
 /** Checks which taints a toleration fits. */
@@ -107,8 +108,14 @@ export function checkTolerations(): void {
   });
 
   it('any other operator tolerates nothing (rule 4)', () => {
-    for (const operator of ['exists', 'EXISTS', 'equal', 'In', 'DoesNotExist'])
-      expect(tolerates({ key: 'a', operator, value: 'b' }, 'a=b:NoSchedule'), operator).toBe(false);
+    const operators = ['exists', 'EXISTS', 'equal', 'In', 'DoesNotExist'];
+    const answers = callAll(
+      operators.map((operator) => ({
+        on: toleratesTaint,
+        args: [{ key: 'a', operator, value: 'b' }, taint('a=b:NoSchedule')],
+      })),
+    );
+    for (const [i, operator] of operators.entries()) expect(answers[i], operator).toBe(false);
   });
 
   it('tolerationSeconds does not matter, not even 0 (rule 5)', () => {
