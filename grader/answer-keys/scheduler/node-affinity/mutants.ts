@@ -303,4 +303,47 @@ export function scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[] {
   known.set(name, preferences);`,
     fails: ['Score > a Pod that was made again under its name can prefer other nodes'],
   },
+  {
+    name: 'in-ignores-capitals',
+    find: 'values.some((value) => value === label)',
+    replace: 'values.some((value) => value.toLowerCase() === label?.toLowerCase())',
+    fails: ['Terms > an expression asks for a label with exactly this key and this value'],
+  },
+  {
+    name: 'takes-annotations-for-labels',
+    find: 'node.metadata?.labels ?? {}',
+    replace: '{ ...node.metadata?.annotations, ...node.metadata?.labels }',
+    fails: ['Terms > an expression asks for a label with exactly this key and this value'],
+  },
+  {
+    name: 'tries-the-key-without-its-prefix',
+    find: 'labelOf(node, each.key)',
+    replace: "labelOf(node, each.key) ?? labelOf(node, each.key.split('/').pop()!)",
+    fails: ['Terms > an expression asks for a label with exactly this key and this value'],
+  },
+  {
+    name: 'cuts-the-name-of-the-node-at-a-dot',
+    find: 'holds(each, node.metadata?.name)',
+    replace: "holds(each, node.metadata?.name?.split('.')[0])",
+    fails: ['Terms > matchFields compares the name of the node'],
+  },
+  {
+    name: 'an-empty-value-in-node-selector-fits-all',
+    find: 'labelOf(node, key) === value',
+    replace: "(value === '' ? labelOf(node, key) !== undefined : labelOf(node, key) === value)",
+    fails: ['Filter > an empty value in nodeSelector still needs the label'],
+  },
+  {
+    name: 'node-selector-ignores-capitals',
+    find: 'labelOf(node, key) === value',
+    replace: 'labelOf(node, key)?.toLowerCase() === value.toLowerCase()',
+    fails: ['Filter > nodeSelector needs every one of its labels with exactly that value'],
+  },
+  {
+    name: 'a-pod-with-a-node-name-always-fits',
+    find: 'return hasWantedLabels(pod, node) && meetsRequired(pod, node)',
+    replace:
+      'return (pod.spec?.nodeName && pod.spec.nodeName === node.metadata?.name) || (hasWantedLabels(pod, node) && meetsRequired(pod, node))',
+    fails: ['Filter > a Pod that already names its node needs the labels, too'],
+  },
 ];

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { filterNodeAffinity } from '#exercise/scheduler/node-affinity';
-import { batch, copyBack } from '#suite';
+import { batch, callAll, copyBack } from '#suite';
 import { selected } from '../model.ts';
 import {
   allOf,
@@ -38,6 +38,8 @@ export function filterNodes(): void {
     expect(filter(pod, { disk: 'ssd' }), 'rule 10: no label zone').toEqual(refused);
     const longer = { disk: 'ssd', zone: 'eu-10' };
     expect(filter(pod, longer), 'rule 10: eu-10 is not eu-1').toEqual(refused);
+    const capitals = { disk: 'SSD', zone: 'eu-1' };
+    expect(filter(pod, capitals), 'rule 10: SSD is not ssd').toEqual(refused);
     const third = podOn({ disk: 'ssd', zone: 'eu-1', cores: '8' });
     expect(filter(third, labels), 'rule 10: the third label differs').toEqual(refused);
   });
@@ -45,6 +47,7 @@ export function filterNodes(): void {
   it('an empty value in nodeSelector still needs the label', () => {
     const pod = podOn({ gpu: '' });
     expect(filter(pod, { gpu: '' }), 'rule 10: an empty label').toEqual(accepted);
+    expect(filter(pod, { gpu: 'a100' }), 'rule 10: another value').toEqual(refused);
     expect(filter(pod, { disk: 'ssd' }), 'rule 10: no label gpu').toEqual(refused);
     expect(filterNodeAffinity(pod, {}), 'rule 10: a node without labels').toEqual(refused);
   });
@@ -53,8 +56,9 @@ export function filterNodes(): void {
     const noAffinity = { spec: { containers: [], affinity: {} } };
     const noNodeAffinity = { spec: { containers: [], affinity: { nodeAffinity: {} } } };
     const preferring = podPreferring(prefer(100, term(expression('zone', 'In', 'eu-1'))));
-    for (const pod of [{}, podOn(), podOn({}), noAffinity, noNodeAffinity, preferring])
-      expect(filterNodeAffinity(pod, {}), 'rule 11: nothing is required').toEqual(accepted);
+    const pods = [{}, podOn(), podOn({}), noAffinity, noNodeAffinity, preferring];
+    for (const answer of callAll(pods.map((pod) => ({ on: filterNodeAffinity, args: [pod, {}] }))))
+      expect(answer, 'rule 11: nothing is required').toEqual(accepted);
   });
 
   it('nodeSelector and required affinity must both hold', () => {
@@ -84,6 +88,11 @@ export function filterNodes(): void {
     expect(filterNodeAffinity(pod, node('a', linux)), 'node a').toEqual(refused);
     expect(filterNodeAffinity(pod, node('b', linux)), 'node b').toEqual(accepted);
     expect(filterNodeAffinity(pod, node('b', windows)), 'b with Windows').toEqual(refused);
+  });
+
+  it('a Pod that already names its node needs the labels, too', () => {
+    const pod = { spec: { ...podOn({ disk: 'ssd' }).spec!, nodeName: 'node-1' } };
+    expect(filter(pod, { disk: 'hdd' }), 'rule 10: spec.nodeName does not help').toEqual(refused);
   });
 
   it('a Pod that was made again under its name can want other nodes', () => {

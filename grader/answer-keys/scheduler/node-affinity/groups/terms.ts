@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { matchNodeSelector } from '#exercise/scheduler/node-affinity';
-import { batch } from '#suite';
+import { batch, callAll } from '#suite';
 import { selected } from '../model.ts';
 import { allOf, anyOf, expression, node, nodeName, term } from '../objects.ts';
 import { nodes, selector } from '../random-selectors.ts';
@@ -32,6 +32,21 @@ export function matchTerms(): void {
     expect(matches(neither, { zone: 'eu-1' }), 'rule 5: only the second').toBe(false);
     expect(matches(neither, { zone: 'eu-2' }), 'rule 5: only the first').toBe(false);
     expect(matches(neither, { zone: 'eu-3' }), 'rule 5: both hold').toBe(true);
+  });
+
+  it('an expression asks for a label with exactly this key and this value', () => {
+    const annotated = { metadata: { name: 'a', annotations: { disk: 'ssd' } } };
+    const withPrefix = expression('example.com/disk', 'In', 'ssd');
+    const cases = [
+      ['rule 1: SSD is not ssd', ssd, node('a', { disk: 'SSD' })],
+      ['rule 4: disk is not example.com/disk', withPrefix, node('a', { disk: 'ssd' })],
+      ['rule 4: example.com/disk is not disk', ssd, node('a', { 'example.com/disk': 'ssd' })],
+      ['rule 4: an annotation is no label', ssd, annotated],
+    ] as const;
+    const answers = callAll(
+      cases.map(([, asked, on]) => ({ on: matchNodeSelector, args: [allOf(asked), on] })),
+    );
+    for (const [i, [why]] of cases.entries()) expect(answers[i], why).toBe(false);
   });
 
   it('a term needs its fields, too', () => {
@@ -63,6 +78,7 @@ export function matchTerms(): void {
     const allButA = anyOf({ matchExpressions: [], matchFields: [nodeName('NotIn', 'a')] });
     expect(matchNodeSelector(allButA, node('a')), 'rule 7: a NotIn (a)').toBe(false);
     expect(matchNodeSelector(allButA, node('b')), 'rule 7: b NotIn (a)').toBe(true);
+    expect(matchNodeSelector(onlyA, node('a.example')), 'rule 7: a.example In (a)').toBe(false);
   });
 
   it('matchFields reads the name, matchExpressions the labels, even for the key metadata.name', () => {
