@@ -329,4 +329,32 @@ export const mutants: Mutant[] = [
       'From the request to the Service > the age alone decides between default backends, and not the hosts of their Ingresses (rule 12)',
     ],
   },
+  {
+    name: 'tells-ingresses-apart-by-name-alone',
+    find: 'objects.ingresses.filter(',
+    replace: '[...new Map(objects.ingresses.map((i) => [i.metadata?.name, i])).values()].filter(',
+    fails: [
+      'From the request to the Service > Ingresses of the same name in two namespaces both count (rule 11)',
+    ],
+  },
+  {
+    name: 'leaves-out-an-ingress-that-is-being-deleted',
+    find: 'isOwn(ingress, objects.classes))',
+    replace: 'isOwn(ingress, objects.classes) && !ingress.metadata?.deletionTimestamp)',
+    fails: ['From the request to the Service > an Ingress counts as long as it exists (rule 11)'],
+  },
+  {
+    name: 'takes-the-name-of-the-target-port',
+    find: 'each.name === port.name',
+    replace: 'each.name === port.name || each.targetPort === port.name',
+    fails: [
+      'From the request to the Service > the name is that of the Service’s port, not that of its Pods’ port (rule 14)',
+    ],
+  },
+  {
+    name: 'leaves-out-services-without-an-address',
+    find: 'keyOf(each) === key',
+    replace: "keyOf(each) === key && each.spec?.clusterIP !== 'None'",
+    fails: ['From the request to the Service > the kind of the Service does not matter (rule 14)'],
+  },
 ];

@@ -1,16 +1,20 @@
 import { expect, it } from 'vitest';
 import { fitsPath } from '#exercise/addons/ingress-router';
+import { callAll } from '#suite';
 
 /** Checks which paths a rule fits. */
 export function checkPaths(): void {
-  const fits = (pathType: string, path: string, ...requests: string[]) => {
-    for (const request of requests)
-      expect(fitsPath(pathType, path, request), `${pathType} ${path} and ${request}`).toBe(true);
-  };
-  const refuses = (pathType: string, path: string, ...requests: string[]) => {
-    for (const request of requests)
-      expect(fitsPath(pathType, path, request), `${pathType} ${path} and ${request}`).toBe(false);
-  };
+  const expectAll =
+    (answer: boolean) =>
+    (pathType: string, path: string, ...requests: string[]) => {
+      const answers = callAll(
+        requests.map((each) => ({ on: fitsPath, args: [pathType, path, each] })),
+      );
+      for (const [i, request] of requests.entries())
+        expect(answers[i], `${pathType} ${path} and ${request}`).toBe(answer);
+    };
+  const fits = expectAll(true);
+  const refuses = expectAll(false);
 
   it('Exact fits only the same path (rule 5)', () => {
     fits('Exact', '/cart', '/cart');

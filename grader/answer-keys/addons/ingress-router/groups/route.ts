@@ -1,3 +1,4 @@
+import type { Service } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type RouterObjects, route, type Target } from '#exercise/addons/ingress-router';
 import { copyBack } from '#suite';
@@ -35,6 +36,15 @@ export function checkRoute(): void {
     ];
     expect(ask({ ingresses }, 'shop.example/cart')?.ingress).toBe('default/shop');
     expect(ask({ ingresses: ingresses.slice(1) }, 'shop.example/cart')).toBeUndefined();
+  });
+
+  it('an Ingress counts as long as it exists (rule 11)', () => {
+    const shop = ingress('shop', ['Prefix / web:80']);
+    const metadata = { ...shop.metadata, deletionTimestamp: '2026-12-21T09:00:00Z' };
+    expect(
+      ask({ ingresses: [{ ...shop, metadata }] }, 'shop.example/')?.ingress,
+      'The Ingress has a deletionTimestamp',
+    ).toBe('default/shop');
   });
 
   it('without a rule that fits, the default backend gets the request (rule 12)', () => {
@@ -110,6 +120,14 @@ export function checkRoute(): void {
     ).toEqual({ ingress: 'team/shop', service: 'team/web', port: undefined });
   });
 
+  it('Ingresses of the same name in two namespaces both count (rule 11)', () => {
+    const ingresses = ['dev', 'live'].map((namespace) =>
+      ingress('shop', [`Prefix ${namespace}.example/ web:80`], { namespace }),
+    );
+    expect(ask({ ingresses }, 'dev.example/')?.ingress, 'The first Ingress').toBe('dev/shop');
+    expect(ask({ ingresses }, 'live.example/')?.ingress, 'The second Ingress').toBe('live/shop');
+  });
+
   it('a port can have a number or a name (rule 14)', () => {
     const ingresses = [
       ingress('shop', [
@@ -146,6 +164,29 @@ export function checkRoute(): void {
     const portOf = (path: string) => ask({ ingresses, services }, `shop.example${path}`)?.port;
     expect(portOf('/admin'), 'The Service has the port 8080').toBe(8080);
     expect(portOf('/pods'), 'Only the Pods have the port 9090').toBeUndefined();
+  });
+
+  it('the name is that of the Service’s port, not that of its Pods’ port (rule 14)', () => {
+    const ports = [
+      { name: 'public', port: 80, targetPort: 'http' },
+      { name: 'http', port: 8080, targetPort: 'admin' },
+    ];
+    const services = [{ ...web, spec: { ports } }];
+    const ingresses = [ingress('shop', ['Prefix / web:http'])];
+    expect(
+      ask({ ingresses, services }, 'shop.example/')?.port,
+      'The port http of the Service is 8080. The port 80 only has the targetPort http',
+    ).toBe(8080);
+  });
+
+  it('the kind of the Service does not matter (rule 14)', () => {
+    const ingresses = [ingress('shop', ['Prefix / web:http'])];
+    const portOf = (spec: Service['spec']) =>
+      ask({ ingresses, services: [{ ...web, spec }] }, 'shop.example/')?.port;
+    const http = { name: 'http', port: 80 };
+    expect(portOf({ clusterIP: 'None', ports: [http] }), 'The Service has no address').toBe(80);
+    const ports = [{ ...http, nodePort: 30080 }];
+    expect(portOf({ type: 'NodePort', ports }), 'The Service has a nodePort, too').toBe(80);
   });
 
   it('the only port of a Service can be without a name (rule 14)', () => {
