@@ -7,7 +7,7 @@ import {
   planPods,
   podsToReplace,
 } from '#exercise/controllers/daemonset';
-import { attachCalls } from '#suite';
+import { attachCalls, batch } from '#suite';
 import { describeDaemonPod, describeNode, describePod, nameOf } from './describe.ts';
 
 /** What the present test has asked, in short: whole Pods would hide what matters. */
@@ -18,13 +18,25 @@ export function forgetCalls(): void {
   calls = [];
 }
 
-/** Calls `findSurplus`, and tells it in short if the test fails. */
-export function askSurplus(pods: readonly Stored<Pod>[], canStay: boolean): Stored<Pod>[] {
-  const call = `findSurplus(${listNames(pods)}, ${canStay})`;
-  return tell(call, pods.map(describePod), listNames, () => findSurplus(pods, canStay));
+/** Calls `findSurplus` for each list in one crossing, and tells it in short if the test fails. */
+export function askSurplus(
+  lists: readonly (readonly Stored<Pod>[])[],
+  canStay: boolean,
+): Stored<Pod>[][] {
+  const outcomes = batch(
+    findSurplus,
+    lists.map((pods) => [pods, canStay]),
+  );
+  return lists.map((pods, i) =>
+    tell(`findSurplus(${listNames(pods)}, ${canStay})`, pods.map(describePod), listNames, () => {
+      const outcome = outcomes[i]!;
+      if ('error' in outcome) throw outcome.error;
+      return outcome.value as Stored<Pod>[];
+    }),
+  );
 }
 
-/** The same for `planPods`. */
+/** Calls `planPods`, and tells it in short if the test fails. */
 export function askPlan(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
   const call = `planPods([${nodes.map(({ name }) => name).join(', ')}], ${listNames(pods)})`;
   const details = [...nodes.map(describeNode), ...pods.map(describePod)];

@@ -239,4 +239,49 @@ export const mutants: Mutant[] = [
       'A new version > whatever the Pods: the right ones are replaced (rules 13 and 14)',
     ],
   },
+  {
+    name: 'ignores-the-taints-of-kubernetes-itself',
+    find: '({ effect }) => effect === wanted',
+    replace: "({ effect, key }) => effect === wanted && !key.startsWith('node.kubernetes.io/')",
+    fails: ['Two questions > only the effect of a taint matters, not its key (rules 2 and 3)'],
+  },
+  {
+    name: 'keeps-the-pod-that-is-ready',
+    find: '|| byAge(a, b)',
+    replace:
+      "|| Number(!a.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True')) - Number(!b.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True')) || byAge(a, b)",
+    fails: [
+      'One too many > the oldest stays, even if a younger one started first and is ready (rule 6)',
+    ],
+  },
+  {
+    name: 'keeps-the-pod-that-started-first',
+    find: '|| byAge(a, b)',
+    replace:
+      '|| (a.status?.startTime && b.status?.startTime ? a.status.startTime.localeCompare(b.status.startTime) : 0) || byAge(a, b)',
+    fails: [
+      'One too many > the oldest stays, even if a younger one started first and is ready (rule 6)',
+    ],
+  },
+  {
+    name: 'loses-the-pod-affinity',
+    find: '    ...affinity,\n',
+    replace:
+      '    ...(affinity?.podAntiAffinity && { podAntiAffinity: affinity.podAntiAffinity }),\n',
+    fails: ['The way to the node > everything else in the affinity stays (rule 12)'],
+  },
+  {
+    name: 'cuts-the-name-of-the-node-at-a-dot',
+    find: 'values: [node]',
+    replace: "values: [node.split('.')[0]!]",
+    fails: ['The way to the node > the name of the node can have dots (rule 11)'],
+  },
+  {
+    name: 'takes-zero-for-one',
+    find: 'maxUnavailable - unavailable',
+    replace: '(maxUnavailable || 1) - unavailable',
+    fails: [
+      'A new version > as many old Pods as can be unavailable are deleted, the first ones of the list (rule 14)',
+    ],
+  },
 ];

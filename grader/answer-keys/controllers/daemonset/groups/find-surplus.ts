@@ -10,7 +10,7 @@ import { namesOf, pod, podsOn } from '../objects.ts';
 export function findSurplusPods(): void {
   /** Asks for each of these lists, with the same second argument. */
   const find = (canStay: boolean, ...lists: Stored<Pod>[][]) =>
-    lists.map((pods) => namesOf(askSurplus(pods, canStay)));
+    askSurplus(lists, canStay).map(namesOf);
   const [old, young] = [pod('old', { on: 'n1', hour: 1 }), pod('young', { on: 'n1', hour: 2 })];
 
   it('if no Pod can stay, all must leave; if one can, the only one stays (rules 4 and 6)', () => {
@@ -44,6 +44,20 @@ export function findSurplusPods(): void {
     expect(find(true, [pending, old]), 'Both have a node').toEqual([['old']]);
     const waiting = [2, 1].map((hour) => pod(`w${hour}`, { waitsFor: 'n1', hour }));
     expect(find(true, waiting), 'None has a node').toEqual([['w2']]);
+  });
+
+  it('the oldest stays, even if a younger one started first and is ready (rule 6)', () => {
+    const started = (pod: Stored<Pod>, hour: number, status: string): Stored<Pod> => {
+      const startTime = `2025-01-01T0${hour}:00:00Z`;
+      return {
+        ...pod,
+        status: { ...pod.status, startTime, conditions: [{ type: 'Ready', status }] },
+      };
+    };
+    expect(
+      find(true, [started(old, 4, 'False'), started(young, 3, 'True')]),
+      'old started at 04:00 and is not ready. young started at 03:00 and is ready',
+    ).toEqual([['young']]);
   });
 
   it('a Pod with a node stays before an older one without (rule 6)', () => {

@@ -36,6 +36,20 @@ export function judgeNodes(): void {
     expect(judge(...nodes)).toEqual([onlyStay, neither, neither]);
   });
 
+  it('only the effect of a taint matters, not its key (rules 2 and 3)', () => {
+    const taints = [
+      { key: 'node.kubernetes.io/network-unavailable', effect: 'NoSchedule' },
+      { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
+      {
+        key: 'node.kubernetes.io/out-of-service',
+        effect: 'NoExecute',
+        timeAdded: '2025-01-01T05:00:00Z',
+      },
+    ];
+    const nodes = taints.map((taint, i) => ({ ...node(`n${i + 1}`), taints: [taint] }));
+    expect(judge(...nodes)).toEqual([onlyStay, onlyStay, neither]);
+  });
+
   it('on a node that is not chosen, no Pod can stay, whatever its taints are (rule 1)', () => {
     const nodes = [otherNode('n1', 'NoSchedule'), otherNode('n2', 'PreferNoSchedule')];
     expect(judge(...nodes)).toEqual([neither, neither]);

@@ -18,6 +18,14 @@ export function pinPods(): void {
     expect(pinToNode(undefined, 'n2')).toEqual(pinned);
   });
 
+  it('the name of the node can have dots (rule 11)', () => {
+    const name = 'n2.eu.example';
+    const { nodeAffinity } = pinToNode(undefined, name);
+    expect(nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution).toEqual({
+      nodeSelectorTerms: [{ matchFields: [{ ...matchFields[0], values: [name] }] }],
+    });
+  });
+
   it('the terms of the template are replaced, because one that matches is enough (rule 11)', () => {
     const terms = { nodeSelectorTerms: [hasDisk, { matchFields }] };
     const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: terms };
@@ -30,6 +38,8 @@ export function pinPods(): void {
       ...pinned,
       podAntiAffinity,
     });
+    const podAffinity = podAntiAffinity;
+    expect(pinToNode({ podAffinity }, 'n2'), 'podAffinity').toEqual({ ...pinned, podAffinity });
     expect(pinToNode({ nodeAffinity, podAntiAffinity }, 'n2'), 'preferred nodes').toEqual({
       nodeAffinity: { ...pinned.nodeAffinity, ...nodeAffinity },
       podAntiAffinity,

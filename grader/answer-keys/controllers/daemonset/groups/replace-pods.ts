@@ -20,6 +20,7 @@ export function replacePods(): void {
     expect(replace(1, ...pods), 'maxUnavailable is 1').toEqual(['c']);
     expect(replace(2, ...pods), 'maxUnavailable is 2').toEqual(['b', 'c']);
     expect(replace(5, ...pods), 'maxUnavailable is 5').toEqual(['a', 'b', 'c']);
+    expect(replace(0, ...pods), 'maxUnavailable is 0').toEqual([]);
   });
 
   it('new Pods are not deleted (rules 13 and 14)', () => {
