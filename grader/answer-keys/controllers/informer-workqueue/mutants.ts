@@ -459,4 +459,132 @@ export const mutants: Mutant[] = [
     replace: 'result.requeueAfterMs | 0)',
     fails: ['One item of work > sync can ask to be called again in a month'],
   },
+  {
+    name: 'leaves-out-of-the-list-what-is-being-deleted',
+    find: 'of objects) this.#store(object, true)',
+    replace: 'of objects) if(!object.metadata.deletionTimestamp) this.#store(object, true)',
+    fails: [
+      'First list > an object that is being deleted is like any other, and keeps all of its fields',
+    ],
+  },
+  {
+    name: 'a-late-handler-misses-what-is-being-deleted',
+    find: 'values()) handler.onAdd',
+    replace: 'values()) if(!object.metadata.deletionTimestamp) handler.onAdd',
+    fails: [
+      'First list > an object that is being deleted is like any other, and keeps all of its fields',
+    ],
+  },
+  {
+    name: 'saves-the-memory-of-annotations',
+    find: '    this.#cache.set(key, object);\n',
+    replace:
+      "    Reflect.deleteProperty(object.metadata, 'annotations');\n    this.#cache.set(key, object);\n",
+    fails: [
+      'First list > an object that is being deleted is like any other, and keeps all of its fields',
+    ],
+  },
+  {
+    name: 'takes-a-deletion-timestamp-for-a-deletion',
+    find: "event.type === 'DELETED'",
+    replace: "event.type === 'DELETED' || event.object.metadata.deletionTimestamp",
+    fails: ['Watch > an object that is being deleted stays until the event DELETED'],
+  },
+  {
+    name: 'keeps-a-deleted-object-with-finalizers',
+    find: "event.type === 'DELETED'",
+    replace: "event.type === 'DELETED' && !event.object.metadata.finalizers?.length",
+    fails: ['Watch > an object that is being deleted stays until the event DELETED'],
+  },
+  {
+    name: 'merges-the-new-object-into-the-old-one',
+    find: '    this.#cache.set(key, object);\n',
+    replace: '    this.#cache.set(key, { ...before, ...object });\n',
+    fails: ['Watch > a field that the object has lost is gone from the cache, too'],
+  },
+  {
+    name: 'leaves-out-lower-resource-versions',
+    find: '    this.#cache.set(key, object);\n',
+    replace:
+      '    if (before && +object.metadata.resourceVersion < +before.metadata.resourceVersion) return;\n    this.#cache.set(key, object);\n',
+    fails: ['Watch > the last event counts, whatever its resourceVersion is'],
+  },
+  {
+    name: 'takes-on-delete-out-of-its-handler',
+    find: 'handler.onDelete?.(told)',
+    replace: '{\n      const { onDelete } = handler;\n      onDelete?.(told);\n    }',
+    fails: ['Watch > a handler can use `this` in onUpdate and onDelete, and can keep the objects'],
+  },
+  {
+    name: 'changes-an-object-that-a-handler-has',
+    find: '      if (before) handler.onUpdate?.(before, object);',
+    replace: '      if (before) handler.onUpdate?.({ ...before }, Object.assign(before, object));',
+    fails: ['Watch > a handler can use `this` in onUpdate and onDelete, and can keep the objects'],
+  },
+  {
+    name: 'no-tombstone-for-what-was-being-deleted',
+    find: '{ key, lastKnown });',
+    replace: 'lastKnown.metadata.deletionTimestamp ? lastKnown : { key, lastKnown });',
+    fails: [
+      'A new list > an object that was being deleted gets a Tombstone, too, with all of its fields',
+    ],
+  },
+  {
+    name: 'tells-at-most-500-tombstones',
+    find: 'of gone) this',
+    replace: 'of [...gone].slice(0, 500)) this',
+    fails: ['A new list > each of 600 objects that are gone gets its Tombstone'],
+  },
+  {
+    name: 'enqueues-only-another-object',
+    find: '(_before, after) => queue.add(keyOf(after))',
+    replace: '(before, after) => before !== after && queue.add(keyOf(after))',
+    fails: ['One item of work > also the key of an object in which nothing has changed'],
+  },
+  {
+    name: 'enqueues-only-a-new-generation',
+    find: '(_before, after) => queue.add(keyOf(after))',
+    replace:
+      '({ metadata: { generation = -1 } }, after) =>\n      generation !== after.metadata.generation && queue.add(keyOf(after))',
+    fails: [
+      'One item of work > also the key of an object that has an owner, is being deleted or has no namespace',
+    ],
+  },
+  {
+    name: 'does-not-enqueue-what-is-being-deleted',
+    find: 'queue.add(keyOf(after))',
+    replace: 'after.metadata.deletionTimestamp || queue.add(keyOf(after))',
+    fails: [
+      'One item of work > also the key of an object that has an owner, is being deleted or has no namespace',
+    ],
+  },
+  {
+    name: 'enqueues-the-owner',
+    find: '(object) => queue.add(keyOf(object))',
+    replace:
+      '({ metadata }) =>\n      queue.add(keyOf({ metadata: { ...metadata, ...metadata.ownerReferences?.[0] } }))',
+    fails: [
+      'One item of work > also the key of an object that has an owner, is being deleted or has no namespace',
+    ],
+  },
+  {
+    name: 'every-deleted-object-has-a-namespace',
+    find: 'object.key : keyOf(object)',
+    replace: "object.key : [object.metadata.namespace, object.metadata.name].join('/')",
+    fails: [
+      'One item of work > also the key of an object that has an owner, is being deleted or has no namespace',
+    ],
+  },
+  {
+    name: 'throws-bugs-on',
+    find: '    queue.addRateLimited(key);\n',
+    replace: '    if (error instanceof TypeError) throw error;\n    queue.addRateLimited(key);\n',
+    fails: ['One item of work > also a bug in sync only brings the key back'],
+  },
+  {
+    name: 'takes-the-beginning-of-a-key-for-the-key',
+    find: 'gone.delete(keyOf(object));',
+    replace: 'for (const key of gone.keys()) if (key.startsWith(keyOf(object))) gone.delete(key);',
+    fails: ['A new list > an object whose name only begins like another one is another object'],
+  },
 ];

@@ -39,8 +39,14 @@ export class Server implements ListWatcher<Pod> {
 
   /** Creates or changes an object. */
   put(key: string, uid?: string): void {
+    this.putObject(makePod(key, this.#revision + 1, uid));
+  }
+
+  /** The same for a whole object, whose revision becomes that of the server. */
+  putObject(object: Stored<Pod>): void {
+    const key = keyOf(object);
     const type = this.#objects.has(key) ? 'MODIFIED' : 'ADDED';
-    const object = makePod(key, ++this.#revision, uid);
+    this.#revision = Number(object.metadata.resourceVersion);
     this.#objects.set(key, object);
     this.#record({ type, object });
   }

@@ -1,44 +1,64 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
-import { describePods, type Server } from '../server.ts';
-import { makeInformer, pollAfterBreak } from './make-parts.ts';
+import { attachCalls } from '#suite';
+import { makeError, Server } from '../server.ts';
+import { playHistories, type Turn } from './play-beside.ts';
 
 type Change = readonly [method: 'put' | 'remove', key: string];
+
+/** Changes that the watch tells, then some that it misses, then some that it tells. */
+type History = Readonly<Record<'before' | 'missed' | 'after', readonly Change[]>>;
 
 const change: fc.Arbitrary<Change> = fc.tuple(
   fc.constantFrom('put', 'put', 'remove'),
   fc.constantFrom('d/a', 'd2/a', 'd/a2', 'constructor'),
 );
 const changes = fc.array(change, { maxLength: 4 });
-/** Changes that the watch tells, then some that it misses, then some that it tells. */
 const history = fc.record({ before: changes, missed: changes, after: changes });
 
 export function checkAnyHistory(): void {
   it('whatever was missed, the cache ends as the server, and the handler has heard of it', () => {
-    const property = fc.property(casesOf(history, 30), (cases) => {
-      for (const { before, missed, after } of cases) {
-        const { informer, server, heard } = makeInformer();
-        informer.poll();
-        makeChanges(server, before);
-        informer.poll();
-        server.disconnect();
-        makeChanges(server, missed);
-        server.reconnect();
-        pollAfterBreak(informer);
-        makeChanges(server, after);
-        informer.poll();
-        const message = `after ${describeChanges(before)}; missed: ${describeChanges(missed)}; then ${describeChanges(after)}. Rules 1 to 8`;
-        expect(describePods(informer.list()), `The cache, ${message}`).toEqual(server.describe());
-        expect(replayLines(heard), `What the handler knows, ${message}`).toEqual(server.describe());
+    const property = fc.property(casesOf(history, 60), (cases) => {
+      const plans = cases.map(planTurns);
+      attachCalls(() => (cases.length === 1 ? tellHistory(cases[0]!) : []));
+      const endings = playHistories(plans.map(({ turns }) => turns));
+      for (const [i, { told, objects }] of plans.entries()) {
+        const { cache, heard } = endings[i]!;
+        attachCalls(() => [...told, ['The handler heard:', ...heard].join('\n  ')]);
+        expect(cache, 'The cache in the end, rules 1 to 8').toEqual(objects);
+        const why = 'What the handler knows in the end, rules 1 to 8';
+        expect(replayLines(heard), why).toEqual(objects);
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-function makeChanges(server: Server, all: readonly Change[]): void {
-  for (const [method, key] of all) server[method](key);
+/** What a server shows of a history, and the objects that it has in the end. */
+function planTurns(history: History) {
+  const server = new Server();
+  const watch = server.watch({ resourceVersion: '0' });
+  const takeTurn = (all: readonly Change[]): Turn => {
+    for (const [method, key] of all) server[method](key);
+    return { list: server.list(), events: watch.drain() };
+  };
+  const turns: Turn[] = [
+    takeTurn([]),
+    takeTurn(history.before),
+    { ...takeTurn(history.missed), events: [{ type: 'ERROR', object: makeError(410).status }] },
+    takeTurn(history.after),
+  ];
+  return { turns, told: tellHistory(history), objects: server.describe() };
+}
+
+function tellHistory({ before, missed, after }: History): string[] {
+  return [
+    'informer.poll(), with an empty list',
+    `informer.poll(), and the watch tells: ${describeChanges(before)}`,
+    `informer.poll(), with a new list. The watch has missed: ${describeChanges(missed)}`,
+    `informer.poll(), and the watch tells: ${describeChanges(after)}`,
+  ];
 }
 
 function describeChanges(all: readonly Change[]): string {

@@ -1,4 +1,4 @@
-import { manualClock, type Pod } from 'course/kit';
+import { type Clock, manualClock, type Pod } from 'course/kit';
 import { RateLimitingQueue, SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { quiet, runBeside, shown } from '#suite';
 import { recordCalls } from '../record-calls.ts';
@@ -35,7 +35,12 @@ export function makeQueue(): RateLimitingQueue {
   return new RateLimitingQueue(quiet(manualClock(0)));
 }
 
-/** A queue for thousands of calls. Its clock stands beside it, because each look at one of ours takes time. */
+/** A clock that never moves. It stands beside the learner's code, because each look at one of ours takes time. */
+export function makeStillClock(): Clock {
+  return runBeside(RateLimitingQueue, () => ({ now: () => 0 }));
+}
+
+/** A queue for thousands of calls. */
 export function makeQuickQueue(): RateLimitingQueue {
-  return new RateLimitingQueue(runBeside(RateLimitingQueue, () => ({ now: () => 0 })));
+  return new RateLimitingQueue(makeStillClock());
 }

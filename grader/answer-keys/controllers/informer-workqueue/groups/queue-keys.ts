@@ -3,8 +3,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import type { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';
 import { advise, attachCalls, countLeft } from '#suite';
-import { type QueueCall, QueueModel } from '../queue-model.ts';
-import { call, expectAnswers } from './call-queue.ts';
+import type { QueueCall } from '../queue-model.ts';
+import { call, expectAnswers, findWrongCases, listModelAnswers } from './call-queue.ts';
 import { makeQueue, makeQuickQueue } from './make-parts.ts';
 
 const get: QueueCall = ['get'];
@@ -134,11 +134,9 @@ export function checkAnyCalls(): void {
   it('random calls give what a simple list would give', () => {
     const anyCalls = fc.array(anyCall, { maxLength: 16, size: 'max' });
     const property = fc.property(casesOf(anyCalls, 60), (cases) => {
-      for (const calls of cases) {
-        const model = new QueueModel();
-        const expected = calls.map((each) => model.run(each));
-        expectAnswers(makeQueue(), calls, expected, 'Rules 9 to 12');
-      }
+      // A single case is what a failure shows, so it gets a queue like those of the other tests.
+      for (const calls of cases.length > 1 ? findWrongCases(cases) : cases)
+        expectAnswers(makeQueue(), calls, listModelAnswers(calls), 'Rules 9 to 12');
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -80,6 +80,18 @@ export function checkNewList(): void {
     ]);
   });
 
+  it('an object whose name only begins like another one is another object', () => {
+    const { informer, server } = makeSyncedInformer('d/a', 'd/a2', 'd/a22');
+    changeUnseen(
+      server,
+      () => server.remove('d/a'),
+      () => server.remove('d/a22'),
+    );
+    pollAfterBreak(informer);
+    const why = 'd/a and d/a22 were deleted, unseen. The cache, rule 8';
+    expect(describePods(informer.list()), why).toEqual(['d/a2@2']);
+  });
+
   it('when a handler is called, the cache is as it hears', () => {
     const { informer, server } = makeSyncedInformer('d/a', 'd/b');
     const found: string[] = [];

@@ -1,9 +1,16 @@
-import { manualClock, type SyncResult } from 'course/kit';
+import {
+  manualClock,
+  type Pod,
+  type ResourceEventHandler,
+  type Stored,
+  type SyncResult,
+} from 'course/kit';
 import { expect, it } from 'vitest';
 import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer-workqueue';
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { makeError, makePod } from '../server.ts';
+import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 
 const synced = { hasSynced: () => true };
 const unsynced = { hasSynced: () => false };
@@ -32,6 +39,11 @@ function makeController(work: () => SyncResult) {
   return { controller: { sync }, keys };
 }
 
+/** Runs beside the learner's code, where `before` and `after` can be the same object. */
+function resyncPod(handler: ResourceEventHandler, pod: Stored<Pod>): void {
+  handler.onUpdate?.(pod, pod);
+}
+
 export function checkEnqueueKeys(): void {
   it('a handler puts the key into the queue, whatever happened', () => {
     const { queue } = makeOwnQueue();
@@ -45,9 +57,27 @@ export function checkEnqueueKeys(): void {
 
   it('also the key of an object in which nothing has changed', () => {
     const { queue } = makeOwnQueue();
-    const pod = makePod('d/a', 1);
-    enqueueKeys(queue).onUpdate?.(pod, pod);
+    attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as at a resync']);
+    runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), makePod('d/a', 1));
     expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
+  });
+
+  it('also the key of an object that has an owner, is being deleted or has no namespace', () => {
+    const { queue } = makeOwnQueue();
+    const handler = enqueueKeys(queue);
+    attachCalls(() => [
+      'handler.onAdd of d/a, which has an owner and a deletionTimestamp',
+      'handler.onUpdate of d/b, which gets a deletionTimestamp and keeps its generation',
+      'handler.onDelete of d/c, which has an owner and a deletionTimestamp',
+      'handler.onUpdate of n1 and handler.onDelete of n2, which have no namespace',
+    ]);
+    handler.onAdd?.(makeEndingPod('d/a', 1), true);
+    handler.onUpdate?.(makeRunningPod('d/b', 2), makeEndingPod('d/b', 3));
+    handler.onDelete?.(makeEndingPod('d/c', 4));
+    handler.onUpdate?.(makePod('n1', 5), makePod('n1', 6));
+    handler.onDelete?.(makePod('n2', 7));
+    const keys = ['d/a', 'd/b', 'd/c', 'n1', 'n2'];
+    expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(keys);
   });
 
   it('also the key of an object whose deletion was missed', () => {
@@ -158,6 +188,18 @@ export function checkWorkItem(): void {
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
     expect(result, 'sync throws a text, rule 16').toEqual({ key: 'd/a', error: 'a text' });
+  });
+
+  it('also a bug in sync only brings the key back', () => {
+    const { queue } = makeOwnQueue('d/a');
+    const controller = runBeside(processNextWorkItem, () => ({
+      sync() {
+        throw new TypeError('pod.status is undefined');
+      },
+    }));
+    attachCalls(() => ['processNextWorkItem(queue, controller, [informer]), and sync throws']);
+    processNextWorkItem(queue, controller, [synced]);
+    expect(queue.numRequeues('d/a'), 'numRequeues after a TypeError, rule 16').toBe(1);
   });
 
   it('however often sync throws, the key comes back', () => {

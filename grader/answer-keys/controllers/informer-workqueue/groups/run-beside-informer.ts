@@ -1,0 +1,60 @@
+// Objects cross the boundary as copies. These tests run beside the learner's code, where two calls can meet the same object.
+import type { Pod, Stored } from 'course/kit';
+import { expect, it } from 'vitest';
+import { attachCalls, runBeside } from '#suite';
+import { makeError, makePod } from '../server.ts';
+import { makeSyncedInformer } from './make-parts.ts';
+import { playHistories } from './play-beside.ts';
+
+export function checkSharedObjects(): void {
+  it('a handler can use `this` in onUpdate and onDelete, and can keep the objects', () => {
+    const { informer, server } = makeSyncedInformer('d/a');
+    const keeper = runBeside(informer, makeKeeper);
+    attachCalls(() => [
+      'informer.addEventHandler(handler), which keeps each object in this.kept',
+      'server.put("d/a"), server.remove("d/a")',
+      'informer.poll()',
+    ]);
+    informer.addEventHandler(keeper);
+    server.put('d/a');
+    server.remove('d/a');
+    informer.poll();
+    const why = 'Rules 5 and 6: the revisions of the objects that the handler has kept';
+    expect(keeper.listRevisions(), why).toEqual(['1', '2', '3']);
+  });
+}
+
+export function checkLongList(): void {
+  it('each of 600 objects that are gone gets its Tombstone', () => {
+    const items = Array.from({ length: 600 }, (_, i) => makePod(`n${i}`, 1));
+    const expired = { type: 'ERROR', object: makeError(410).status } as const;
+    attachCalls(() => [
+      'informer.poll(), with a list of the Nodes n0 to n599, which have no namespace',
+      'informer.poll(), with a new list that is empty',
+    ]);
+    const [ending] = playHistories([
+      [
+        { list: { metadata: { resourceVersion: '1' }, items }, events: [] },
+        { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
+      ],
+    ]);
+    const told = ending!.heard.filter((line) => line.startsWith('tombstone')).sort();
+    expect(told.length, 'How many Tombstones the handler got, rule 8').toBe(600);
+    expect(told[0], 'The Tombstone of n0, rule 8').toBe('tombstone n0, last known n0@1');
+  });
+}
+
+function makeKeeper() {
+  return {
+    kept: [] as Partial<Stored<Pod>>[],
+    onUpdate(before: Stored<Pod>, after: Stored<Pod>) {
+      this.kept.push(before, after);
+    },
+    onDelete(object: object) {
+      this.kept.push(object);
+    },
+    listRevisions() {
+      return this.kept.map(({ metadata }) => metadata?.resourceVersion);
+    },
+  };
+}
