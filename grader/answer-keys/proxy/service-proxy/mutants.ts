@@ -279,4 +279,52 @@ export const mutants: Mutant[] = [
       "const targets = [...new Map(endpoints.map((each) => [each.address.split(':')[0], each])).values()].map(",
     fails: [`${several}each of several gets the same share`],
   },
+  {
+    name: 'uses-at-most-100-endpoints',
+    find: 'return ready;',
+    replace: 'return ready.slice(0, 100);',
+    fails: [`${used}a Service can have hundreds of endpoints, also several at one IP address`],
+  },
+  {
+    name: 'uses-one-endpoint-of-each-ip-address',
+    find: 'return ready;',
+    replace:
+      "return [...new Map(ready.map((each) => [each.address.split(':')[0], each])).values()];",
+    fails: [`${used}a Service can have hundreds of endpoints, also several at one IP address`],
+  },
+  {
+    name: 'remembers-only-clients-of-tcp',
+    find: 'const remember = port.affinitySeconds',
+    replace: "const remember = port.protocol === 'tcp' && port.affinitySeconds",
+    fails: [`${one}the client is remembered for udp, too, and by an endpoint that terminates`],
+  },
+  {
+    name: 'an-endpoint-that-terminates-remembers-no-client',
+    find: '{ address }: EndpointInfo): string[] {',
+    replace:
+      '{ address, ready }: EndpointInfo): string[] {\n  if (!ready) port = { ...port, affinitySeconds: 0 };',
+    fails: [`${one}the client is remembered for udp, too, and by an endpoint that terminates`],
+  },
+  {
+    name: 'affinity-lasts-at-most-three-hours',
+    find: '--seconds ${port.affinitySeconds}',
+    replace: '--seconds ${Math.min(port.affinitySeconds ?? 0, 10_800)}',
+    fails: [`${several}with affinity, a client comes to the same endpoint again`],
+  },
+  {
+    name: 'affinity-only-to-ready-endpoints',
+    find: 'const again = targets.map(',
+    replace: 'const again = targets.filter((_, i) => endpoints[i]?.ready).map(',
+    fails: [
+      `${several}affinity also holds for udp, for endpoints that terminate, and for the last of many`,
+    ],
+  },
+  {
+    name: 'affinity-only-to-the-first-ten-endpoints',
+    find: 'const again = targets.map(',
+    replace: 'const again = targets.slice(0, 10).map(',
+    fails: [
+      `${several}affinity also holds for udp, for endpoints that terminate, and for the last of many`,
+    ],
+  },
 ];

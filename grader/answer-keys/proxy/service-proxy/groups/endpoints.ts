@@ -51,6 +51,18 @@ export function testEndpoints(): void {
       expectUsed(['t', 'st', 's', '', 'st'], [2, 5]);
     });
 
+    it('a Service can have hundreds of endpoints, also several at one IP address', () => {
+      const given = ['300 endpoints: the ports 8080 and 8081 of each of 150 IP addresses'];
+      for (const states of ['rs', 'st']) {
+        const all = Array.from({ length: 300 }, (_, i) =>
+          endpoint(states, `10.180.0.${Math.floor(i / 2) + 1}:${8080 + (i % 2)}`),
+        );
+        const used = called('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
+        const why = `Rule 1: all are ${tellConditions(all[0]!)}. How many are used`;
+        expect(used.length, why).toBe(300);
+      }
+    });
+
     it('if there are no such endpoints either, none is used', () => {
       expectUsed(['t', 's', ''], []);
       expectUsed([], []);
@@ -61,12 +73,18 @@ export function testEndpoints(): void {
     const sticky = { affinitySeconds: 60 };
 
     /** The rules of an endpoint, to whose chain every packet is sent, whatever its name. */
-    const arriving = (wishes: Partial<ServicePortInfo> = {}, address = '10.180.0.1:80') => {
+    const arriving = (
+      wishes: Partial<ServicePortInfo> = {},
+      address = '10.180.0.1:80',
+      states = 'rs',
+    ) => {
       const info = { ...port, ...wishes };
-      const given = [tellPort(info), `endpoint: ${address}`];
-      const rules = made('endpointRules(port, endpoint)', given, () =>
-        endpointRules(info, endpoint('rs', address)),
-      );
+      const one = endpoint(states, address);
+      const given = [
+        tellPort(info),
+        `endpoint: ${address}${one.ready ? '' : `, ${tellConditions(one)}`}`,
+      ];
+      const rules = made('endpointRules(port, endpoint)', given, () => endpointRules(info, one));
       const chain = rules[0]?.split(' ')[1];
       const nat = [`-A KUBE-SERVICES -j ${chain}`, ...rules];
       return { rules: restored({ nat, filter: [] }), chain };
@@ -110,6 +128,17 @@ export function testEndpoints(): void {
         expect(listsOf(made), `Rule 3: both policies ${policy}`).toEqual([made.chain]);
       }
     });
+
+    it('the client is remembered for udp, too, and by an endpoint that terminates', () => {
+      for (const [protocol, states, why] of [
+        ['udp', 'rs', 'udp'],
+        ['tcp', 'st', 'the endpoint terminates, but it still serves'],
+      ] as const) {
+        const { rules, chain } = arriving({ ...sticky, protocol }, '10.180.0.1:80', states);
+        const lists = waysOf(rules, { protocol }).flatMap(({ remembered }) => remembered);
+        expect(lists, `Rule 3: ${why}. The lists that the client is on`).toEqual([chain]);
+      }
+    });
   });
 
   describe('One of several', () => {
@@ -126,30 +155,31 @@ export function testEndpoints(): void {
       addresses: readonly string[],
       affinitySeconds?: number,
       chain = chains.svc,
+      { protocol = port.protocol, states = 'rs' } = {},
     ) => {
-      const info = { ...port, ...(affinitySeconds && { affinitySeconds }) };
-      const endpoints = addresses.map((address) => endpoint('rs', address));
+      const info = { ...port, protocol, ...(affinitySeconds && { affinitySeconds }) };
+      const endpoints = addresses.map((address) => endpoint(states, address));
       const named = addresses.map((address) => chainName('SEP', info, address));
       const given = [`chain: ${chain}`, tellPort(info), `endpoints: ${tellEndpoints(endpoints)}`];
       const rules = made('balancingRules(chain, port, endpoints)', given, () =>
         balancingRules(chain, info, endpoints),
       );
       const ends = addresses.map(
-        (address, i) => `-A ${named[i]} -p tcp -j DNAT --to-destination ${address}`,
+        (address, i) => `-A ${named[i]} -p ${protocol} -j DNAT --to-destination ${address}`,
       );
       const nat = [`-A KUBE-SERVICES -j ${chain}`, ...rules, ...ends];
-      return { rules: restored({ nat, filter: [] }), named };
+      return { rules: restored({ nat, filter: [] }), named, protocol };
     };
 
     /** Where a packet of 10.182.0.9 can end when `client` was sent to one endpoint so many seconds ago. */
     const endsAfter = (
-      { rules, named }: ReturnType<typeof balanced>,
+      { rules, named, protocol }: ReturnType<typeof balanced>,
       which: number,
       seconds: number,
       client = senders.pod,
     ) => {
       const recent = { [named[which] ?? '']: { [client]: seconds } };
-      return possibleEndsOf(rules, { host: { ...host, recent } });
+      return possibleEndsOf(rules, { protocol, host: { ...host, recent } });
     };
 
     it('a single endpoint gets everything', () => {
@@ -178,8 +208,20 @@ export function testEndpoints(): void {
             end,
           ]);
       }
-      const received = endsAfter(balanced(3, 10_800), 1, 10_799);
-      expect(received, 'Rule 5: three hours, and one second is left').toEqual([anyOfThree[1]]);
+      const received = endsAfter(balanced(3, 86_400), 1, 86_399);
+      expect(received, 'Rule 5: a whole day, and one second is left').toEqual([anyOfThree[1]]);
+    });
+
+    it('affinity also holds for udp, for endpoints that terminate, and for the last of many', () => {
+      for (const [count, wishes, why] of [
+        [3, { protocol: 'udp' }, 'udp'],
+        [3, { states: 'st' }, 'all endpoints terminate, but they still serve'],
+        [12, {}, 'twelve endpoints'],
+      ] as const) {
+        const made = balancedOver(addresses(count), 60, chains.svc, wishes);
+        const message = `Rule 5: ${why}. The client was at the last one a second ago`;
+        expect(endsAfter(made, count - 1, 1), message).toEqual([`to 10.180.0.${count}:80`]);
+      }
     });
 
     it('after the time of the affinity, a client can come to any endpoint', () => {
