@@ -253,4 +253,40 @@ export const mutants: Mutant[] = [
     replace: 'endpoints: [...slice.endpoints, ...rest.splice(0, room)].slice(0, 100) };',
     fails: ['New Pods > a slice of another time can have more than 100 Pods'],
   },
+  {
+    name: 'lists-only-pods-with-one-address',
+    find: '?? []).length > 0',
+    replace: '?? []).length === 1',
+    fails: ['Which Pods > a Pod with two addresses, or with that of its node, is listed'],
+  },
+  {
+    name: 'leaves-out-pods-in-the-network-of-their-node',
+    find: 'isListed({ status }: Pod): boolean {',
+    replace: 'isListed({ status, spec }: Pod): boolean { if (spec?.hostNetwork) return false;',
+    fails: ['Which Pods > a Pod with two addresses, or with that of its node, is listed'],
+  },
+  {
+    name: 'without-a-cluster-ip-all-pods-are-ready',
+    find: 'publishNotReadyAddresses === true',
+    replace: "publishNotReadyAddresses === true || service.spec?.clusterIP === 'None'",
+    fails: ['Conditions > a Service without a cluster IP has the same rules'],
+  },
+  {
+    name: 'compares-slices-as-json-texts',
+    find: 'deepEqual(next, slice)',
+    replace: 'JSON.stringify(next) === JSON.stringify(slice)',
+    fails: ['Pods that stay > a slice that is right is not written'],
+  },
+  {
+    name: 'compares-reused-slices-as-json-texts',
+    find: '!deepEqual(next, reused[i])',
+    replace: 'JSON.stringify(next) !== JSON.stringify(reused[i])',
+    fails: ['Reuse > a slice that is already like the new one is not written'],
+  },
+  {
+    name: 'pods-that-are-being-deleted-need-no-room',
+    find: 'max - slice.endpoints.length',
+    replace: 'max - slice.endpoints.filter((e) => !e.conditions?.terminating).length',
+    fails: ['New Pods > Pods that are not ready, or are being deleted, need their room, too'],
+  },
 ];

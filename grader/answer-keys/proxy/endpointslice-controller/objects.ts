@@ -149,6 +149,14 @@ export function thinSlice(
   return thinly as object as Stored<EndpointSlice>;
 }
 
+/** The same object with all its fields in the opposite order, as another program can write it. */
+export function reverseFields<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(reverseFields) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).map(([key, each]) => [key, reverseFields(each)]);
+  return Object.fromEntries(fields.reverse());
+}
+
 /** What a new slice on 8080 would be. */
 export const empty = {
   metadata: { generateName: 'web-', labels: { of: 'web' } },

@@ -13,7 +13,7 @@ import {
   type Stored,
   type WorkQueue,
 } from 'course/kit';
-import { FakeCluster } from '#suite';
+import { FakeCluster, runBeside } from '#suite';
 import { lettersOf, node, portsOf } from './objects.ts';
 
 interface Given {
@@ -36,6 +36,8 @@ export interface Beginning {
   readonly max?: number;
   /** True: the controller hears of Services and Pods too, not only of slices. */
   readonly hears?: boolean;
+  /** True: the nodes never change, so the controller can have a copy of them. */
+  readonly nodesStay?: boolean;
 }
 
 /** A cluster with the controller in it. */
@@ -49,7 +51,7 @@ export class World {
 
   constructor(Part: new (given: Given) => Controller, beginning: Beginning) {
     const { services = [], pods = [], slices = [], nodes = [node('n1')] } = beginning;
-    const { max = 100, hears = false } = beginning;
+    const { max = 100, hears = false, nodesStay = false } = beginning;
     const { cluster, queue } = this;
     for (const each of services) cluster.server.place('services', each);
     for (const each of pods) cluster.server.place('pods', each);
@@ -70,6 +72,7 @@ export class World {
       expectations: this.#watched(),
       services: hears ? all.services : silent(all.services),
       pods: hears ? all.pods : silent(all.pods),
+      nodes: nodesStay ? runBeside(Part, holdNodes, all.nodes.list()) : all.nodes,
     });
   }
 
@@ -149,6 +152,16 @@ export class World {
       satisfied: (key) => expectations.satisfied(key),
     };
   }
+}
+
+/** A cache of these nodes. It runs beside the controller, which asks once for each Pod. */
+function holdNodes(nodes: Stored<Node>[]): Informer<Node> {
+  return {
+    get: (_, name) => nodes.find(({ metadata }) => metadata.name === name),
+    list: () => [...nodes],
+    hasSynced: () => true,
+    addEventHandler: () => {},
+  };
 }
 
 /** An informer that nobody hears of changes from. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { packSlices } from '#exercise/proxy/endpointslice-controller';
 import { copyBack } from '#suite';
-import { empty, endpoints, lettersOf, thin, thinSlice, told } from '../objects.ts';
+import { empty, endpoints, lettersOf, reverseFields, thin, thinSlice, told } from '../objects.ts';
 import { pack } from '../pack.ts';
 
 /** Pods that stay. */
@@ -20,6 +20,8 @@ export function testKeeping(): void {
     it('a slice that is right is not written', () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'cD')], 'cDab');
       expect(told(changes), 'Rule 7: the same Pods, in another order').toEqual([]);
+      const stored = pack([reverseFields(thinSlice('s', 'ab'))], 'ab');
+      expect(told(stored), 'Rule 7: s has its fields in another order').toEqual([]);
     });
 
     it('each Pod keeps its place among the others', () => {

@@ -30,6 +30,14 @@ export function testListing(): void {
       const pods = [pod('a', { ready: 'False' }), pod('a', { leaving: true })];
       expect(areListed(...pods), 'Rule 1: not ready; being deleted').toEqual([true, true]);
     });
+
+    it('a Pod with two addresses, or with that of its node, is listed', () => {
+      const pods = [
+        pod('a', { ips: ['10.1.0.1', 'fd00::1'] }),
+        pod('a', { spec: { hostNetwork: true } }),
+      ];
+      expect(areListed(...pods), 'Rule 1: IPv4 and IPv6; hostNetwork').toEqual([true, true]);
+    });
   });
 
   describe('Conditions', () => {
@@ -88,6 +96,13 @@ export function testListing(): void {
         { ready: true, serving: true, terminating: true },
         none,
       ]);
+    });
+
+    it('a Service without a cluster IP has the same rules', () => {
+      const args = [pod('a', { ready: 'False' }), web({ clusterIP: 'None' }), 'IPv4'] as const;
+      attachCalls(() => ["endpointOf(pod, service, 'IPv4'), which calls conditionsOf"]);
+      const why = 'Rules 3 and 4: the Pod is not ready, and clusterIP is None';
+      expect(endpointOf(...args).conditions, why).toEqual(none);
     });
 
     it('a Pod without a status is not ready', () => {

@@ -43,6 +43,16 @@ export function testPlacing(): void {
       expect(sizes.sort(), 'Rule 8: t has room for one, the other goes into s').toEqual([2, 4]);
     });
 
+    it('Pods that are not ready, or are being deleted, need their room, too', () => {
+      const conditions = { ready: false, serving: true, terminating: true };
+      const leaving = endpoints('cde').map((each) => ({ ...each, conditions }));
+      const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cde')];
+      const { update } = pack(slices, [...endpoints('a'), ...leaving, ...endpoints('fg')]);
+      const sizes = update.map((slice) => `${slice.metadata.name}: ${slice.endpoints.length}`);
+      const why = 'Rule 8: c, d and e are being deleted, and f and g are new. Pods in each slice';
+      expect(sizes.sort(), why).toEqual(['s: 2', 't: 4']);
+    });
+
     it('a slice that is deleted is not filled', () => {
       const changes = pack([thinSlice('s', 'a'), thinSlice('t', 'bc')], 'bCd');
       expect(told(changes), 'Rule 8: only slices in update').toEqual([

@@ -19,6 +19,7 @@ import {
   on8080,
   on9090,
   pod,
+  reverseFields,
   slice,
   targets,
   told,
@@ -84,6 +85,8 @@ export function testReuse(): void {
       const none = { ports: [] };
       const why = 'Rule 12: s is the empty slice already';
       expect(told(plan([], [slice('s', '', none)])), why).toEqual([]);
+      const stored = plan([], [reverseFields(slice('s', '', none))]);
+      expect(told(stored), `${why}, with its fields in another order`).toEqual([]);
       const two = plan([], [slice('s', '', none), slice('t', '', none)]);
       expect(countChanges(two), 'Rules 12 and 13: one stays, one is deleted').toEqual({
         create: [],
@@ -104,7 +107,11 @@ export function testReuse(): void {
 
     it('of 250 Pods one breaks, and one slice of three is written', () => {
       const pods = Array.from({ length: 250 }, (_, i) => pod(`p${i}`));
-      const world = new World(EndpointSliceController, { services: [web()], pods });
+      const world = new World(EndpointSliceController, {
+        services: [web()],
+        pods,
+        nodesStay: true,
+      });
       expect(world.sync(), 'Rule 10: at most 100 in a slice').toHaveLength(3);
       world.cluster.server.place('pods', pod('p7', { ready: 'False' }));
       expect(world.step(), 'Rule 7: the other two are untouched').toHaveLength(1);
