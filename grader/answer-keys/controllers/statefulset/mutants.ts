@@ -336,4 +336,47 @@ export const mutants: Mutant[] = [
       'A new template > a new Pod is made from the newest revision, or from the one that its ordinal keeps (rule 14)',
     ],
   },
+  {
+    name: 'a-name-with-a-dot-has-no-ordinal',
+    find: '/-(\\d+)$/',
+    replace: '/^[\\w-]+-(\\d+)$/',
+    fails: ['Ordinals > only the last part of the name is the ordinal (rule 1)'],
+  },
+  {
+    name: 'gives-up-on-a-pod-whose-deletion-is-late',
+    find: "if (pod.metadata.deletionTimestamp) return 'wait';",
+    replace:
+      "if (pod.metadata.deletionTimestamp) return parseTime(pod.metadata.deletionTimestamp) < now - 60000 ? 'create' : 'wait';",
+    fails: ['One ordinal > a Pod that is being deleted still has its name and its disk (rule 4)'],
+  },
+  {
+    name: 'deletes-a-pod-whose-container-crashes',
+    find: '  return isAvailable(',
+    replace:
+      "  if (pod.status?.containerStatuses?.some((c) => c.state?.terminated || c.state?.waiting?.reason === 'CrashLoopBackOff')) return 'delete';\n  return isAvailable(",
+    fails: ['One ordinal > a Pod that is not ready needs time (rule 6)'],
+  },
+  {
+    name: 'believes-the-status-that-no-pod-is-old',
+    find: '  const updated =',
+    replace:
+      '  if (set.status?.currentRevision === updateRevision) return undefined;\n  const updated =',
+    fails: [
+      'A new template > if you go back to the template before, Pods of the other one are old (rule 12)',
+    ],
+  },
+  {
+    name: 'replaces-in-the-order-of-texts',
+    find: 'updated.reverse()',
+    replace: 'updated.sort().reverse()',
+    fails: ['A new template > ordinals are numbers, so 10 is replaced before 9 (rule 12)'],
+  },
+  {
+    name: 'replaces-without-min-ready-seconds',
+    find: "needOf(set, pod, now) !== 'nothing') return",
+    replace: "needOf({}, pod, now) !== 'nothing') return",
+    fails: [
+      'A new template > Parallel waits until the new Pod has been ready for minReadySeconds (rule 13)',
+    ],
+  },
 ];

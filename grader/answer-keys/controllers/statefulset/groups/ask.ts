@@ -7,10 +7,11 @@ import { tellPlan, tellPod, tellSpec } from '../tell-calls.ts';
 /** What a test says of the StatefulSet. Without `replicas`, it has none in its spec. */
 type Wish = Partial<NonNullable<StatefulSet['spec']>>;
 
-/** What the learner's functions plan for `web` and these Pods. `late`: the status does not know the newest revision. */
-export function askPlan({ replicas, ...more }: Wish, pods: Pods, status?: 'late'): Plan {
+/** What the learner's functions plan for `web` and these Pods. `late`: the status does not know the newest revision. `back`: the newest revision is also the current one. */
+export function askPlan({ replicas, ...more }: Wish, pods: Pods, status?: 'late' | 'back'): Plan {
   const [set, list] = [web(replicas, more), listPods(pods)];
-  if (status) set.status!.updateRevision = revisions.old;
+  if (status === 'late') set.status!.updateRevision = revisions.old;
+  if (status === 'back') set.status!.currentRevision = revisions.new;
   let plan: Plan | undefined;
   attachCalls(() => [tellPlan(set, list, revisions.new, plan)]);
   plan = planPods(set, list, revisions.new, now);

@@ -35,6 +35,17 @@ export function testNewTemplate(): void {
       expect(askPlan(set, { ...pods, 2: 'ready' })).toEqual(remove(1));
     });
 
+    it('ordinals are numbers, so 10 is replaced before 9 (rule 12)', () => {
+      const set = { replicas: 2, ordinals: { start: 9 } };
+      expect(askPlan(set, { 9: 'old ready', 10: 'old ready' })).toEqual(remove(10));
+    });
+
+    it('Parallel waits until the new Pod has been ready for minReadySeconds (rule 13)', () => {
+      const set = { replicas: 2, minReadySeconds: 7200, ...parallel };
+      const plan = askPlan(set, { 0: 'old ready', 1: 'ready' });
+      expect(plan, 'web-1 has been ready for 3600 seconds').toEqual(wait);
+    });
+
     it('an old Pod does not have to be ready to be replaced (rule 12)', () => {
       const pods = { 0: 'ready', 1: 'old starting' } as const;
       expect(askPlan({ replicas: 2, ...parallel }, pods)).toEqual(remove(1));
@@ -62,6 +73,11 @@ export function testNewTemplate(): void {
 
     it('the status can be late, but updateRevision is not (rule 12)', () => {
       expect(askPlan({ replicas: 1 }, { 0: 'old ready' }, 'late')).toEqual(remove(0));
+    });
+
+    it('if you go back to the template before, Pods of the other one are old (rule 12)', () => {
+      const plan = askPlan({ replicas: 2 }, { 0: 'ready', 1: 'old ready' }, 'back');
+      expect(plan, 'web.status.currentRevision is the same as updateRevision').toEqual(remove(1));
     });
 
     it('a new Pod is made from updateRevision, even if the status is late (rule 14)', () => {

@@ -1,7 +1,8 @@
+import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ordinalOf, wantedOrdinals } from '#exercise/controllers/statefulset';
 import { attachCalls, callAll } from '#suite';
-import { type PodState, pod, web } from '../objects.ts';
+import { now, type PodState, pod, web } from '../objects.ts';
 import { askNeeds } from './ask.ts';
 
 function ordinals(...names: string[]): unknown[] {
@@ -22,19 +23,20 @@ export function testOrdinals(): void {
     });
 
     it('only the last part of the name is the ordinal (rule 1)', () => {
-      expect(ordinals('my-web-3', 'web-2-5')).toEqual([3, 5]);
+      expect(ordinals('my-web-3', 'web-2-5', 'db.v2-4')).toEqual([3, 5, 4]);
     });
 
     it('a name without a number at its end has none (rule 1)', () => {
-      expect(ordinals('web', 'web-a', '1-bar', 'web-1a', 'web7')).toEqual([-1, -1, -1, -1, -1]);
-      expect(ordinals('12'), 'There is no - in the name').toEqual([-1]);
-      expect(ordinals('web-1e3'), 'There is a letter after the -').toEqual([-1]);
+      const names = ['web', 'web-a', '1-bar', 'web-1a', 'web7', '12', 'web-1e3'];
+      expect(ordinals(...names)).toEqual(names.map(() => -1));
     });
 
     it('replicas says how many ordinals are wanted (rule 2)', () => {
-      expect(wantedOrdinals(web(3))).toEqual([0, 1, 2]);
-      expect(wantedOrdinals(web(0))).toEqual([]);
-      expect(wantedOrdinals(web(undefined)), 'replicas is absent').toEqual([0]);
+      const steps = [3, 0, undefined].map((each) => ({ on: wantedOrdinals, args: [web(each)] }));
+      const wanted = callAll(steps);
+      expect(wanted[0], 'replicas is 3').toEqual([0, 1, 2]);
+      expect(wanted[1], 'replicas is 0').toEqual([]);
+      expect(wanted[2], 'replicas is absent').toEqual([0]);
     });
 
     it('the first ordinal can be another one than 0 (rule 2)', () => {
@@ -55,6 +57,9 @@ export function testOneOrdinal(): void {
 
     it('a Pod that is being deleted still has its name and its disk (rule 4)', () => {
       expect(needs('ending')).toEqual(['wait']);
+      const stuck = pod('web-1', 'ending');
+      Object.assign(stuck.metadata, { deletionTimestamp: formatTime(now - 24 * 3_600_000) });
+      expect(askNeeds({}, stuck), 'Its deletionTimestamp was a day ago').toEqual(['wait']);
     });
 
     it('a Pod that has ended must go first, however it has ended (rule 5)', () => {
@@ -74,8 +79,17 @@ export function testOneOrdinal(): void {
     });
 
     it('a Pod that is not ready needs time (rule 6)', () => {
-      expect(needs('pending', 'starting')).toEqual(['wait', 'wait']);
-      expect(needs('unknown'), 'The phase is Unknown').toEqual(['wait']);
+      expect(needs('pending', 'starting', 'unknown')).toEqual(['wait', 'wait', 'wait']);
+      const crashing = pod('web-1', 'starting');
+      crashing.status!.containerStatuses = [
+        { waiting: { reason: 'CrashLoopBackOff' } },
+        { terminated: { exitCode: 1 } },
+      ].map((state, i) => {
+        return { name: `c${i}`, image: 'web', imageID: '', ready: false, restartCount: 7, state };
+      });
+      expect(askNeeds({}, crashing), 'Its containers crash, but its phase is Running').toEqual([
+        'wait',
+      ]);
       const { status: _, ...unseen } = pod('web-1');
       expect(askNeeds({}, unseen), 'It is so new that it has no status').toEqual(['wait']);
     });
