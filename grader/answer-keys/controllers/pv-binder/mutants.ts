@@ -415,4 +415,51 @@ export const mutants: Mutant[] = [
       "if (!claimRef?.uid && volume.status?.phase === 'Bound') return;\n    if (!claimRef?.uid) this.#control.setPhase(volume, 'Available');",
     fails: ['Deleted claims > the phase that a volume had before does not matter (rules 14 to 16)'],
   },
+  {
+    name: 'sorts-the-modes-of-the-claim',
+    find: 'modesOf(claim).every(',
+    replace: '(modesOf(claim) as string[]).sort().every(',
+    fails: ['Two writes > all else in both objects stays as it is (rule 13)'],
+  },
+  {
+    name: 'only-an-available-volume-is-free',
+    find: 'isFreeFor(volume, claim))',
+    replace: "isFreeFor(volume, claim) && (volume.status?.phase ?? 'Available') === 'Available')",
+    fails: [
+      'The best fit > a volume without a claimRef is free, whatever its status says (rule 4)',
+    ],
+  },
+  {
+    name: 'a-volume-without-labels-matches-no-selector',
+    find: 'matchesLabelSelector(selector, metadata.labels)',
+    replace: '(!!metadata.labels && matchesLabelSelector(selector, metadata.labels))',
+    fails: ['The best fit > a selector can also ask with expressions (rule 5)'],
+  },
+  {
+    name: 'looks-only-at-the-first-reserved-volume',
+    find: 'able.find((volume) => isReservedFor(volume, claim));',
+    replace:
+      '[volumes.find((volume) => isReservedFor(volume, claim))].find((x) => able.includes(x!));',
+    fails: ['Reserved volumes > a reserved volume that is too small does not count (rule 8)'],
+  },
+  {
+    name: 'keeps-only-a-part-of-the-metadata-of-the-volume',
+    find: '{ ...volume, spec: reserved }',
+    replace:
+      '{ ...volume, metadata: { name: volume.metadata.name, uid: volume.metadata.uid, resourceVersion: volume.metadata.resourceVersion, labels: volume.metadata.labels }, spec: reserved }',
+    fails: ['Two writes > all else in both objects stays as it is (rule 13)'],
+  },
+  {
+    name: 'the-claim-loses-its-finalizers-and-owners',
+    find: '{ ...claim, spec: named }',
+    replace:
+      '{ ...claim, metadata: { ...claim.metadata, finalizers: undefined, ownerReferences: undefined }, spec: named }',
+    fails: ['Two writes > all else in both objects stays as it is (rule 13)'],
+  },
+  {
+    name: 'every-policy-but-retain-deletes',
+    find: "policy === 'Delete'",
+    replace: "policy && policy !== 'Retain'",
+    fails: ['Deleted claims > only with the policy Delete, it is deleted (rule 16)'],
+  },
 ];

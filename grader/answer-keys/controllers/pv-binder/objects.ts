@@ -35,7 +35,7 @@ export interface VolumeFacts extends Facts {
   /** Whom it is reserved for. */
   readonly claim?: { readonly name?: string; readonly namespace?: string; readonly uid?: string };
   readonly phase?: string;
-  readonly policy?: 'Retain' | 'Delete';
+  readonly policy?: 'Retain' | 'Delete' | 'Recycle';
 }
 
 /** A volume that people made. */

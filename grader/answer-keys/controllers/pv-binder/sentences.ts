@@ -10,6 +10,7 @@ export function describeVolume({ metadata, spec = {}, status }: PersistentVolume
     volumeMode,
     storageClassName && `class ${storageClassName}`,
     metadata?.labels && `labels ${inWords(metadata.labels)}`,
+    spec.persistentVolumeReclaimPolicy && `policy ${spec.persistentVolumeReclaimPolicy}`,
     claimRef && `for ${claimRef.namespace ?? '(no namespace)'}/${claimRef.name}${uid}`,
     status?.phase,
   ]);

@@ -38,8 +38,14 @@ export function testBestFit(): void {
         volume('promised', '5Gi', { claim: { name: 'other' }, phase: 'Available' }),
         volume('free', '9Gi', { phase: 'Available' }),
       ];
-      expect(find(data, volumes)).toBe('free');
-      expect(find(data, volumes.slice(0, 3))).toBe('none');
+      expect(findAll([data, volumes], [data, volumes.slice(0, 3)])).toEqual(['free', 'none']);
+    });
+
+    it('a volume without a claimRef is free, whatever its status says (rule 4)', () => {
+      const searches = ['Pending', 'Released'].map(
+        (phase) => [data, [volume('disk', '5Gi', { phase })]] as const,
+      );
+      expect(findAll(...searches)).toEqual(['disk', 'disk']);
     });
 
     it('the class must be the same (rule 5)', () => {
@@ -88,6 +94,10 @@ export function testBestFit(): void {
         volume('east', '5Gi', { labels: { zone: 'east' } }),
       ];
       expect(find(picky, volumes)).toBe('east');
+      const notWest = { matchExpressions: [{ key: 'zone', operator: 'NotIn', values: ['west'] }] };
+      const other = { ...data, spec: { ...data.spec, selector: notWest } };
+      const bare = volume('bare', '4Gi');
+      expect(find(other, [...volumes, bare]), 'A volume without labels can match').toBe('bare');
     });
 
     it('fewer access modes come before a smaller size (rule 6)', () => {

@@ -16,10 +16,15 @@ export function testDeletedClaims(): void {
         volume('keep', '5Gi', { policy: 'Retain', claim: ofData }),
         volume('temp', '5Gi', { policy: 'Delete', claim: ofData }),
         volume('plain', '5Gi', { claim: ofData }),
+        volume('aged', '5Gi', { policy: 'Recycle', claim: ofData }),
       ];
       const w = world({ volumes });
       expect(w.sync()).toBe('done');
-      expect(w.volumes()).toEqual({ keep: 'Released for data', plain: 'Released for data' });
+      expect(w.volumes()).toEqual({
+        keep: 'Released for data',
+        plain: 'Released for data',
+        aged: 'Released for data',
+      });
     });
 
     it('if the apiserver refuses to delete it, sync throws this (rule 16)', () => {
@@ -120,7 +125,7 @@ export function testDeletedClaims(): void {
       const volumes = [volume('disk', '5Gi', { policy: 'Retain' }), volume('spare', '9Gi')];
       const w = world({ volumes });
       const removeData = () => w.server.delete('persistentvolumeclaims', 'default', 'data');
-      w.rest();
+      w.sync();
       expect(w.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
       w.meanwhile('Somebody creates the claim data.', () => {
         w.server.create('persistentvolumeclaims', data);

@@ -69,6 +69,8 @@ export function testReserved(): void {
     it('a reserved volume that is too small does not count (rule 8)', () => {
       const volumes = [volume('tiny', '1Gi', { claim: ofData }), volume('free', '5Gi')];
       expect(findAll([data, volumes], [data, volumes.slice(0, 1)])).toEqual(['free', 'none']);
+      const second = volume('second', '9Gi', { claim: { name: 'data' } });
+      expect(find(data, [...volumes, second]), 'Two volumes are reserved').toBe('second');
     });
 
     it('a claim that names a volume takes no other one (rule 9)', () => {

@@ -29,16 +29,24 @@ export function testTwoWrites(): void {
 
     it('all else in both objects stays as it is (rule 13)', () => {
       const labels = { zone: 'east' };
-      const disk = volume('disk', '5Gi', { labels, policy: 'Retain' });
-      const picky = claim('data', '3Gi', { selector: labels });
+      const modes = ['RWO', 'ROX'] as const;
+      const disk = volume('disk', '5Gi', { labels, modes, policy: 'Retain' });
+      const picky = claim('data', '3Gi', { selector: labels, modes });
+      const more = {
+        labels,
+        annotations: { team: 'shop' },
+        finalizers: ['example.com/backup'],
+        ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'n1', uid: 'uid-n1' }],
+      };
+      for (const { metadata } of [disk, picky]) Object.assign(metadata, more);
       const w = world({ volumes: [disk], claims: [picky] });
       w.sync();
       const bound = w.server.get('persistentvolumes', '', 'disk');
-      expect(bound.metadata.labels).toEqual(labels);
-      expect(bound.spec).toMatchObject(disk.spec ?? {});
-      expect(w.server.get('persistentvolumeclaims', 'default', 'data').spec).toMatchObject({
-        ...picky.spec,
-      });
+      const served = w.server.get('persistentvolumeclaims', 'default', 'data');
+      expect(bound.metadata, 'The metadata of the volume').toMatchObject(more);
+      expect(bound.spec, 'The spec of the volume').toMatchObject({ ...disk.spec });
+      expect(served.metadata, 'The metadata of the claim').toMatchObject(more);
+      expect(served.spec, 'The spec of the claim').toMatchObject({ ...picky.spec });
     });
 
     it('a volume that was reserved by name gets the uid, too (rule 11)', () => {
