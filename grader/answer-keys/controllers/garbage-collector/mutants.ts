@@ -357,4 +357,79 @@ export const mutants: Mutant[] = [
     replace: 'isWaiting(dependents[0]!)',
     fails: ['Foreground > one dependent that waits is enough for a cycle (rule 12)'],
   },
+  {
+    name: 'looks-only-at-the-last-finalizer',
+    find: "metadata?.finalizers?.includes('foregroundDeletion')",
+    replace: "metadata?.finalizers?.at(-1) === 'foregroundDeletion'",
+    fails: ['Owners > it needs both the deletionTimestamp and the finalizer (rule 1)'],
+  },
+  {
+    name: 'a-deleted-owner-without-finalizers-is-gone',
+    find: '  return isWaiting(found) ?',
+    replace:
+      "  if (found.metadata?.deletionTimestamp && !found.metadata.finalizers?.length) return 'absent';\n  return isWaiting(found) ?",
+    fails: ['Owners > an owner that is being deleted waits, or it is still solid (rule 3)'],
+  },
+  {
+    name: 'compares-the-api-version-of-the-owner',
+    find: 'found?.metadata?.uid !== reference.uid',
+    replace:
+      'found?.metadata?.uid !== reference.uid || (found.apiVersion && found.apiVersion !== reference.apiVersion)',
+    fails: [
+      'Owners > the uid decides, even if the reference names an older API version (rules 2 and 3)',
+    ],
+  },
+  {
+    name: 'deletes-what-has-lost-its-controller',
+    find: '    const states =',
+    replace:
+      "    const boss = references.find((r) => r.controller);\n    if (boss && ownerState(boss, this.#objects.findOwner(boss, object)) === 'absent') return void this.#objects.delete(object);\n    const states =",
+    fails: ['Absent owners > a controller is an owner like any other (rule 8)'],
+  },
+  {
+    name: 'a-solid-controller-ends-the-look',
+    find: '    const states =',
+    replace:
+      "    const boss = references.find((r) => r.controller);\n    if (boss && ownerState(boss, this.#objects.findOwner(boss, object)) === 'solid') return;\n    const states =",
+    fails: ['Absent owners > a controller is an owner like any other (rule 8)'],
+  },
+  {
+    name: 'a-solid-owner-is-no-controller-any-more',
+    find: 'setOwners(object, solid)',
+    replace: 'setOwners(object, solid.map(({controller, ...r}) => r))',
+    fails: ['Absent owners > a controller is an owner like any other (rule 8)'],
+  },
+  {
+    name: 'a-controller-is-always-blocked',
+    find: 'each.uid === uid && each.blockOwnerDeletion',
+    replace: 'each.uid === uid && (each.blockOwnerDeletion ?? each.controller)',
+    fails: ['Foreground > it does not wait for a dependent that does not block it (rule 10)'],
+  },
+  {
+    name: 'a-deleted-dependent-keeps-its-owner',
+    find: '      const others =',
+    replace: '      if (dependent.metadata.deletionTimestamp) continue;\n      const others =',
+    fails: ['Orphans > a dependent that is being deleted forgets its owner, too (rule 13)'],
+  },
+  {
+    name: 'an-orphan-forgets-which-owner-controls-it',
+    find: 'setOwners(dependent, others)',
+    replace: 'setOwners(dependent, others.map(({controller, ...r}) => r))',
+    fails: ['Orphans > their other owners stay, even if they are gone (rule 13)'],
+  },
+  {
+    name: 'a-conflict-of-an-orphan-is-swallowed',
+    find: 'this.#objects.setOwners(dependent, others);',
+    replace:
+      'try { this.#objects.setOwners(dependent, others); } catch (e: any) { if (e.code !== 409) throw e; }',
+    fails: ['Orphans > if a dependent cannot forget its owner, the owner stays (rule 14)'],
+  },
+  {
+    name: 'only-a-controller-can-be-blocked',
+    find: 'each.uid === uid && each.blockOwnerDeletion',
+    replace: 'each.uid === uid && each.blockOwnerDeletion && each.controller !== false',
+    fails: [
+      'Foreground > an owner waits for a dependent that blocks it, and then it goes (rule 10)',
+    ],
+  },
 ];

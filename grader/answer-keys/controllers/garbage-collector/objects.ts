@@ -2,7 +2,7 @@ import type { ConfigMap, OwnerReference } from 'course/kit';
 
 /** What matters of an object. */
 export interface Facts {
-  /** Its owners: `a`, `secret/a`, `a#2` for the second object with this name, or `!a` if it blocks the deletion of this owner. */
+  /** Its owners: `a`, `secret/a`, `a#2` for the second object with this name, `!a` if it blocks the deletion of this owner, `^a` for its controller. */
   readonly owners?: readonly string[];
   readonly isDeleted?: boolean;
   readonly finalizers?: readonly string[];
@@ -22,23 +22,30 @@ export function dependents(
   return Object.fromEntries(names.map((name) => [name, { owners }]));
 }
 
-/** A reference to the object `a`: from `a`, or from `!a` one that blocks its deletion. `secret/a` is a Secret. */
+/** A reference to the object `a`: from `a`, or from `!a` one that blocks its deletion, from `^a` one to a controller. `secret/a` is a Secret. */
 export function refer(text: string): OwnerReference {
-  const path = text.replace('!', '');
+  const path = text.replace(/[!^]/g, '');
   const kind = path.startsWith('secret/') ? 'Secret' : 'ConfigMap';
   const name = nameOf(path.replace('secret/', ''));
-  const reference = { apiVersion: 'v1', kind, name, uid: `u-${path}` };
-  return text.startsWith('!') ? { ...reference, blockOwnerDeletion: true } : reference;
+  return {
+    apiVersion: 'v1',
+    kind,
+    name,
+    uid: `u-${path}`,
+    ...(text.includes('!') && { blockOwnerDeletion: true }),
+    ...(text !== path && { controller: text.includes('^') }),
+  };
 }
 
 /** Undoes `refer`. */
-export function recall({ uid, blockOwnerDeletion }: OwnerReference): string {
-  return `${blockOwnerDeletion ? '!' : ''}${uid.replace('u-', '')}`;
+export function recall({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
+  return `${blockOwnerDeletion ? '!' : ''}${controller ? '^' : ''}${uid.replace('u-', '')}`;
 }
 
-/** As a learner reads it: `a`, or `a [blocked]`. */
-export function tellReference({ uid, blockOwnerDeletion }: OwnerReference): string {
-  return `${uid.replace('u-', '')}${blockOwnerDeletion ? ' [blocked]' : ''}`;
+/** As a learner reads it: `a`, `a [blocked]`, `a [controller]`. */
+export function tellReference({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
+  const marks = `${blockOwnerDeletion ? ' [blocked]' : ''}${controller ? ' [controller]' : ''}`;
+  return `${uid.replace('u-', '')}${marks}`;
 }
 
 /** `a` of `a#2`, the second object with this name. */

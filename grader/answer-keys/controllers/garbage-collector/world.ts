@@ -7,7 +7,8 @@ import {
   type OwnerReference,
   type ResourceName,
 } from 'course/kit';
-import { attachCalls, FakeCluster, type Write } from '#suite';
+import { attachCalls, attachTrace, FakeCluster, type Write } from '#suite';
+import { Link } from './link.ts';
 import { type Facts, makeObject, nameOf, recall, tellObject, tellReference } from './objects.ts';
 
 type Make = new (parts: ClusterObjectsParts) => Controller;
@@ -23,6 +24,7 @@ export class World {
   readonly cluster = new FakeCluster();
   readonly #queue = this.cluster.queue();
   readonly #controller: Controller;
+  readonly #link: Link;
   /** What a failure tells: how it began, and what happened since. */
   readonly #told: string[] = [];
 
@@ -33,12 +35,15 @@ export class World {
     resources: readonly ResourceName[] = ['configmaps'],
   ) {
     attachCalls(() => this.#told);
+    attachTrace(() => this.#told);
     const { client } = this.cluster;
     for (const [name, facts] of Object.entries(objects)) this.put(name, facts);
+    const link = new Link(make, this.#queue);
+    this.#link = link;
     const open = (name: ResourceName) =>
-      [name, this.cluster.informer(name) as unknown as Informer] as const;
+      [name, link.holdNews(this.cluster.informer(name) as unknown as Informer)] as const;
     const informers = Object.fromEntries(resources.map(open));
-    this.#controller = new make({ client, queue: this.#queue, informers });
+    this.#controller = new make({ client, queue: link.queue, informers });
   }
 
   /** The object is new, or has changed. */
@@ -70,7 +75,7 @@ export class World {
   look(name: string, news: 'arrive' | 'are late' = 'arrive'): string[] {
     if (news === 'arrive') this.cluster.deliver();
     this.#told.push(`sync("u-${name}")`);
-    this.#controller.sync(`u-${name}`);
+    this.#link.sync(this.#controller, `u-${name}`);
     return this.#takeWrites();
   }
 
@@ -100,8 +105,15 @@ export class World {
 
   /** The controller works until there is nothing left to do. Gives what it wrote. */
   settle(): string[] {
-    const worker = { controller: this.#controller, queue: this.#queue };
-    this.cluster.run(60_000, worker);
+    const sync = (uid: string) => {
+      try {
+        return this.#link.sync(this.#controller, uid);
+      } finally {
+        this.#tellNews();
+      }
+    };
+    this.#tellNews();
+    this.cluster.run(60_000, { controller: { sync }, queue: this.#queue });
     this.#told.push('sync, until the queue is empty');
     return this.#takeWrites();
   }
@@ -114,6 +126,11 @@ export class World {
       const isDeleted = Boolean(deletionTimestamp);
       return tellObject(uid.replace('u-', ''), { owners, finalizers, isDeleted });
     });
+  }
+
+  #tellNews(): void {
+    this.cluster.deliver();
+    this.#link.tellNews();
   }
 
   #takeWrites(): string[] {

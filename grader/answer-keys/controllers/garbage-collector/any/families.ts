@@ -37,9 +37,10 @@ export const anyFamily: fc.Arbitrary<Family> = fc.record({
 export function playFamily(make: Make, { owners, isBlocking, events }: Family): string[][] {
   const names = owners.map((_, i) => `w${i}`);
   const refer = (number: number) => `${isBlocking ? '!' : ''}${number < 0 ? 'gone' : `w${number}`}`;
+  const putControllerFirst = (owner: string, i: number) => (i === 0 ? `^${owner}` : owner);
   const facts = owners.map((all, i) => [
     `w${i}`,
-    { owners: [...new Set(all.map((before) => refer(i - before)))] },
+    { owners: [...new Set(all.map((before) => refer(i - before)))].map(putControllerFirst) },
   ]);
   const world = new World(make, Object.fromEntries(facts));
   world.settle();

@@ -28,6 +28,14 @@ export function testAbsentOwners(): void {
     expect(w.look('pod'), 'at the second look').toEqual([]);
   });
 
+  it('a controller is an owner like any other (rule 8)', () => {
+    const w = world({ b: {}, x: { owners: ['!^a', 'b'] }, y: { owners: ['a', '!^b'] } });
+    expect(w.look('x'), 'its controller is gone, but b is there').toEqual(['owners of x: b']);
+    expect(w.look('y'), 'its controller is there, but a is gone').toEqual([
+      'owners of y: b [blocked] [controller]',
+    ]);
+  });
+
   it('if all owners are gone, the object is deleted, however many it had (rule 9)', () => {
     const w = world({ pod: { owners: ['a', '!b', 'c'] } });
     expect(w.look('pod')).toEqual(['delete pod']);

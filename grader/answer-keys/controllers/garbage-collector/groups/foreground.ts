@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dependents, makeObject, refer, waiting } from '../objects.ts';
+import { dependents, refer, waiting } from '../objects.ts';
 import { broken } from '../world.ts';
 import { world } from './graded-world.ts';
 
@@ -14,7 +14,7 @@ export function testForeground(): void {
   });
 
   it('it does not wait for a dependent that does not block it (rule 10)', () => {
-    const w = world({ set: waiting, pod: { owners: ['set'] }, x: { owners: ['!other'] } });
+    const w = world({ set: waiting, pod: { owners: ['^set'] }, x: { owners: ['!other'] } });
     expect(w.look('set')).toEqual(['finalizers of set: none']);
   });
 
@@ -93,16 +93,10 @@ export function testForeground(): void {
   });
 
   it('a reference that does not block any more keeps its other fields (rule 12)', () => {
-    const w = world({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!a'] } });
-    const ownerReferences = [{ ...refer('!a'), controller: true }];
-    w.cluster.server.place('configmaps', {
-      metadata: { ...makeObject('b').metadata, ownerReferences },
-    });
+    const w = world({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!^a'] } });
     w.look('b');
     const { metadata } = w.cluster.server.get('configmaps', 'default', 'b');
-    expect(metadata.ownerReferences, 'a is the controller of b').toMatchObject([
-      { ...refer('a'), controller: true },
-    ]);
+    expect(metadata.ownerReferences, 'a is the controller of b').toMatchObject([refer('^a')]);
   });
 
   it('if no owner waits, a cycle does not matter (rules 9 and 12)', () => {

@@ -5,7 +5,7 @@ import { GarbageCollector } from '#exercise/controllers/garbage-collector';
 import * as reference from '#reference/controllers/garbage-collector';
 import { anyFamily, playFamily } from '../any/families.ts';
 import { dependents, orphaning } from '../objects.ts';
-import { broken } from '../world.ts';
+import { broken, conflict } from '../world.ts';
 import { world } from './graded-world.ts';
 
 /** Owners that leave their dependents behind. */
@@ -19,8 +19,16 @@ export function testOrphans(): void {
   });
 
   it('their other owners stay, even if they are gone (rule 13)', () => {
-    const w = world({ a: orphaning, x: { owners: ['!b', '!a', 'c'] } });
-    expect(w.look('a')).toEqual(['owners of x: b [blocked], c', 'finalizers of a: none']);
+    const w = world({ a: orphaning, x: { owners: ['!^b', '!a', 'c'] } });
+    expect(w.look('a')).toEqual([
+      'owners of x: b [blocked] [controller], c',
+      'finalizers of a: none',
+    ]);
+  });
+
+  it('a dependent that is being deleted forgets its owner, too (rule 13)', () => {
+    const w = world({ a: orphaning, x: { owners: ['!^a'], isDeleted: true, finalizers: ['x/y'] } });
+    expect(w.look('a')).toEqual(['owners of x: none', 'finalizers of a: none']);
   });
 
   it('another owner can have the same name (rule 13)', () => {
@@ -47,11 +55,16 @@ export function testOrphans(): void {
   });
 
   it('if a dependent cannot forget its owner, the owner stays (rule 14)', () => {
-    const w = world({ a: orphaning, x: { owners: ['a'] } });
-    w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: broken });
-    expect(w.refuses('a'), 'the apiserver refuses the change of x').toBe(true);
-    expect(w.left()).toEqual(['a (being deleted; finalizers: orphan)', 'x (owners: a)']);
-    expect(w.look('a'), 'the second time').toEqual(['owners of x: none', 'finalizers of a: none']);
+    for (const error of [broken, conflict]) {
+      const w = world({ a: orphaning, x: { owners: ['a'] } });
+      w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error });
+      expect(w.refuses('a'), 'the apiserver refuses the change of x').toBe(true);
+      expect(w.left()).toEqual(['a (being deleted; finalizers: orphan)', 'x (owners: a)']);
+      expect(w.look('a'), 'the second time').toEqual([
+        'owners of x: none',
+        'finalizers of a: none',
+      ]);
+    }
   });
 
   it('as long as an object has not lost a reference, the cache has it, too (rules 7 and 13)', () => {

@@ -29,6 +29,8 @@ export function testOwners(): void {
       }),
       'only the finalizer, only the timestamp, with the finalizer orphan, with two finalizers',
     ).toEqual([false, false, false, true]);
+    const first = { isDeleted: true, finalizers: [...finalizers, 'x/y'] };
+    expect(waits(first), 'foregroundDeletion is the first of two finalizers').toEqual([true]);
     const names = ['foregroundDeletion2', 'x/foregroundDeletion'].map((finalizer) => ({
       isDeleted: true,
       finalizers: [finalizer],
@@ -56,12 +58,23 @@ export function testOwners(): void {
   });
 
   it('an owner that is being deleted waits, or it is still solid (rule 3)', () => {
-    const found = [waiting, orphaning, { isDeleted: true, finalizers: ['x/y'] }];
+    const found = [
+      waiting,
+      orphaning,
+      { isDeleted: true, finalizers: ['x/y'] },
+      { isDeleted: true },
+    ];
     const calls = found.map((facts) => [refer('a'), makeObject('a', facts)] as const);
     expect(
       answers(batch(ownerState, calls)),
-      'with the finalizer foregroundDeletion, orphan, x/y',
-    ).toEqual(['waiting', 'solid', 'solid']);
+      'with the finalizer foregroundDeletion, orphan, x/y, and without one',
+    ).toEqual(['waiting', 'solid', 'solid', 'solid']);
+  });
+
+  it('the uid decides, even if the reference names an older API version (rules 2 and 3)', () => {
+    const reference = { ...refer('a'), apiVersion: 'apps/v1beta2', kind: 'Deployment' };
+    const found = { apiVersion: 'apps/v1', kind: 'Deployment', ...makeObject('a') };
+    expect(ownerState(reference, found)).toBe('solid');
   });
 
   it('the objects that it gets are not changed', () => {
