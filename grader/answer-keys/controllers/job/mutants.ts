@@ -377,4 +377,10 @@ ${removal}
       'const { active, ready, terminating } = job.status ?? status;\n    this.#control.writeStatus(job, { ...status, active, ready, terminating } as JobStatus);',
     fails: ['Notes first > the status is written even if no Pod has ended'],
   },
+  {
+    name: 'takes-any-finalizer-for-that-of-the-job',
+    find: 'pods.filter(hasJobFinalizer)',
+    replace: 'pods.filter((p) => p.metadata.finalizers?.length)',
+    fails: ['Counting once > only the finalizer of the Job counts'],
+  },
 ];

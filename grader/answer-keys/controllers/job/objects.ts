@@ -21,6 +21,8 @@ export interface PodFacts {
   readonly phase?: string;
   /** Whether it still has the finalizer. */
   readonly held?: boolean;
+  /** Whether another program has a finalizer on it. */
+  readonly foreign?: boolean;
   readonly deleted?: boolean;
   readonly ready?: boolean;
   /** When its container ended, in seconds after the start. */
@@ -29,9 +31,10 @@ export interface PodFacts {
 
 /** A Pod of the Job `sum`. Its uid is its name. */
 export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
-  const { phase = 'Running', held = true, deleted, ready, endedAt } = facts;
+  const { phase = 'Running', held = true, foreign, deleted, ready, endedAt } = facts;
   const finishedAt = endedAt === undefined ? undefined : formatTime(start + endedAt * 1000);
   const state = finishedAt ? { terminated: { exitCode: 0, finishedAt } } : {};
+  const finalizers = [...(foreign ? ['example.com/logs'] : []), ...(held ? [finalizer] : [])];
   const owner = { apiVersion: 'batch/v1', kind: 'Job', name: 'sum', uid: 'u-sum' };
   return {
     metadata: {
@@ -40,7 +43,7 @@ export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
       namespace: 'default',
       resourceVersion: '1',
       creationTimestamp: formatTime(start - 3_600_000),
-      ...(held && { finalizers: [finalizer] }),
+      ...(finalizers.length > 0 && { finalizers }),
       ...(deleted && { deletionTimestamp: formatTime(start), deletionGracePeriodSeconds: 30 }),
       ownerReferences: [{ ...owner, controller: true }],
     },

@@ -9,8 +9,9 @@ import {
   keyOf,
   type Pod,
   type Stored,
+  type SyncResult,
 } from 'course/kit';
-import { attachCalls, FakeCluster, type Write } from '#suite';
+import { attachCalls, attachTrace, FakeCluster, runBeside, type Write } from '#suite';
 import { SyncLog } from './sync-log.ts';
 
 interface Given {
@@ -20,6 +21,16 @@ interface Given {
 }
 
 export type MakeController = new (given: Given) => Controller;
+
+/** A clock that runs beside the controller and is set with each sync, because each call to the suite costs time. */
+function makeClock(first: number) {
+  let time = first;
+  const syncAt = (ms: number, controller: Controller, key: string): SyncResult => {
+    time = ms;
+    return controller.sync(key);
+  };
+  return [{ now: () => time }, syncAt] as const;
+}
 
 /** A cluster with the controller and the Job `sum`. */
 export class World {
@@ -38,12 +49,14 @@ export class World {
     this.#controller = this.#start();
     this.#wake();
     attachCalls(() => this.#log.texts());
+    attachTrace(() => this.#log.texts().flatMap((text) => text.split('\n')));
   }
 
   #start(): Controller {
     const { client, clock, events } = this.cluster;
-    const controller = new this.#make({ client, clock, events });
-    return { sync: (key) => this.#note(() => controller.sync(key)) };
+    const [near, syncAt] = runBeside(this.#make, makeClock, clock.now());
+    const controller = new this.#make({ client, clock: near, events });
+    return { sync: (key) => this.#note(() => syncAt(clock.now(), controller, key)) };
   }
 
   #note<Result>(sync: () => Result): Result {

@@ -44,6 +44,7 @@ const anyPod = fc.record({
   note: fc.constantFrom('none', 'succeeded', 'failed'),
   isThere: fc.boolean(),
   held: fc.boolean(),
+  foreign: fc.boolean(),
   phase: fc.constantFrom('Running', 'Succeeded', 'Failed'),
   deleted: fc.boolean(),
 });

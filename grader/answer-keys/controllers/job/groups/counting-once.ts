@@ -1,4 +1,4 @@
-import type { Pod, Stored } from 'course/kit';
+import { hasJobFinalizer, type Pod, type Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { countPods, type PodCounts } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
@@ -45,6 +45,15 @@ export function testCountingOnce(): void {
   it('a Pod that was counted is not counted again while it is still there', () => {
     const pods = [pod('a', { ...succeeded, ...free }), pod('b', { ...failed, ...free })];
     expect(look(counts(1, 1), pods), 'rule 11: no finalizer, and in no list').toEqual(counts(1, 1));
+  });
+
+  it('only the finalizer of the Job counts', () => {
+    const foreign = { ...succeeded, foreign: true };
+    const pods = [pod('a', { ...foreign, ...free }), pod('b', foreign)];
+    expect(
+      look(counts(0, 0, ['a']), pods),
+      'rules 10 and 11: a has only the finalizer of another program, and b has both',
+    ).toEqual(counts(1, 0, ['b']));
   });
 
   it('a Pod that is deleted before it succeeds has failed', () => {
@@ -131,8 +140,12 @@ function tellCall(before: PodCounts, pods: readonly Stored<Pod>[]): string {
   return [call, ...pods.map(tell)].join('\n  ');
 }
 
-function tell({ metadata, status }: Pod): string {
-  const finalizer = metadata?.finalizers ? 'with its finalizer' : 'without a finalizer';
+function tell(pod: Pod): string {
+  const { metadata, status } = pod;
+  const count = metadata?.finalizers?.length ?? 0;
+  const finalizer = hasJobFinalizer(pod)
+    ? ['with its finalizer', 'with its finalizer and another one'][count - 1]
+    : ['without a finalizer', 'with only another finalizer'][count];
   const deleted = metadata?.deletionTimestamp ? ', is being deleted' : '';
   return `Pod ${metadata?.uid}: ${status?.phase}${deleted}, ${finalizer}`;
 }

@@ -146,16 +146,19 @@ export function testNotesFirst(): void {
   });
 
   it('whenever the controller crashes, each Pod is counted once', () => {
+    const ended = ['a', 'b', 'c'].map((name) => pod(name, { phase: 'Succeeded' }));
+    const running = sum(
+      { completions: 3, parallelism: 3 },
+      { startTime: formatTime(start), active: 3 },
+    );
     for (const [verb, resource] of [
       ['updateStatus', 'jobs'],
       ['patch', 'pods'],
     ] as const)
       for (const done of [false, true])
-        for (const nth of [1, 2, 3, 4]) {
-          const w = world(sum({ completions: 3, parallelism: 3 }));
-          w.pass(1);
+        for (const nth of [1, 2, 3]) {
+          const w = world(running, ended);
           w.cluster.fail({ verb, resource, nth, error: broken, done });
-          for (const name of w.active) w.end(name, 'Succeeded');
           w.sync();
           w.restart();
           w.pass(30);
