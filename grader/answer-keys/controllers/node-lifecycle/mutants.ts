@@ -357,4 +357,53 @@ export const mutants: Mutant[] = [
     replace: 'of Object.entries(evictionRates(nodes)).slice(0, 1))',
     fails: ['NoExecute taints > each zone has its own rate'],
   },
+  {
+    name: 'a-new-transition-time-is-a-heartbeat',
+    find: 'seen.ready?.lastHeartbeatTime !== ready?.lastHeartbeatTime',
+    replace:
+      '(seen.ready?.lastHeartbeatTime !== ready?.lastHeartbeatTime || seen.ready?.lastTransitionTime !== ready?.lastTransitionTime)',
+    fails: [
+      'Heartbeats > another status with the same stamp is not from the kubelet: no heartbeat',
+    ],
+  },
+  {
+    name: 'takes-the-first-condition-for-ready',
+    find: 'const ready = readyOf(node);',
+    replace: 'const ready = node.status?.conditions?.[0];',
+    fails: ['Heartbeats > only the condition Ready counts, wherever it is in the list'],
+  },
+  {
+    name: 'takes-the-last-condition-for-ready',
+    find: 'const ready = readyOf(node);',
+    replace: 'const ready = node.status?.conditions?.at(-1);',
+    fails: ['Heartbeats > only the condition Ready counts, wherever it is in the list'],
+  },
+  {
+    name: 'any-condition-is-a-first-heartbeat',
+    find: 'const first = ready ?',
+    replace: 'const first = node.status?.conditions?.length ?',
+    fails: ['Heartbeats > only the condition Ready counts, wherever it is in the list'],
+  },
+  {
+    name: 'spares-cordoned-nodes',
+    find: '    const healthy =',
+    replace: '    if (node.spec?.unschedulable) return;\n    const healthy =',
+    fails: [
+      'NoExecute taints > a node that has other taints, or is cordoned, waits for its turn like all others',
+    ],
+  },
+  {
+    name: 'any-no-execute-taint-skips-the-queue',
+    find: 'hasEvictionTaint(node);',
+    replace: "node.spec?.taints?.some((t) => t.effect === 'NoExecute');",
+    fails: [
+      'NoExecute taints > a node that has other taints, or is cordoned, waits for its turn like all others',
+    ],
+  },
+  {
+    name: 'a-node-waits-under-its-hostname',
+    find: 'add(keyOf(node));\n    else',
+    replace: "add(node.metadata.labels?.['kubernetes.io/hostname'] ?? keyOf(node));\n    else",
+    fails: ['NoExecute taints > a silent node gets the taint, the others do not'],
+  },
 ];

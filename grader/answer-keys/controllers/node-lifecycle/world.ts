@@ -7,7 +7,8 @@ import {
   type Toleration,
 } from 'course/kit';
 import type { NodeLifecycleParts, TaintEvictionParts } from '#exercise/controllers/node-lifecycle';
-import { attachCalls, FakeCluster, type Worker } from '#suite';
+import { attachCalls, attachTrace, FakeCluster, type Worker } from '#suite';
+import { type Monitor, muteInformer, startMonitor } from './near-parts.ts';
 import { lease, ms, type NodeFacts, node, pod, short, tolerates } from './objects.ts';
 import { tellNodes } from './tell-nodes.ts';
 
@@ -16,7 +17,8 @@ interface Controllers {
   readonly TaintEvictionController: new (parts: TaintEvictionParts) => Controller;
 }
 
-type Monitor = Controller & { monitor(): void };
+/** Which methods of the node lifecycle controller a test calls. */
+export type Calls = 'all' | 'only monitor';
 
 /** What the apiserver answers when it is broken. */
 export const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
@@ -28,13 +30,16 @@ export const serverError = new ApiError({ code: 500, reason: 'InternalError', me
 export class World {
   readonly cluster = new FakeCluster();
   readonly #controllers: Controllers;
+  readonly #calls: Calls;
   readonly #heartbeats = new Map<string, number>();
   #lifecycle: (Worker & { readonly controller: Monitor }) | undefined;
   #eviction: Worker | undefined;
   /** What a failure tells: each call of monitor, and how the nodes are after it. */
   readonly #told: string[] = [];
 
-  constructor(controllers: Controllers) {
+  /** With `only monitor`, no node gets into the queue for `sync`. */
+  constructor(controllers: Controllers, calls: Calls = 'all') {
+    this.#calls = calls;
     this.#controllers = controllers;
   }
 
@@ -44,8 +49,12 @@ export class World {
     const { client, clock } = this.cluster;
     const [nodes, pods] = [this.cluster.informer('nodes'), this.cluster.informer('pods')];
     const [leases, queue] = [this.cluster.informer('leases'), this.cluster.queue()];
-    const parts = { client, clock, nodes, leases, pods, queue };
-    this.#lifecycle = { controller: new this.#controllers.NodeLifecycleController(parts), queue };
+    const heard = this.#calls === 'all' ? nodes : muteInformer(nodes);
+    const parts = { client, clock, nodes: heard, leases, pods, queue };
+    this.#lifecycle = {
+      controller: startMonitor(this.#controllers.NodeLifecycleController, parts),
+      queue,
+    };
     return this.#lifecycle;
   }
 
@@ -64,10 +73,10 @@ export class World {
   join(facts: NodeFacts, ...names: string[]): void {
     for (const name of names) {
       const { metadata, ...rest } = node(name, facts);
-      const labels = metadata?.labels;
+      const labels = { ...metadata?.labels, 'kubernetes.io/hostname': `host-of-${name}` };
       this.cluster.server.place('nodes', {
         ...rest,
-        metadata: { name, ...(labels && { labels }) },
+        metadata: { name, labels },
       });
     }
   }
@@ -107,12 +116,12 @@ export class World {
     this.to(seconds);
     const { controller } = this.lifecycle;
     this.cluster.deliver();
-    attachCalls(() => [...this.#told, `monitor() at ${this.#seconds} s`]);
+    attachStory(() => [...this.#told, `monitor() at ${this.#seconds} s`]);
     controller.monitor();
     this.cluster.deliver();
     const after = [...tellNodes(this.cluster.server.list('nodes').items), this.#tellPods()];
     this.#told.push([`monitor() at ${this.#seconds} s`, ...after.filter(Boolean)].join('\n  '));
-    attachCalls(() => this.#told);
+    attachStory(() => this.#told);
   }
 
   #tellPods(): string {
@@ -197,6 +206,12 @@ export class World {
     }
     return keys.sort();
   }
+}
+
+/** A failure and its trace tell these texts in place of the calls. */
+function attachStory(texts: () => readonly string[]): void {
+  attachCalls(texts);
+  attachTrace(() => texts().flatMap((text) => text.split('\n')));
 }
 
 /** What was thrown; undefined when nothing was. */

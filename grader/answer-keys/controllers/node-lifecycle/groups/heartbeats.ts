@@ -2,7 +2,7 @@ import type { Node } from 'course/kit';
 import { expect, it } from 'vitest';
 import { observe } from '#exercise/controllers/node-lifecycle';
 import { copyBack } from '#suite';
-import { lease, ms, node, start } from '../objects.ts';
+import { condition, lease, ms, node, stamp, start } from '../objects.ts';
 
 type Look = readonly [seconds: number, node: Node, leaseRenewed?: number];
 
@@ -55,6 +55,25 @@ export function heartbeats(): void {
 
   it('another status with the same stamp is not from the kubelet: no heartbeat', () => {
     expect(noticed([10, told(1)], [20, told(1, 'Unknown')]), inSeconds('rule 1')).toEqual([10, 10]);
+    const since = (seconds: number, status: string) => {
+      const ready = { ...condition('Ready', status, 1), lastTransitionTime: stamp(seconds) };
+      return node('n1', { conditions: [ready] });
+    };
+    const at = noticed([10, since(0, 'True')], [20, since(15, 'Unknown')]);
+    expect(at, inSeconds('rule 1, with a new lastTransitionTime')).toEqual([10, 10]);
+  });
+
+  it('only the condition Ready counts, wherever it is in the list', () => {
+    const other = (type: string, heartbeat: number) => condition(type, 'False', heartbeat);
+    const among = (ready: number, others: number) => {
+      const [first, last] = [other('DiskPressure', others), other('KernelDeadlock', others)];
+      return node('n1', { conditions: [first, condition('Ready', 'True', ready), last] });
+    };
+    const at = noticed([10, among(1, 1)], [20, among(1, 2)], [30, among(2, 2)]);
+    const why = 'rule 1, the other conditions have new stamps at 20 s, and Ready at 30 s';
+    expect(at, inSeconds(why)).toEqual([10, 10, 30]);
+    const unready = node('n1', { conditions: [other('NetworkUnavailable', 1)] });
+    expect(noticed([100, unready]), inSeconds('rule 2, it has no Ready')).toEqual([0]);
   });
 
   it('Ready that comes or goes is a heartbeat', () => {

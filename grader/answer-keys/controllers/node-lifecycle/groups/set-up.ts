@@ -4,10 +4,11 @@ import {
   TaintEvictionController,
 } from '#exercise/controllers/node-lifecycle';
 import type { NodeFacts } from '../objects.ts';
-import { World } from '../world.ts';
+import { type Calls, World } from '../world.ts';
 
 /** A cluster with the learner's controllers, at second 0. */
-export const newWorld = () => new World({ NodeLifecycleController, TaintEvictionController });
+export const newWorld = (calls: Calls = 'only monitor') =>
+  new World({ NodeLifecycleController, TaintEvictionController }, calls);
 
 /** Three nodes that have just told that they are ready, and were seen by monitor. */
 export function three(facts: NodeFacts = {}): World {

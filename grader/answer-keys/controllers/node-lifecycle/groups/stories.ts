@@ -16,7 +16,7 @@ export function stories(): void {
   }
 
   function cluster(): World {
-    const world = newWorld();
+    const world = newWorld('all');
     world.join({ ready: 'True' }, 'n1', 'n2');
     world.run('web', 'n1', fiveMinutes);
     world.run('agent', 'n1', [toleration(unreachable), toleration(notReady)]);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { notReady, taint } from '../objects.ts';
 import { serverError, thrown } from '../world.ts';
 import { newWorld, three } from './set-up.ts';
 
@@ -21,6 +22,20 @@ export function turns(): void {
       world.tainted('n1', 'n2', 'n3'),
       'rules 8 and 12: n2, n3, n1 were not ready from 5, 6, 7 s; tainted at 15 s',
     ).toEqual(['n2', 'n3']);
+  });
+
+  it('a node that has other taints, or is cordoned, waits for its turn like all others', () => {
+    const world = newWorld();
+    const taints = [taint('gpu'), taint(notReady, 'NoSchedule')];
+    world.join({ ready: 'False', taints, unschedulable: true }, 'n1', 'n2');
+    world.join({ ready: 'True' }, 'n3');
+    const findEvicted = () =>
+      ['n1', 'n2'].filter((name) => world.taints(name).includes('not-ready:NoExecute'));
+    const why = 'rules 13 and 16: n1 and n2 are cordoned. Who has an eviction taint';
+    world.monitor(0);
+    expect(findEvicted(), `${why} at 0 s`).toHaveLength(1);
+    world.monitor(10);
+    expect(findEvicted(), `${why} at 10 s`).toHaveLength(2);
   });
 
   it('names of nodes can begin or end alike', () => {

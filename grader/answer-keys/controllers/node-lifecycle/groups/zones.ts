@@ -66,6 +66,14 @@ export function zones(): void {
     expect(evictionRates(zone('a', 20, 31)), 'rule 6: 51 nodes').toEqual({ '/a': 0.01 });
   });
 
+  it('the size of the zone counts, not that of the cluster', () => {
+    const nodes = [...zone('a', 1, 3), ...zone('b', 47, 0)];
+    expect(evictionRates(nodes), 'rule 6: zone a has 4 of 51 nodes').toEqual({
+      '/a': 0,
+      '/b': 0.1,
+    });
+  });
+
   it('a zone that is wholly down goes on at the normal rate, as long as another is not', () => {
     const nodes = [...zone('a', 0, 3), ...zone('b', 1, 0)];
     expect(evictionRates(nodes), 'rule 6').toEqual({ '/a': 0.1, '/b': 0.1 });
