@@ -53,7 +53,7 @@ export function optionsOf(words: readonly string[]): Option[] {
     if (not) at++;
     const name = words[at++] ?? '!';
     const [module, form, mayBeNot] = known[name] ?? [];
-    if (module === undefined) throw new Refusal(`the tracer does not know the option ${name}`);
+    if (module === undefined) throw new Refusal(explainUnknown(name, options.at(-1)));
     if (!loaded.has(module)) throw new Refusal(`${name} ${explainMissing(module)}`);
     if (not && !mayBeNot) throw new Refusal(`there can be no ! before ${name}`);
     const value = form === 'value' ? words[at++] : '';
@@ -69,6 +69,13 @@ export function optionsOf(words: readonly string[]): Option[] {
   }
   checkTogether(options);
   return options;
+}
+
+/** A word without a dash is mostly the value of an option that was written into the value before it. */
+function explainUnknown(name: string, before: Option | undefined): string {
+  if (!name.startsWith('-') && before && /\S-(j|m|p|-[a-z-]+)$/.test(before.value))
+    return `a space is missing in ${before.value}`;
+  return `the tracer does not know the option ${name}`;
 }
 
 /** All protocols have ports, and know the same options. */

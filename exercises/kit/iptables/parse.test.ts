@@ -34,6 +34,7 @@ describe('reading what iptables-restore takes', () => {
 
   it.each([
     ['-A PREROUTING -m owner --uid-owner 0 -j ACCEPT', 'does not know the match owner'],
+    ['-A PREROUTING -d 10.0.0.1-j ACCEPT', 'a space is missing in 10.0.0.1-j'],
     ['-A PREROUTING --to-ports 80 -j ACCEPT', 'does not know the option --to-ports'],
     ['-A PREROUTING --set -j ACCEPT', '--set needs -m recent before it'],
     ['-A PREROUTING --or-mark 0x1 -j MARK', '--or-mark belongs to -j MARK, and after it'],

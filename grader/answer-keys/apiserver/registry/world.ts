@@ -12,6 +12,7 @@ import {
   type TxnRequest,
   type TxnResponse,
   type Unstructured,
+  type WatchOptions,
   type WatchResponse,
 } from 'course/kit';
 import { expect } from 'vitest';
@@ -28,7 +29,11 @@ export class Etcd extends EtcdServer {
   readonly #meanwhile: (() => unknown)[] = [];
   readonly #thereupon: (() => unknown)[] = [];
   cancelled = 0;
+  /** Whether the last watcher has asked for prevKv. */
+  givesPrevKv = false;
   #requests = 0;
+  /** Those of the last transaction, if they did not hold. */
+  #brokenConditions: TxnRequest['compare'] | undefined;
   #fault: Error | undefined;
 
   constructor() {
@@ -57,6 +62,11 @@ export class Etcd extends EtcdServer {
     return answer;
   }
 
+  override watch(key: string, options?: WatchOptions): number {
+    this.givesPrevKv = options?.prevKv === true;
+    return super.watch(key, options);
+  }
+
   override drain(watchId: number): readonly WatchResponse[] {
     const answer = super.drain(watchId);
     this.#thereupon.shift()?.();
@@ -68,6 +78,7 @@ export class Etcd extends EtcdServer {
     requireOperations(request);
     this.#meanwhile.shift()?.();
     const answer = super.txn(request);
+    this.#brokenConditions = answer.succeeded ? undefined : request.compare;
     this.#thereupon.shift()?.();
     return answer;
   }
@@ -83,9 +94,13 @@ export class Etcd extends EtcdServer {
     if (fault) throw fault;
     this.#requests += 1;
     if (this.#requests > patience)
-      throw new Error(
-        `etcd got ${patience} requests and there is no end; leave the loop when a transaction has succeeded, and begin again from what is stored when one has not`,
-      );
+      throw new Error(`etcd got ${patience} requests and there is no end. ${this.#explainLoop()}`);
+  }
+
+  #explainLoop(): string {
+    const [condition] = this.#brokenConditions ?? [];
+    if (!condition) return 'Leave the loop when a transaction has succeeded (rule 6)';
+    return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision that you have read last (rules 2 and 6)`;
   }
 
   override cancel(watchId: number): void {

@@ -106,7 +106,7 @@ export const mutants: Mutant[] = [
     find: 'const mayAct = expectations.satisfied(key);',
     replace: 'const mayAct = true;',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 and 9)',
+      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
     ],
   },
   {
@@ -129,7 +129,7 @@ export const mutants: Mutant[] = [
     find: '    expectations.expectCreations(key, count);\n',
     replace: '',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 and 9)',
+      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
     ],
   },
   {
@@ -165,7 +165,7 @@ export const mutants: Mutant[] = [
     find: 'let i = created; i < count',
     replace: 'let i = 0; i < count',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 and 9)',
+      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
     ],
   },
   {

@@ -170,9 +170,7 @@ export const mutants: Mutant[] = [
     name: 'leaves-out-what-has-succeeded-with-never',
     find: "restartPolicy !== 'OnFailure' || !hasSucceeded(findRun(status, container))",
     replace: "restartPolicy === 'Always' || !hasSucceeded(findRun(status, container))",
-    fails: [
-      'Sandbox > a Pod with Never does not begin a second time, if anything of it was ever made (rule 10)',
-    ],
+    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
   },
   {
     name: 'runs-a-finished-job-again',
@@ -196,17 +194,13 @@ export const mutants: Mutant[] = [
     name: 'begins-a-second-time',
     find: "  if (restartPolicy === 'Never' && newest && status.containers.length > 0) return endPod(attempt);\n",
     replace: '',
-    fails: [
-      'Sandbox > a Pod with Never does not begin a second time, if anything of it was ever made (rule 10)',
-    ],
+    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
   },
   {
     name: 'gives-up-before-anything-was-made',
     find: "restartPolicy === 'Never' && newest && status.containers.length > 0",
     replace: "restartPolicy === 'Never' && newest",
-    fails: [
-      'Sandbox > a Pod with Never does not begin a second time, if anything of it was ever made (rule 10)',
-    ],
+    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
   },
   {
     name: 'starts-all-over-when-init-containers-are-gone',

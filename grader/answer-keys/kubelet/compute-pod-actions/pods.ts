@@ -150,6 +150,7 @@ export function told(scene: Scene): string {
     `restartPolicy ${policy ?? 'absent'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
     ...part('initContainers', init),
     ...part('containers', main),
+    ...(isProbed(scene) ? ['results knows a run by its id, such as "app-new"'] : []),
   ].join('\n');
 }
 

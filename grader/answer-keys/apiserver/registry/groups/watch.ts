@@ -33,7 +33,8 @@ export function watch(): void {
     const updated = registry.update(web(2));
     registry.delete('default', 'web');
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
-    expect(watch.drain()).toEqual([
+    const why = hidden.givesPrevKv ? 'The events' : 'Rule 8: your watcher does not ask for prevKv';
+    expect(watch.drain(), why).toEqual([
       { type: 'ADDED', object: created },
       { type: 'MODIFIED', object: updated },
       { type: 'DELETED', object: last },
@@ -45,7 +46,10 @@ export function watch(): void {
     seed(named('a'), named('b'));
     registry.delete('default', 'a');
     const watch = registry.watch('', { resourceVersion: '2' });
-    expect(brief(watch.drain())).toEqual(['ADDED b 3', 'DELETED a 4']);
+    expect(
+      brief(watch.drain()),
+      'The watch is from resourceVersion 2, so its first change is that at 3',
+    ).toEqual(['ADDED b 3', 'DELETED a 4']);
     seed(named('c'));
     expect(brief(watch.drain())).toEqual(['ADDED c 5']);
   });

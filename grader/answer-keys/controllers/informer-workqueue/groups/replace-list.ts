@@ -18,10 +18,10 @@ export function checkNewList(): void {
       () => server.remove('d/a'),
     );
     pollAfterBreak(informer);
-    expect(heard.sort(), 'd/a was changed and deleted, unseen. Rules 7 and 8').toEqual([
-      'tombstone d/a, last known d/a@1',
-      'update d/b@2 to 2',
-    ]);
+    expect(
+      heard.sort(),
+      'The cache has d/a and d/b, and the new list has only d/b. So d/b is an update (rule 7), and d/a a Tombstone (rule 8)',
+    ).toEqual(['tombstone d/a, last known d/a@1', 'update d/b@2 to 2']);
     expect(describePods(informer.list()), 'The cache, rule 8').toEqual(['d/b@2']);
   });
 

@@ -211,7 +211,10 @@ export function checkWorkItem(): void {
       processNextWorkItem(queue, controller, [synced]);
       clock.advance(1_000_000);
     }
-    expect(keys.length, 'How often sync was called, rule 16').toBe(20);
+    expect(
+      keys.length,
+      'How often sync was called. The key comes back only after addRateLimited (rule 16) and done (rule 17)',
+    ).toBe(20);
   });
 
   it('sync can ask to be called again at once', () => {

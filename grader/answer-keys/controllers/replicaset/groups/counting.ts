@@ -115,7 +115,9 @@ export function testCounting(): void {
       a.metadata = { ...a.metadata, ownerReferences: [formerly, other] };
       const w = world({ replicaSets: [web(0)], pods: [a, b] });
       w.sync();
-      w.expect(w.writes(), 'web owns a, but u-other controls it. b belongs to web2').toEqual([]);
+      // How many Pods web wants is a later step.
+      const writes = w.writes().filter((write) => !write.startsWith('create'));
+      w.expect(writes, 'web owns a, but u-other controls it. b belongs to web2').toEqual([]);
     });
 
     it('a Pod that is not active is left alone (rule 2)', () => {

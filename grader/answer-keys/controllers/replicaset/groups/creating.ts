@@ -75,12 +75,15 @@ export function testCreating(): void {
   });
 
   describe('Creating once', () => {
-    it('does not create again what the cache has not yet seen (rules 8 and 9)', () => {
+    it('does not create again what the cache has not yet seen (rules 8 to 10)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
       w.sync();
-      w.expect(w.writes(), 'A second sync; the cache has seen neither').toEqual([]);
+      w.expect(
+        w.writes(),
+        'A second sync. Both Pods were created, and the cache has seen neither. So both must still be expected',
+      ).toEqual([]);
       w.expectations.creationObserved('default/web');
       w.sync();
       w.expect(w.writes(), 'A third sync; one creation was observed').toEqual([]);

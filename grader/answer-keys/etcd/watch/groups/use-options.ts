@@ -48,7 +48,12 @@ export function checkPreviousValues(): void {
     store.deleteRange('a');
     store.put('a', 'z');
     const news = ['PUT a=x at 2', 'PUT a=y at 3, was x of 2', 'DELETE a at 4, was y of 3'];
-    expectPrevious(hub, id, [...news, 'PUT a=z at 5'], 'Each event with its prevKv, rule 9');
+    expectPrevious(
+      hub,
+      id,
+      [...news, 'PUT a=z at 5'],
+      'Rule 9: the prevKv of an event at 3 is the key as it was at 2',
+    );
   });
 
   it('prevKv is a whole key-value', () => {

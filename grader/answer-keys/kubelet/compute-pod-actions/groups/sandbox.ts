@@ -118,7 +118,7 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('a Pod with Never does not begin a second time, if anything of it was ever made (rule 10)', () => {
+    it('a Pod with Never is over only if it had a sandbox and a run (rule 10)', () => {
       const lost = { policy: 'Never', sandboxes: ['not ready'] } as const;
       expectActions([
         [

@@ -204,9 +204,10 @@ export function testEndpoints(): void {
       for (const chain of [chains.svc, chains.svl]) {
         const made = balanced(3, 60, chain);
         for (const [which, end] of anyOfThree.entries())
-          expect(endsAfter(made, which, 59), 'Rule 5: of 60 seconds, 59 have passed').toEqual([
-            end,
-          ]);
+          expect(
+            endsAfter(made, which, 59).join(' or '),
+            'Rule 5: where a client goes that was at this endpoint 59 of 60 seconds ago. The rules with --rcheck must come first',
+          ).toBe(end);
       }
       const received = endsAfter(balanced(3, 86_400), 1, 86_399);
       expect(received, 'Rule 5: a whole day, and one second is left').toEqual([anyOfThree[1]]);
