@@ -52,6 +52,7 @@ export { resultsJson } from './report/results-json.ts';
 export { stepReport } from './report/step-report.ts';
 export { textReport, typeErrorText } from './report/text.ts';
 export { likelyTypeError, typeErrorsAt } from './report/type-remarks.ts';
+export { findOwnProcessor } from './sandbox/processors.ts';
 export { simulationParts, simulationTitle } from './simulation/built-simulation.ts';
 export type { Input, Moment } from './simulation/moment.ts';
 export { PartMissing } from './simulation/part-missing.ts';

@@ -64,7 +64,7 @@ export async function classRows(
   const ours = count(process.execPath, [course, ...grade, '--assignment', assignment]);
   const theirs = (learners * (before + judge())) / 2;
   return [
-    processorRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs, 0.4),
+    processorRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs, 0.45),
   ];
 }
 

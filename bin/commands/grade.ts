@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import {
+  findOwnProcessor,
   type Graded,
   type Grader,
   isFailure,
@@ -77,8 +78,12 @@ async function gradeEach(
   const graded: Graded[] = [];
   const asText = options.reporter === 'text';
   const types = typeCheckBeside(session, exercises);
+  const how = {
+    seed: options.seed,
+    processor: exercises.length > 1 ? findOwnProcessor() : undefined,
+  };
   for (const exercise of exercises) {
-    const record = await gradeExercise(grader, session, exercise, { seed: options.seed });
+    const record = await gradeExercise(grader, session, exercise, how);
     const print = (told: ResultRecord) =>
       printPainted(recordText(told, exercise, options, session.progress.read()));
     // Where something was thrown, the type checker may know the cause.

@@ -9,6 +9,8 @@ import { keepGrading } from './keep-grading.ts';
 export interface GradeOptions {
   readonly seed?: number | undefined;
   readonly signal?: AbortSignal | undefined;
+  /** See GradeRequest. */
+  readonly processor?: number | undefined;
 }
 
 /** Grades the learner's file of an exercise, because the learner asked for it, and keeps the verdict in the workspace. */

@@ -33,6 +33,8 @@ export interface GradeRequest {
   readonly owner?: string | undefined;
   /** How many times its limit a test may take by the clock on the wall, where nobody waits for the verdict; see TimeLimits. */
   readonly patience?: number;
+  /** Keeps suite and box on this processor, also for later gradings. That pays in a row of them, if nobody else has the same one. */
+  readonly processor?: number | undefined;
   /** Stops the grading; the promise then rejects with GradingCancelled. */
   readonly signal?: AbortSignal;
 }
@@ -134,6 +136,7 @@ export class Grader {
       patience,
       untilFailed,
       owner,
+      processor,
       signal,
     }: GradeRequest & { signal: AbortSignal },
     { suite, seed, file, inRow }: RunFacts,
@@ -143,7 +146,13 @@ export class Grader {
       const entry = await submission.entry();
       if (signal.aborted) return 'cancelled';
       const order = { suite, entry, seed, trace, untilFailed, leaveBox: owner !== undefined };
-      const options = { timeLimitMs: exercise.timeLimitMs, patience, owner, nextBoxAtOnce: inRow };
+      const options = {
+        timeLimitMs: exercise.timeLimitMs,
+        patience,
+        owner,
+        processor,
+        nextBoxAtOnce: inRow,
+      };
       let outcome = await this.runOnce(order, submission, options, signal);
       // Alone, in a fresh box, it is judged without anything that a file before it has left.
       if (outcome === 'spoiled')

@@ -1,4 +1,6 @@
 import type { BoxSupply } from '../sandbox/box-supply.ts';
+import { descendantsOf } from '../sandbox/process-tree.ts';
+import { keepOnProcessor } from '../sandbox/processors.ts';
 import { CurrentBox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SuiteThread, ThreadHost } from './suite-thread.ts';
@@ -26,6 +28,8 @@ export interface RunOptions {
   readonly patience?: number | undefined;
   /** Whose files may follow each other in a box; see GradeRequest. */
   readonly owner: string | undefined;
+  /** See GradeRequest. */
+  readonly processor?: number | undefined;
   /** True to start the next box as soon as one is taken, unless its owner's next file can have this one. */
   readonly nextBoxAtOnce: boolean;
 }
@@ -89,6 +93,7 @@ export class GradingRun implements ThreadHost {
       case 'box-ready':
         this.box.noteReady();
         this.watch?.follow(this.box.process);
+        this.keepTogether(this.options.processor);
         break;
       case 'done':
         this.boxLeft = notice.boxLeft;
@@ -103,6 +108,14 @@ export class GradingRun implements ThreadHost {
 
   answer(question: ThreadQuestion): Promise<ThreadAnswers[ThreadQuestion['ask']]> {
     return this.box.answer(question, this.submission, (failed) => this.nextBox(failed));
+  }
+
+  private keepTogether(processor: number | undefined): void {
+    const box = this.box.process;
+    if (processor === undefined || box?.pid === undefined || this.supply.hasServed(box)) return;
+    keepOnProcessor(this.thread.pulse.threadId, processor);
+    // The last process of a box is its program.
+    keepOnProcessor(descendantsOf(box.pid).at(-1) ?? box.pid, processor);
   }
 
   private nextBox(previousFailed: boolean): ThreadAnswers['box'] {

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../../exercises/catalog.ts';
 import type { SandboxDemand } from '../../sandbox/box-supply.ts';
+import { listProcessors } from '../../sandbox/processors.ts';
 import type { Job, JobQueue, Settled } from '../store/job-queue.ts';
 import { Lane } from './lane.ts';
 import { ownOwner } from './owner.ts';
@@ -32,14 +33,20 @@ export interface JobWork {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** The work of one lane, which can have a processor of its own. */
+type LaneWork = JobWork & { readonly processor: number | undefined };
+
 /** Works off all jobs, several at a time; resolves when none is left to claim. */
 export async function gradeJobs(work: JobWork): Promise<void> {
   const owner = ownOwner();
   const failed = new AbortController();
   const signal = work.signal ? AbortSignal.any([work.signal, failed.signal]) : failed.signal;
+  // With fewer lanes, other programs have the other processors, and nobody knows which.
+  const all = listProcessors();
+  const processors = all.length === work.lanes ? all : [];
   const ends = await Promise.allSettled(
-    Array.from({ length: work.lanes }, () =>
-      workLane({ ...work, signal }, owner).catch((error: unknown) => {
+    Array.from({ length: work.lanes }, (_, lane) =>
+      workLane({ ...work, signal, processor: processors[lane] }, owner).catch((error: unknown) => {
         failed.abort();
         throw error;
       }),
@@ -48,7 +55,7 @@ export async function gradeJobs(work: JobWork): Promise<void> {
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
 }
 
-async function workLane(work: JobWork, owner: string): Promise<void> {
+async function workLane(work: LaneWork, owner: string): Promise<void> {
   const lane = new Lane({ sandbox: work.sandbox });
   try {
     while (!work.signal?.aborted) {
@@ -64,7 +71,7 @@ async function workLane(work: JobWork, owner: string): Promise<void> {
 
 /** Grades the jobs of one submission, one after the other. */
 async function gradeSubmission(
-  work: JobWork,
+  work: LaneWork,
   owner: string,
   lane: Lane,
   jobs: readonly Job[],
@@ -81,7 +88,14 @@ async function gradeSubmission(
       if (work.signal?.aborted) return;
       const exercise = work.exercises.get(job.exercise)!;
       const root = join(work.trees, job.tree);
-      const result = await lane.grade({ exercise, root, file: job.file, owner: job.tree });
+      const { processor } = work;
+      const result = await lane.grade({
+        exercise,
+        root,
+        file: job.file,
+        owner: job.tree,
+        processor,
+      });
       waiting.delete(job);
       work.settled(job, await work.queue.record(job.id, owner, result));
     }

@@ -8,6 +8,8 @@ export interface LaneOrder {
   readonly file: string;
   /** Whose file it is; see GradeRequest. */
   readonly owner?: string;
+  /** See GradeRequest. */
+  readonly processor?: number | undefined;
 }
 
 /** What a lane is started with, as JSON in its only argument. */
