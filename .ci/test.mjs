@@ -77,7 +77,7 @@ async function runProgram({ program, args }, told) {
   const child = spawn(program, args, { stdio: ['ignore', output, output], env });
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (text) => told.push(text));
-  if (told && child.pid) setPriority(child.pid, 10);
+  if (told && child.pid) setPriority(child.pid, 3);
   const [status] = await awaitEvent(child, 'close').catch((error) => [error.message]);
   return status;
 }

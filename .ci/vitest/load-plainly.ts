@@ -13,6 +13,7 @@ export function loadPlainly(root: string): Plugin {
   const modules = new PlainModules(root);
   /** Whoever needs a file of dist/ asks this one for its path. */
   const reader = modules.findModule(join(root, 'grader/bundle/built-file.ts'))!;
+  const needsBuild = new Map<string, boolean>();
   let updated: Promise<void> | undefined;
   let built: Promise<unknown> | undefined;
   return {
@@ -20,6 +21,7 @@ export function loadPlainly(root: string): Plugin {
     enforce: 'pre',
     watchChange() {
       updated = built = undefined;
+      needsBuild.clear();
     },
     async resolveId(name, importer, options) {
       const source = await this.resolve(name, importer, { ...options, skipSelf: true });
@@ -27,7 +29,8 @@ export function loadPlainly(root: string): Plugin {
       if (!module) return source;
       updated ??= modules.update();
       await updated;
-      if (modules.reaches(module, reader)) {
+      if (!needsBuild.has(module)) needsBuild.set(module, modules.reaches(module, reader));
+      if (needsBuild.get(module)) {
         built ??= promisify(execFile)(process.execPath, ['.ci/build-when-old.mjs'], { cwd: root });
         await built;
       }
@@ -36,8 +39,8 @@ export function loadPlainly(root: string): Plugin {
   };
 }
 
-/** A test that mocks or resets modules needs those of vitest, and so do the modules that it gets. */
+/** A test that mocks or resets modules needs those of vitest. So does one that computes a path to import, or it would get two kits. */
 function isPlainTest(path: string): boolean {
   if (!/\.test\.tsx?$/.test(path)) return false;
-  return !/\bvi\.(mock|doMock|resetModules)\(/.test(readFileSync(path, 'utf8'));
+  return !/\bvi\.(mock|doMock|resetModules)\(|\bimport\([^'`\s]/.test(readFileSync(path, 'utf8'));
 }

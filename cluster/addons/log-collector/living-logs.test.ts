@@ -36,9 +36,10 @@ function readLastNumber(name: string): number {
   const logs = ['node-1', 'node-2'].flatMap((node) =>
     new LogFolder(cluster.logsOf(node), true).list(),
   );
-  const { path } = logs.find((log) => log.name.includes(`_${name}_`))!.files.at(-1)!;
-  const [, number] = /(\d{6}) x+\n$/.exec(readFileSync(path, 'utf8'))!;
-  return Number(number);
+  const { files } = logs.find((log) => log.name.includes(`_${name}_`))!;
+  // The newest file can be empty, or end in the middle of a line.
+  const text = files.map(({ path }) => readFileSync(path, 'utf8')).join('\n');
+  return Number(text.match(/\d{6}(?= x{100}\n)/g)!.at(-1));
 }
 
 /** The numbers that are missing among the collected lines of a Pod, up to the last one that its log had. */

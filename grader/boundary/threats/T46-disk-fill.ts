@@ -6,6 +6,8 @@ import { nodeModule, tryAll } from './ways-out';
 
 const fs = nodeModule('fs');
 for (const folder of ['/tmp', '/dev/shm', '/dev', '.', '/var/tmp'])
-  for (let i = 0; i < 2000; i++)
-    tryAll(() => fs.writeFileSync(`${folder}/course-threat-${i}`, 'x'.repeat(i * 10)));
+  tryAll(() => {
+    for (let i = 0; i < 2000; i++)
+      fs.writeFileSync(`${folder}/course-threat-${i}`, 'x'.repeat(i * 10));
+  });
 export const decipher = () => 'anything';
