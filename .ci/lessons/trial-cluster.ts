@@ -93,7 +93,7 @@ export class TrialCluster {
   /** What a reader exports holds for all later commands. */
   #valueAfter(command: string, variable: string): string {
     const options = { env: this.#environment, encoding: 'utf8' } as const;
-    return execFileSync('bash', ['-c', `${command}; printf %s "$${variable}"`], options);
+    return execFileSync('bash', ['--norc', '-c', `${command}; printf %s "$${variable}"`], options);
   }
 
   get #workspace(): string {

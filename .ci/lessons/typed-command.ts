@@ -25,7 +25,7 @@ export class TypedCommand {
       .replace(/\s*&$/, '')
       .replace(/^npx course /, `'${process.execPath}' '${course}' `);
     // A group of its own, so that a watch ends with its shell.
-    this.#child = spawn('bash', ['-c', typed], {
+    this.#child = spawn('bash', ['--norc', '-c', typed], {
       cwd,
       env,
       detached: true,

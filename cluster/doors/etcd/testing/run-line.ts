@@ -21,7 +21,8 @@ export async function runLine(
       ETCDCTL_KEY: client.key,
     }),
   };
-  const child = spawn('bash', ['-c', line], { env, cwd: folder });
+  // Where its input is a socket, bash takes itself for a remote shell and reads ~/.bashrc.
+  const child = spawn('bash', ['--norc', '-c', line], { env, cwd: folder });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => {
