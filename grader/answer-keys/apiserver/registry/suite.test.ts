@@ -5,6 +5,8 @@ import { loseRaces } from './groups/races.ts';
 import { status } from './groups/status.ts';
 import { keepNothing, update } from './groups/update.ts';
 import { watch } from './groups/watch.ts';
+import { watchChanges } from './groups/watch-changes.ts';
+import { watchForLong } from './groups/watch-for-long.ts';
 
 describe('Create and get', createAndGet);
 describe('Update', () => {
@@ -15,5 +17,7 @@ describe('Update', () => {
 describe('Status', status);
 describe('Watch', () => {
   watch();
+  watchChanges();
+  watchForLong();
   anyHistory();
 });

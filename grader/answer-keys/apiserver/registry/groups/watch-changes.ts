@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import { named, web, webKey } from '../world.ts';
+import { etcd, registryOf, seed } from './set-up.ts';
+import { brief } from './watch-events.ts';
+
+/** Rules 11 and 12: what a watch tells of a change. */
+export function watchChanges(): void {
+  it('with a selector, an update can be ADDED or DELETED (rule 11)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { resourceVersion: '1', labelSelector: 'app=x' });
+    const label = (app: string, more?: string) => ({ ...named('a', { app }), data: { more } });
+    seed(label('y'));
+    for (const object of [label('x'), label('x', '1'), label('y'), label('y', '2'), label('x')])
+      registry.update(object);
+    registry.delete('default', 'a');
+    expect(brief(watch.drain())).toEqual([
+      'ADDED a 3',
+      'MODIFIED a 4',
+      'DELETED a 5',
+      'ADDED a 7',
+      'DELETED a 8',
+    ]);
+  });
+
+  it('DELETED has the last object that matched (rule 12)', () => {
+    const registry = registryOf();
+    seed({ ...named('a', { app: 'x' }), data: { was: 'here' } });
+    const watch = registry.watch('', { resourceVersion: '2', fieldSelector: 'data.was=here' });
+    registry.update({ ...named('a'), data: { was: 'there' } });
+    expect(watch.drain()).toMatchObject([
+      {
+        type: 'DELETED',
+        object: {
+          metadata: { name: 'a', labels: { app: 'x' }, resourceVersion: '3' },
+          data: { was: 'here' },
+        },
+      },
+    ]);
+  });
+
+  it('an object that never matched is never told (rules 10 and 11)', () => {
+    const registry = registryOf();
+    seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
+    const watch = registry.watch('', { labelSelector: 'app=x' });
+    registry.delete('default', 'b');
+    expect(brief(watch.drain())).toEqual(['ADDED a 2']);
+    registry.delete('default', 'a');
+    expect(brief(watch.drain())).toEqual(['DELETED a 5']);
+    seed(named('c'), named('d'));
+    const one = registry.watch('', { fieldSelector: 'metadata.name=d' });
+    expect(brief(one.drain()), 'With a fieldSelector').toEqual(['ADDED d 7']);
+  });
+
+  it('an update that removes the object is told once, as DELETED (rule 11)', () => {
+    const registry = registryOf();
+    seed({ metadata: { name: 'a', finalizers: ['x/y'] } });
+    const watch = registry.watch('', { resourceVersion: '2' });
+    registry.delete('default', 'a');
+    registry.update(named('a'));
+    expect(brief(watch.drain())).toEqual(['MODIFIED a 3', 'DELETED a 4']);
+  });
+
+  it('a watch tells of all names, from the first to the last in the order of keys (rule 8)', () => {
+    const registry = registryOf();
+    const all = registry.watch('', { resourceVersion: '1' });
+    const one = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
+    seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
+    expect(brief(all.drain()), 'The watch of all').toEqual(['ADDED 0 2', 'ADDED zoo 3']);
+    expect(brief(one.drain()), 'The watch of the name zoo').toEqual(['ADDED zoo 3']);
+  });
+
+  it('every change after the version is told, of whatever part (rules 9 and 11)', () => {
+    const registry = registryOf();
+    const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u9' };
+    const parts = [
+      { annotations: { a: '1' } },
+      { finalizers: ['x/y'] },
+      { ownerReferences: [owner] },
+    ];
+    for (const metadata of [{}, ...parts]) etcd.put(webKey, JSON.stringify(web(1, metadata)));
+    const told = registry.watch('', { resourceVersion: '1' }).drain();
+    expect(brief(told)).toEqual([
+      'ADDED web 2',
+      'MODIFIED web 3',
+      'MODIFIED web 4',
+      'MODIFIED web 5',
+    ]);
+  });
+
+  it('an object that is being deleted is told like any other (rules 10 and 11)', () => {
+    const registry = registryOf();
+    const leaving = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
+    seed(web(1, leaving));
+    const [all, some] = [registry.watch(), registry.watch('', { labelSelector: 'app=x' })];
+    registry.update(web(1, { ...leaving, labels: { app: 'x' } }));
+    expect(brief(all.drain()), 'The watch without a selector').toEqual([
+      'ADDED web 2',
+      'MODIFIED web 3',
+    ]);
+    expect(brief(some.drain()), 'The watch of app=x').toEqual(['ADDED web 3']);
+  });
+
+  it('a fieldSelector counts before the change, too (rule 11)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
+    for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));
+    expect(brief(watch.drain())).toEqual(['ADDED web 4']);
+  });
+}

@@ -1,0 +1,115 @@
+import { expect, it } from 'vitest';
+import { expectRefused, named, pods } from '../world.ts';
+import { createAll, etcd, hidden, names, registryOf, seed } from './set-up.ts';
+import { brief } from './watch-events.ts';
+
+/** Rules 8 and 9: bookmarks, the end of a watch, and what all this is good for. */
+export function watchForLong(): void {
+  it('a watch from a compacted revision ends with ERROR 410 (rule 9)', () => {
+    const registry = registryOf();
+    seed(named('a'), named('b'), named('c'));
+    etcd.compact(4);
+    const watch = registry.watch('', { resourceVersion: '2' });
+    const [event, ...more] = watch.drain();
+    expect(event).toMatchObject({
+      type: 'ERROR',
+      object: { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired' },
+    });
+    expect([more, watch.ended(), watch.drain()], 'More events, ended(), drain()').toEqual([
+      [],
+      true,
+      [],
+    ]);
+  });
+
+  it('stop ends the watcher in etcd, too (rule 8)', () => {
+    const registry = registryOf();
+    seed(named('a'));
+    const watch = registry.watch();
+    seed(named('b'));
+    watch.stop();
+    expect([watch.drain(), watch.ended()], 'drain() and ended()').toEqual([[], true]);
+    expect(hidden.cancelled, 'Cancellations in etcd after stop').toBe(1);
+    watch.stop();
+    expect([watch.drain(), watch.ended()], 'After a second stop').toEqual([[], true]);
+    expect(hidden.cancelled, 'Cancellations in etcd after two stops').toBe(1);
+  });
+
+  it('a bookmark tells how far a quiet watch has come (rule 8)', () => {
+    const registry = registryOf();
+    const asked = { resourceVersion: '1', allowWatchBookmarks: true };
+    const watch = registry.watch('', asked);
+    expect(watch.drain(), 'Nothing has happened').toEqual([]);
+    etcd.put('/registry/pods/default/p', '{}');
+    expect(watch.drain()).toEqual([
+      {
+        type: 'BOOKMARK',
+        object: {
+          apiVersion: 'apps/v1',
+          kind: 'Deployment',
+          metadata: { resourceVersion: '2' },
+        },
+      },
+    ]);
+    expect(watch.drain(), 'The same revision again').toEqual([]);
+    seed(named('a'));
+    expect(brief(watch.drain()), 'An event tells the revision too').toEqual(['ADDED a 3']);
+    expect(watch.drain(), 'Nothing has happened since').toEqual([]);
+    etcd.put('/registry/pods/default/p', '{}');
+    expect(brief(watch.drain())).toEqual(['BOOKMARK 4']);
+  });
+
+  it('a watch that began with a list has bookmarks, too (rules 8 and 10)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { allowWatchBookmarks: true });
+    etcd.put('/registry/pods/default/p', '{}');
+    expect(brief(watch.drain())).toEqual(['BOOKMARK 2']);
+  });
+
+  it('without the option there are no bookmarks (rule 8)', () => {
+    const registry = registryOf();
+    const watch = registry.watch('', { resourceVersion: '1' });
+    etcd.put('/registry/pods/default/p', '{}');
+    expect(watch.drain()).toEqual([]);
+  });
+
+  it('an informer lists, watches, loses its place, and lists again', () => {
+    const registry = registryOf();
+    createAll(registry, named('a'), named('b'));
+    const { metadata } = registry.list();
+    registry.create(named('c'));
+    const watch = registry.watch('', { resourceVersion: metadata.resourceVersion });
+    expect(watch.drain()).toMatchObject([{ type: 'ADDED', object: { metadata: { name: 'c' } } }]);
+    createAll(registry, named('d'), named('e'));
+    registry.delete('default', 'a');
+    etcd.compact(7);
+    expect(watch.drain()).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
+    const again = registry.list();
+    expect(names(again)).toEqual(['b', 'c', 'd', 'e']);
+    const next = registry.watch('', { resourceVersion: again.metadata.resourceVersion });
+    registry.delete('default', 'b');
+    expect(next.drain()).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
+  });
+
+  it('a Pod is deleted: its kubelet ends it, a controller lets it go, the name is free', () => {
+    const registry = registryOf(pods);
+    registry.create({ metadata: { name: 'p', finalizers: ['batch/count'] } });
+    const watch = registry.watch();
+    registry.delete('default', 'p');
+    registry.updateStatus({ ...named('p'), status: { phase: 'Succeeded' } });
+    expect(registry.delete('default', 'p', { gracePeriodSeconds: 0 })).toMatchObject({
+      status: { phase: 'Succeeded' },
+    });
+    expectRefused(() => registry.create(named('p')), 'AlreadyExists', 'p is still held');
+    registry.update(named('p'));
+    expect(registry.create(named('p')).metadata).toMatchObject({ generation: 1 });
+    expect(watch.drain().map(({ type }) => type)).toEqual([
+      'ADDED',
+      'MODIFIED',
+      'MODIFIED',
+      'MODIFIED',
+      'DELETED',
+      'ADDED',
+    ]);
+  });
+}
