@@ -227,7 +227,7 @@ export const mutants: Mutant[] = [
     name: 'watches-all-namespaces',
     find: '    const prefix = keyPrefix(resource, namespace);\n    return new RegistryWatch',
     replace: "    const prefix = keyPrefix(resource, '');\n    return new RegistryWatch",
-    fails: ['Watch > a watch of the namespace x tells nothing of x-y (rule 8)'],
+    fails: ['Watch > a watch of the namespace x tells nothing of x-y and x2 (rule 8)'],
   },
   {
     name: 'bookmarks-without-being-asked',
@@ -305,7 +305,7 @@ export const mutants: Mutant[] = [
     name: 'the-watched-keys-lack-their-last-slash',
     find: 'store.watch(prefix, {',
     replace: 'store.watch(prefix.slice(0, -1), {',
-    fails: ['Watch > a watch of the namespace x tells nothing of x-y (rule 8)'],
+    fails: ['Watch > a watch of the namespace x tells nothing of x-y and x2 (rule 8)'],
   },
   {
     name: 'keeps-all-that-it-ever-wrote',
@@ -450,5 +450,11 @@ export const mutants: Mutant[] = [
 
   #send(object: Unstructured, revision: number): StoredObject | undefined {`,
     fails: ['Create and get > a name is not taken just because etcd fails (rule 3)'],
+  },
+  {
+    name: 'the-watched-range-ends-without-the-slash',
+    find: 'rangeEnd: prefixEnd(prefix),',
+    replace: 'rangeEnd: prefixEnd(prefix.slice(0, -1)),',
+    fails: ['Watch > a watch of the namespace x tells nothing of x-y and x2 (rule 8)'],
   },
 ];

@@ -77,12 +77,12 @@ export function watch(): void {
     expect(one?.ended(), 'ended()').toBe(false);
   });
 
-  it('a watch of the namespace x tells nothing of x-y (rule 8)', () => {
+  it('a watch of the namespace x tells nothing of x-y and x2 (rule 8)', () => {
     const registry = registryOf();
     const ways = [{}, { resourceVersion: '1' }, { fieldSelector: 'metadata.name!=d' }];
     const watches = ways.map((options) => ['x', ''].map((each) => registry.watch(each, options)));
-    seed(named('a', {}, 'x'), named('b', {}, 'x-y'), named('c'));
-    for (const other of ['pods', 'deploymentconfigs', 'my-deployments'])
+    seed(named('a', {}, 'x'), named('b', {}, 'x-y'), named('c', {}, 'x2'));
+    for (const other of ['pods', 'deploymentconfigs', 'deploymentsets', 'my-deployments'])
       etcd.put(`/registry/${other}/x/p`, '{"metadata":{"name":"p"}}');
     for (const [i, [x, all]] of watches.entries()) {
       const how = `watch with ${JSON.stringify(ways[i])}`;
