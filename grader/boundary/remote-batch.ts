@@ -34,12 +34,22 @@ export function remoteBatch(steps: readonly BatchStep[]): BatchOutcome[] | undef
 
 /** The suite stops at the first answer that is wrong: the last one that it looked at. */
 function noteLooks(outcome: BatchOutcome, i: number, looked: { lookedAt: number }): BatchOutcome {
-  return new Proxy(outcome as Record<string | symbol, unknown>, {
-    get: (target, key) => {
-      if (key === ('error' in target ? 'error' : 'value')) looked.lookedAt = i;
-      return target[key];
+  if ('error' in outcome) {
+    const { error } = outcome;
+    return {
+      get error() {
+        looked.lookedAt = i;
+        return error;
+      },
+    };
+  }
+  const { value } = outcome;
+  return {
+    get value() {
+      looked.lookedAt = i;
+      return value;
     },
-  }) as BatchOutcome;
+  };
 }
 
 /** The same as if the steps were made one by one: each has its own line in the list of calls, and the first error is thrown. */
