@@ -7,7 +7,7 @@ import { chooseOwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, tellMissingPart } from './print-simulation.ts';
 import { findCulprits } from './story/culprits.ts';
 import { findDivergence } from './story/divergence.ts';
-import { type PlayedStory, playStory, type StoryCast } from './story/play-story.ts';
+import { countChapters, type PlayedStory, playStory, type StoryCast } from './story/play-story.ts';
 import { culpritText, divergenceText, howToSeeAll } from './story/wording.ts';
 
 interface StoryOptions extends OwnPartsOptions {
@@ -46,13 +46,14 @@ async function explain(
   moments: PlayedStory['moments'],
   { bisect }: StoryOptions,
 ): Promise<void> {
-  const references = await playStory({ ...cast, own: [] });
+  const chapters = countChapters(moments);
+  const references = await playStory({ ...cast, own: [] }, chapters);
   const found = findDivergence(references.moments, moments);
   if (found) printText(divergenceText(found, cast.own, bisect), process.stderr);
   if (!bisect) return;
-  // With all of them it was seen to break already.
-  const breaks = async (own: readonly string[]) =>
-    own === cast.own || (await playStory({ ...cast, own })).moments.at(-1)!.failed;
-  const suspect = found?.part ?? undefined;
-  printText(culpritText(await findCulprits(cast.own, breaks, suspect)), process.stderr);
+  const breaksWithin = (most?: number) => async (own: readonly string[]) =>
+    // With all of them it was seen to break already.
+    own === cast.own || (await playStory({ ...cast, own }, most)).moments.at(-1)!.failed;
+  const clues = { suspect: found?.part ?? undefined, breaksAsEarly: breaksWithin(chapters) };
+  printText(culpritText(await findCulprits(cast.own, breaksWithin(), clues)), process.stderr);
 }

@@ -22,12 +22,14 @@ describe('parts that break something are found', () => {
 
   it('the suspected one at once', async () => {
     const { asked, breaks } = world(['part-13']);
-    expect(await findCulprits(parts, breaks, 'part-13')).toEqual([['part-13']]);
+    expect(await findCulprits(parts, breaks, { suspect: 'part-13' })).toEqual([['part-13']]);
     expect(asked).toHaveLength(3);
   });
 
   it('in spite of a wrong suspicion', async () => {
-    expect(await findCulprits(parts, world(['part-2']).breaks, 'part-13')).toEqual([['part-2']]);
+    expect(await findCulprits(parts, world(['part-2']).breaks, { suspect: 'part-13' })).toEqual([
+      ['part-2'],
+    ]);
   });
 
   it('several, each for itself', async () => {
@@ -40,6 +42,25 @@ describe('parts that break something are found', () => {
     const [found, ...more] = await findCulprits(parts, world(['part-3', 'part-17']).breaks);
     expect(found!.sort()).toEqual(['part-17', 'part-3']);
     expect(more).toEqual([]);
+  });
+
+  it('by quick tries, so that only the first and the last one go to the end', async () => {
+    const { asked, breaks } = world(['part-13']);
+    const breaksAsEarly = world(['part-13']).breaks;
+    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-13']]);
+    expect(asked).toHaveLength(2);
+  });
+
+  it('one that breaks it later, too', async () => {
+    const { breaks } = world(['part-2'], ['part-13']);
+    const breaksAsEarly = world(['part-13']).breaks;
+    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-13'], ['part-2']]);
+  });
+
+  it('one that breaks it early with another, and later by itself', async () => {
+    const { breaks } = world(['part-17']);
+    const breaksAsEarly = world(['part-3', 'part-17']).breaks;
+    expect(await findCulprits(parts, breaks, { breaksAsEarly })).toEqual([['part-17']]);
   });
 
   it('none, when nothing breaks', async () => {

@@ -11,17 +11,20 @@ export interface StoryCast {
   readonly seed: number;
 }
 
-/** The whole story: title, parts, and every moment of it. Throws PartMissing. */
+/** The story's title, and its moments. */
 export interface PlayedStory {
   readonly title: string;
   readonly about: string;
   readonly moments: readonly Moment[];
 }
 
-const stepsAtOnce: Input[] = Array.from({ length: 100 }, () => ({ do: 'step' }));
+const stepsAtOnce: Input[] = Array.from({ length: 5 }, () => ({ do: 'step' }));
 
-/** Plays the story to its end. Throws PartMissing. */
-export async function playStory({ catalog, own, root, seed }: StoryCast): Promise<PlayedStory> {
+/** Plays the story to its end, or until so many chapters are over. Throws PartMissing. */
+export async function playStory(
+  { catalog, own, root, seed }: StoryCast,
+  chapters = Number.POSITIVE_INFINITY,
+): Promise<PlayedStory> {
   const player = await openSimulation({
     home: storyOf(courseRoot),
     catalog,
@@ -30,9 +33,15 @@ export async function playStory({ catalog, own, root, seed }: StoryCast): Promis
   try {
     const { title, about } = player;
     const moments = await player.begin(seed, stepsAtOnce);
-    while (moments.at(-1)!.over === null) moments.push(...(await player.give(stepsAtOnce)));
+    while (moments.at(-1)!.over === null && countChapters(moments) <= chapters)
+      moments.push(...(await player.give(stepsAtOnce)));
     return { title, about, moments };
   } finally {
     await player.close();
   }
+}
+
+/** How many chapters have begun in these moments. */
+export function countChapters(moments: readonly Moment[]): number {
+  return new Set(moments.map(({ chapter }) => chapter)).size;
 }
