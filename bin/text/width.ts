@@ -1,7 +1,5 @@
 import stringWidth from 'string-width';
 
-const printable = /^[\x20-\x7e]*$/;
-
 /** Signs that take one column whatever stands beside them: Latin, Greek, Cyrillic, dashes, quotes, arrows, frames, lamps. */
 const narrow =
   /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2030-\u205e\u2070-\u2094\u2190-\u21ff\u2200-\u22ff\u2308-\u230b\u2500-\u25fc\u2713\u2717]*$/;
@@ -27,7 +25,7 @@ function knownWidth(text: string): number {
 
 /** The characters as a reader sees them; a letter with its accents is one. */
 export function charactersOf(text: string): string[] {
-  if (printable.test(text) || known.test(text)) return [...text];
+  if (narrow.test(text) || known.test(text)) return [...text];
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), (part) => part.segment);
 }

@@ -16,7 +16,8 @@ export interface ThreadHost {
   notice(notice: Notice): void;
 }
 
-const heapMegabytes = 1024;
+/** From this limit on, V8 calls its own functions by a shorter way. A thread uses some 60 MB. */
+const heapMegabytes = 2048;
 
 /** The suite thread as the main thread sees it. */
 export class SuiteThread {

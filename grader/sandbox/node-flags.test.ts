@@ -20,7 +20,8 @@ describe('the flags of the box’s node', () => {
     expect(quick('20.19.0')).toEqual([
       '--no-rehash-snapshot',
       '--single-threaded-gc',
-      '--interrupt-budget=2000000',
+      '--no-turbo-inlining',
+      '--interrupt-budget=200000',
     ]);
     expect(quick('22.13.0')).toEqual(['--no-rehash-snapshot', '--single-threaded-gc']);
     expect(quick('25.0.0')).toEqual([]);

@@ -1,6 +1,9 @@
 /** How much a box may remember, unless it needs more. */
 const usualHeap = 256;
 
+/** For Node 20: most of what its optimizer costs is to copy functions into their callers. */
+export const optimizeCheaply = ['--no-turbo-inlining', '--interrupt-budget=200000'];
+
 /** How the box's node is started. `heap` is in megabytes. */
 export function nodeFlags(version = process.versions.node, heap = usualHeap): string[] {
   return [
@@ -31,8 +34,7 @@ function permissionFlag(version: string): string {
  */
 function quickStart(version: string): string[] {
   const [major] = numbers(version);
-  if (major === 20)
-    return ['--no-rehash-snapshot', '--single-threaded-gc', '--interrupt-budget=2000000'];
+  if (major === 20) return ['--no-rehash-snapshot', '--single-threaded-gc', ...optimizeCheaply];
   return major === 22 || major === 24 ? ['--no-rehash-snapshot', '--single-threaded-gc'] : [];
 }
 
