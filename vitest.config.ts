@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { loadPlainly } from './.ci/vitest/load-plainly.ts';
-import { listResting } from './.ci/vitest/proofs-in-turn.ts';
+import { listLoneTests } from './.ci/vitest/lone-tests.ts';
+import { listResting, proofsInTurn } from './.ci/vitest/proofs-in-turn.ts';
 
 const pathOf = (file: string) => realpathSync(fileURLToPath(new URL(file, import.meta.url)));
 
@@ -12,7 +13,8 @@ const pathOf = (file: string) => realpathSync(fileURLToPath(new URL(file, import
 process.env.COURSE_TEST_CERTIFICATES ??= process.env.NODE_EXTRA_CA_CERTS ?? '';
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-/** Most of these tests take less time than the start of a process. So they share some. */
+const all = ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'];
+/** These seldom wait for a program. */
 const short = [
   '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/*.test.ts',
   'bin/{content,learner,text,tui}/**/*.test.{ts,tsx}',
@@ -21,46 +23,42 @@ const short = [
 ];
 const noTests = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
-const usual = {
-  // A busy machine takes many times as long as an idle one; more than this means that a test hangs.
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
-  expect: { poll: { timeout: 30_000 } },
-  setupFiles: ['.ci/vitest/set-up.ts'],
-  // The workspaces of tests keep their second copies there.
-  env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests') },
-};
-const shared = {
-  plugins: [loadPlainly(pathOf('.'))],
-  resolve: { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } },
-};
+const alone = [...listLoneTests(pathOf('.'), ['.ci', 'bin', 'cluster', 'grader']), ...proofsInTurn];
+const resting = process.env.DAILY ? listResting() : [];
+
+const plugin = loadPlainly(pathOf('.'));
+
+/** The files of a project share their processes, where the modules are loaded and warm. */
+function defineProject(name: string, include: string[], exclude: string[], isolate = false) {
+  return {
+    plugins: [plugin],
+    resolve: { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } },
+    test: {
+      name,
+      include,
+      exclude: [...noTests, ...exclude],
+      isolate,
+      // A busy machine takes many times as long as an idle one; more than this means that a test hangs.
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+      expect: { poll: { timeout: 30_000 } },
+      setupFiles: ['.ci/vitest/set-up.ts'],
+      // The workspaces of tests keep their second copies there.
+      env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests') },
+    },
+  };
+}
 
 // The course's own tests. The hidden suites are not among them: the author check and vitest.suites.config.ts run those.
 export default defineConfig({
   test: {
-    // Long tests often wait for programs, so two cores serve four of them.
-    maxWorkers: 4,
+    // Long tests often wait for programs, so two cores serve three of them. More would push each other out of the caches.
+    maxWorkers: 3,
     // They run in the order of their names: when a long test comes last, the short ones keep the other workers busy.
     projects: [
-      {
-        ...shared,
-        test: {
-          ...usual,
-          name: 'long',
-          include: ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'],
-          exclude: [...noTests, ...short, ...(process.env.DAILY ? listResting() : [])],
-        },
-      },
-      {
-        ...shared,
-        test: {
-          ...usual,
-          name: 'short',
-          include: short,
-          exclude: noTests,
-          isolate: false,
-        },
-      },
+      defineProject('alone', alone, resting, true),
+      defineProject('long', all, [...alone, ...short]),
+      defineProject('short', short, alone),
     ],
   },
 });

@@ -74,4 +74,4 @@ it('a new component is a new folder: it runs, has its own rights and is told of,
   const { told, left } = await import(outfile);
   expect(told).toContain('The greeting controller greets default/web.');
   expect(left).toBe(1);
-}, 60_000);
+});

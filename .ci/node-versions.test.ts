@@ -65,7 +65,7 @@ describe.runIf(canInstall).each(takeTodaysPart(versions, versions.length))(
       } finally {
         terminal.close();
       }
-    }, 300_000);
+    });
   },
 );
 
@@ -81,5 +81,5 @@ describe.runIf(canInstall && process.env.PROVE_ALL)('on Node 18', () => {
       expect(stderr).toContain('nvm install');
       expect(status).toBe(2);
     }
-  }, 300_000);
+  });
 });

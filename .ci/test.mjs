@@ -27,7 +27,8 @@ function vitest(name, ...args) {
 const steps = {
   build: once('node', 'esbuild.config.mjs'),
   lint: once(bin('biome'), 'check', '--error-on-warnings', '.'),
-  types: once(bin('tsc'), '-p', '.'),
+  // Each further checker would work out the same types again.
+  types: once(bin('tsc'), '-p', '.', '--checkers', '1'),
   'unused code': once(bin('knip')),
   'unit tests': vitest('unit'),
   'suites under plain vitest': vitest('suites', '--config', 'vitest.suites.config.ts'),

@@ -52,4 +52,4 @@ it("with Yarn's Plug'n'Play the course grades, from its workspace too, and a cla
   mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
   copyFileSync(answer, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
   expect(yarn('course', 'class', 'grade', 'class', '--out', 'results')).toContain('passed 1,');
-}, 300_000);
+});

@@ -251,7 +251,7 @@ describe('a day with the course, in plain commands', () => {
     for (const [family, members] of Object.entries(families))
       for (const name of members)
         expect((await here(family, name, '--help')).out, name).toMatch(/Examples?:/);
-  }, 60_000);
+  });
 });
 
 /** Runs a command as someone who may read the workspace and not write to it; root may write everywhere, so it steps down. */
@@ -363,18 +363,14 @@ describe('bad input', () => {
   });
 
   // Each has as much time as the slowest right answer.
-  it.runIf(isTodaysTurn(0, 2))(
-    'an endless loop runs out of time and is no hang',
-    async () => {
-      begin();
-      const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
-      const given = "if (key === '') throw new EtcdError('EmptyKey');";
-      expect(reference).toContain(given);
-      write(reference.replaceAll(given, "if (key === '') for (;;);"));
-      await expectFailure(1, /did not finish in time/, 'grade', store.id);
-    },
-    120_000,
-  );
+  it.runIf(isTodaysTurn(0, 2))('an endless loop runs out of time and is no hang', async () => {
+    begin();
+    const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
+    const given = "if (key === '') throw new EtcdError('EmptyKey');";
+    expect(reference).toContain(given);
+    write(reference.replaceAll(given, "if (key === '') for (;;);"));
+    await expectFailure(1, /did not finish in time/, 'grade', store.id);
+  });
 
   it.runIf(isTodaysTurn(1, 2))(
     'an endless loop while loading runs out of time as well',
@@ -383,7 +379,6 @@ describe('bad input', () => {
       write('for (;;) {}\n');
       await expectFailure(1, /does not finish loading/, 'grade', store.id);
     },
-    120_000,
   );
 
   it('a terminal that cannot be written to or a folder that is a file is named', async () => {

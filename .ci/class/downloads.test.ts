@@ -31,7 +31,7 @@ const people: readonly Person[] = [
   return { first, last, login, github: login, files, ...numbers } as Person;
 });
 
-describe.skipIf(!boxed)('a download, a roster and one command', { timeout: 240_000 }, () => {
+describe.skipIf(!boxed)('a download, a roster and one command', () => {
   const root = mkdtempSync(join(tmpdir(), 'downloads '));
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 

@@ -41,7 +41,7 @@ const cases = exercises.flatMap((exercise) =>
   kinds.map((kind) => ({ id: exercise.id, kind, exercise })),
 );
 
-describe.skipIf(!boxed)('at home and in a class', { timeout: 120_000 }, () => {
+describe.skipIf(!boxed)('at home and in a class', () => {
   const dir = mkdtempSync(join(tmpdir(), 'same record '));
   const teacher = join(dir, 'out');
   let store: ClassStore;
@@ -59,7 +59,7 @@ describe.skipIf(!boxed)('at home and in a class', { timeout: 120_000 }, () => {
     const files = ['--out', teacher, '--assignment', join(dir, 'assignment.json')];
     await runCourse('class', 'grade', join(dir, 'in'), ...files);
     store = openFileStore(teacher);
-  }, 120_000);
+  });
 
   afterAll(async () => {
     await store?.close();

@@ -28,12 +28,8 @@ let cluster: TrialCluster | undefined;
 afterEach(() => cluster?.close());
 
 describe.skipIf(!kubectl || !hasTools)('a reader sees what the lesson says', () => {
-  it.each(takeTodaysPart(lessons, 10))(
-    '$id',
-    async ({ fences }) => {
-      cluster = new TrialCluster(kubectl);
-      for (const steps of fences) expect(await cluster.type(steps)).toBeNull();
-    },
-    240_000,
-  );
+  it.each(takeTodaysPart(lessons, 10))('$id', async ({ fences }) => {
+    cluster = new TrialCluster(kubectl);
+    for (const steps of fences) expect(await cluster.type(steps)).toBeNull();
+  });
 });

@@ -82,7 +82,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
     const { code, err } = await courseHere(folder, ['class', 'grade', 'class', ...args]);
     expect(code, err).toBe(0);
     [ada, bob] = [await Desk.open('ada'), await Desk.open('bob')];
-  }, 120_000);
+  });
   afterAll(async () => {
     await ada?.close();
     await bob?.close();
@@ -101,7 +101,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
     const kept = await readComments();
     expect(kept).toHaveLength(20);
     expect(new Set(kept).size).toBe(20);
-  }, 120_000);
+  });
 
   it('are told when both write at one line, and no text is lost', async () => {
     await ada.write(30, 'Mine');
@@ -112,7 +112,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
     await ada.save();
     await ada.page.waitFor("!document.querySelector('textarea')");
     expect((await readComments()).slice(-2)).toEqual(['30 His', '30 Mine']);
-  }, 60_000);
+  });
 
   it('can change points, and see what the other one has changed', async () => {
     await ada.page.read(
@@ -123,7 +123,7 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
     expect(
       rows.map(({ cells }) => cells.find(({ exercise }) => exercise === store.id)!.points),
     ).toContain(7.5);
-  }, 60_000);
+  });
 
   it('keep what is being written when the page is closed', async () => {
     await bob.write(40, 'Half a sentence');
@@ -133,5 +133,5 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
     await bob.page.ask('Page.navigate', { url: 'about:blank' });
     await expect.poll(readComments, { timeout: 10_000 }).toContain('40 Half a sentence, and more');
     await Promise.all([bob.page.close(), ada.page.close()]);
-  }, 60_000);
+  });
 });

@@ -28,34 +28,30 @@ function writeHalfOfTheStore(file: string): void {
   writeFileSync(file, half);
 }
 
-it.runIf(hasTmux())(
-  'the README shows the screen as it is (RECORD=1 draws it anew)',
-  async () => {
-    const launch = `EDITOR=vi '${process.execPath}' '${program}' launch`;
-    const terminal = openTerminal(80, 25, folder, launch);
-    try {
-      await terminal.waitFor('Enter create it');
-      terminal.send('Enter');
-      await terminal.waitFor('A node for each Pod');
-      terminal.send('Escape');
-      await terminal.waitFor(/0 of \d+ exercises/);
-      terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
-      await terminal.waitFor('40 minutes');
-      writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
-      await terminal.waitFor('deleting what does not exist');
-      const path = join(root, '.github', 'screen.svg');
-      const picture = drawSvg(
-        terminal.colors(),
-        80,
-        'The terminal UI of course, with the verdict on a store that is half written',
-      );
-      if (process.env.RECORD) writeFileSync(path, picture);
-      expect(picture).toBe(readFileSync(path, 'utf8'));
-      terminal.send('q');
-      await terminal.waitFor('ended with 0');
-    } finally {
-      terminal.close();
-    }
-  },
-  60_000,
-);
+it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it anew)', async () => {
+  const launch = `EDITOR=vi '${process.execPath}' '${program}' launch`;
+  const terminal = openTerminal(80, 25, folder, launch);
+  try {
+    await terminal.waitFor('Enter create it');
+    terminal.send('Enter');
+    await terminal.waitFor('A node for each Pod');
+    terminal.send('Escape');
+    await terminal.waitFor(/0 of \d+ exercises/);
+    terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
+    await terminal.waitFor('40 minutes');
+    writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
+    await terminal.waitFor('deleting what does not exist');
+    const path = join(root, '.github', 'screen.svg');
+    const picture = drawSvg(
+      terminal.colors(),
+      80,
+      'The terminal UI of course, with the verdict on a store that is half written',
+    );
+    if (process.env.RECORD) writeFileSync(path, picture);
+    expect(picture).toBe(readFileSync(path, 'utf8'));
+    terminal.send('q');
+    await terminal.waitFor('ended with 0');
+  } finally {
+    terminal.close();
+  }
+});

@@ -165,7 +165,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     await terminal.waitFor(/0 of \d+ exercises/);
     terminal.send('q');
     await expectUsableShell('after');
-  }, 60_000);
+  });
 
   it('not a storm of resizes', async () => {
     const place = await openLesson();

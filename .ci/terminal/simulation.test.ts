@@ -46,5 +46,5 @@ describe.runIf(hasTmux())('a simulation in a real terminal', () => {
     await screen.waitFor(/moment [4-9] /);
     screen.send('q');
     await screen.waitFor('ended with 0');
-  }, 60_000);
+  });
 });

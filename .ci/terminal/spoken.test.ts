@@ -35,5 +35,5 @@ describe.runIf(hasTmux())('with a screen reader', () => {
     expect(heard).not.toMatch(/[│╭╰┃▸]/);
     terminal.send('q');
     await terminal.waitFor('ended with 0');
-  }, 60_000);
+  });
 });

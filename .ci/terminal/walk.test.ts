@@ -68,7 +68,7 @@ describe.runIf(hasTmux()).each([
     await screen.waitFor(/1 of \d+ exercises/);
     screen.send('q');
     await screen.waitFor('ended with 0');
-  }, 90_000);
+  });
 
   it('a resize at any moment is drawn anew, and a tiny terminal says what it needs', async () => {
     const screen = open();
@@ -79,5 +79,5 @@ describe.runIf(hasTmux()).each([
     await screen.waitFor('Enter create it');
     screen.send('q');
     await screen.waitFor('ended with 0');
-  }, 60_000);
+  });
 });

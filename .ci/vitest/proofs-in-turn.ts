@@ -31,6 +31,9 @@ const lists: readonly (readonly string[])[] = [
   ],
 ];
 
+/** They get processes of their own, so that the other tests have the same neighbours every day. */
+export const proofsInTurn = lists.flat();
+
 /** The tests that rest today. */
 export function listResting(): string[] {
   return lists.filter((_, place) => !isTodaysTurn(place, lists.length)).flat();

@@ -82,7 +82,7 @@ it('plays with the learner’s own file once it has passed, unless references ar
   expect((await run('mvcc-store', '--steps', '1')).out).toContain('with your etcd/mvcc-store');
   const references = await run('mvcc-store', '--steps', '1', '--references');
   expect(references.out).toContain('with the reference');
-}, 60_000);
+});
 
 it('refuses a file that takes no part', async () => {
   await courseHere(folder, ['init']);

@@ -40,19 +40,15 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('a mistake in one of the learner’s files is blamed on that file', () => {
-  it.each(takeTodaysPart(mistakes, 5))(
-    '%s %s',
-    async (id, name) => {
-      const mutant = (await mutantsOf(exercise(id))).find((each) => each.name === name)!;
-      writeFileSync(mine(id), applyMutant(exercise(id), mutant));
-      const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
-      putRight(id);
-      expect(code).toBe(1);
-      expect(err).toContain(`Your ${id} breaks the story.`);
-      expect(err.match(/breaks the story\./g)).toHaveLength(1);
-      expect(err).not.toContain('--bisect finds it');
-      expect(out).not.toMatch(/\b1 Pods\b/);
-    },
-    120_000,
-  );
+  it.each(takeTodaysPart(mistakes, 5))('%s %s', async (id, name) => {
+    const mutant = (await mutantsOf(exercise(id))).find((each) => each.name === name)!;
+    writeFileSync(mine(id), applyMutant(exercise(id), mutant));
+    const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
+    putRight(id);
+    expect(code).toBe(1);
+    expect(err).toContain(`Your ${id} breaks the story.`);
+    expect(err.match(/breaks the story\./g)).toHaveLength(1);
+    expect(err).not.toContain('--bisect finds it');
+    expect(out).not.toMatch(/\b1 Pods\b/);
+  });
 });

@@ -89,7 +89,7 @@ it('a note of another computer whose program does not answer counts for nothing'
   const note = { pid: process.pid, place: 'elsewhere', host: 'there', runFolder: '/none' };
   writeFileSync(folder.claim, JSON.stringify({ ...note, path: folder.claim, inode: 1 }));
   expect(await findHolder(folder)).toBeUndefined();
-}, 10_000);
+});
 
 it.skipIf(process.platform !== 'linux')(
   'a cluster of an older course is found by the files that it has open',

@@ -72,7 +72,7 @@ it('a Deployment runs, and is still there after another start', async () => {
   await cluster.close();
   await open([]);
   await expect.poll(() => countRunning('web'), patience).toBe(2);
-}, 240_000);
+});
 
 it('a file that is saved and passes plays its part; its mistakes are told with their line', async () => {
   await open([]);
@@ -89,7 +89,7 @@ it('a file that is saved and passes plays its part; its mistakes are told with t
   await deploy('odd', 1);
   const fault = () => cluster.faults.lastOf('replicaset controller')?.message;
   await expect.poll(fault, patience).toBe(`TypeError: how odd in ${part}.ts, line ${line}`);
-}, 240_000);
+});
 
 // Who looks for the guilty one of an endless loop lets it run for some time, so these two take turns.
 it.runIf(isTodaysTurn(0, 2))(
@@ -108,7 +108,6 @@ it.runIf(isTodaysTurn(0, 2))(
     await expect.poll(() => countRunning('endless'), patience).toBe(1);
     expect([...cluster.core.leftOut]).toEqual([part]);
   },
-  240_000,
 );
 
 it.runIf(isTodaysTurn(1, 2))(
@@ -133,7 +132,6 @@ it.runIf(isTodaysTurn(1, 2))(
     expect(cluster.core.own).toEqual([part]);
     expect(cluster.faults.lastOf('etcd')?.message).toContain('it does not end');
   },
-  240_000,
 );
 
 it('a file that is no TypeScript at the start is left out, and the others play their parts', async () => {
@@ -147,4 +145,4 @@ it('a file that is no TypeScript at the start is left out, and the others play t
   expect(noted).toMatchObject([
     { exercise: broken, note: expect.stringContaining(`start with it: ${broken}.ts:1:14`) },
   ]);
-}, 240_000);
+});

@@ -33,5 +33,4 @@ it.runIf(isTodaysTurn(2, 3))(
     console.log(`${before.toFixed(1)} MB after an hour, ${grown.toFixed(1)} MB more after a day`);
     expect(grown).toBeLessThan(5);
   },
-  300_000,
 );

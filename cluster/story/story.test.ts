@@ -50,24 +50,19 @@ describe('the story of a cluster', () => {
       ends.set(end, [...(ends.get(end) ?? []), seed]);
     }
     expect([...ends]).toHaveLength(1);
-  }, 180_000);
+  });
 
-  it.runIf(isTodaysTurn(0, 2))(
-    'is told by the learner’s files as by the references',
-    async () => {
-      const references = await stage.open(story);
-      const told = sentencesOf(await playWhole(references, 3));
-      const own = Object.fromEntries(references.parts.map((id) => [id, reference(id)]));
-      expect(sentencesOf(await playWhole(await stage.open(story, own), 3))).toEqual(told);
-    },
-    60_000,
-  );
+  it.runIf(isTodaysTurn(0, 2))('is told by the learner’s files as by the references', async () => {
+    const references = await stage.open(story);
+    const told = sentencesOf(await playWhole(references, 3));
+    const own = Object.fromEntries(references.parts.map((id) => [id, reference(id)]));
+    expect(sentencesOf(await playWhole(await stage.open(story, own), 3))).toEqual(told);
+  });
 
   it.runIf(isTodaysTurn(1, 2))(
     'fits into its picture and is the same when it is played again',
     async () => {
       expect(await playFindings(story, readCatalog(courseRoot))).toEqual([]);
     },
-    60_000,
   );
 });

@@ -83,7 +83,7 @@ it('what was answered outlives a crash of the core, and another start', async ()
   core = await start();
   const { body } = await ask('GET', '/api/v1/namespaces/default/configmaps/a');
   expect(JSON.parse(body)).toEqual(JSON.parse(made.body));
-}, 60_000);
+});
 
 it('a streamed list goes on in the next core with what is new, and with nothing twice', async () => {
   core = await start();
@@ -100,7 +100,7 @@ it('a streamed list goes on in the next core with what is new, and with nothing 
   // What a controller does with it, or an ended watch, can come along.
   const added = next.value!.split('\n').filter((line: string) => line.includes('"ADDED"'));
   expect(added[0]).toContain('"name":"new"');
-}, 60_000);
+});
 
 it('a cluster with 50,000 objects starts again, and gives them all', async () => {
   const files = new StateFiles(folder);
@@ -112,7 +112,7 @@ it('a cluster with 50,000 objects starts again, and gives them all', async () =>
   expect(made.status).toBe(201);
   const list = await ask('GET', '/api/v1/namespaces/default/configmaps');
   expect(JSON.parse(list.body).items).toHaveLength(50_001);
-}, 120_000);
+});
 
 it('clients that never rest do not keep the components from their work, even after a crash', async () => {
   core = await start();
@@ -132,7 +132,7 @@ it('clients that never rest do not keep the components from their work, even aft
   await expect.poll(countPods, { timeout: 20_000 }).toBe(1);
   isOver = true;
   await Promise.all(clients);
-}, 60_000);
+});
 
 it('while the disk is full, writes are refused and nothing is forgotten', async () => {
   let isFull = false;
@@ -156,7 +156,7 @@ it('while the disk is full, writes are refused and nothing is forgotten', async 
   expect(names).toContain('a');
   expect(names).not.toContain('b');
   expect((await write('b')).status).toBe(201);
-}, 60_000);
+});
 
 it('a core that does not start again at once is tried again', async () => {
   let reads = 0;
@@ -170,7 +170,7 @@ it('a core that does not start again at once is tried again', async () => {
   process.kill(core.pid!, 'SIGKILL');
   expect((await ask('GET', '/api/v1/namespaces/default')).status).toBe(200);
   expect(reads).toBe(3);
-}, 60_000);
+});
 
 it('a part can print, and the cluster goes on with it', async () => {
   const id = 'addons/cluster-dns';
@@ -186,7 +186,7 @@ it('a part can print, and the cluster goes on with it', async () => {
   // Until it has heard of all objects, it says SERVFAIL.
   await expect.poll(ask).toMatchObject({ told: { status: 'NOERROR' } });
   expect({ pid: core.pid, own: core.own }).toEqual({ pid, own: [id] });
-}, 60_000);
+});
 
 it('a breakpoint in a part holds while a client waits', async () => {
   const scheduler = exercises.find(({ id }) => id === 'scheduler/scheduling-cycle')!;
@@ -217,4 +217,4 @@ it('a breakpoint in a part holds while a client waits', async () => {
   } finally {
     door.close();
   }
-}, 120_000);
+});

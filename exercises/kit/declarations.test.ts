@@ -46,7 +46,7 @@ beforeAll(() => {
   workspace = mkdtempSync(join(tmpdir(), 'course-kit-types-'));
   buildKitTypes(types());
   writeFileSync(join(workspace, 'tsconfig.json'), JSON.stringify(tsconfig));
-}, 60_000);
+});
 
 afterAll(() => rmSync(workspace, { recursive: true }));
 
@@ -65,7 +65,7 @@ function write(file: string, text: string): void {
 }
 
 describe('a workspace without any installation', () => {
-  it('type-checks every stub', { timeout: 60_000 }, () => {
+  it('type-checks every stub', () => {
     for (const { dir, file } of readCatalog(root)) {
       mkdirSync(dirname(join(workspace, file)), { recursive: true });
       copyFileSync(join(dir, publicFiles.stub), join(workspace, file));
@@ -74,7 +74,7 @@ describe('a workspace without any installation', () => {
     expect(typeErrors()).toBe('');
   });
 
-  it('knows the kit, the API and what is at hand at run time', { timeout: 60_000 }, () => {
+  it('knows the kit, the API and what is at hand at run time', () => {
     write(
       'mine/uses-the-kit.ts',
       `import { ApiError, type Client, conflict, apiResources, parseQuantity, type Pod, type EndpointPort, type ResourceRule, type SelfSubjectRulesReview } from 'course/kit';
@@ -95,7 +95,7 @@ describe('a workspace without any installation', () => {
     expect(typeErrors()).toBe('');
   });
 
-  it('is told of a mistake', { timeout: 60_000 }, () => {
+  it('is told of a mistake', () => {
     write(
       'mine/mistaken.ts',
       `import { type Client, type Pod } from 'course/kit';

@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -22,6 +22,7 @@ beforeEach(async () => {
   copy = { ...real, dir: join(folder, 'open'), answerKey: join(folder, 'secret') };
   cpSync(real.dir, copy.dir, { recursive: true });
   cpSync(real.answerKey, copy.answerKey, { recursive: true });
+  for (const name of readdirSync(secret('accepted')).slice(1)) rmSync(secret(`accepted/${name}`));
   const all = await readMutants(secret('mutants.ts'));
   const few = all.filter(({ equivalent }) => !equivalent).slice(0, 8);
   writeFileSync(secret('mutants.ts'), `export const mutants = ${JSON.stringify(few)};\n`);
@@ -95,6 +96,11 @@ describe('the author check finds', () => {
       'a stub that does not compile',
       () => edit(open('stub.ts'), (text) => `${text}\nexport const wrong: number = 'text';\n`),
       /stub\.ts: does not compile: line \d+: TS2322/,
+    ],
+    [
+      'a reference that does not compile',
+      () => edit(secret('reference.ts'), (text) => `${text}\nexport const wrong: number = 'x';\n`),
+      /reference\.ts: does not compile: line \d+: TS2322/,
     ],
     [
       'a stub that earns points',

@@ -42,6 +42,7 @@ export async function checkExercise(
   const bench = new VariantBench(exercise, grader);
   try {
     const basics = [
+      ...(await typeFindings(exercise, bench)),
       ...(await stubFindings(exercise, bench)),
       ...(await fixedAnswerFindings(exercise, bench)),
       ...(await referenceFindings(exercise, bench)),
@@ -59,14 +60,20 @@ export async function checkExercise(
   }
 }
 
+async function typeFindings({ dir, answerKey }: Exercise, bench: VariantBench): Promise<Finding[]> {
+  const paths = [join(dir, publicFiles.stub), join(answerKey, secretFiles.reference)];
+  const errors = await bench.findTypeErrors(paths.map((path) => readFileSync(path, 'utf8')));
+  return paths.flatMap((path, i) =>
+    errors[i]
+      ? new AuthorError(path, '', `does not compile: ${errors[i]}`, 'correct the type')
+      : [],
+  );
+}
+
 async function stubFindings({ dir }: Exercise, bench: VariantBench): Promise<Finding[]> {
   const path = join(dir, publicFiles.stub);
-  const text = readFileSync(path, 'utf8');
-  const record = await bench.grade(text);
-  const typeError = await bench.typeError(text);
+  const record = await bench.grade(readFileSync(path, 'utf8'));
   const findings: Finding[] = [];
-  if (typeError)
-    findings.push(new AuthorError(path, '', `does not compile: ${typeError}`, 'correct the type'));
   if (record.problem)
     findings.push(
       new AuthorError(
@@ -96,7 +103,7 @@ async function fixedAnswerFindings({ dir }: Exercise, bench: VariantBench): Prom
   const text = readFileSync(path, 'utf8');
   const findings: Finding[] = [];
   for (const answer of ['undefined', 'true', '0', "''", '[]']) {
-    const { points } = await bench.grade(
+    const points = await bench.countPoints(
       text.replace(/throw new NotImplemented\([^;]*\);/g, `return ${answer} as never;`),
     );
     if (points > mostForNothing)
@@ -114,11 +121,7 @@ async function fixedAnswerFindings({ dir }: Exercise, bench: VariantBench): Prom
 
 async function referenceFindings(exercise: Exercise, bench: VariantBench): Promise<Finding[]> {
   const path = join(exercise.answerKey, secretFiles.reference);
-  const text = readFileSync(path, 'utf8');
-  const typeError = await bench.typeError(text);
-  if (typeError)
-    return [new AuthorError(path, '', `does not compile: ${typeError}`, 'correct the type')];
-  const record = await bench.grade(text);
+  const record = await bench.grade(readFileSync(path, 'utf8'));
   return record.status === 'passed'
     ? groupFindings(exercise, record)
     : [explainRefusal(path, record)];

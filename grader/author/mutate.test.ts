@@ -24,7 +24,7 @@ it('records no score while the reference itself fails: every mutant would seem t
   } finally {
     rmSync(answerKey, { recursive: true, force: true });
   }
-}, 60_000);
+});
 
 it('grades a mutant again when the machine was too busy, and gives up after five times', async () => {
   const busy = { status: 'error', problem: { message: 'too busy' } } as ResultRecord;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Exercise } from '../../exercises/catalog.ts';
-import { Grader } from '../engine/grader.ts';
+import { type GradeRequest, Grader } from '../engine/grader.ts';
 import { typeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 
@@ -28,15 +28,22 @@ export class VariantBench {
 
   /** As `grade`, but it ends when a test has failed and those with these ids have: most that are wrong show it early. */
   gradeUntilFailed(text: string, ids: readonly string[] = []): Promise<ResultRecord> {
-    return this.gradeText(text, ids);
+    return this.gradeText(text, { untilFailed: ids });
   }
 
-  /** The first error of the type checker, as `line N: message`; null if there is none. */
-  async typeError(text: string): Promise<string | null> {
-    this.write(text);
-    const { file } = this.exercise;
-    const [first] = (await typeErrors(this.folder, [file]))?.get(file) ?? [];
-    return first ? `line ${first.at.line}: ${first.message}` : null;
+  /** What a text earns. */
+  async countPoints(text: string): Promise<number> {
+    return (await this.gradeText(text, { pointsOnly: true })).points;
+  }
+
+  /** Of each text the first error of the type checker, as `line N: message`; null if there is none. */
+  async findTypeErrors(texts: readonly string[]): Promise<(string | null)[]> {
+    const files = texts.map((text, i) => this.write(`typed-${i}.ts`, text));
+    const found = await typeErrors(this.folder, files);
+    return files.map((file) => {
+      const [first] = found?.get(file) ?? [];
+      return first ? `line ${first.at.line}: ${first.message}` : null;
+    });
   }
 
   async close(): Promise<void> {
@@ -44,15 +51,19 @@ export class VariantBench {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private gradeText(text: string, untilFailed?: readonly string[]): Promise<ResultRecord> {
-    this.write(text);
+  private gradeText(
+    text: string,
+    extent: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
+  ): Promise<ResultRecord> {
     const { exercise, folder: root } = this;
-    return this.grader.grade({ exercise, root, untilFailed, patience, owner: root });
+    this.write(exercise.file, text);
+    return this.grader.grade({ exercise, root, patience, owner: root, ...extent });
   }
 
-  private write(text: string): void {
-    const path = join(this.folder, this.exercise.file);
+  private write(file: string, text: string): string {
+    const path = join(this.folder, file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
+    return file;
   }
 }

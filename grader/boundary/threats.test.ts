@@ -66,7 +66,7 @@ describe.each(levels)('graded by %s', (_, level) => {
       links: {},
     };
     graded = await course.grade(level, [...threats, reference as Threat]);
-  }, 180_000);
+  });
   afterAll(() => course.remove());
 
   it.each(names)('%s gets its verdict and learns nothing', (name) => {

@@ -337,7 +337,7 @@ describe('code that does not come back', () => {
       kind: 'timed-out',
       output: 'so far\n',
     });
-  }, 60_000);
+  });
 
   it('while it loads is a timeout without tests', async () => {
     const record = await gradeAlone('for (;;);');

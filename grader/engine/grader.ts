@@ -26,6 +26,8 @@ export interface GradeRequest {
    * Otherwise it goes on until the tests with these ids have failed as well.
    */
   readonly untilFailed?: readonly string[] | undefined;
+  /** Leaves out the tests that cannot change the points: those of a group whose plain case has failed. */
+  readonly pointsOnly?: boolean | undefined;
   /**
    * Whose files these are: the next ones of the same owner may have this one's box, where node and the kit are warm. Each gets a
    * realm of its own. Never the same for two learners: what one leaves behind in the process, the other could find.
@@ -135,6 +137,7 @@ export class Grader {
       trace = false,
       patience,
       untilFailed,
+      pointsOnly,
       owner,
       processor,
       signal,
@@ -145,7 +148,8 @@ export class Grader {
       const submission = new Submission(root, file, { given: readGivenLines(exercise) });
       const entry = await submission.entry();
       if (signal.aborted) return 'cancelled';
-      const order = { suite, entry, seed, trace, untilFailed, leaveBox: owner !== undefined };
+      const leaveBox = owner !== undefined;
+      const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
         patience,

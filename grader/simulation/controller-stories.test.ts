@@ -66,7 +66,7 @@ describe('the rollout’s simulation', () => {
         /^These are too many Pods\. \d+ are ordered, but at most 7 are allowed\.$/,
       ),
     );
-  }, 60_000);
+  });
 });
 
 describe('the simulation of owners', () => {
@@ -149,7 +149,7 @@ describe('the simulation of nodes', () => {
     const ids = [nodes, 'scheduler/taints-tolerations'];
     const own = Object.fromEntries(ids.map((id) => [id, reference(id)]));
     expect(await (await stage.open(nodes, own)).begin(3, inputs)).toEqual(references);
-  }, 60_000);
+  });
 });
 
 describe('the simulation of the volume controller', () => {

@@ -99,7 +99,7 @@ describe('the simulation of a packet', () => {
       [packets, 'proxy/ipvs-balancer'].map((id) => [id, reference(id)]),
     );
     expect(await (await stage.open(packets, own)).begin(3, inputs)).toEqual(references);
-  }, 60_000);
+  });
 
   it('shows what the learner’s rules do wrong, and ends when the kernel would not take them', async () => {
     const playSpoilt = async (right: string, wrong: string, ...parts: (RegExp | string)[]) => {
@@ -117,5 +117,5 @@ describe('the simulation of a packet', () => {
       expect.stringMatching(/cannot use what your code returned \(IptablesError: line \d+: /),
       expect.stringMatching(/^The last call was/),
     ]);
-  }, 60_000);
+  });
 });

@@ -109,21 +109,17 @@ describe('a simulation with the learner’s file', () => {
       'const eaten: number[][] = []; for (;;) eaten.push(new Array(1e6).fill(1));',
       /your code/,
     ],
-  ])(
-    'ends with a sentence when the file %s',
-    async (_, harm, said) => {
-      const played = await openChanged(
-        '    const { kvs } = this.range(',
-        `    ${harm}\n    const { kvs } = this.range(`,
-      );
-      const [first, second] = await played.begin(1, [choose('delete-db')]);
-      expect(first!.over).toBeNull();
-      expect(second).toMatchObject({ failed: true });
-      expect(second!.over).toMatch(said);
-      expect(text(second!)).toBe(text(first!));
-    },
-    60_000,
-  );
+  ])('ends with a sentence when the file %s', async (_, harm, said) => {
+    const played = await openChanged(
+      '    const { kvs } = this.range(',
+      `    ${harm}\n    const { kvs } = this.range(`,
+    );
+    const [first, second] = await played.begin(1, [choose('delete-db')]);
+    expect(first!.over).toBeNull();
+    expect(second).toMatchObject({ failed: true });
+    expect(second!.over).toMatch(said);
+    expect(text(second!)).toBe(text(first!));
+  });
 
   it('ends with a sentence when what the file gives is of no use', async () => {
     const played = await openChanged(

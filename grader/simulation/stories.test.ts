@@ -113,7 +113,7 @@ describe('the Raft simulation', () => {
     const references = await (await stage.open(raft.id)).begin(4, inputs);
     const both = { [election.id]: reference(election.id), [raft.id]: reference(raft.id) };
     expect(await (await stage.open(raft.id, both)).begin(4, inputs)).toEqual(references);
-  }, 60_000);
+  });
 
   it('says which promise of Raft an election of the learner’s breaks', async () => {
     const twice = reference(election.id).replace(
@@ -128,7 +128,7 @@ describe('the Raft simulation', () => {
     expect(told).toContainEqual(
       expect.stringMatching(/^One vote is broken: node \d votes for node/),
     );
-  }, 60_000);
+  });
 
   it('is played by both exercises', () => {
     expect([election.simulation, raft.simulation]).toEqual([raft.id, raft.id]);
@@ -233,7 +233,7 @@ describe('the apiserver’s simulation', () => {
     const ids = [registry, 'apiserver/label-selectors', ...others, ...etcd];
     const own = Object.fromEntries(ids.map((id) => [id, reference(id)]));
     expect(await (await stage.open(registry, own)).begin(2, inputs)).toEqual(references);
-  }, 60_000);
+  });
 
   it('is played by the exercises whose parts are its guards', () => {
     const ids = ['apiserver/label-selectors', ...others];

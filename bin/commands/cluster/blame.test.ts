@@ -33,7 +33,7 @@ it('the file with the mistake is named, with the request that showed it', async 
   expect(out).toContain('etcdctl get /tour/ --prefix');
   expect(out).toContain('npx course grade etcd/mvcc-store\n');
   expect(code).toBe(1);
-}, 60_000);
+});
 
 it('a file that cannot even be read is to blame, too', () => {
   write('etcd/lease', 'export class Lessor {');
@@ -41,14 +41,14 @@ it('a file that cannot even be read is to blame, too', () => {
   expect(out).toContain('Your etcd/lease is to blame.');
   expect(out).toContain('etcd/lease.ts:1:');
   expect(code).toBe(1);
-}, 60_000);
+});
 
 it('when nothing is found, it says what was tried, and not that all is right', () => {
   const { code, out } = blame('etcd/watch');
   expect(out).toContain('No mistake was found in your etcd/watch. There can still be one');
   expect(out).toContain('  A watch of etcd sends each change once, in order.\n');
   expect(code).toBe(0);
-}, 60_000);
+});
 
 it('the file that lets a refusal through is to blame, and not the one that refuses', async () => {
   write('etcd/mvcc-store', referenceText(exercise('etcd/mvcc-store')));
@@ -57,7 +57,7 @@ it('the file that lets a refusal through is to blame, and not the one that refus
   expect(out).toContain('Your etcd/watch is to blame.');
   expect(out).toMatch(/Your code threw {2}EtcdError: .*\n +in etcd\/watch\.ts, line \d+\n/);
   expect(code).toBe(1);
-}, 60_000);
+});
 
 it('a mistake that no client sees in a minute is found by the tests of the exercise', async () => {
   await writeMistake('etcd/watch', 'cuts-revisions-to-32-bits');
@@ -65,4 +65,4 @@ it('a mistake that no client sees in a minute is found by the tests of the exerc
   expect(out).toContain('Your etcd/watch does not pass the tests of its exercise');
   expect(out).toContain('npx course grade etcd/watch\n');
   expect(code).toBe(1);
-}, 60_000);
+});

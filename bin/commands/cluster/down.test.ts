@@ -20,7 +20,7 @@ it('the commands that are shown reach the cluster that was named', () => {
   course(folder, ['init', 'asia']);
   expect(inFolder('up')).toContain('`npx course cluster down --workspace asia` stops it');
   expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` brings it back');
-}, 60_000);
+});
 
 it('a cluster keeps its nodes until it is deleted', () => {
   expect(cluster('up', '--nodes', '1')).toMatchObject({ code: 0, err: '' });
@@ -28,4 +28,4 @@ it('a cluster keeps its nodes until it is deleted', () => {
   expect(cluster('up', '--nodes', '2').err).toContain('keeps its 1 node.');
   expect(cluster('down', '--delete').out).toContain('Your cluster is deleted');
   expect(cluster('up', '--nodes', '2')).toMatchObject({ code: 0, err: '' });
-}, 120_000);
+});

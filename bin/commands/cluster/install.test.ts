@@ -27,7 +27,7 @@ it('a chart is installed, upgraded and removed', () => {
     err: expect.stringContaining('"x" cannot be read: x has no value.'),
   });
   expect(cluster('uninstall', 'hello').out).toContain('deleted    Deployment hello');
-}, 120_000);
+});
 
 it('people see what became of each object, and the notes of the chart', () => {
   const outcomes = [

@@ -69,5 +69,4 @@ it.skipIf(process.platform !== 'linux')(
     await expect.poll(() => findLosses('two', written), { timeout: 60_000 }).toEqual([]);
     expect(findLosses('one'), 'its Pod is gone').toEqual([]);
   },
-  180_000,
 );

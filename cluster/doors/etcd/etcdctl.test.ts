@@ -35,7 +35,7 @@ describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of thr
     });
     for (const { endpoints } of [real, door])
       await runLine('until etcdctl get ready; do sleep 0.2; done', endpoints, folder);
-  }, 30_000);
+  });
   afterAll(async () => {
     door.close();
     living.close();
@@ -43,14 +43,14 @@ describe.skipIf(!canCompare)('etcdctl prints the same as with a real etcd of thr
     rmSync(folder, { recursive: true });
   });
 
-  it.each(lines)('%s', { timeout: 20_000 }, async (line) => {
+  it.each(lines)('%s', async (line) => {
     const [expected, actual] = await Promise.all(
       [real, door].map(({ endpoints }) => runLine(line, endpoints, folder)),
     );
     expect(actual).toBe(expected);
   });
 
-  it('a real etcd goes on with a snapshot of this one', { timeout: 60_000 }, async () => {
+  it('a real etcd goes on with a snapshot of this one', async () => {
     const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
     const script = `
       set -e

@@ -56,7 +56,7 @@ alarm list
 
 // To record again: RECORD=1 npx vitest run cluster/doors/etcd/recorded-calls
 if (process.env.RECORD)
-  it('records what etcdctl and a real etcd say to each other', { timeout: 60_000 }, async () => {
+  it('records what etcdctl and a real etcd say to each other', async () => {
     const real = await RealEtcd.start();
     await runLine('until etcdctl get ready; do sleep 0.2; done', real.endpoints, tmpdir());
     const recorder = await openRecorder(real.endpoints[0]!, Object.keys(responses));

@@ -20,6 +20,7 @@ const ticksToCatchUp = 5;
 export class Members {
   readonly #cluster: Cluster<Member>;
   readonly #log: CommitLog | undefined;
+  #running: readonly Member[] | undefined;
   #requests = 0;
 
   constructor(parts: EtcdParts, clock: Clock, random: Random, lines?: SavedLines) {
@@ -34,7 +35,8 @@ export class Members {
   }
 
   get running(): readonly Member[] {
-    return this.#cluster.running.map((id) => this.#cluster.node(id));
+    this.#running ??= this.#cluster.running.map((id) => this.#cluster.node(id));
+    return this.#running;
   }
 
   /** The writes that were committed since the last call, as lines. Empty if nothing was saved when this began. */
@@ -55,10 +57,12 @@ export class Members {
 
   stop(id: number): void {
     this.#cluster.stop(id);
+    this.#running = undefined;
   }
 
   start(id: number): void {
     this.#cluster.start(id);
+    this.#running = undefined;
   }
 
   /** A tick of 100 ms passes: messages arrive, timers run, and the members carry out what was committed. */

@@ -36,4 +36,4 @@ it('etcd needs no more memory after a day of ten writes a minute than after an h
   const afterADay = memory();
   expect(etcd.range('node-', { rangeEnd: 'node.' }).count).toBe(10);
   expect(afterADay - afterAnHour).toBeLessThan(5);
-}, 60_000);
+});

@@ -71,7 +71,7 @@ describe.each(releases)('kubectl %s', async (release) => {
         PATH: process.env.PATH,
         KUBE_EDITOR: 'sed -i s/Limit:.10/&0/',
       },
-      timeout: 25_000,
+      timeout: 120_000,
     };
     const run = promisify(execFile)(kubectl!, [`--server=${server.url}`, ...words], options);
     run.child.stdin?.end();

@@ -50,4 +50,4 @@ it('four times as many objects cost about four times as much to open and to list
   expect(many.open / few.open).toBeLessThan(9);
   expect(many.list / few.list).toBeLessThan(9);
   expect(many.change / few.change).toBeLessThan(3);
-}, 120_000);
+});

@@ -93,7 +93,7 @@ inBothWorlds((walls) => {
     terminal.resize(101, 31);
     terminal.stderr.resume();
     expect(await text(terminal.stdout)).toContain('31 101');
-  }, 10_000);
+  });
 
   it('who joins a container speaks with its own command', async () => {
     computer = new TestMachine({ walls });

@@ -42,4 +42,4 @@ it('a file that is saved again while it is graded is not taken for the one that 
   } finally {
     await stop();
   }
-}, 90_000);
+});

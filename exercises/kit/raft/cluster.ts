@@ -75,12 +75,14 @@ export class Cluster<Node extends ClusterNode> {
     this.trace.tick += 1;
     const arrivals = this.network.arrivals();
     for (const message of arrivals) this.#arrive(message);
-    return this.running.flatMap((id) => {
+    const calls: NodeCall<Node>[] = [];
+    for (const id of this.running) {
       const on = this.node(id);
-      const mine = arrivals.filter(({ to }) => to === id);
-      const steps = mine.map((message) => ({ id, on, method: 'step', args: [message] }) as const);
-      return [...steps, { id, on, method: 'tick', args: [] } as const];
-    });
+      for (const message of arrivals)
+        if (message.to === id) calls.push({ id, on, method: 'step', args: [message] });
+      calls.push({ id, on, method: 'tick', args: [] });
+    }
+    return calls;
   }
 
   /** Sends what nodes gave, one list for each call that was due. */

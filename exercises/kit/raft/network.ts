@@ -68,7 +68,7 @@ export class Network {
   }
 
   isCut(a: number, b: number): boolean {
-    return this.#cuts.has(link(a, b));
+    return this.#cuts.size > 0 && this.#cuts.has(link(a, b));
   }
 
   /** Nothing passes between two nodes any more; what is under way is lost unless the link is mended first. */

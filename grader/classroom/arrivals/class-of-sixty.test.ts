@@ -100,7 +100,7 @@ describe.each(Object.keys(shapes) as DownloadShape[])('a class of 60 from %s', (
   beforeAll(async () => {
     mkdirSync(dir);
     await shapes[shape](dir, [...people, ...left]);
-  }, 120_000);
+  });
   afterAll(() => rmSync(root, { recursive: true, force: true }));
 
   it('gives everybody their own files and times', async () => {
@@ -116,7 +116,7 @@ describe.each(Object.keys(shapes) as DownloadShape[])('a class of 60 from %s', (
     const minute = Math.floor(Date.parse(handedIn) / 60_000) * 60_000;
     const told = { canvas: null, moodle: null, brightspace: minute }[shape as string];
     expect([...new Set(times)]).toEqual([told === undefined ? Date.parse(handedIn) : told]);
-  }, 120_000);
+  });
 
   it('gives them the same by every roster that names them', async () => {
     const handIns = await listHandIns(dir);

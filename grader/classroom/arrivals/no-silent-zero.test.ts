@@ -181,7 +181,7 @@ beforeAll(async () => {
   const lines = ((await course.exportAs('csv', {})).data as string).trim().split('\r\n');
   csv = new Map(lines.map((line) => line.split(',')).map((cells) => [cells[0]!, cells]));
   await course.close();
-}, 120_000);
+});
 
 const standing = (id: string) => ({ total: csv.get(id)![7], status: csv.get(id)!.at(-1) });
 

@@ -54,10 +54,10 @@ it('run_autograder grades a single uploaded file by the time that Gradescope not
     (test) => test.score / test.max_score,
   );
   expect(shares).toEqual(Object.keys(exercise.points).map(() => 1));
-}, 60_000);
+});
 
 it('run_autograder gives 0 with the reason where no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);
   expect(output).toContain('Nothing was handed in for this exercise.');
-}, 60_000);
+});

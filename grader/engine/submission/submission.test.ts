@@ -125,7 +125,7 @@ describe('the graded file', () => {
     expect(await problemOf('etcd/store.ts')).toMatchObject({ kind: 'unreadable' });
     write('etcd/store.ts', 'export const a = 1;');
     expect(await problemOf('etcd/store.ts')).toBeUndefined();
-  }, 60_000);
+  });
 
   it('is needed together with its folder', () => {
     expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(/there is no folder/);

@@ -26,7 +26,7 @@ const keeper = makeThreadKeeper(port, pulse);
 const say = (notice: Notice) => port.postMessage(notice);
 
 async function grade(order: GradeOrder): Promise<Notice> {
-  const { suite, entry, seed, trace, untilFailed, only } = order;
+  const { suite, entry, seed, trace, untilFailed, pointsOnly, only } = order;
   const session = new Session(keeper, entry, trace ? printInTrace : printBriefly);
   if (trace) session.log.keepMany();
   const telling = tellingOf(session);
@@ -38,6 +38,7 @@ async function grade(order: GradeOrder): Promise<Notice> {
     require,
     trace,
     untilFailed,
+    pointsOnly,
     only: only?.id,
     testStarts: () => pulse.nextTest(),
   });

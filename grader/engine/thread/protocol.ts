@@ -15,6 +15,8 @@ export interface GradeOrder {
   readonly trace: boolean;
   /** See GradeRequest. */
   readonly untilFailed: readonly string[] | undefined;
+  /** See GradeRequest. */
+  readonly pointsOnly?: boolean | undefined;
   /** Run this test alone, and of its random inputs only the one that `replay` names. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };
   /** Leave the box ready for another file. */

@@ -14,7 +14,7 @@ function makeSession(): Session {
 }
 
 /** Runs a suite that throws by calling what the graded file exports as `refuse`; gives how each test ended. */
-async function run(text: string, untilFailed?: readonly string[]) {
+async function run(text: string, untilFailed?: readonly string[], pointsOnly?: boolean) {
   const refuse = () => {
     throw new BoxRefused('no box is left', 'no-box');
   };
@@ -28,6 +28,7 @@ async function run(text: string, untilFailed?: readonly string[]) {
     session: makeSession(),
     trace: false,
     untilFailed,
+    pointsOnly,
     testStarts: () => {},
     require: await suiteModules({ refuse }, suite, 1),
   });
@@ -81,4 +82,17 @@ it('a suite that cannot be collected says why', async () => {
   await expect(run(`describe('empty', () => {});`)).rejects.toThrow(
     'the suite itself fails: there is no test in empty',
   );
+});
+
+it('who asks only for points gets no other test of a group whose first one has failed', async () => {
+  const groups = `
+    describe('lost', () => { it('a', fail); it('b', () => {}); });
+    describe('begun', () => { it('a', () => {}); it('b', fail); it('c', () => {}); });`;
+  expect((await run(groups, undefined, true)).ended).toEqual({
+    'lost > a': 'failed',
+    'lost > b': 'not-run',
+    'begun > a': 'passed',
+    'begun > b': 'failed',
+    'begun > c': 'passed',
+  });
 });

@@ -21,6 +21,8 @@ export interface SuiteOrder {
   readonly trace: boolean;
   /** Once a test has failed, and those with these ids have, no other is run. */
   readonly untilFailed: readonly string[] | undefined;
+  /** No other test of a group is run when its first one has failed. */
+  readonly pointsOnly?: boolean | undefined;
   /** No other test is run than the one with this id. */
   readonly only?: string | undefined;
   /** Told before each test. */
@@ -76,6 +78,12 @@ class SuiteRun implements Listener {
     } finally {
       session.mayCall = true;
     }
+  }
+
+  isNeedless(test: Test): boolean {
+    if (!this.order.pointsOnly) return false;
+    const first = [...this.told.values()].find(({ group }) => group === test.group);
+    return first !== undefined && first.status !== 'passed';
   }
 
   begin(): void {

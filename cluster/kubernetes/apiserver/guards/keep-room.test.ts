@@ -40,7 +40,7 @@ it('a full cluster takes nothing new, and can still be emptied', async () => {
   cluster.pass(60);
   expect(pods()).toBe(0);
   expect(cluster.faults).toEqual([]);
-}, 60_000);
+});
 
 it('a full etcd takes only deletions from its own clients', () => {
   const etcd = newEtcd(manualClock());

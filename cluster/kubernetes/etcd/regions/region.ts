@@ -40,6 +40,10 @@ export class Region {
   #compactedAt: number;
   /** All that it held at one of its store's own revisions: the last one that was asked for. */
   #all: { readonly at: number; readonly kvs: readonly KeyValue[] } | undefined;
+  /** The same for one key. Each watch asks for the same one in each round, to learn the revision. */
+  #one:
+    | { readonly at: number; readonly key: string; readonly kvs: readonly KeyValue[] }
+    | undefined;
 
   /** Fills an empty store with what is there at present. */
   constructor(empty: MultiVersionStore, place: RegionPlace, kvs: readonly KeyValue[]) {
@@ -72,6 +76,7 @@ export class Region {
   /** What a range held at `revision`, by key. */
   range(revision: number, key: string, rangeEnd?: string): readonly KeyValue[] {
     const at = this.#numbers.toOwn(revision);
+    if (rangeEnd === undefined) return this.#readKey(at, key);
     if (!this.#isWithin(key, rangeEnd)) return this.#read(at, key, rangeEnd);
     if (this.#all?.at !== at) this.#all = { at, kvs: this.#read(at, key, rangeEnd) };
     return this.#all.kvs;
@@ -123,10 +128,16 @@ export class Region {
   }
 
   /** Whether all its keys are in a range. */
-  #isWithin(key: string, rangeEnd?: string): boolean {
+  #isWithin(key: string, rangeEnd: string): boolean {
     const { start, end } = this.place;
-    if (rangeEnd === undefined || compareBytes(key, start || fromKey) > 0) return false;
+    if (compareBytes(key, start || fromKey) > 0) return false;
     return rangeEnd === fromKey || (end !== undefined && compareBytes(end, rangeEnd) <= 0);
+  }
+
+  #readKey(at: number, key: string): readonly KeyValue[] {
+    if (this.#one?.at !== at || this.#one.key !== key)
+      this.#one = { at, key, kvs: this.#read(at, key) };
+    return this.#one.kvs;
   }
 
   #read(at: number, key: string, rangeEnd?: string): KeyValue[] {

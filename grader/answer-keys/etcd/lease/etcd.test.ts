@@ -119,7 +119,6 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
         expect(answer, `call ${count}: ${JSON.stringify(call)}`).toEqual(expected);
       }
     },
-    300_000,
   );
 
   // Real time passes here, two to three seconds. Nothing is asserted about how long it takes, only that it is not
@@ -152,5 +151,5 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
       expect(await answerOf(() => asked(gateway, { op, id: 7 }, 0)), op).toEqual(
         await answerOf(() => ours.run({ op, id: 7 }, 2000)),
       );
-  }, 60_000);
+  });
 });

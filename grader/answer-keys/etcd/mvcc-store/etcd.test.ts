@@ -32,7 +32,6 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
         expect(answer, `call ${++count}: ${JSON.stringify(call)}`).toEqual(expected);
       }
     },
-    300_000,
   );
 });
 

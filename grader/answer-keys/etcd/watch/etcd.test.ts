@@ -41,7 +41,6 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
       expect(both.compared.tooLate, 'Watchers that came too late').toBeGreaterThan(0);
       await both.end();
     },
-    300_000,
   );
 });
 

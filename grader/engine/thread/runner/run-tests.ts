@@ -10,6 +10,8 @@ export interface Failure {
 export interface Listener {
   /** From now on no other test or group is begun. */
   readonly stopped: boolean;
+  /** True for a test that need not run. */
+  isNeedless?(test: Test): boolean;
   /** Before each test with its hooks, and before the beforeAll hooks of a group. */
   begin(): void;
   /** After a test and its hooks; their first failure counts. */
@@ -47,7 +49,7 @@ export function* runTests(
 
 function* runTest(test: Test, listener: Listener, { before, after }: Around): Steps<void> {
   const { run } = test;
-  if (!run || listener.stopped) return;
+  if (!run || listener.stopped || listener.isNeedless?.(test)) return;
   listener.begin();
   listener.end(
     test,
