@@ -73,8 +73,8 @@ async function runSteps(names, told) {
 
 async function runProgram({ program, args }, told) {
   const output = told ? 'pipe' : 'inherit';
-  // What takes long has its turn on some days only.
-  const env = { ...process.env, DAILY: '1' };
+  // What takes long has its turn on some days only. esbuild and tsc, which are written in Go, may collect their garbage less often.
+  const env = { ...process.env, DAILY: '1', GOGC: '300' };
   const child = spawn(program, args, { stdio: ['ignore', output, output], env });
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (text) => told.push(text));

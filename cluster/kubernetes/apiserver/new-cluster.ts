@@ -31,7 +31,7 @@ export function fillNewCluster(
  * Settled by kubernetes pkg/registry/rbac/reconciliation/reconcile_role.go.
  */
 function completeRole(client: Client, role: ClusterRole): void {
-  createMissing(client, 'clusterroles', role);
+  if (createMissing(client, 'clusterroles', role)) return;
   const stored = findObject(client, 'clusterroles', '', role.metadata?.name ?? '');
   // With a learner's part even that can be gone, and the cluster has to start all the same.
   if (!stored) return;
@@ -53,15 +53,17 @@ export const usualStorageClass: StorageClass = {
   volumeBindingMode: 'Immediate',
 };
 
-/** Stores an object unless there is one with that name. */
+/** Stores an object unless there is one with that name. True if it is new. */
 export function createMissing<R extends ResourceName>(
   client: Client,
   resource: R,
   object: ResourceTypes[R],
-): void {
+): boolean {
   try {
     client.create(resource, object);
+    return true;
   } catch (error) {
     if (!(error instanceof ApiError && error.reason === 'AlreadyExists')) throw error;
+    return false;
   }
 }
