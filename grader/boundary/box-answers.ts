@@ -3,7 +3,7 @@ import { missingExport, missingFunction } from './missing-part.ts';
 import type { Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { Side } from './side.ts';
-import { markInText, Tag, tagged, type Wire, WireError } from './wire.ts';
+import { Tag, tagged, type Wire, WireError } from './wire.ts';
 
 // Taken before a learner's file loads and can replace it.
 const { stringify } = JSON;
@@ -120,7 +120,7 @@ class LearnerFile {
   }
 
   private decode(wire: Wire, isPlain: boolean): unknown {
-    return isPlain ? wire : this.side.decode(wire, markInText);
+    return isPlain ? wire : this.side.decode(wire);
   }
 
   private settle({ frame, isPlain }: Frame): unknown {

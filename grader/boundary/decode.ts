@@ -23,14 +23,14 @@ export class Opaque {
 
 /**
  * Makes a value from its wire form, in place: of `wire`, which nobody else may hold, becomes the value. `text` is the JSON that
- * it came in. Throws WireError for anything that is not of that form.
+ * it came in, if that is at hand. Throws WireError for anything that is not of that form.
  */
-export function decode(wire: Wire, incoming: Incoming, text: string): unknown {
-  if (text.length < smallText && !text.includes(markInText)) return present(wire);
+export function decode(wire: Wire, incoming: Incoming, text?: string): unknown {
+  if (text && text.length < smallText && !text.includes(markInText)) return present(wire);
   return isPlainData(wire) ? wire : decodeAll(wire, incoming);
 }
 
-/** The same where the text is not at hand. */
+/** The same, part by part. */
 export function decodeAll(wire: Wire, incoming: Incoming): unknown {
   return new Decoder(incoming).value(wire, 0);
 }

@@ -32,7 +32,7 @@ export class Side implements Outgoing, Incoming {
   }
 
   /** `text` is the frame that the value came in; the value is made of `wire` itself. */
-  decode(wire: Wire, text: string): unknown {
+  decode(wire: Wire, text?: string): unknown {
     return decode(wire, this, text);
   }
 
