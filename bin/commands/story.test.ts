@@ -12,10 +12,13 @@ import { course } from '../testing/course-process.ts';
 const catalog = readCatalog(courseRoot);
 const parts = simulationParts(storyOf(courseRoot).id);
 
-/** A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. */
+/**
+ * A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. The story's transactions have one
+ * condition and one operation, so only the cluster's tour shows the finer mistakes with those.
+ */
 const mistakes: [exercise: string, mutant: string][] = [
   ['etcd/mvcc-store', 'shows-what-was-deleted'],
-  ['etcd/txn-cas-cad', 'makes-a-revision-for-each-operation'],
+  ['etcd/txn-cas-cad', 'never-ends-the-write'],
   ['etcd/raft-leader-election', 'keeps-its-vote-in-a-new-term'],
   ['etcd/raft-log-replication', 'waits-for-all-voters'],
   ['scheduler/scheduling-cycle', 'does-not-assume'],

@@ -66,6 +66,12 @@ export const mutants: Mutant[] = [
     fails: ['Transactions > what changes nothing makes no revision'],
   },
   {
+    name: 'never-ends-the-write',
+    find: 'revision: write.end()',
+    replace: 'revision: store.revision',
+    fails: ['Transactions > a write that was opened is ended, once'],
+  },
+  {
     name: 'leaves-a-write-open-that-only-reads',
     find: '{ revision: write.end(), succeeded, responses }',
     replace:
