@@ -52,7 +52,9 @@ const realmProgram = {
         globalName: 'realm',
         write: false,
       });
-      const program = outputFiles[0].text.replace(/^"use strict";/, '').trim();
+      const program = speedUpSpreads(outputFiles[0].text)
+        .replace(/^"use strict";/, '')
+        .trim();
       const text = `(()=>{"use strict";${program}return realm.serve})()`;
       return { contents: `export const realmProgram = ${JSON.stringify(text)};` };
     });
@@ -81,32 +83,35 @@ const shared = {
 
 findClusterParts('.');
 rmSync('dist', { recursive: true, force: true });
+const programs = await build({
+  ...shared,
+  entryPoints: {
+    course: 'bin/course.ts',
+    'suite-thread': 'grader/engine/thread/main.ts',
+    'play-thread': 'grader/simulation/play-thread.ts',
+    'cluster-program': 'cluster/daemon/main.ts',
+    'lane-process': 'grader/classroom/grading/lane-process.ts',
+    'build-content': '.ci/build-content.ts',
+    'keep-suites-compiled': '.ci/keep-suites-compiled.ts',
+  },
+  format: 'esm',
+  splitting: true,
+  outdir: 'dist',
+  chunkNames: 'chunks/[name]-[hash]',
+  external: [
+    'esbuild',
+    'libsql',
+    'js-tokens',
+    '@dodona/dolos-lib',
+    'typescript',
+    '@stryker-mutator/instrumenter',
+  ],
+  jsx: 'automatic',
+  plugins: [yogaWithoutFetch, inkWithoutDev],
+});
+addRequire(Object.keys(programs.metafile.outputs));
+const { buildContent, speedUpSpreads } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
-  build({
-    ...shared,
-    entryPoints: {
-      course: 'bin/course.ts',
-      'suite-thread': 'grader/engine/thread/main.ts',
-      'play-thread': 'grader/simulation/play-thread.ts',
-      'cluster-program': 'cluster/daemon/main.ts',
-      'lane-process': 'grader/classroom/grading/lane-process.ts',
-      'build-content': '.ci/build-content.ts',
-      'keep-suites-compiled': '.ci/keep-suites-compiled.ts',
-    },
-    format: 'esm',
-    splitting: true,
-    outdir: 'dist',
-    chunkNames: 'chunks/[name]-[hash]',
-    external: [
-      'esbuild',
-      'libsql',
-      '@dodona/dolos-lib',
-      'typescript',
-      '@stryker-mutator/instrumenter',
-    ],
-    jsx: 'automatic',
-    plugins: [yogaWithoutFetch, inkWithoutDev],
-  }),
   build({
     ...shared,
     entryPoints: { box: 'grader/boundary/box.ts', 'debug-box': 'grader/boundary/debug/box.ts' },
@@ -131,12 +136,10 @@ const bundles = await Promise.all([
     outExtension: { '.js': '.cjs' },
   }),
 ]);
-addRequire(Object.keys(bundles[0].metafile.outputs));
 writeLicenses(
-  bundles.map(({ metafile }) => metafile),
+  [programs, ...bundles].map(({ metafile }) => metafile),
   'dist/THIRD-PARTY-LICENSES.txt',
 );
-const { buildContent } = await import('./dist/build-content.js');
 await buildContent();
 for (const step of ['build-content', 'keep-suites-compiled']) rmSync(`dist/${step}.js`);
 

@@ -3,7 +3,8 @@ import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'libsql';
 
-const sources = ['bin', 'cluster', 'exercises', 'grader', 'esbuild.config.mjs', 'package.json'];
+const folders = ['.ci', 'bin', 'cluster', 'exercises', 'grader'];
+const sources = [...folders, 'esbuild.config.mjs', 'package.json'];
 const cache = join('node_modules', '.cache');
 mkdirSync(cache, { recursive: true });
 // SQLite gives the turn back when its process ends, however it ends.
@@ -28,7 +29,7 @@ function newest(path) {
     .filter((entry) =>
       entry.isDirectory()
         ? entry.name !== 'testing'
-        : /(?<!\.test)\.tsx?$|\.json$/.test(entry.name),
+        : /(?<!\.test)\.tsx?$|\.(json|mjs)$/.test(entry.name),
     )
     .map((entry) => newest(join(path, entry.name)));
   return Math.max(0, ...inner);

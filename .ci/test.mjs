@@ -25,7 +25,7 @@ function vitest(name, ...args) {
 }
 
 const steps = {
-  build: once('node', 'esbuild.config.mjs'),
+  build: once('node', '.ci/build-when-old.mjs'),
   lint: once(bin('biome'), 'check', '--error-on-warnings', '.'),
   // Each further checker would work out the same types again.
   types: once(bin('tsc'), '-p', '.', '--checkers', '1'),

@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { transform } from 'esbuild';
+import { speedUpSpreads } from '../speed-up-spreads.ts';
 
 const folders = ['.ci', 'bin', 'cluster', 'exercises', 'grader'];
 const home = '/node_modules/.cache/plain-modules';
@@ -90,7 +91,7 @@ async function stripTypes(source: string): Promise<{ code: string; map: string }
       jsx: 'automatic',
       tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     });
-    const plain = code
+    const plain = speedUpSpreads(code)
       .replace(relativeImport, toJavaScript)
       .replace(/import\.meta\.(url|dirname)/g, `$&.replace("${home}", "")`);
     return { code: plain, map };

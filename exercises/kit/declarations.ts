@@ -58,14 +58,14 @@ function declarationFiles(dir: string): string[] {
 }
 
 const upstreamImport = /(?<=from ['"])kubernetes-types\/([\w/]+)(?=['"])/g;
-const kitImport = /(?<=from ['"]\.[^'"]*)\.ts(?=['"])/g;
+const kitImport = /(from ['"]\.[^'"]*)\.ts(?=['"])/g;
 
 /** Makes the imports of one of the kit's own files relative; gives the upstream modules that it names. */
 function rewrite(file: string, outDir: string): string[] {
   const text = readFileSync(file, 'utf8');
   const up = relative(dirname(file), outDir).split(sep).join('/') || '.';
   const rewritten = text
-    .replace(kitImport, '.js')
+    .replace(kitImport, '$1.js')
     .replace(upstreamImport, (_, module) => `${up}/kubernetes-types/${module}.js`);
   writeFileSync(file, rewritten);
   return Array.from(text.matchAll(upstreamImport), ([, module]) => module!);
