@@ -6,6 +6,10 @@ import { defineConfig } from 'vitest/config';
 import { loadPlainly } from './.ci/vitest/load-plainly.ts';
 import { listLoneTests } from './.ci/vitest/lone-tests.ts';
 import { listResting, proofsInTurn } from './.ci/vitest/proofs-in-turn.ts';
+import { tuneV8 } from './grader/engine/tune-v8.ts';
+
+// This process translates five hundred files, and competes with the tests for the processors.
+tuneV8();
 
 const pathOf = (file: string) => realpathSync(fileURLToPath(new URL(file, import.meta.url)));
 
@@ -32,6 +36,7 @@ const plugin = loadPlainly(pathOf('.'));
 function defineProject(name: string, include: string[], exclude: string[], isolate = false) {
   return {
     plugins: [plugin],
+    oxc: { jsx: { development: false } },
     resolve: { alias: { 'course/kit': pathOf('./exercises/kit/index.ts') } },
     test: {
       name,
@@ -43,8 +48,8 @@ function defineProject(name: string, include: string[], exclude: string[], isola
       hookTimeout: 300_000,
       expect: { poll: { timeout: 30_000 } },
       setupFiles: ['.ci/vitest/set-up.ts'],
-      // The workspaces of tests keep their second copies there.
-      env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests') },
+      // The workspaces of tests keep their second copies in that folder. React runs as it is shipped.
+      env: { XDG_DATA_HOME: join(tmpdir(), 'course-tests'), NODE_ENV: 'production' },
     },
   };
 }

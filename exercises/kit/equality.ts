@@ -59,8 +59,10 @@ function areListsSame(a: List, b: List): boolean {
 }
 
 function areFieldsSame(a: Fields, b: Fields): boolean {
-  const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names].every((name) => isFieldSame(name, field(a, name), field(b, name)));
+  return (
+    Object.keys(a).every((name) => isFieldSame(name, a[name], field(b, name))) &&
+    Object.keys(b).every((name) => Object.hasOwn(a, name) || isNothing(name, b[name]))
+  );
 }
 
 /** Own fields only: a label may be called `constructor`. */

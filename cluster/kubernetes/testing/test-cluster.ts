@@ -13,6 +13,9 @@ const people = {
   guest: { name: 'guest', groups: [] },
 };
 
+/** With it, etcd keeps its keys in regions, as that of a living cluster does. */
+const nothingSaved: SavedLines = { snapshot: [], log: [] };
+
 /** A whole cluster with one node, on a clock that is moved by hand. */
 export class TestCluster {
   readonly clock: ManualClock = manualClock();
@@ -20,9 +23,11 @@ export class TestCluster {
   readonly you: Client;
   /** That of the node: containers end in it when the test says so. */
   readonly runtime: FakeRuntime;
+  readonly #keepsLog: boolean;
 
   constructor(parts: ClusterParts, access?: Access, metrics?: Metrics, saved?: SavedLines) {
     const { clock } = this;
+    this.#keepsLog = saved !== undefined;
     let uids = 0;
     const newUid = () => `uid-${++uids}`;
     this.cluster = new Cluster({
@@ -34,7 +39,7 @@ export class TestCluster {
       newUid,
       ...(access && { access }),
       ...(metrics && { metrics }),
-      ...(saved && { saved }),
+      saved: saved ?? nothingSaved,
     });
     this.you = this.cluster.clientOf('you');
     this.runtime = new FakeRuntime(clock);
@@ -64,6 +69,7 @@ export class TestCluster {
     for (const end = this.clock.now() + seconds * 1000; this.clock.now() < end; ) {
       failures.push(...this.cluster.round());
       this.clock.advance(paceMs);
+      if (!this.#keepsLog) this.cluster.etcd.takeLog();
     }
     return failures;
   }

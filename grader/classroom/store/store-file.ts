@@ -6,6 +6,8 @@ import { migrate } from './migrate.ts';
 /** The SQLite file behind a class's store, with today's tables. Every change is on disk when its call returns. */
 export class StoreFile {
   private readonly db: Database.Database;
+  /** Many lines are changed by one statement again and again, and to read it takes as long as to run it. */
+  private lastRun: { readonly sql: string; readonly statement: Database.Statement } | undefined;
 
   constructor(readonly path: string) {
     // Native, and only a class needs it: loaded here and nowhere else.
@@ -33,7 +35,8 @@ export class StoreFile {
 
   /** Changes lines; gives how many. */
   run(sql: string, ...values: unknown[]): number {
-    return this.db.prepare(sql).run(...values).changes;
+    if (this.lastRun?.sql !== sql) this.lastRun = { sql, statement: this.db.prepare(sql) };
+    return this.lastRun.statement.run(...values).changes;
   }
 
   one(sql: string, ...values: unknown[]): Row | undefined {

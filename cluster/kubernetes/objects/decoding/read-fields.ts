@@ -7,8 +7,9 @@ import {
 } from 'course/kit';
 import type { ApiField, ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
 import { findField, findFieldType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import { nameGoField, type Place, writePath } from './place.ts';
 import { describeValue, readScalar, TypeMismatch } from './read-scalar.ts';
-import { kindOf, nameFieldType, nameType } from './type-words.ts';
+import { nameFieldType, nameType } from './type-words.ts';
 import { saysNothing } from './zero-values.ts';
 
 /** What is known of an object while it is read. */
@@ -19,54 +20,47 @@ export interface Reading {
   readonly complaints: Set<string>;
 }
 
-/** Where a value stands: for the texts of errors. */
-interface Place {
-  /** The type whose field it is, as Go calls it. */
-  readonly owner: string;
-  /** The fields that lead there, without places in lists. */
-  readonly fields: readonly string[];
-  /** `spec.containers[0].image` */
-  readonly path: string;
-}
-
 /**
  * An object as its type has it: without null, without unknown fields, with texts for quantities. Throws Error with the real
  * server's text for a value of a wrong type. Settled by kubernetes-sigs/json, internal/golang/encoding/json/decode.go.
  */
 export function readObject(object: JsonObject, type: ApiType, reading: Reading): JsonObject {
-  return readFields(object, type, { owner: '', fields: [], path: '' }, reading);
+  return readFields(object, type, undefined, reading);
 }
 
-function readFields(object: JsonObject, type: ApiType, place: Place, reading: Reading): JsonObject {
-  const { path, fields } = place;
-  const inside = (name: string) => (path === '' ? name : `${path}.${name}`);
-  const entries = Object.entries(object).flatMap(([name, value]) => {
+function readFields(
+  object: JsonObject,
+  type: ApiType,
+  above: Place | undefined,
+  reading: Reading,
+): JsonObject {
+  const fields: Record<string, unknown> = {};
+  for (const name of Object.keys(object)) {
     const field = findField(type, name);
-    if (!field) reading.complaints.add(`unknown field ${JSON.stringify(inside(name))}`);
-    if (!field || value === null || value === undefined) return [];
-    const at = { owner: kindOf(type), fields: [...fields, name], path: inside(name) };
-    const read = readField(value, field, at, reading);
-    return saysNothing(name, read) ? [] : [[name, read] as const];
-  });
+    const value = object[name];
+    const place = { above, owner: type, name };
+    if (!field) complain('unknown', place, reading);
+    if (!field || value === null || value === undefined) continue;
+    const read = readField(value, field, place, reading);
+    if (!saysNothing(name, read)) fields[name] = read;
+  }
   for (const name of reading.repeated.get(object) ?? [])
-    if (findField(type, name))
-      reading.complaints.add(`duplicate field ${JSON.stringify(inside(name))}`);
-  return Object.fromEntries(entries);
+    if (findField(type, name)) complain('duplicate', { above, owner: type, name }, reading);
+  return fields as JsonObject;
 }
 
 function readField(value: unknown, field: ApiField, place: Place, reading: Reading): unknown {
-  const read = (each: unknown, at: string) =>
-    readSingle(each, field, { ...place, path: place.path + at }, reading);
-  if (field.shape === 'one') return read(value, '');
+  if (field.shape === 'one') return readSingle(value, field, place, reading);
+  const read = (each: unknown, entry: number | string) =>
+    readSingle(each, field, { entry, ...place }, reading);
   if (field.shape === 'list') {
     if (!Array.isArray(value)) throw refuse(describeValue(value), nameFieldType(field), place);
-    return value.map((entry, i) => read(entry, `[${i}]`));
+    return value.map(read);
   }
   if (!isObject(value)) throw refuse(describeValue(value), nameFieldType(field), place);
-  for (const name of reading.repeated.get(value) ?? [])
-    reading.complaints.add(`duplicate field ${JSON.stringify(`${place.path}.${name}`)}`);
-  const entries = Object.entries(value).map(([key, entry]) => [key, read(entry, `.${key}`)]);
-  return Object.fromEntries(entries);
+  for (const entry of reading.repeated.get(value) ?? [])
+    complain('duplicate', { entry, ...place }, reading);
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, read(each, key)]));
 }
 
 function readSingle(value: unknown, field: ApiField, place: Place, reading: Reading): unknown {
@@ -104,9 +98,12 @@ function zeroOf(type: string): unknown {
   return ['int32', 'int64', 'IntOrString', 'Quantity'].includes(type) ? 0 : '';
 }
 
-function refuse(found: string, wanted: string, { owner, fields }: Place): Error {
-  const field = `${owner}.${fields.join('.')}`;
+function complain(what: 'unknown' | 'duplicate', place: Place, { complaints }: Reading): void {
+  complaints.add(`${what} field ${JSON.stringify(writePath(place))}`);
+}
+
+function refuse(found: string, wanted: string, place: Place): Error {
   return new Error(
-    `json: cannot unmarshal ${found} into Go struct field ${field} of type ${wanted}`,
+    `json: cannot unmarshal ${found} into Go struct field ${nameGoField(place)} of type ${wanted}`,
   );
 }

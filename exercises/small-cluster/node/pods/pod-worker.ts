@@ -33,6 +33,7 @@ export class PodWorker {
   readonly #starter: ContainerStarter;
   readonly #sync: PodSync;
   readonly #provisions: Provisions;
+  #pod: { readonly object: Pod; readonly text: string } | undefined;
   #seen = '';
   #last: Round | undefined;
 
@@ -53,7 +54,8 @@ export class PodWorker {
 
   /** `pod` is the Pod as the apiserver has it. As long as nothing has changed and nothing is due, all stays as it was. */
   work(pod: Stored<Pod>, now: number, ask: Ask): Round {
-    const seen = JSON.stringify([pod, this.#runtime.podStatus(pod.metadata.uid)]);
+    if (this.#pod?.object !== pod) this.#pod = { object: pod, text: JSON.stringify(pod) };
+    const seen = this.#pod.text + JSON.stringify(this.#runtime.podStatus(pod.metadata.uid));
     const dueAt = Math.min(this.#probes.dueAt, this.#starter.dueAt, findDeadline(pod));
     if (this.#last && seen === this.#seen && now < dueAt) return { ...this.#last, events: [] };
     this.#seen = seen;
