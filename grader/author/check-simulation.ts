@@ -99,12 +99,20 @@ function frameAfter(run: Run, input: string | null): Frame {
   return run.frame();
 }
 
+/** Pictures repeat their pieces, and to measure one that is not ASCII takes as long as a step. */
+const widths = new Map<string, number>();
+
+function measure(text: string): number {
+  if (!widths.has(text)) widths.set(text, stringWidth(text));
+  return widths.get(text)!;
+}
+
 function momentFindings(run: Run, { sentences, picture, over }: Frame, at: At, where: string) {
-  const columns = picture.map((line) => stringWidth(line.map(({ text }) => text).join('')));
+  const columns = picture.map((line) => line.reduce((sum, { text }) => sum + measure(text), 0));
   const widest = Math.max(0, ...columns);
   const fragment = sentences.find((sentence) => !/^\S.*[.!?]["”)]?$/.test(sentence));
   const ids = run.choices().map(({ id }) => id);
-  const long = run.choices().find(({ label }) => stringWidth(label) > labelColumns)?.label;
+  const long = run.choices().find(({ label }) => measure(label) > labelColumns)?.label;
   const wrongId = ids.find((id, index) => !/^[a-z0-9-]+$/.test(id) || ids.indexOf(id) !== index);
   const found: AuthorError[] = [];
   if (sentences.length === 0 && over === undefined)
