@@ -7,9 +7,11 @@ import { courseRoot } from '../course-root.ts';
 import { Grader } from '../engine/grader.ts';
 import { type CheckOptions, checkExercise } from './check.ts';
 import { orphans } from './check-files.ts';
+import { mutantFindings } from './check-mutants.ts';
 import { simulationFindings } from './check-simulation.ts';
 import { readMutants } from './read-mutants.ts';
 import { scoreFindings } from './score.ts';
+import { VariantBench } from './variant-bench.ts';
 
 const real = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
 const grader = Grader.open();
@@ -73,6 +75,12 @@ const findings = async (options: CheckOptions = {}) =>
   (await checkExercise(copy, { ...options, grader })).map(({ message }) =>
     message.replaceAll(folder, ''),
   );
+
+async function findInMutants(): Promise<string[]> {
+  const bench = new VariantBench(copy, grader);
+  const found = await mutantFindings(copy, bench, false).finally(() => bench.close());
+  return found.map(({ message }) => message);
+}
 
 describe('the author check finds', () => {
   it.each<[string, () => void, RegExp]>([
@@ -161,11 +169,6 @@ describe('the author check finds', () => {
 
   it.each<[string, () => void, RegExp]>([
     [
-      'missing feedback',
-      () => rmSync(secret('feedback.txt')),
-      /feedback\.txt: is missing.*--record/,
-    ],
-    [
       'feedback without a mutant',
       () => edit(secret('feedback.txt'), (text) => `${text}\n# nobody\n\n✗ Nothing: at all\n`),
       /feedback\.txt: holds more than the mutants/,
@@ -191,7 +194,14 @@ describe('the author check finds', () => {
     ],
   ])('%s', async (_, spoil, said) => {
     spoil();
-    expect(await findings()).toContainEqual(expect.stringMatching(said));
+    expect(await findInMutants()).toContainEqual(expect.stringMatching(said));
+  });
+
+  it('missing feedback', async () => {
+    rmSync(secret('feedback.txt'));
+    expect(await findings()).toEqual([
+      expect.stringMatching(/feedback\.txt: is missing.*--record/),
+    ]);
   });
 
   it.each<[string, (good: string) => string, RegExp]>([
@@ -276,7 +286,7 @@ describe('the author check finds', () => {
   it('nothing while it records the feedback, which is the same again', async () => {
     const recorded = readFileSync(secret('feedback.txt'), 'utf8');
     rmSync(secret('feedback.txt'));
-    expect(await checkExercise(copy, { record: true })).toEqual([]);
+    expect(await checkExercise(copy, { record: true, grader })).toEqual([]);
     expect(readFileSync(secret('feedback.txt'), 'utf8')).toBe(recorded);
   });
 

@@ -12,7 +12,16 @@ import { BoxSupply } from '../sandbox/box-supply.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'compromised-'));
 const workspace = new Workspace();
-afterAll(() => {
+const path = join(folder, 'program.cjs');
+
+/** A box that is started ahead would run the program of the test before. */
+class LateSupply extends BoxSupply {
+  override prepare(): void {}
+}
+
+const grader = Grader.open('auto', new LateSupply('auto', () => path));
+afterAll(async () => {
+  await grader.close();
   rmSync(folder, { recursive: true });
   workspace.remove();
 });
@@ -43,15 +52,9 @@ const polite = (request) =>
 `;
 
 /** Grades with `program` in the box's place. */
-async function gradeWithProgram(program: string, timeLimitMs = 300) {
-  const path = join(folder, 'program.cjs');
+function gradeWithProgram(program: string, timeLimitMs = 300) {
   writeFileSync(path, `${channel}\n${program}`);
-  const grader = Grader.open('auto', new BoxSupply('auto', () => path));
-  try {
-    return await workspace.grade(grader, '', { timeLimitMs });
-  } finally {
-    await grader.close();
-  }
+  return workspace.grade(grader, '', { timeLimitMs });
 }
 
 const messages = ({ tests, problem }: Awaited<ReturnType<typeof gradeWithProgram>>) =>
