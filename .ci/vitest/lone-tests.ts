@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Each leaves something behind in its process: in a module that was loaded or asked meanwhile, or in vitest's `expect`. */
+/** Each leaves something behind in its process (in a module that was loaded meanwhile, in `expect`), or signals what others left. */
 const signs = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
-  /\bprocess\.(chdir\(|env(\.\w+)? = )/,
+  /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
   /\/(course-here|suite-modules|collect-suite)\.ts'/,
 ];
 
