@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -72,6 +73,17 @@ inBothWorlds((walls) => {
     await computer.machine.close();
     expect(await computer.hear('ended')).toMatchObject({ exitCode: 137 });
     expect(readdirSync(computer.folder)).toEqual([]);
+  });
+
+  it('nor what a container starts while it is being ended', async () => {
+    computer = new TestMachine({ walls });
+    const sleep = `sleep 60.${process.pid}`;
+    const countSleeping = () => Number(spawnSync('pgrep', ['-cfx', sleep]).stdout);
+    const loops = `for i in $(seq 20); do while :; do ${sleep}; done & done; wait`;
+    computer.run({ command: ['sh', '-c', loops] });
+    await expect.poll(countSleeping).toBe(20);
+    await computer.machine.close();
+    await expect.poll(countSleeping).toBe(0);
   });
 });
 

@@ -78,7 +78,11 @@ export class Commands {
 
   /** Ends everything. */
   endAll(): void {
-    for (const id of this.#running.keys()) this.signal(id, 'SIGKILL', true);
+    for (const [id, { pid }] of this.#running) {
+      this.signal(id, 'SIGKILL', true);
+      // A shell can have started the next program since the processes were listed.
+      send(-pid!, 'SIGKILL');
+    }
   }
 
   /** What a command has left behind ends with it, as a container's processes do. */
