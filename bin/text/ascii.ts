@@ -4,7 +4,7 @@ import { charactersOf, widthOf } from './width.ts';
 const signs = '─━╌═│┃┆┼├┤┬┴╭╮╰╯┌┐└┘┏┓┗┛●◐○✓✗‣·▸▾▶▲▼◷…“”‘’–—→←↑↓↪›≡•▏×★△╳◂█░◌■†◀';
 const ascii = '-=.=||:++|--++++++++####*%ovx~.>v>^vt."' + `"''--><^v>>=*_x*^X<#.@#+<`;
 
-const known = new Map(charactersOf(signs).map((sign, index) => [sign, ascii[index]!]));
+const known = new Map([...signs].map((sign, index) => [sign, ascii[index]!]));
 
 /** The text with its frames, arrows and quotes in ASCII. Letters stay as they are: names and code are not ours to change. */
 export function asciiSigns(text: string): string {
