@@ -20,7 +20,7 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 const all = ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'];
 /** These seldom wait for a program. */
 const short = [
-  '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/*.test.ts',
+  '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/!(etcd|kubectl).test.ts',
   'bin/{content,learner,text,tui}/**/*.test.{ts,tsx}',
   'cluster/addons/helm/**/*.test.ts',
   'grader/classroom/{assignment,export,gradebook,matching,pages,similar,tables}/**/*.test.ts',

@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Each leaves something behind in its process (in a module that was loaded meanwhile, in `expect`), or signals what others left. */
+/** Each leaves something behind in its process (in a module that was loaded meanwhile, in V8, in `expect`), or signals what others left. */
 const signs = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
   /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
+  /\bsetFlagsFromString\(/,
   /\/(course-here|suite-modules|collect-suite)\.ts'/,
 ];
 
