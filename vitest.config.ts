@@ -20,14 +20,17 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 const all = ['{bin,cluster,grader}/**/*.test.{ts,tsx}', '.ci/**/*.test.ts'];
 /** These seldom wait for a program. */
 const short = [
-  '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/!(etcd|kubectl).test.ts',
+  '{exercises,cluster/{goals,kubernetes},grader/{answer-keys,report,verdict}}/**/*.test.ts',
   'bin/{content,learner,text,tui}/**/*.test.{ts,tsx}',
   'cluster/addons/helm/**/*.test.ts',
   'grader/classroom/{assignment,export,gradebook,matching,pages,similar,tables}/**/*.test.ts',
 ];
+/** Among them, these do. At the end of a run they would leave a core idle. */
+const waiting = ['cluster/kubernetes/http/kubectl.test.ts', 'grader/answer-keys/*/*/etcd.test.ts'];
 const noTests = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
-const alone = [...listLoneTests(pathOf('.'), ['.ci', 'bin', 'cluster', 'grader']), ...proofsInTurn];
+const lone = listLoneTests(pathOf('.'), ['.ci', 'bin', 'cluster', 'grader']);
+const alone = [...lone, ...waiting, ...proofsInTurn];
 const resting = process.env.DAILY ? listResting() : [];
 
 const plugin = loadPlainly(pathOf('.'));

@@ -2,7 +2,7 @@
 // slows down all code that meets the object. `{ ...null, ...a, ...{ b } }` is the same object, made in another way.
 import tokenize from 'js-tokens';
 
-/** Without what means nothing. A parser would add five seconds to the build. */
+/** Tokens tell enough here, and a parser would add three seconds to the build. */
 interface Token {
   readonly text: string;
   readonly start: number;
