@@ -74,17 +74,23 @@ inBothWorlds((walls) => {
     expect(await computer.hear('ended')).toMatchObject({ exitCode: 137 });
     expect(readdirSync(computer.folder)).toEqual([]);
   });
+});
 
-  it('nor what a container starts while it is being ended', async () => {
-    computer = new TestMachine({ walls });
-    const sleep = `sleep 60.${process.pid}`;
-    const countSleeping = () => Number(spawnSync('pgrep', ['-cfx', sleep]).stdout);
-    const loops = `for i in $(seq 20); do while :; do ${sleep}; done & done; wait`;
-    computer.run({ command: ['sh', '-c', loops] });
-    await expect.poll(countSleeping).toBe(20);
-    await computer.machine.close();
-    await expect.poll(countSleeping).toBe(0);
-  });
+it.each([
+  ['runs', 'SIGCONT'],
+  ['gets no time', 'SIGSTOP'],
+])('without walls, nothing is left of shells that loop, if their keeper %s', async (_, signal) => {
+  computer = new TestMachine({ walls: false });
+  const sleep = `sleep 60.${process.pid}`;
+  const countSleeping = () => Number(spawnSync('pgrep', ['-cfx', sleep]).stdout);
+  const loops = `for i in $(seq 20); do while :; do ${sleep}; done & done; wait`;
+  computer.run({ command: ['sh', '-c', loops] });
+  await expect.poll(countSleeping).toBe(20);
+  const keeper = Number(spawnSync('pgrep', ['-of', `keep .*${computer.folder}`]).stdout);
+  expect(keeper).toBeGreaterThan(1);
+  process.kill(keeper, signal);
+  await computer.machine.close();
+  await expect.poll(countSleeping).toBe(0);
 });
 
 it('an unknown image is told with the names of those that there are', async () => {

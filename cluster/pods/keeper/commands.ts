@@ -7,6 +7,7 @@ import { enterRoom } from './room/enter.ts';
 import { findProgram } from './room/find-program.ts';
 import { readLastWords } from './room/last-words.ts';
 import { type Place, roomFolder } from './room/place.ts';
+import { killTree, sendSignal } from './send-signal.ts';
 import { tell } from './tell.ts';
 import { resizeTerminal, withTerminal } from './terminal.ts';
 
@@ -62,7 +63,7 @@ export class Commands {
     // Inside walls the first process is only the door.
     const [first, second] = tree;
     const main = this.#place.system ? (second ?? first) : first;
-    for (const { pid } of all ? tree.toReversed() : [main!]) send(pid, signal);
+    for (const { pid } of all ? tree.toReversed() : [main!]) sendSignal(pid, signal);
   }
 
   /** kubectl tells the size at once, when the terminal is only being made. */
@@ -78,11 +79,7 @@ export class Commands {
 
   /** Ends everything. */
   endAll(): void {
-    for (const [id, { pid }] of this.#running) {
-      this.signal(id, 'SIGKILL', true);
-      // A shell can have started the next program since the processes were listed.
-      send(-pid!, 'SIGKILL');
-    }
+    for (const { pid } of this.#running.values()) killTree(pid!);
   }
 
   /** What a command has left behind ends with it, as a container's processes do. */
@@ -91,15 +88,7 @@ export class Commands {
     this.#running.delete(id);
     clearTimeout(this.#resizing.get(id));
     this.#resizing.delete(id);
-    send(-pid!, 'SIGKILL');
+    sendSignal(-pid!, 'SIGKILL');
     tell({ news: 'ended', id, exitCode, ...(message && { message }) });
-  }
-}
-
-function send(pid: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(pid, signal);
-  } catch {
-    // Already gone.
   }
 }

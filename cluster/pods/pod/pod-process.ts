@@ -13,6 +13,7 @@ import type {
   StreamName,
   Surroundings,
 } from '../keeper/messages.ts';
+import { killTree } from '../keeper/send-signal.ts';
 
 /** A command that runs in a Pod. */
 export interface RunningCommand {
@@ -162,7 +163,8 @@ export class PodProcess {
   end(): Promise<void> {
     // Its keeper ends when the channel closes, and takes everything along, with and without walls.
     if (this.#child.connected) this.#child.disconnect();
-    const late = setTimeout(() => this.#child.kill('SIGKILL'), 2000);
+    // On a busy machine it may not get to that. Without walls, what it has started would outlive it.
+    const late = setTimeout(() => killTree(this.pid!), 2000);
     return this.gone.finally(() => clearTimeout(late));
   }
 
