@@ -24,12 +24,15 @@ function vitest(name, ...args) {
   };
 }
 
+/** For a program that reads thousands of files, and forgets each at once. */
+const forGarbage = ['--max-semi-space-size=64', '--single-threaded-gc'];
+
 const steps = {
   build: once('node', '.ci/build-when-old.mjs'),
   lint: once(bin('biome'), 'check', '--error-on-warnings', '.'),
   // Each further checker would work out the same types again.
   types: once(bin('tsc'), '-p', '.', '--checkers', '1'),
-  'unused code': once(bin('knip')),
+  'unused code': once('node', ...forGarbage, bin('knip')),
   'unit tests': vitest('unit'),
   'suites under plain vitest': vitest('suites', '--config', 'vitest.suites.config.ts'),
   'author check': once('node', 'dist/course.js', 'author', 'check', '--daily'),

@@ -54,6 +54,8 @@ export class TestPostgres {
     const settings = [
       `port=${this.#port}`,
       'listen_addresses=127.0.0.1',
+      // Tests end the server, never the machine.
+      'fsync=off',
       `max_connections=${mostConnections}`,
       `unix_socket_directories=${this.#folder}`,
     ];
