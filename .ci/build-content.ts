@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { buildLessonIndex } from '../bin/content/build-lesson-index.ts';
 import { buildClusterBundles } from '../cluster/build-bundles.ts';
 import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
-import { builtFile } from '../grader/bundle/built-file.ts';
+import { builtFile, readBuilt, writeBuilt } from '../grader/bundle/built-file.ts';
+import type { Bundle } from '../grader/bundle/bundle-source.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 import { speedUpSpreads } from './speed-up-spreads.ts';
 
@@ -15,15 +16,18 @@ export { speedUpSpreads };
 export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);
-  await Promise.all([buildBundles(speedUpSpreads), buildClusterBundles(speedUpSpreads)]);
-  speedUpShared();
+  await Promise.all([buildBundles(), buildClusterBundles()]);
+  speedUpBuilt();
   execFileSync(process.execPath, [builtFile('keep-suites-compiled.js')], { env: {} });
 }
 
-/** What the programs share, such as the kit. */
-function speedUpShared(): void {
-  for (const name of readdirSync(builtFile('chunks')).filter((name) => name.startsWith('chunk-'))) {
-    const path = builtFile('chunks', name);
-    writeFileSync(path, speedUpSpreads(readFileSync(path, 'utf8')));
+/** What the programs share, such as the kit, and all compiled content. A suite keeps its hash, and so its seed. */
+function speedUpBuilt(): void {
+  for (const name of readdirSync(builtFile(), { recursive: true, encoding: 'utf8' })) {
+    if (basename(name).startsWith('chunk-'))
+      writeFileSync(builtFile(name), speedUpSpreads(readFileSync(builtFile(name), 'utf8')));
+    if (!name.endsWith('.json.gz')) continue;
+    const built = readBuilt<Bundle>(join('dist', name))!;
+    writeBuilt(join('dist', name), { ...built, code: speedUpSpreads(built.code) });
   }
 }

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
-import { buildBundle, buildSimulation, type Rewrite } from '../grader/author/build-bundles.ts';
+import { buildBundle, buildSimulation } from '../grader/author/build-bundles.ts';
 import { courseRoot } from '../grader/course-root.ts';
 import { storyOf } from './story/story-home.ts';
 import { compileCore, corePrograms } from './supervisor/core-code.ts';
 
 /** Compiles the story and the programs of the living cluster's core into dist/, for packages that ship without their sources. */
-export async function buildClusterBundles(rewrite: Rewrite): Promise<void> {
+export async function buildClusterBundles(): Promise<void> {
   await Promise.all([
     ...Object.values(corePrograms).map(({ source, built }) =>
-      buildBundle(join(courseRoot, source), built, compileCore, rewrite),
+      buildBundle(join(courseRoot, source), built, compileCore),
     ),
-    buildSimulation(storyOf(courseRoot), rewrite),
+    buildSimulation(storyOf(courseRoot)),
   ]);
 }

@@ -5,6 +5,7 @@ import type { Question } from '../../grader/boundary/protocol.ts';
 import { builtFile } from '../../grader/bundle/built-file.ts';
 import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
 import { boxCommand, boxStreams, channelFds, doorFd } from '../../grader/sandbox/command.ts';
+import { killGroup } from '../../grader/sandbox/kill-group.ts';
 import { sandboxReport } from '../../grader/sandbox/strength.ts';
 import type { Input, Output } from '../kubernetes/live/exchange.ts';
 import type { Beginning, ComponentParts } from '../kubernetes/live/live-cluster.ts';
@@ -170,7 +171,7 @@ export class CoreProcess {
 
   #lose(why: CoreLost['why']): void {
     this.#lost ??= new CoreLost(why);
-    endGroup(this.#child);
+    killGroup(this.#child);
     this.#settle?.(this.#lost);
   }
 }
@@ -198,14 +199,5 @@ function spawnCore(forDebuggers: boolean): ChildProcess {
     });
   } finally {
     closeSync(program);
-  }
-}
-
-/** The child leads its own process group. */
-function endGroup({ pid }: ChildProcess): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
-  } catch {
-    // Already gone.
   }
 }

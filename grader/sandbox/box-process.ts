@@ -6,6 +6,7 @@ import type { Ends } from '../boundary/frame.ts';
 import { type ChannelSocket, channelSocket } from './channel-socket.ts';
 import { type BoxCommand, boxCommand, boxStreams, channelFds, doorFd } from './command.ts';
 import { interruptNode } from './interrupt-node.ts';
+import { killGroup } from './kill-group.ts';
 import type { Strength } from './strength.ts';
 
 /** How a box's process ended. */
@@ -89,15 +90,6 @@ function endOf(child: ChildProcess): Promise<BoxEnd> {
     child.once('exit', (code, signal) => resolve({ code, signal }));
     child.once('error', () => resolve({ code: null, signal: null }));
   });
-}
-
-/** The child leads its own process group; bubblewrap takes everything inside down with itself. */
-function killGroup({ pid }: ChildProcess): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
-  } catch {
-    // Already gone.
-  }
 }
 
 function once(work: () => void): () => void {

@@ -56,14 +56,11 @@ export class Commands {
   }
 
   /** SIGTERM goes to the command alone, as a container's runtime does it. */
-  signal(id: number, signal: NodeJS.Signals, all: boolean): void {
+  signal(id: number, signal: 'SIGTERM' | 'SIGKILL'): void {
     const pid = this.#running.get(id)?.pid;
     if (pid === undefined) return;
-    const tree = treeOf(pid, processTable());
-    // Inside walls the first process is only the door.
-    const [first, second] = tree;
-    const main = this.#place.system ? (second ?? first) : first;
-    for (const { pid } of all ? tree.toReversed() : [main!]) sendSignal(pid, signal);
+    if (signal === 'SIGKILL') killTree(pid);
+    else sendSignal(this.#findMain(pid), signal);
   }
 
   /** kubectl tells the size at once, when the terminal is only being made. */
@@ -80,6 +77,11 @@ export class Commands {
   /** Ends everything. */
   endAll(): void {
     for (const { pid } of this.#running.values()) killTree(pid!);
+  }
+
+  /** Inside walls the first process is only the door. */
+  #findMain(pid: number): number {
+    return (this.#place.system && treeOf(pid, processTable())[1]?.pid) || pid;
   }
 
   /** What a command has left behind ends with it, as a container's processes do. */

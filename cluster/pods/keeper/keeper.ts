@@ -32,7 +32,7 @@ export function keepPod(place: Place): void {
     if (order.do === 'furnish') rooms.set(order.room, makeRoom(place, order));
     else if (order.do === 'refurnish') refurnish(place, findRoom(order.room), order);
     else if (order.do === 'run') commands.run(order.id, findRoom(order.room), order);
-    else if (order.do === 'signal') commands.signal(order.id, order.signal, order.all);
+    else if (order.do === 'signal') commands.signal(order.id, order.signal);
     else if (order.do === 'resize') commands.resize(order.id, order.columns, order.rows);
     else if (order.do === 'dial') dial(place, order);
     else if (order.do === 'dial-datagrams') dialDatagrams(order);

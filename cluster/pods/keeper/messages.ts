@@ -11,13 +11,7 @@ export type PodOrder =
   /** The given files of a container have changed. */
   | ({ readonly do: 'refurnish'; readonly room: string } & ContainerFiles)
   | ({ readonly do: 'run'; readonly id: number } & Command)
-  /** `all`: with everything that it started. */
-  | {
-      readonly do: 'signal';
-      readonly id: number;
-      readonly signal: 'SIGTERM' | 'SIGKILL';
-      readonly all: boolean;
-    }
+  | { readonly do: 'signal'; readonly id: number; readonly signal: 'SIGTERM' | 'SIGKILL' }
   | { readonly do: 'resize'; readonly id: number; readonly columns: number; readonly rows: number }
   /** Connects with a port on which the Pod listens. Its program sees `caller`, by default 127.0.0.1. */
   | { readonly do: 'dial'; readonly id: number; readonly port: number; readonly caller?: string }

@@ -88,7 +88,7 @@ export class ContainerRun {
   /** Ends it at once, with all that it started. */
   kill(reason?: string): void {
     this.#reason ??= reason;
-    this.running?.signal('SIGKILL', true);
+    this.running?.signal('SIGKILL');
   }
 
   /** Its output is read to the end before its end is told: people look into the log then. */

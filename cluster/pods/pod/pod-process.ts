@@ -25,8 +25,8 @@ export interface RunningCommand {
   readonly exitCode: Promise<number>;
   /** What the container has said of its end, once it has ended. */
   readonly lastWords: () => string | undefined;
-  /** `all`: with everything that it started. */
-  signal(signal: 'SIGTERM' | 'SIGKILL', all?: boolean): void;
+  /** SIGKILL also ends everything that it started. */
+  signal(signal: 'SIGTERM' | 'SIGKILL'): void;
   resize(columns: number, rows: number): void;
   /** Its number among the processes of its Pod. */
   readonly pid: number;
@@ -134,7 +134,7 @@ export class PodProcess {
       stdin: stdin ?? new PassThrough().resume(),
       stdout: stdout!,
       ...(stderr && { stderr }),
-      signal: (signal, all = false) => this.#send({ do: 'signal', id, signal, all }),
+      signal: (signal) => this.#send({ do: 'signal', id, signal }),
       resize: (columns, rows) => this.#send({ do: 'resize', id, columns, rows }),
     };
   }

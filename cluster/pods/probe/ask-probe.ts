@@ -65,7 +65,7 @@ async function askCommand(
     const [exitCode, printed] = await within(timeoutMs, resultOf(running), late);
     if (exitCode !== 0) throw new Error(printed);
   } finally {
-    running.signal('SIGKILL', true);
+    running.signal('SIGKILL');
   }
 }
 

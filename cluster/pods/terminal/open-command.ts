@@ -25,7 +25,7 @@ export async function openCommand(
     stderr,
     resize: (columns, rows) => running.resize(columns, rows),
     exitCode,
-    kill: () => running.signal('SIGKILL', true),
+    kill: () => running.signal('SIGKILL'),
   };
 }
 
