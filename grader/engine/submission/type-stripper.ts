@@ -55,11 +55,12 @@ async function settleTransform(work: Promise<TransformResult>): Promise<Settled>
 /** What to think of a text that is still not read; rejects when the signal says that it no longer matters. */
 async function judgeSilence(signal: AbortSignal): Promise<'hostile' | 'silent'> {
   await delay(limitMs, undefined, { signal });
-  const [pid] = childrenNamed(process.pid, 'esbuild');
-  const service = pid === undefined ? null : new ProcessTree(pid);
+  // A process that has loaded esbuild twice has two services, and nothing tells them apart.
+  const services = childrenNamed(process.pid, 'esbuild').map((pid) => new ProcessTree(pid));
   for (let passed = 0, worked = 0; passed < mostMs; passed += lookMs) {
     await delay(lookMs, undefined, { signal });
-    worked += service?.look()?.cpuMs ?? lookMs;
+    const times = services.flatMap((service) => service.look()?.cpuMs ?? []);
+    worked += times.length > 0 ? Math.max(...times) : lookMs;
     if (worked >= workMs) return 'hostile';
   }
   return 'silent';
