@@ -33,5 +33,6 @@ export function waitForDrawing(): Promise<void> {
 /** A picture without looks and links, and without blanks at the ends of its lines. */
 export function letters(picture: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape codes are what is taken out
-  return picture.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '').replace(/ +$/gm, '');
+  const plain = picture.replace(/\u001b\[[0-9;]*m|\u001b\]8;;[^\u0007]*\u0007/g, '');
+  return plain.replace(/(?<! ) +$/gm, '');
 }

@@ -9,7 +9,7 @@ export type People = Readonly<Record<string, Identity>>;
 
 /** The token of somebody: in this cluster simply the name, with `-` for blanks: `scheduler`, `deployment-controller`. */
 export function tokenOf(who: string): string {
-  return who.replace(/ /g, '-');
+  return who.replaceAll(' ', '-');
 }
 
 /** Finds the component that speaks under a name. A node's name is that of its kubelet. */
@@ -18,7 +18,8 @@ export function findComponent(
   who: string,
 ): ComponentFacts | undefined {
   const name = who.startsWith('node-') ? 'kubelet' : who;
-  return components.find((each) => tokenOf(each.name) === tokenOf(name));
+  const token = tokenOf(name);
+  return components.find((each) => tokenOf(each.name) === token);
 }
 
 /** Gives the user that a component is; `who` is its name, or that of its node. */

@@ -52,7 +52,7 @@ export async function writeTarGz(
   for (const [name, text] of Object.entries(files)) tar.entry({ name, mtime }, text);
   for (const entry of odd) tar.entry({ ...entry, size: 0 });
   tar.finalize();
-  await pipeline(tar, createGzip(), createWriteStream(path));
+  await pipeline(tar, createGzip({ level: 1 }), createWriteStream(path));
 }
 
 /** Makes a repository with one commit in `dir`, made at `date`. */

@@ -137,7 +137,9 @@ function joinAnswer(
   revision: number,
 ): RangeResponse {
   const { sort, limit, countOnly } = options;
-  if (sort || !limit || countOnly) return answerRange(found.flat(), options, revision);
+  // `flat` would copy each key ten times as slowly.
+  if (sort || !limit || countOnly)
+    return answerRange(([] as KeyValue[]).concat(...found), options, revision);
   const page: KeyValue[] = [];
   for (const kvs of found) {
     if (page.length >= limit) break;

@@ -34,7 +34,7 @@ export class PodWorker {
   readonly #sync: PodSync;
   readonly #provisions: Provisions;
   #pod: { readonly object: Pod; readonly text: string } | undefined;
-  #seen = '';
+  #seen = { pod: '', runtime: '' };
   #last: Round | undefined;
 
   constructor(
@@ -55,10 +55,11 @@ export class PodWorker {
   /** `pod` is the Pod as the apiserver has it. As long as nothing has changed and nothing is due, all stays as it was. */
   work(pod: Stored<Pod>, now: number, ask: Ask): Round {
     if (this.#pod?.object !== pod) this.#pod = { object: pod, text: JSON.stringify(pod) };
-    const seen = this.#pod.text + JSON.stringify(this.#runtime.podStatus(pod.metadata.uid));
+    const runtime = JSON.stringify(this.#runtime.podStatus(pod.metadata.uid));
+    const isSame = this.#pod.text === this.#seen.pod && runtime === this.#seen.runtime;
     const dueAt = Math.min(this.#probes.dueAt, this.#starter.dueAt, findDeadline(pod));
-    if (this.#last && seen === this.#seen && now < dueAt) return { ...this.#last, events: [] };
-    this.#seen = seen;
+    if (this.#last && isSame && now < dueAt) return { ...this.#last, events: [] };
+    this.#seen = { pod: this.#pod.text, runtime };
     this.#last = this.#look(pod, now, ask);
     return this.#last;
   }
