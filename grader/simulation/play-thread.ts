@@ -71,4 +71,12 @@ function guardMoment(work: () => Moment): Moment {
   return now;
 }
 
-port.on('message', (order: PlayOrder) => port.postMessage(obey(order)));
+/** The boxes of the run are gone, and their descriptors are given to others. */
+function forget(): void {
+  parts = [];
+  run = now = undefined;
+}
+
+port.on('message', (order: PlayOrder | 'forget') =>
+  order === 'forget' ? forget() : port.postMessage(obey(order)),
+);

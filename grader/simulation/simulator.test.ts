@@ -59,6 +59,12 @@ describe('a simulation with the reference', () => {
     expect(text(moments.at(-1)!)).toContain('web=');
   });
 
+  it('does not go on with the run of one that was closed', async () => {
+    await (await open()).begin(1);
+    await simulator!.close();
+    expect(await (await open()).give(steps(1))).toEqual([]);
+  });
+
   it('is the same run for the same seed and inputs, another one for another seed', async () => {
     const played = await open();
     const inputs = [...steps(9), choose('delete-db'), ...steps(9)];

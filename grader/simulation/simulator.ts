@@ -1,11 +1,10 @@
-import { Worker } from 'node:worker_threads';
 import type { Exercise, SimulationHome } from '../../exercises/catalog.ts';
-import { builtFile } from '../bundle/built-file.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { type Cast, type Own, placeParts } from './cast.ts';
 import { endOf, type Input, type Moment } from './moment.ts';
 import type { PartOrder, PlayNotice, PlayOrder, PlayQuestion } from './play-protocol.ts';
+import { PlayWorker } from './play-worker.ts';
 import { simulationCode } from './simulation-code.ts';
 
 /** What to play. */
@@ -34,7 +33,7 @@ const silenceMs = 60_000;
 
 /** Plays one simulation: one run at a time, in a thread of its own, the learner's code in boxes. */
 export class Simulator {
-  private worker: Worker | undefined;
+  private worker: PlayWorker | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private closed = false;
   private last: Moment | undefined;
@@ -82,11 +81,14 @@ export class Simulator {
     return this.inTurn(() => this.waitForMoments({ inputs }));
   }
 
-  /** Ends the run, its thread and every box; resolves when they are gone. */
+  /** Ends the run and every box; resolves when they are gone. */
   async close(): Promise<void> {
     this.closed = true;
     for (const part of this.cast.own) part.kill();
-    await this.worker?.terminate();
+    const { worker } = this;
+    this.worker = undefined;
+    if (this.finish) await worker?.stop();
+    else worker?.giveBack();
     this.finish?.({ say: 'broke', message: 'closed' });
     await this.queue;
     for (const part of this.cast.own) part.close();
@@ -129,7 +131,7 @@ export class Simulator {
     try {
       return await new Promise<PlayNotice>((resolve) => {
         this.finish = resolve;
-        this.thread().postMessage(order);
+        this.thread().post(order);
       });
     } finally {
       this.finish = undefined;
@@ -140,8 +142,7 @@ export class Simulator {
 
   /** The thread itself does not come back: with a learner's part, because of what that gives. */
   private async giveUp(): Promise<void> {
-    await this.worker?.terminate();
-    this.worker = undefined;
+    await this.worker?.stop();
     if (this.cast.own.length === 0)
       return this.finish?.({ say: 'broke', message: 'the simulation does not come to an end' });
     const why =
@@ -149,24 +150,16 @@ export class Simulator {
     this.finish?.({ say: 'moments', moments: [endOf(this.last, [why])], stack: null });
   }
 
-  private thread(): Worker {
-    if (this.worker) return this.worker;
-    const worker = new Worker(builtFile('play-thread.js'), { env: {} });
-    worker.on('message', (message: PlayNotice | PlayQuestion) => void this.receive(message));
-    worker.on('error', (error) =>
-      this.finish?.({ say: 'broke', message: error.stack ?? String(error) }),
-    );
-    worker.on('exit', () => {
-      if (this.worker === worker) this.worker = undefined;
-    });
-    this.worker = worker;
-    return worker;
+  private thread(): PlayWorker {
+    if (!this.worker || this.worker.hasEnded)
+      this.worker = PlayWorker.take((message) => void this.receive(message));
+    return this.worker;
   }
 
   private async receive(message: PlayNotice | PlayQuestion): Promise<void> {
     if ('ask' in message) {
       const part = this.cast.own.find(({ id }) => id === message.part)!;
-      this.worker?.postMessage(await part.answer(message));
+      this.worker?.post(await part.answer(message));
       part.pulse.ring();
     } else if (message.say === 'box-ready')
       this.cast.own.find(({ id }) => id === message.part)?.boxReady();

@@ -1,26 +1,38 @@
+import { Spare } from '../spare.ts';
 import { SuiteThread } from '../suite-thread.ts';
 import type { SuiteCode } from './suite-code.ts';
 
-let thread: SuiteThread | undefined;
-let waiting = 0;
+type Suite = Pick<SuiteCode, 'code' | 'externals'>;
+
+const spare = new Spare<SuiteThread>();
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
  * The ids of a suite's tests, in order, without running any: the list that every verdict is held against.
  * Suites are collected one after the other in a thread of their own. Throws an Error when one cannot be collected.
  */
-export function listTests(suite: Pick<SuiteCode, 'code' | 'externals'>): Promise<string[]> {
-  waiting += 1;
-  const turn = queue.then(() => collectTests(suite)).finally(releaseThread);
+export function listTests(suite: Suite): Promise<string[]> {
+  const turn = queue.then(() => listInThread(suite));
   queue = turn.catch(() => {});
   return turn;
 }
 
-function collectTests(suite: Pick<SuiteCode, 'code' | 'externals'>): Promise<string[]> {
-  thread ??= SuiteThread.start();
-  const busy = thread;
+async function listInThread(suite: Suite): Promise<string[]> {
+  const thread = spare.take() ?? SuiteThread.start();
+  try {
+    const tests = await collectTests(thread, suite);
+    thread.rest();
+    spare.keep(thread);
+    return tests;
+  } catch (error) {
+    await thread.stop();
+    throw error;
+  }
+}
+
+function collectTests(thread: SuiteThread, suite: Suite): Promise<string[]> {
   return new Promise((resolve, reject) => {
-    busy.begin(
+    thread.begin(
       { list: suite },
       {
         answer: () => Promise.reject(new Error('collecting a suite needs nothing of ours')),
@@ -31,14 +43,4 @@ function collectTests(suite: Pick<SuiteCode, 'code' | 'externals'>): Promise<str
       },
     );
   });
-}
-
-/** The thread is kept only as long as suites wait for it. */
-async function releaseThread(): Promise<void> {
-  thread?.rest();
-  waiting -= 1;
-  if (waiting > 0) return;
-  const idle = thread;
-  thread = undefined;
-  await idle?.stop();
 }
