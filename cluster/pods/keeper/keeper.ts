@@ -5,7 +5,7 @@ import { Doors } from './doors.ts';
 import type { PodOrder, Room } from './messages.ts';
 import { furnish, refurnish } from './room/furnish.ts';
 import type { Place } from './room/place.ts';
-import { tell } from './tell.ts';
+import { tell, whenDaemonIsGone } from './tell.ts';
 
 /** Holds a Pod's network and starts what runs in it, as the pause container and the runtime's shim do. Ends with the daemon. */
 export function keepPod(place: Place): void {
@@ -22,7 +22,7 @@ export function keepPod(place: Place): void {
       if ('id' in order) tell({ news: 'failed', id: order.id, message: (error as Error).message });
     }
   });
-  process.once('disconnect', () => {
+  whenDaemonIsGone(() => {
     commands.endAll();
     process.exit();
   });

@@ -2,6 +2,8 @@ import type { Socket as UdpSocket } from 'node:dgram';
 import type { Socket } from 'node:net';
 import type { PodNews } from './messages.ts';
 
+const lookMs = 2000;
+
 /** Tells the daemon. A stream that goes along is the daemon's from then on: it still belongs to the Pod's network. */
 export function tell(news: PodNews, stream?: Socket): void {
   if (!process.connected) return;
@@ -12,6 +14,12 @@ export function tell(news: PodNews, stream?: Socket): void {
 /** Hands a socket for datagrams to the daemon. */
 export function tellDatagrams(news: PodNews, socket: UdpSocket): void {
   if (process.connected) process.send!(news, socket, {}, () => socket.close());
+}
+
+/** Node does not say `disconnect` while it waits to hear that a stream has arrived, and a daemon that was killed never says so. */
+export function whenDaemonIsGone(end: () => void): void {
+  process.once('disconnect', end);
+  setInterval(() => process.connected || end(), lookMs).unref();
 }
 
 /** Node reads ahead as soon as a stream exists. What it had read here would never arrive there. */
