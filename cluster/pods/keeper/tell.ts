@@ -2,7 +2,7 @@ import type { Socket as UdpSocket } from 'node:dgram';
 import type { Socket } from 'node:net';
 import type { PodNews } from './messages.ts';
 
-const lookMs = 2000;
+const lookMs = 1000;
 
 /** Tells the daemon. A stream that goes along is the daemon's from then on: it still belongs to the Pod's network. */
 export function tell(news: PodNews, stream?: Socket): void {
