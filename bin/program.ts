@@ -258,7 +258,7 @@ export function courseProgram(endWith: EndWith): Command {
   command(
     'completion [shell...]',
     'the script with which your shell completes commands and names: bash, zsh or fish',
-    'source <(npx course completion bash)',
+    'npx course completion bash > ~/.course.bash && source ~/.course.bash',
   )
     .addOption(new Option('--words', 'what fits at the end of these words').hideHelp())
     .action(async (words, options) =>

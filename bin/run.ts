@@ -4,11 +4,21 @@ import { ClassInputError } from '../grader/index.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
 import { tellMachineTrouble } from './machine-trouble.ts';
 import { courseProgram } from './program.ts';
-import { printText } from './terminal.ts';
+import { hasNamedCommand, printText } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Runs one command line and gives its exit code. Never throws. */
 export async function run(args: readonly string[]): Promise<ExitCode> {
+  const code = await runCommand(args);
+  if (process.stderr.isTTY && (hasNamedCommand() || args.includes('--help'))) {
+    const { tellForeignFolder } = await import('./foreign-folder.ts');
+    const warning = tellForeignFolder(process.cwd(), process.argv[1]!);
+    if (warning) printText(`\n${warning}`, process.stderr);
+  }
+  return code;
+}
+
+async function runCommand(args: readonly string[]): Promise<ExitCode> {
   let code: ExitCode = exitCode.done;
   try {
     await courseProgram((given) => {

@@ -58,7 +58,15 @@ export function printPainted(text: string): void {
   process.stdout.write(inKnownSigns(makePaintedVisible(text)));
 }
 
+let isCommandNamed = false;
+
+/** Whether a text for people has said to type `npx course`. */
+export function hasNamedCommand(): boolean {
+  return isCommandNamed;
+}
+
 function inKnownSigns(text: string): string {
+  isCommandNamed ||= text.includes('npx course');
   return knowsOnlyAscii(process.env) ? asciiSigns(text) : text;
 }
 

@@ -4,10 +4,11 @@ import { readGlossary } from '../content/glossary.ts';
 import { readLessonHeads } from '../content/lesson-heads.ts';
 import { readLesson } from '../content/lessons.ts';
 import { lessonText } from '../content/text/lesson-text.ts';
+import { formatCd } from '../learner/command-folder.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
 
 /** Prints a lesson as text, for pagers and pipes. */
 export function read(id: string): void {
   const lesson = readLesson(findLesson(readLessonHeads(courseRoot), id), readGlossary(courseRoot));
-  printPainted(lessonText(lesson, pageStyle()));
+  printPainted(lessonText(lesson, pageStyle(), () => formatCd(process.cwd())));
 }

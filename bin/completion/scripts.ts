@@ -5,6 +5,7 @@ export type Shell = (typeof shells)[number];
 /**
  * The script that a shell loads. It completes `course` and `npx course`, and asks `program`, the course's own start, what fits:
  * so it is never out of date, and never waits for npx. Other uses of npx go on as they were.
+ * People save it, because a shell that starts in the home folder would get another package for `npx course`, without a question.
  */
 export function completionScript(shell: Shell, program: readonly string[]): string {
   return scripts[shell](program.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' '));
@@ -13,7 +14,7 @@ export function completionScript(shell: Shell, program: readonly string[]): stri
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {
   bash: (
     program,
-  ) => `# Completion of course for bash. Load it from ~/.bashrc:  source <(npx course completion bash)
+  ) => `# Completion of course for bash. Save it as ~/.course.bash, and add this to ~/.bashrc:  source ~/.course.bash
 _course() {
   local IFS=$'\\n' first=1
   if [[ \${COMP_WORDS[0]} == npx ]]; then
@@ -27,7 +28,7 @@ _course() {
 complete -o default -F _course course npx
 `,
   zsh: (program) => `#compdef course npx
-# Completion of course for zsh. Load it from ~/.zshrc, after compinit:  source <(npx course completion zsh)
+# Completion of course for zsh. Save it as ~/.course.zsh, and add this to ~/.zshrc, after compinit:  source ~/.course.zsh
 _course() {
   local -a found
   local first=2
@@ -40,9 +41,7 @@ _course() {
 }
 compdef _course course npx
 `,
-  fish: (
-    program,
-  ) => `# Completion of course for fish. Load it from config.fish:  npx course completion fish | source
+  fish: (program) => `# Completion of course for fish. Save it as ~/.config/fish/conf.d/course.fish
 function __course_offers
   set -l typed (commandline -opc)
   set -l first 2

@@ -136,6 +136,10 @@ export function listFoldersUpward(from: string): string[] {
 /** As a person would type it. */
 export function quotePath(dir: string, from: string): string {
   const near = relative(from, dir) || '.';
-  const typed = near.startsWith('..') ? dir : near;
-  return /^[\w./~-]+$/.test(typed) ? typed : `'${typed.replaceAll("'", `'\\''`)}'`;
+  return quoteWord(near.startsWith('..') ? dir : near);
+}
+
+/** A path as one word of a shell. */
+export function quoteWord(path: string): string {
+  return /^[\w./~-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
 }

@@ -168,6 +168,8 @@ export interface DiffLine {
 export interface WorkspacePort {
   /** Absolute path: of the workspace, or of where it would be made. */
   readonly path: string;
+  /** The command that takes a second terminal there. */
+  cd(): string;
   exists(): boolean;
   create(): void;
   /** The exercise's file, absolute. */

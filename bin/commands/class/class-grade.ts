@@ -133,7 +133,9 @@ async function tellHowToHelp({ store: { database, book } }: CourseClass): Promis
   if (!database) return;
   const { done, all } = await book.progress();
   if (done < all)
-    printText(`Other computers can help: npx course class work --database ${database}\n`);
+    printText(
+      `Other computers can help, from the folder of their own course: npx course class work --database ${database}\n`,
+    );
 }
 
 function summary({ rows }: Gradebook): string {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { canUndo, resetExercise, undo } from '../../learner/backups/backups.ts';
+import { formatCd } from '../../learner/command-folder.ts';
 import { definitionLine } from '../../learner/definition-line.ts';
 import { diffWithStub, diffWithText } from '../../learner/diff.ts';
 import { isUntouched } from '../../learner/given-stub.ts';
@@ -18,6 +19,7 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
     get path() {
       return desk.path;
     },
+    cd: () => formatCd(desk.path),
     exists: () => desk.hasWorkspace,
     create: () => desk.create(),
     fileOf: (id) => learnerFile(workspace(), desk.exercise(id)),

@@ -9,8 +9,8 @@ import { type Block, type Lesson, type Question, questionsOf } from '../lesson.t
 import { questionLines } from './quiz-text.ts';
 
 /** A lesson as text, for pagers and pipes. Quizzes come as questions; `course quiz` has the answers. */
-export function lessonText(lesson: Lesson, style: PageStyle): string {
-  const setting = printedSetting(style);
+export function lessonText(lesson: Lesson, style: PageStyle, cd?: () => string): string {
+  const setting = { ...printedSetting(style), cd };
   const questions = questionsOf(lesson);
   const pieces = [
     titleLines(lesson, setting),

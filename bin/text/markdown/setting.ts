@@ -15,6 +15,8 @@ export interface Setting {
   readonly spoken?: boolean;
   /** For pagers and pipes, where text is copied and nothing can be clicked: links show their addresses, and code keeps its lines. */
   readonly printed?: boolean;
+  /** The command that takes a second terminal to the workspace. */
+  readonly cd?: () => string;
 }
 
 /** The setting of a text that is printed. */

@@ -5,8 +5,10 @@ import { typesetTry } from './typeset-try.ts';
 
 /** Below the caption. */
 function rowsOf(steps: Parameters<typeof typesetTry>[0], setting: Setting = { width: 76 }) {
-  const [caption, ...rows] = typesetTry(steps, setting).map(plainText);
-  expect(caption).toBe('Try it on your cluster. Its shell: npx course cluster shell');
+  const cd = () => 'cd ~/my-cluster';
+  const [caption, shell, ...rows] = typesetTry(steps, { ...setting, cd }).map(plainText);
+  expect(caption).toBe('Try it on your cluster. The first line opens its shell.');
+  expect(shell?.trim()).toBe('$ cd ~/my-cluster && npx course cluster shell');
   return rows;
 }
 

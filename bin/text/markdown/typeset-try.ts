@@ -7,10 +7,10 @@ import { typesetText } from './typeset-text.ts';
 
 /** Commands for the reader's own cluster, each with what it shows, and how to get a shell for them. */
 export function typesetTry(steps: readonly TryStep[], setting: Setting): Line[] {
-  const caption = typesetText(
-    [span('Try it on your cluster.', 'accent'), span(' Its shell: '), span(shell, 'code')],
-    setting,
-  );
+  const caption = [
+    ...typesetText([span('Try it on your cluster.', 'accent'), span(openShell)], setting),
+    ...typesetCommand([setting.cd?.(), shell].filter(Boolean).join(' && '), setting),
+  ];
   const rows = showLate(steps).flatMap(({ command, shows }) => [
     ...typesetCommand(command, setting),
     ...(shows.length > 0 ? typesetCode(shows.join('\n'), 'text', plain(setting)) : []),
@@ -18,6 +18,7 @@ export function typesetTry(steps: readonly TryStep[], setting: Setting): Line[] 
   return [...caption, ...rows];
 }
 
+const openShell = ' The first line opens its shell.';
 const shell = 'npx course cluster shell';
 
 /** A command in the background speaks while others are typed, so what it shows stands below the last one. */

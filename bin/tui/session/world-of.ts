@@ -24,6 +24,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): World {
     news: [],
     officialScore: cluster.score(),
     workspace: workspace.path,
+    cd: workspace.cd,
     editor: () => editor.name,
     highlight: null,
     definition: (term) => content.definition(term),

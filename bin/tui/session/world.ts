@@ -51,6 +51,8 @@ export interface World {
   readonly officialScore: OfficialScore | undefined;
   /** The learner's folder, absolute. */
   readonly workspace: string;
+  /** The command that takes a second terminal there. */
+  readonly cd: () => string;
   /** Name of the editor, looked for when it is first asked; null when none was found. */
   readonly editor: () => string | null;
   /** Colors code, once it is loaded. */

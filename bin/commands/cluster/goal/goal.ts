@@ -8,6 +8,7 @@ import {
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
 import { closestId } from '../../../closest-id.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
+import { formatCd } from '../../../learner/command-folder.ts';
 import { openProgress, type ProgressFile } from '../../../learner/progress/progress.ts';
 import {
   goalProgress,
@@ -18,7 +19,7 @@ import {
 import { findWorkspace, tryFindWorkspace } from '../../../learner/workspace.ts';
 import { printPainted } from '../../../terminal.ts';
 import { UsageError } from '../../../usage-error.ts';
-import type { ClusterOptions } from '../cluster-here.ts';
+import { type ClusterOptions, findRoot } from '../cluster-here.ts';
 import { connectGoal } from './connect-goal.ts';
 import { followGoal, lookForAMoment } from './follow-goal.ts';
 import {
@@ -93,12 +94,13 @@ async function playGoal(
   const connection = await connectGoal(options);
   const cluster = await tellTrouble(setUpGoal(wanted, rules, connection));
   progress.update((before) => revealGoalHint(before, wanted.name, 0));
-  print(taskText(wanted, wait));
+  const cd = formatCd(findRoot(options));
+  print(taskText(wanted, wait, cd));
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
     tellMissing: (missing) => print(missingText(missing)),
     wantsHint: () => giveHint(wanted, progress),
-    missesShell: () => print(wrongTerminalText()),
+    missesShell: () => print(wrongTerminalText(cd)),
   });
   if (!isReached) print(leftText(wanted));
   return isReached;

@@ -26,15 +26,15 @@ export function goalList(goals: readonly Goal[], progress: Progress): string {
   ].join('\n');
 }
 
-/** What is to be reached, and how. `stays`: the command goes on looking. */
-export function taskText({ name, title, task, objects }: Goal, stays: boolean): string {
+/** What is to be reached, and how. `stays`: the command goes on looking. `cd` takes a terminal to the workspace. */
+export function taskText({ name, title, task, objects }: Goal, stays: boolean, cd: string): string {
   const where = objects
     ? `\n\nEverything is in the namespace \`${name}\`, so add \`-n ${name}\` to your commands.`
     : '';
   const end = stays
     ? 'This terminal tells you when you have reached the goal. Press Enter for a hint, or Ctrl+C to leave.'
     : `Then check whether you have reached the goal:\n\n${asCode(`npx course cluster goal ${name} --check`)}`;
-  const how = `Work in a second terminal:\n\n${asCode('npx course cluster shell')}${where}\n\n${end}`;
+  const how = `Work in a second terminal:\n\n${asCode(`${cd} && npx course cluster shell`)}${where}\n\n${end}`;
   return `${setPage(`# ${title}\n\n${task}\n\n${how}`)}\n`;
 }
 
@@ -44,8 +44,8 @@ export function missingText(missing: string): string {
 }
 
 /** What a player reads who types a command where the goal is watched. */
-export function wrongTerminalText(): string {
-  return `\n${setPage('This terminal only watches the goal. Type your commands in a second terminal, after `npx course cluster shell`. Press only Enter to get a hint.')}\n`;
+export function wrongTerminalText(cd: string): string {
+  return `\n${setPage(`This terminal only watches the goal. Press only Enter to get a hint. Type your commands in a second terminal, after this one:\n\n${asCode(`${cd} && npx course cluster shell`)}`)}\n`;
 }
 
 /** What a player reads who leaves before the goal is reached. */

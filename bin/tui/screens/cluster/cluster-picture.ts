@@ -9,7 +9,7 @@ import type { Picture } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
 import { type ClusterState, type Pane, selectedAt } from './cluster-state.ts';
 import { keysOf, rowsOf, selectedRow } from './pane-rows.ts';
-import { emptyPane, paneNote, paneTitle } from './pane-texts.ts';
+import { commandLines, emptyPane, paneNote, paneTitle } from './pane-texts.ts';
 import { words } from './wording.ts';
 
 /** How the running cluster looks. */
@@ -46,7 +46,7 @@ function drawBody(state: ClusterState, world: World): Line[] {
   const { columns } = world.size;
   if (state.standing !== 'live') return drawWaiting(state, world);
   const layout = clusterLayout(world, state.pane);
-  if (world.spoken) return speakPane(state, layout.rows[state.pane]!, columns);
+  if (world.spoken) return speakPane(state, layout.rows[state.pane]!, world);
   const about = fillBlock(
     fitAbout(aboutLines(state, columns), layout.about),
     columns,
@@ -54,7 +54,7 @@ function drawBody(state: ClusterState, world: World): Line[] {
   );
   const draw = (pane: Pane, width: number) => {
     const rows = layout.rows[pane];
-    return rows ? drawPane(state, pane, width, rows, layout.beside) : [];
+    return rows ? drawPane(state, pane, width, rows, layout.beside, world) : [];
   };
   if (!layout.beside)
     return [
@@ -70,12 +70,12 @@ function drawBody(state: ClusterState, world: World): Line[] {
 }
 
 /** There is none yet. */
-function drawWaiting({ standing, trouble }: ClusterState, { size }: World): Line[] {
+function drawWaiting({ standing, trouble }: ClusterState, { size, cd }: World): Line[] {
   const width = Math.min(72, size.columns - 4);
   const says = standing === 'live' ? '' : words[standing];
   const lines = [
     ...wrapLine([span(says)], width),
-    ...(standing === 'absent' ? [[], [span(`  ${words.up}`, 'accent', 'strong')]] : []),
+    ...(standing === 'absent' ? [[], ...commandLines(words.up(cd()), width, 'strong')] : []),
     ...(trouble ? [[], ...wrapLine([span(trouble, 'fail')], width)] : []),
   ];
   return fillBlock([[], ...indentLines(lines, '  ')], size.columns, bodyRows(size));
@@ -104,12 +104,13 @@ function drawPane(
   width: number,
   height: number,
   isBordered: boolean,
+  world: World,
 ): Line[] {
   const focused = state.pane === pane;
   const title = paneTitle(state, pane);
   const note = paneNote(state, pane);
   const inner = width - (isBordered ? panelBorder.columns : 2);
-  const lines = paneLines(state, pane, inner, height);
+  const lines = paneLines(state, pane, inner, height, world);
   if (isBordered)
     return panel({
       spoken: false,
@@ -135,9 +136,15 @@ function ruleLine(title: string, note: string, width: number, focused: boolean):
 }
 
 /** The rows around the selected one; the log shows its end. */
-function paneLines(state: ClusterState, pane: Pane, columns: number, height: number): Line[] {
+function paneLines(
+  state: ClusterState,
+  pane: Pane,
+  columns: number,
+  height: number,
+  { cd }: World,
+): Line[] {
   const rows = rowsOf(state, pane);
-  if (rows.length === 0) return emptyPane(state, pane, columns);
+  if (rows.length === 0) return emptyPane(state, pane, columns, cd);
   const at = selectedAt({ ...state, pane }, keysOf(rows));
   const top = Math.max(0, Math.min(at - Math.floor(height / 2), rows.length - height));
   return rows.slice(top, top + height).map((row, index) => {
@@ -148,11 +155,12 @@ function paneLines(state: ClusterState, pane: Pane, columns: number, height: num
 }
 
 /** For people who listen: the pane that has the keys, and the words about what is selected. */
-function speakPane(state: ClusterState, height: number, columns: number): Line[] {
+function speakPane(state: ClusterState, height: number, world: World): Line[] {
   const { pane } = state;
+  const { columns } = world.size;
   return [
     [span(paneTitle(state, pane)), span(`  ${paneNote(state, pane)}`)],
-    ...paneLines(state, pane, columns - 2, height),
+    ...paneLines(state, pane, columns - 2, height, world),
     ...aboutLines(state, columns),
   ];
 }

@@ -1,4 +1,5 @@
 import { type Line, span } from '../../../text/line.ts';
+import { breakCommand } from '../../../text/markdown/break-command.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
 import { kindsOf } from './log/read-request.ts';
@@ -20,12 +21,18 @@ export function emptyPane(
   { resource, onlyMine }: ClusterState,
   pane: Pane,
   columns: number,
+  cd: () => string,
 ): Line[] {
   if (pane === 'log')
     return wrapLine([span(onlyMine ? words.nothingMine : words.nothingYet, 'muted')], columns);
   if (resource !== 'pods') return [[span(words.nothingOf(resource), 'muted')]];
   return [
     [span(words.noPods)],
-    ...words.tryThis.map((command) => [span(`  ${command}`, 'accent')]),
+    ...words.tryThis(cd()).flatMap((command) => commandLines(command, columns)),
   ];
+}
+
+/** A command, in rows that can be copied together. */
+export function commandLines(command: string, columns: number, ...looks: 'strong'[]): Line[] {
+  return breakCommand(command, columns - 2).map((row) => [span(`  ${row}`, 'accent', ...looks)]);
 }

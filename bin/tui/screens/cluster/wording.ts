@@ -7,7 +7,7 @@ export const words = {
   standings: { looking: '', absent: 'not running', starting: 'starting', live: 'running' },
   looking: 'Looking for your cluster …',
   absent: 'Your cluster does not run. Press Enter to start it, or type in a shell:',
-  up: 'npx course cluster up',
+  up: (cd: string) => `${cd} && npx course cluster up`,
   starting: 'Your cluster starts. This takes a few seconds …',
   paused: 'Paused. p shows what happens now.',
   still: 'The picture is paused. p shows what is new.',
@@ -23,8 +23,11 @@ export const words = {
   all: 'with reads and events',
   nothingYet: 'Nothing has happened yet.',
   /** With the commands it fits into three rows of the smallest terminal. */
-  noPods: 'No Pods yet. In a second terminal, in this folder, type:',
-  tryThis: ['npx course cluster shell', 'kubectl create deployment web --image=web --replicas=2'],
+  noPods: 'No Pods yet. In a second terminal, type:',
+  tryThis: (cd: string) => [
+    `${cd} && npx course cluster shell`,
+    'kubectl create deployment web --image=web --replicas=2',
+  ],
   nothingMine: 'Neither you nor your code has asked for anything yet. m shows the others.',
 } as const;
 

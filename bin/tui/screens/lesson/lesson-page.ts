@@ -33,9 +33,9 @@ const notRead = Number.MAX_SAFE_INTEGER;
 
 /** Lays the lesson out for the terminal's width; each key asks for it several times. */
 export function lessonPage(state: LessonState, world: World): LessonPage {
-  const { size, highlight, ticks, spoken, outline } = world;
+  const { size, highlight, ticks, spoken, outline, cd } = world;
   const { lesson, quiz } = state;
-  return layOutLesson(lesson, quiz, showsMore(state), size, highlight, ticks, spoken, outline);
+  return layOutLesson(lesson, quiz, showsMore(state), size, highlight, ticks, spoken, outline, cd);
 }
 
 const layOutLesson = rememberLast(
@@ -48,6 +48,7 @@ const layOutLesson = rememberLast(
     ticks: boolean,
     spoken: boolean,
     outline: World['outline'],
+    cd: World['cd'],
   ): LessonPage => {
     const { textWidth, commandWidth, height } = lessonLayout({ size, spoken });
     if (!lesson)
@@ -61,9 +62,10 @@ const layOutLesson = rememberLast(
     const { body, folded, unfolded } = partsOf(lesson, { outline });
     const parts = [...body, ...(more ? unfolded : folded)];
     const asked = questionsOf(lesson);
+    const setting = { width: textWidth, commandWidth, highlight, ticks, spoken, cd };
     const blocks = parts.map((part) =>
       'block' in part
-        ? typesetOnce(part.block, { width: textWidth, commandWidth, highlight, ticks, spoken })
+        ? typesetOnce(part.block, setting)
         : questionOnce(asked, part.question, quiz, textWidth),
     );
     const page = pageOf(blocks, height);
