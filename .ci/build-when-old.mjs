@@ -11,7 +11,10 @@ mkdirSync(cache, { recursive: true });
 const turn = new Database(join(cache, 'build-turn'));
 turn.exec('pragma busy_timeout = 600000');
 turn.exec('begin exclusive');
-if (Math.max(...sources.map(newest)) > builtAt()) await import('../esbuild.config.mjs');
+// What npm installs or packs is built anew. But the first `npx course` in a clone runs `prepare`, too, behind a blank screen.
+const { npm_lifecycle_event: script, npm_command: command } = process.env;
+const isForced = script === 'prepare' && command !== 'exec';
+if (isForced || Math.max(...sources.map(newest)) > builtAt()) await import('../esbuild.config.mjs');
 turn.exec('rollback');
 
 /** When dist/ was built; 0 where that was never finished: the build removes its own program last. */

@@ -47,7 +47,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(course, { recursive: true }));
 
-const ask = () => promisify(execFile)(process.execPath, [script], { cwd: course });
+const ask = (env = {}) => promisify(execFile)(process.execPath, [script], { cwd: course, env });
 const builds = () => readFileSync(join(course, 'builds.txt'), 'utf8').trim().split(' ').length;
 /** As if the file had been saved after the last build. */
 function save(path: string): void {
@@ -55,6 +55,16 @@ function save(path: string): void {
   const later = Date.now() / 1000 + 10;
   utimesSync(join(course, path), later, later);
 }
+
+it('the first `npx course` does not build again what `npm ci` has built, but `npm pack` does', async () => {
+  const prepare = (npm_command: string) => ask({ npm_lifecycle_event: 'prepare', npm_command });
+  await prepare('ci');
+  await prepare('exec');
+  expect(builds()).toBe(1);
+  await prepare('pack');
+  expect(builds()).toBe(2);
+  for (const made of ['builds.txt', 'dist']) rmSync(join(course, made), { recursive: true });
+});
 
 it('dist/ is built once for all who ask at the same time, and again after an edit of its sources', async () => {
   await Promise.all([ask(), ask(), ask()]);

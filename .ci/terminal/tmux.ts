@@ -44,33 +44,36 @@ export function openShell(columns: number, rows: number, cwd: string): Terminal 
   return startTerminal(columns, rows, cwd, "exec env PS1='shell> ' sh -i");
 }
 
+/** Opens one more terminal, for a command, on the server that listens at this socket. */
+export function joinServer(
+  socket: string,
+  columns: number,
+  rows: number,
+  command: string,
+): Terminal {
+  return startSession(['-S', socket], ['-x', String(columns), '-y', String(rows), command]);
+}
+
 function startTerminal(columns: number, rows: number, cwd: string, command: string): Terminal {
-  const server = `course-${randomUUID()}`;
+  const size = ['-x', String(columns), '-y', String(rows)];
+  return startSession(['-L', `course-${randomUUID()}`], [...size, '-c', cwd, command]);
+}
+
+function startSession(server: readonly string[], options: readonly string[]): Terminal {
+  const session = randomUUID();
   const tmux = (...args: string[]) =>
-    execFileSync('tmux', ['-L', server, '-f', '/dev/null', ...args], {
+    execFileSync('tmux', [...server, '-f', '/dev/null', ...args], {
       encoding: 'utf8',
       env: cleanEnvironment(),
     });
-  tmux(
-    'new-session',
-    '-d',
-    '-s',
-    'walk',
-    '-x',
-    String(columns),
-    '-y',
-    String(rows),
-    '-c',
-    cwd,
-    command,
-  );
-  const askTmux = (format: string) => tmux('display-message', '-p', '-t', 'walk', format).trim();
-  const screen = () => tmux('capture-pane', '-p', '-t', 'walk');
+  tmux('new-session', '-d', '-s', session, ...options);
+  const askTmux = (format: string) => tmux('display-message', '-p', '-t', session, format).trim();
+  const screen = () => tmux('capture-pane', '-p', '-t', session);
   return {
-    send: (...keys) => void tmux('send-keys', '-t', 'walk', ...keys),
-    resize: (x, y) => void tmux('resize-window', '-t', 'walk', '-x', String(x), '-y', String(y)),
+    send: (...keys) => void tmux('send-keys', '-t', session, ...keys),
+    resize: (x, y) => void tmux('resize-window', '-t', session, '-x', String(x), '-y', String(y)),
     screen,
-    colors: () => tmux('capture-pane', '-p', '-e', '-t', 'walk'),
+    colors: () => tmux('capture-pane', '-p', '-e', '-t', session),
     waitFor: async (wanted) => {
       const matches = (text: string) =>
         typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text);
@@ -94,7 +97,7 @@ function startTerminal(columns: number, rows: number, cwd: string, command: stri
       secondScreen: askTmux('#{alternate_on}') === '1',
       cursor: askTmux('#{cursor_flag}') === '1',
     }),
-    close: () => void spawnSync('tmux', ['-L', server, 'kill-server'], { stdio: 'ignore' }),
+    close: () => void spawnSync('tmux', [...server, 'kill-server'], { stdio: 'ignore' }),
   };
 }
 
