@@ -1,6 +1,6 @@
 import { closeSync, openSync } from 'node:fs';
 import { boxProgram } from './box-program.ts';
-import { boxCommand } from './command.ts';
+import { boxCommand, boxStreams } from './command.ts';
 import { refusalOf } from './start-fault.ts';
 import type { Strength } from './strength.ts';
 
@@ -8,7 +8,8 @@ import type { Strength } from './strength.ts';
 export function boxRefusal(strength: Strength): string | null {
   const [channel, program] = [openSync('/dev/null', 'r+'), openSync(boxProgram(), 'r')];
   try {
-    return refusalOf(boxCommand({ strength, cpuSeconds: 60 }), [channel, program]);
+    const streams = boxStreams('pipe', program, false, channel);
+    return refusalOf(boxCommand({ strength, cpuSeconds: 60 }), streams);
   } finally {
     for (const each of [channel, program]) closeSync(each);
   }

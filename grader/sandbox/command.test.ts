@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../course-root.ts';
 import { asOtherUser, bubblewrapCommand, limitCommand } from './command.ts';
 import { isRoot, onPath } from './host.ts';
+import { refusalOf } from './start-fault.ts';
 import { sandboxReport } from './strength.ts';
 
 const boxed = sandboxReport().strength === 'bubblewrap';
@@ -19,6 +20,12 @@ function behindTheWalls(script: string): unknown {
   const env = { PATH: process.env.PATH, SECRET: 'in the environment' };
   return JSON.parse(execFileSync(command!, args, { env, encoding: 'utf8', timeout: 20_000 }));
 }
+
+// Whether bubblewrap works is asked of itself: a report that is wrong would skip all that follows.
+const plainBox = bubblewrapCommand([process.execPath, '-e', '0']);
+it.runIf(refusalOf(asOtherUser(plainBox)) === null)('bubblewrap is taken where it works', () =>
+  expect(sandboxReport()).toMatchObject({ strength: 'bubblewrap', advice: null }),
+);
 
 describe.runIf(boxed)('behind the walls of bubblewrap', () => {
   it('there is nothing to read but node and its libraries', () => {
@@ -66,10 +73,12 @@ describe.runIf(boxed)('behind the walls of bubblewrap', () => {
     expect(behindTheWalls(routes)).toBe(1);
   });
 
-  it('memory outside the heap ends', () => {
+  it('memory outside the heap ends just below 1 GiB, on each Node', () => {
     const bomb =
-      "const kept = []; return code(() => { for (let i = 0; i < 40; i++) kept.push(Buffer.alloc(64 * 2 ** 20, 1)); return 'took 2.5 GB'; });";
-    expect(behindTheWalls(bomb)).not.toBe('took 2.5 GB');
+      'const kept = []; code(() => { while (kept.length < 40) kept.push(Buffer.allocUnsafeSlow(64 * 2 ** 20)); }); return kept.length * 64;';
+    const megabytes = behindTheWalls(bomb);
+    expect(megabytes).toBeGreaterThanOrEqual(832);
+    expect(megabytes).toBeLessThan(1024);
   });
 
   it.runIf(isRoot())('processes end', () => {

@@ -2,7 +2,7 @@ import type { StdioOptions } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { boxUser, hasSetpriv, isRoot, mostThreads, onPath } from './host.ts';
 import { systemLibraryFolders } from './libraries.ts';
-import { nodeFlags, permissionFlags } from './node-flags.ts';
+import { codeRangeMb, nodeFlags, permissionFlags } from './node-flags.ts';
 import type { Strength } from './strength.ts';
 
 /**
@@ -20,27 +20,23 @@ export function boxStreams(
   errors: 'pipe' | 'ignore',
   program: number,
   hasDoor: boolean,
+  channel: 'pipe' | number = 'pipe',
 ): StdioOptions {
   return [
     'ignore',
     'ignore',
     errors,
-    'pipe',
+    channel,
     program,
-    'pipe',
+    channel,
     ...(hasDoor ? ['pipe' as const] : []),
   ];
 }
 
-/** Limits of one box. Node reserves address space generously, so memory is limited by data size, not by address space. */
-const limits = [
-  '--data=1073741824',
-  '--fsize=1048576',
-  '--nofile=64',
-  '--core=0',
-  '--msgqueue=0',
-  '--memlock=0',
-];
+/** Megabytes of one box. Node reserves address space generously, so memory is limited by data size, not by address space. */
+const dataMb = 1024;
+/** Its other limits. */
+const limits = ['--fsize=1048576', '--nofile=64', '--core=0', '--msgqueue=0', '--memlock=0'];
 /**
  * Threads of one user, of which a node process has about 11. A box with a user of its own needs few;
  * where it is ours, all that we run counts too, and a small number would keep boxes from starting.
@@ -63,7 +59,8 @@ export interface BoxCommand {
 /** The command line that starts a box; its program is read from `programFd`. */
 export function boxCommand({ strength, cpuSeconds, heap, debuggers }: BoxCommand): string[] {
   const node = realpathSync(process.execPath);
-  const limited = limitCommand(cpuSeconds);
+  // Debuggers are served by a second thread.
+  const limited = limitCommand(cpuSeconds, debuggers ? 2 : 1);
   const flags = (file: string) => [
     ...(debuggers ? [] : permissionFlags(file, process.versions.node)),
     ...nodeFlags(process.versions.node, heap),
@@ -80,11 +77,13 @@ export function boxCommand({ strength, cpuSeconds, heap, debuggers }: BoxCommand
   return asOtherUser([...limited, ...outside]);
 }
 
-/** What limits the command that follows it, where that can be done. */
-export function limitCommand(cpuSeconds: BoxCommand['cpuSeconds']): string[] {
+/** What limits the command that follows it, where that can be done. `isolates` is how many threads of it run JavaScript. */
+export function limitCommand(cpuSeconds: BoxCommand['cpuSeconds'], isolates = 1): string[] {
+  if (!onPath('prlimit')) return [];
+  const data = (dataMb + isolates * codeRangeMb()) * 2 ** 20;
   // Shared hosts allow fewer, and nobody but root can ask for more than that.
   const nproc = Math.min(isRoot() ? threads.own : threads.ours, mostThreads());
-  return onPath('prlimit') ? ['prlimit', ...limits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`] : [];
+  return ['prlimit', `--data=${data}`, ...limits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`];
 }
 
 /** Before 0.8, as on Ubuntu 22.04, bubblewrap could not forbid that a box makes further ones in itself. */

@@ -16,7 +16,7 @@ describe('the flags of the box’s node', () => {
   });
 
   it('are only what a version is known to take', () => {
-    const quick = (version: string) => nodeFlags(version).slice(4);
+    const quick = (version: string) => nodeFlags(version).slice(5);
     expect(quick('20.19.0')).toEqual([
       '--no-rehash-snapshot',
       '--single-threaded-gc',

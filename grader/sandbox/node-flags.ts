@@ -12,8 +12,17 @@ export function nodeFlags(version = process.versions.node, heap = usualHeap): st
     // Even in an endless loop, an interrupt then makes node say where it is.
     '--trace-sigint',
     `--max-old-space-size=${heap}`,
+    // As on Node 20. Later ones take up to four times as much, by the computer's memory.
+    '--max-semi-space-size=16',
     ...quickStart(version),
   ];
+}
+
+/** Megabytes that V8 reserves for each thread's machine code, where the kernel counts them as data. No program can keep values there. */
+export function codeRangeMb(version = process.versions.node): number {
+  const [major] = numbers(version);
+  if (major <= 22) return 0;
+  return process.arch === 'x64' ? 512 : 256;
 }
 
 /** Depth behind the wall: no files but `program`, no child processes, no threads by node's own permission model. */

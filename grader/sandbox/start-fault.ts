@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { type StdioOptions, spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { MachineFault } from '../machine-fault.ts';
 import { asOtherUser, limitCommand } from './command.ts';
@@ -28,10 +28,10 @@ function blameProgram(name: string, said: string): MachineFault {
 /** What a command says that fails, in one line; null when it ends well. */
 export function refusalOf(
   [program, ...args]: readonly string[],
-  more: readonly number[] = [],
+  stdio: StdioOptions = ['ignore', 'ignore', 'pipe'],
 ): string | null {
   const { status, signal, error, stderr } = spawnSync(program!, args, {
-    stdio: ['ignore', 'ignore', 'pipe', ...more],
+    stdio,
     cwd: '/',
     env: { PATH: process.env.PATH },
     encoding: 'utf8',
