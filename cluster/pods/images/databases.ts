@@ -4,8 +4,8 @@ import { versions } from './tags.ts';
 /** Makes a database on the first start, as the official image does it, and serves it. */
 const startPostgres = `
 set -e
-for each in /usr/lib/postgresql/*/bin; do PATH="$each:$PATH"; done
-export PGDATA="\${PGDATA:-/var/lib/postgresql/data}"
+[ -n "$POD_FILES" ] || for each in /usr/lib/postgresql/*/bin; do PATH="$each:$PATH"; done
+export PGDATA="$POD_FILES\${PGDATA:-/var/lib/postgresql/data}"
 user="\${POSTGRES_USER:-postgres}"
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   if [ -z "$POSTGRES_PASSWORD" ] && [ "$POSTGRES_HOST_AUTH_METHOD" != trust ]; then
@@ -14,9 +14,9 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
     exit 1
   fi
   mkdir -p "$PGDATA"
-  echo "$POSTGRES_PASSWORD" > /tmp/password
-  initdb --username="$user" --pwfile=/tmp/password --auth-host="\${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" --auth-local=trust > /dev/null
-  rm /tmp/password
+  echo "$POSTGRES_PASSWORD" > "$POD_FILES/tmp/password"
+  initdb --username="$user" --pwfile="$POD_FILES/tmp/password" --auth-host="\${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" --auth-local=trust > /dev/null
+  rm "$POD_FILES/tmp/password"
   echo "host all all all \${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}" >> "$PGDATA/pg_hba.conf"
   if [ -n "$POSTGRES_DB" ] && [ "$POSTGRES_DB" != postgres ]; then
     echo "CREATE DATABASE \\"$POSTGRES_DB\\"" | postgres --single -j postgres > /dev/null
@@ -26,7 +26,7 @@ exec postgres -c listen_addresses='*' -c unix_socket_directories=/tmp "$@"`;
 
 const startMysql = `
 set -e
-data=/var/lib/mysql
+data="$POD_FILES/var/lib/mysql"
 if [ ! -d "$data/mysql" ]; then
   if [ -z "$MYSQL_ROOT_PASSWORD$MARIADB_ROOT_PASSWORD$MYSQL_ALLOW_EMPTY_PASSWORD" ]; then
     echo "Database is uninitialized and password option is not specified. Specify MYSQL_ROOT_PASSWORD." >&2
@@ -34,13 +34,51 @@ if [ ! -d "$data/mysql" ]; then
   fi
   mkdir -p "$data"
   password="$MYSQL_ROOT_PASSWORD$MARIADB_ROOT_PASSWORD"
-  echo "ALTER USER 'root'@'localhost' IDENTIFIED BY '$password'; CREATE USER 'root'@'%' IDENTIFIED BY '$password'; GRANT ALL ON *.* TO 'root'@'%' WITH GRANT OPTION;" > /tmp/init.sql
-  if [ -n "$MYSQL_DATABASE" ]; then echo "CREATE DATABASE \\\`$MYSQL_DATABASE\\\`;" >> /tmp/init.sql; fi
-  if command -v mysql_install_db > /dev/null; then mysql_install_db --datadir="$data" --auth-root-authentication-method=normal > /dev/null
+  echo "ALTER USER 'root'@'localhost' IDENTIFIED BY '$password'; CREATE USER 'root'@'%' IDENTIFIED BY '$password'; GRANT ALL ON *.* TO 'root'@'%' WITH GRANT OPTION;" > "$POD_FILES/tmp/init.sql"
+  if [ -n "$MYSQL_DATABASE" ]; then echo "CREATE DATABASE \\\`$MYSQL_DATABASE\\\`;" >> "$POD_FILES/tmp/init.sql"; fi
+  if command -v mysql_install_db > /dev/null; then mysql_install_db --no-defaults --datadir="$data" --auth-root-authentication-method=normal > /dev/null
   else mysqld --no-defaults --initialize-insecure --datadir="$data"; fi
-  first=--init-file=/tmp/init.sql
+  set -- --init-file="$POD_FILES/tmp/init.sql" "$@"
 fi
-exec mysqld --no-defaults --datadir="$data" --socket=/tmp/mysql.sock --pid-file=/tmp/mysql.pid --bind-address='*' $first "$@"`;
+exec mysqld --no-defaults --datadir="$data" --socket=/tmp/mysql.sock --pid-file=/tmp/mysql.pid --bind-address='*' "$@"`;
+
+/** Without walls: the port of 127.0.0.1 at which the Pod has this one. A client must never reach the computer's own database. */
+const leased = (port: number): string =>
+  `port=$(cat "$POD_FILES/../../${port}.port" 2> /dev/null || echo 1)`;
+
+/** In all three servers, a later argument wins over an earlier one, and over the file with the settings. */
+const redisShims = {
+  'redis-server': `
+case "$1" in -v|--version|-h|--help) exec "$real" "$@";; /*) file="$POD_FILES$1"; shift; set -- "$file" "$@";; esac
+mkdir -p "$POD_FILES/data"
+exec "$real" "$@" --bind 127.0.0.1 --port "$(lease_port 6379)" --dir "$POD_FILES/data" --pidfile '' --logfile ''`,
+  'redis-cli': `${leased(6379)}; exec "$real" -p "$port" "$@"`,
+};
+
+const postgresClient = `${leased(5432)}
+PGHOST="\${PGHOST:-127.0.0.1}" PGPORT="$port" PGPASSWORD="\${PGPASSWORD:-$POSTGRES_PASSWORD}" exec "$real" "$@"`;
+
+const postgresShims = {
+  // On macOS, it does not start without a locale.
+  postgres: `
+case "$1" in -V|--version|--help|--single) exec "$real" "$@";; esac
+LC_ALL="\${LC_ALL:-C}" exec "$real" "$@" -c listen_addresses=127.0.0.1 -c port="$(lease_port 5432)" -c unix_socket_directories= -c dynamic_shared_memory_type=mmap`,
+  ...Object.fromEntries(
+    ['psql', 'pg_isready', 'pg_dump', 'createdb'].map((name) => [name, postgresClient]),
+  ),
+};
+
+const mysqlClient = `${leased(3306)}; exec "$real" --no-defaults --host=127.0.0.1 --port="$port" "$@"`;
+
+const mysqlShims = {
+  // The socket lies with the data. Its whole path would be too long.
+  mysqld: `
+case "$1" in -V|--version) exec "$real" "$@";; --no-defaults) shift;; esac
+exec "$real" --no-defaults "$@" --datadir="$POD_FILES/var/lib/mysql" --bind-address=127.0.0.1 --port="$(lease_port 3306)" --socket=mysql.sock --pid-file="$POD_FILES/tmp/mysql.pid" --loose-mysqlx=OFF`,
+  ...Object.fromEntries(
+    ['mysql', 'mariadb', 'mysqladmin', 'mysqldump'].map((name) => [name, mysqlClient]),
+  ),
+};
 
 /** Databases that tutorials want. Each is the program that this computer has. */
 export const databases: readonly Image[] = [
@@ -55,9 +93,10 @@ export const databases: readonly Image[] = [
         'sh',
       ],
       args: [],
-      needs: { program: 'redis-server', package: 'redis-server' },
+      needs: { program: 'redis-server', package: 'redis-server', brew: 'redis' },
       ports: [6379],
     },
+    shims: redisShims,
     hasTag: versions([8, 9]),
   },
   {
@@ -66,9 +105,10 @@ export const databases: readonly Image[] = [
     runs: {
       entrypoint: [],
       args: ['sh', '-c', 'exec redis-server --protected-mode no --replicaof redis-leader 6379'],
-      needs: { program: 'redis-server', package: 'redis-server' },
+      needs: { program: 'redis-server', package: 'redis-server', brew: 'redis' },
       ports: [6379],
     },
+    shims: redisShims,
   },
   {
     names: ['postgres'],
@@ -76,9 +116,10 @@ export const databases: readonly Image[] = [
     runs: {
       entrypoint: ['sh', '-c', startPostgres, 'postgres'],
       args: [],
-      needs: { program: 'postgres', package: 'postgresql' },
+      needs: { program: 'postgres', package: 'postgresql', brew: 'postgresql@17' },
       ports: [5432],
     },
+    shims: postgresShims,
     hasTag: versions([19, 9]),
     user: 999,
   },
@@ -88,9 +129,10 @@ export const databases: readonly Image[] = [
     runs: {
       entrypoint: ['sh', '-c', startMysql, 'mysqld'],
       args: [],
-      needs: { program: 'mysqld', package: 'mariadb-server' },
+      needs: { program: 'mysqld', package: 'mariadb-server', brew: 'mariadb' },
       ports: [3306],
     },
+    shims: mysqlShims,
     hasTag: versions([12, 9]),
     user: 999,
   },

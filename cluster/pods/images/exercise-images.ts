@@ -52,7 +52,7 @@ export const exerciseImages: readonly Image[] = [
     runs: {
       entrypoint: ['kubectl'],
       args: ['--help'],
-      needs: { program: 'kubectl', package: 'kubernetes-client' },
+      needs: { program: 'kubectl', package: 'kubernetes-client', brew: 'kubernetes-cli' },
     },
   },
 ];

@@ -23,6 +23,6 @@ export function explainMissingImage(
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
-    return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: sudo apt install ${needs.package}`;
+    return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${process.platform === 'darwin' ? `brew install ${needs.brew ?? needs.package}` : `sudo apt install ${needs.package}`}`;
   return undefined;
 }

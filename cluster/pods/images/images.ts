@@ -19,6 +19,8 @@ export interface Image {
   readonly files?: Readonly<Record<string, string>>;
   /** Other names of this computer's programs, which may lack them: `python` is `python3`. */
   readonly programs?: Readonly<Record<string, string>>;
+  /** Scripts that keep programs of this computer in the Pod's folder and on loopback, where Pods have no walls. By program. */
+  readonly shims?: Readonly<Record<string, string>>;
   /** As whom it runs if the Pod does not say it. Absent: root. */
   readonly user?: number;
 }
@@ -42,8 +44,12 @@ export type ImageProgram =
   | {
       readonly entrypoint: readonly string[];
       readonly args: readonly string[];
-      /** The program that this computer needs for it, and the package that brings it. */
-      readonly needs?: { readonly program: string; readonly package: string };
+      /** The program that this computer needs for it, and the package that brings it: Debian's, and Homebrew's if it differs. */
+      readonly needs?: {
+        readonly program: string;
+        readonly package: string;
+        readonly brew?: string;
+      };
       readonly ports?: readonly number[];
     };
 
@@ -171,7 +177,7 @@ export const images: readonly Image[] = [
     names: ['fluentd'],
     says: 'Reads the logs of its node in /var/log/pods, and sends them nowhere.',
     runs: shell(
-      'trap "exit 0" TERM INT; echo "I read the logs in /var/log/pods."; while :; do cat /var/log/pods/*/*/*.log > /dev/null 2>&1; sleep 30 & wait; done',
+      'trap "exit 0" TERM INT; echo "I read the logs in /var/log/pods."; while :; do cat "$POD_FILES"/var/log/pods/*/*/*.log > /dev/null 2>&1; sleep 30 & wait; done',
     ),
   },
   {

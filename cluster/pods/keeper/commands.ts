@@ -33,7 +33,7 @@ export class Commands {
     const pipes = makeOutputPipes(this.#place.home, terminal ? 1 : 2);
     const [out, err = out] = pipes;
     const child = spawn(program!, args, {
-      stdio: ['pipe', out!.writeEnd, err!.writeEnd],
+      stdio: ['pipe', out?.writeEnd ?? 'pipe', err?.writeEnd ?? 'pipe'],
       env,
       // A group of its own, so that it can be ended with all that it started.
       detached: true,
@@ -46,12 +46,12 @@ export class Commands {
     child.once('exit', (code, signal) =>
       this.#ended(id, code ?? 128 + constants.signals[signal!], readLastWords(this.#place, room)),
     );
-    const { stdin } = child;
-    // Node closes it when the command ends, and the daemon may not have it by then.
-    child.stdin = null;
+    const { stdin, stdout, stderr } = child;
+    // Node closes or empties them when the command ends, and the daemon may not have them by then.
+    Object.assign(child, { stdin: null, stdout: null, stderr: null, stdio: [] });
     tell({ news: 'stream', id, name: 'stdin' }, stdin as never);
-    tell({ news: 'stream', id, name: 'stdout' }, out!.reader);
-    if (err !== out) tell({ news: 'stream', id, name: 'stderr' }, err!.reader);
+    tell({ news: 'stream', id, name: 'stdout' }, out?.reader ?? (stdout as never));
+    if (!terminal) tell({ news: 'stream', id, name: 'stderr' }, err?.reader ?? (stderr as never));
     tell({ news: 'running', id, pid: child.pid });
   }
 

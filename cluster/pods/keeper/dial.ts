@@ -1,5 +1,6 @@
 import { createSocket } from 'node:dgram';
 import { connect, type NetConnectOpts } from 'node:net';
+import { findLeasedPort } from './leased-port.ts';
 import type { PodOrder } from './messages.ts';
 import type { Place } from './room/place.ts';
 import { tell, tellDatagrams } from './tell.ts';
@@ -22,13 +23,14 @@ export function dialDatagrams({ id, caller }: Extract<PodOrder, { do: 'dial-data
 }
 
 /**
- * Without walls, supplied web servers listen on a socket file in the Pod's folder, so that many can have the same port.
+ * Without walls, supplied web servers listen on a socket file in the Pod's folder, so that many can have the same port. Databases lease one.
  * The port itself could belong to any program of this computer, which must not be taken for this Pod.
  */
 function addressOf(
-  { system }: Place,
+  { system, home }: Place,
   { port, caller }: Extract<PodOrder, { do: 'dial' }>,
 ): NetConnectOpts {
-  if (!system) return { path: String(port) };
-  return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };
+  if (system) return { host: '127.0.0.1', port, ...(caller && { localAddress: caller }) };
+  const leased = findLeasedPort(home, port);
+  return leased ? { host: '127.0.0.1', port: leased } : { path: String(port) };
 }

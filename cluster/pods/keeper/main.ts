@@ -11,4 +11,6 @@ else if (what === 'agnhost')
   import('./web/agnhost.ts').then(({ runAgnhost }) => runAgnhost(given, words));
 else if (what === 'nc') import('./netcat.ts').then(({ runNetcat }) => runNetcat(words));
 else if (what === 'stress') import('./stress.ts').then(({ runStress }) => runStress(words));
+else if (what === 'lease-port')
+  import('./leased-port.ts').then(({ leasePort }) => leasePort(words[0]!));
 else import('./keeper.ts').then(({ keepPod }) => keepPod(given));

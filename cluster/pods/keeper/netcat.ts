@@ -54,7 +54,8 @@ function listen({ port }: Wish): void {
     speak(socket);
   });
   server.once('error', ({ message }) => end(1, `nc: ${message}`));
-  server.listen(port);
+  // Without walls, the network is that of the computer.
+  server.listen(port, process.env.POD_FILES ? '127.0.0.1' : undefined);
 }
 
 function speak(socket: Socket): void {

@@ -14,11 +14,16 @@ let made = 0;
 
 /**
  * Makes pipes below a folder. Node would give a child socket pairs, and those cannot be opened by name:
- * `echo oops > /dev/stderr` has to work in a container.
+ * `echo oops > /dev/stderr` has to work in a container. Gives none where this computer has no `mkfifo`.
  */
 export function makeOutputPipes(folder: string, count: number): OutputPipe[] {
   const paths = Array.from({ length: count }, () => join(folder, `pipe-${++made}`));
-  execFileSync('mkfifo', ['-m', '600', ...paths]);
+  try {
+    execFileSync('mkfifo', ['-m', '600', ...paths]);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw error;
+  }
   return paths.map(openPipe);
 }
 

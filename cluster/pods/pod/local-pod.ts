@@ -9,7 +9,6 @@ import type {
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
-import { hasProgram } from '../images/has-program.ts';
 import { imageFiles } from '../images/image-files.ts';
 import type { Image } from '../images/images.ts';
 import { servedPorts } from '../images/served-ports.ts';
@@ -105,7 +104,7 @@ export class LocalPod {
       workingDir: folder = '/',
       tty: terminal = false,
     } = container;
-    const missing = explainMissingImage(reference, hasProgram);
+    const missing = explainMissingImage(reference, this.#options.world.hasProgram);
     const image = findImage(reference);
     if (missing || !image) {
       const message = missing ?? '';
@@ -128,7 +127,7 @@ export class LocalPod {
       readOnly,
       demands,
       lastWords,
-      image: ofImage,
+      image: [...ofImage, ...this.#options.world.shims(image)],
     };
     this.process.furnish({ ...room, ...readUser(container, image) });
     const run = this.#newRun(id, container, restartCount);

@@ -1,6 +1,10 @@
 import { join } from 'node:path';
 import type { EnvVar } from 'course/kit';
-import type { SuppliedTool } from '../images/images.ts';
+import type { MountedFile } from '../../../exercises/small-cluster/node/machine.ts';
+import { hasProgram, openFolders } from '../images/has-program.ts';
+import { imageFolder } from '../images/image-files.ts';
+import type { Image, SuppliedTool } from '../images/images.ts';
+import { shimFiles, shimFolder } from '../images/shims.ts';
 import type { Place } from '../keeper/room/place.ts';
 import type { WebOptions } from '../keeper/web/serve-web.ts';
 import type { Disk } from './disk.ts';
@@ -21,6 +25,10 @@ export interface ContainerPlace {
 export interface PodWorld {
   /** Starts the Pod's keeper. */
   readonly keeper: readonly string[];
+  /** Whether its containers find a program of this computer. */
+  hasProgram(name: string): boolean;
+  /** What a container needs here besides the files of its image. */
+  shims(image: Image): MountedFile[];
   /** The variables of a container's processes. */
   environment(container: string, own: readonly EnvVar[]): Record<string, string>;
   /** The command line of a supplied program. It listens on the Pod's own addresses. */
@@ -35,6 +43,8 @@ export interface PodWorld {
 export function walledWorld(hostname: string, disk?: Disk): PodWorld {
   return {
     keeper: walledPodCommand(hostname, disk),
+    hasProgram: (name) => hasProgram(name),
+    shims: () => [],
     environment: (_, own) => ({
       PATH: searchPath,
       HOSTNAME: hostname,
@@ -59,10 +69,20 @@ export function openWorld(
   const { home } = place;
   return {
     keeper: ourProgram(process.execPath, program, 'keep', { ...place, system: null }),
+    hasProgram: (name) => hasProgram(name, openFolders()),
+    shims: (image) =>
+      shimFiles(image, openFolders(), ourProgram(process.execPath, program, 'lease-port', {})),
     environment: (container, own) => {
       const folder = join(home, 'rooms', container);
-      const { PATH = searchPath } = process.env;
-      return { PATH, HOSTNAME: hostname, HOME: folder, POD_FILES: folder, ...plain(own) };
+      const { PATH = openFolders().join(':'), ...given } = plain(own);
+      return {
+        HOSTNAME: hostname,
+        HOME: folder,
+        TMPDIR: join(folder, 'tmp'),
+        ...given,
+        PATH: [join(folder, shimFolder), PATH, join(folder, imageFolder)].join(':'),
+        POD_FILES: folder,
+      };
     },
     suppliedCommand: (what, options, { container }) =>
       ourProgram(process.execPath, program, what, {

@@ -5,13 +5,14 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   renameSync,
   rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import type {
   ContainerFiles,
   MountedFile,
@@ -47,7 +48,8 @@ export function furnish(place: Place, room: Room): void {
   if (place.system) addSystem(root, place.system.links, room.user);
   if (!existsSync(hostsFile(place))) writeFileSync(hostsFile(place), '127.0.0.1 localhost\n');
   if (!existsSync(resolverFile(place))) writeFileSync(resolverFile(place), '');
-  writeInside('/', { path: lastWordsFile(place, room), text: '', mode: 0o666 });
+  const lastWords = relative(place.home, lastWordsFile(place, room));
+  writeInside(place.home, { path: lastWords, text: '', mode: 0o666 });
   if (place.system) openFolders(place, room);
   const volumes = openVolumes(place, room);
   if (!place.system) for (const { path, folder } of volumes) linkInside(root, path, folder);
@@ -131,6 +133,10 @@ function modeOf({ mode = 0o644 }: MountedFile): number {
 }
 
 function linkInside(root: string, path: string, to: string): void {
-  mkdirSync(dirname(join(root, path)), { recursive: true });
-  if (!existsSync(join(root, path))) symlinkSync(to, join(root, path));
+  const link = join(root, join('/', path));
+  mkdirSync(dirname(link), { recursive: true });
+  // A volume hides what the room has there, such as /tmp. What lies in another volume stays.
+  const isOfRoom = `${realpathSync(dirname(link))}/`.startsWith(`${realpathSync(root)}/`);
+  if (isOfRoom) rmSync(link, { recursive: true, force: true });
+  if (!existsSync(link)) symlinkSync(to, link);
 }

@@ -40,7 +40,7 @@ export function lastWordsFile(place: Place, { room, lastWords }: LastWords): str
   // Without walls, the container's own path is below its folder.
   return place.system
     ? join(place.home, 'last-words', room)
-    : join(roomFolder(place, room), lastWords);
+    : join(roomFolder(place, room), join('/', lastWords));
 }
 
 /** Names of others, as /etc/hosts: all containers see the same file. */
