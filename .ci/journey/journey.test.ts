@@ -102,7 +102,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       first.send('Enter');
       await first.waitFor('A node for each Pod');
       save(answer.replace('node.ready', 'node.isReady'));
-      await first.waitFor(/received|got /i);
+      await first.waitFor(/received +null/);
       // TypeScript's program needs /proc on Linux.
       if (!kind.isMac) await first.waitFor(/Property 'isReady'/);
       save(answer);
