@@ -28,13 +28,15 @@ jobs:
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
       - run: sudo --preserve-env=PATH,CI,PROVE_ALL bash .ci/run
 
-  # The package as people install it.
-  installed:
+  # A learner's and a teacher's way with the installed package, on computers as they come.
+  journey:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest]
-        node: ['20.19', 22, 24]
+        include:
+          - { os: macos-latest, node: 24 }
+          - { os: macos-latest, node: 26 }
+          - { os: ubuntu-latest, node: 24 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
@@ -43,5 +45,11 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - if: runner.os == 'macOS'
+        run: brew install tmux kubernetes-cli
+      - if: runner.os == 'Linux'
+        run: sudo apt-get install -y tmux
       - run: npm ci
-      - run: bash .ci/try-package
+      - run: npx vitest run .ci/journey
+        env:
+          JOURNEY: here
