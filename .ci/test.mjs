@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once as awaitEvent } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { setPriority, tmpdir } from 'node:os';
+import { getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-test-'));
@@ -81,7 +81,7 @@ async function runProgram({ program, args }, told) {
   const child = spawn(program, args, { stdio: ['ignore', output, output], env });
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (text) => told.push(text));
-  if (told && child.pid) setPriority(child.pid, 3);
+  if (told && child.pid) setPriority(child.pid, Math.max(3, getPriority()));
   const [status] = await awaitEvent(child, 'close').catch((error) => [error.message]);
   return status;
 }
