@@ -1,4 +1,5 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { isSameCode } from '../../exercises/code-tokens.ts';
 import { UsageError } from '../usage-error.ts';
 import { unlessMissing } from './disk/disk-trouble.ts';
 import { givenStub, learnerFile, type Workspace } from './workspace.ts';
@@ -16,12 +17,11 @@ export function readGivenStub(
   );
 }
 
-/** Is the learner's file still the stub, letter for letter? */
+/** Is the learner's file still the stub, apart from what a formatter changes? */
 export function isUntouched(workspace: Workspace, exercise: { readonly file: string }): boolean {
   const [mine, stub] = [learnerFile(workspace, exercise), givenStub(workspace, exercise)];
   return unlessMissing(
-    () =>
-      statSync(mine).size === statSync(stub).size && readFileSync(mine).equals(readFileSync(stub)),
+    () => isSameCode(readFileSync(mine, 'utf8'), readFileSync(stub, 'utf8')),
     false,
   );
 }

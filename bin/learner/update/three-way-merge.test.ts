@@ -75,3 +75,47 @@ describe('for any three texts', () => {
     );
   });
 });
+
+describe('after a formatter', () => {
+  const lines = (...all: string[]) => `${all.join('\n')}\n`;
+  const old = lines(
+    "import { a } from 'kit';",
+    '// Hint.',
+    "const b = f('x', 1);",
+    '// Note.',
+    '',
+    'todo();',
+  );
+  const mine = lines(
+    'import { a } from "kit"',
+    '// Hint.',
+    'const b = f(',
+    '    "x",',
+    '    1,',
+    ')',
+    '// Note.',
+    '',
+    'done()',
+  );
+
+  it('a change of the stub beside formatted lines is merged', () => {
+    expect(mergeThreeWay(old, mine, old.replace('Hint', 'Better'))).toEqual({
+      kind: 'merged',
+      text: lines(
+        "import { a } from 'kit';",
+        '// Better.',
+        "const b = f('x', 1);",
+        '// Note.',
+        '',
+        'done()',
+      ),
+    });
+  });
+
+  it('an edit of the same line is still a conflict', () => {
+    expect(mergeThreeWay(old, mine, old.replace('todo', 'later'))).toEqual({
+      kind: 'conflict',
+      lines: [{ first: 9, last: 9 }],
+    });
+  });
+});

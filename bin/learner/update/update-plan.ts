@@ -1,3 +1,4 @@
+import { isSameCode } from '../../../exercises/code-tokens.ts';
 import { type LineRange, mergeThreeWay } from './three-way-merge.ts';
 
 /** The texts of one exercise: the stub that was given, the learner's file, the stub that the course has now. */
@@ -27,9 +28,10 @@ export type UpdateStep =
 /** Decides what an update does with one exercise. */
 export function updateStep({ given, mine, fresh }: StubTexts): UpdateStep {
   if (given === null) return { kind: 'new' };
-  if (given === fresh) return { kind: 'current' };
+  // A formatter that runs over the workspace changes the kept stubs, too.
+  if (isSameCode(given, fresh)) return { kind: 'current' };
   if (mine === null) return { kind: 'deleted' };
-  if (mine === given || mine === fresh) return { kind: 'updated' };
+  if (isSameCode(mine, given) || isSameCode(mine, fresh)) return { kind: 'updated' };
   const merge = mergeThreeWay(given, mine, fresh);
   return merge.kind === 'merged' ? merge : { kind: 'left', lines: merge.lines };
 }
