@@ -18,6 +18,8 @@ const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> =
     'Change its owner or its permissions',
   ],
   SQLITE_IOERR: ['The disk failed.', 'Check the disk, also for free space'],
+  ELOOP: ['This path is a link that leads to itself.', 'Choose another path'],
+  ENAMETOOLONG: ['This name is too long for the disk.', 'Choose a shorter one'],
   EIO: ['The disk failed.', 'Check the disk'],
   EMFILE: ['Too many files are open.', 'Close other programs, or raise the limit (ulimit -n)'],
   ENFILE: ['Too many files are open.', 'Close other programs'],

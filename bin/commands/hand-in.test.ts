@@ -41,6 +41,14 @@ it('nothing is handed in where nothing was begun', async () => {
   expect([code, err]).toEqual([2, expect.stringContaining('You have not begun an exercise')]);
 });
 
+it('a stub that was only formatted is not begun', async () => {
+  const path = `my-cluster/${store.file}`;
+  const stub = readFileSync(join(folder, path), 'utf8');
+  write(path, stub.replace(/from '(.*)';/g, 'from "$1"').replace(/^ +/gm, '\t'));
+  const { err } = await courseHere(workspace, ['hand-in']);
+  expect(err).toContain('You have not begun an exercise');
+});
+
 it('learners get the assignment without what concerns only the teacher', async () => {
   write('week-1.json', JSON.stringify({ ...assignment, excused: ['ada'], answerKeys: '.' }));
   const { out } = await courseHere(folder, ['class', 'assignment', 'week-1.json']);
@@ -79,4 +87,14 @@ it('a class finds all of it, however a school system names and packs it', async 
   for (const { id, file } of [store, taints])
     expect(out.split(`${id}: ${file}\n`), out).toHaveLength(6);
   expect(out).not.toContain('left out');
+});
+
+it.each([
+  ['hand-in --workspace my-cluster --out nowhere/a.zip', 'There is no folder'],
+  ['hand-in --workspace my-cluster --out my-cluster/README.md/a.zip', 'There is no folder'],
+  ['class grade my-cluster --out my-cluster/README.md', 'README.md is not a folder'],
+  ['class grade my-cluster --out my-cluster/README.md/results', 'README.md is not a folder'],
+])('a path that cannot be written to is no bug of the course: %s', async (command, told) => {
+  const { code, err } = await courseHere(folder, command.split(' '));
+  expect([code, err]).toEqual([2, expect.stringContaining(told)]);
 });

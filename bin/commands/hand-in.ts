@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/catalog.ts';
 import {
   type Assignment,
@@ -43,12 +43,12 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
         ? `It asks for ${wanted.map(({ id }) => id).join(', ')}.`
         : 'Begin with: npx course launch',
     );
+  const path = chooseTarget(options.out, `${nameFile(assignment)}.zip`);
   const records = await gradeAll(session, begun);
   const parts: HandInPart[] = wanted
     .filter((exercise) => assignment || begun.includes(exercise))
     .map((exercise) => ({ exercise, record: records.get(exercise.id) ?? null }));
   const files = begun.map(({ file }) => file);
-  const path = resolve(options.out ?? `${nameFile(assignment)}.zip`);
   const now = new Date();
   const text = describeHandIn({ assignment, parts, now, courseVersion });
   await makeZip(path, {
@@ -68,6 +68,22 @@ async function findAssignment(
   const usual = join(workspace.dir, usualAssignment);
   const path = given ?? (existsSync(usual) ? usual : undefined);
   return path === undefined ? null : readAssignment(readGivenFile(path, 'assignment'), catalog);
+}
+
+/** Where the archive goes: `out` is its path, or a folder for it. Throws UsageError where that folder is missing. */
+function chooseTarget(out: string | undefined, name: string): string {
+  const given = resolve(out ?? '.');
+  const path = isFolder(given) || out?.endsWith('/') ? join(given, name) : given;
+  if (isFolder(path)) throw new UsageError(`${path} is a folder.`, 'Give --out another name.');
+  if (isFolder(dirname(path))) return path;
+  throw new UsageError(
+    `There is no folder ${dirname(path)}, so the archive cannot be written there.`,
+    'Create this folder, or give --out another path.',
+  );
+}
+
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
 }
 
 function isBegun(workspace: Workspace, exercise: Exercise): boolean {
