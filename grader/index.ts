@@ -205,6 +205,11 @@ export async function openClass(
   return (await import('./classroom/class.ts')).CourseClass.open(out, catalog, options);
 }
 
+/** What the teacher has said of the groups of the class in a folder; undefined also where there is no class. */
+export async function recallGroups(out: string, catalog: readonly Exercise[]) {
+  return (await import('./classroom/class.ts')).CourseClass.recallGroups(out, catalog);
+}
+
 /** Grades what the classes of a database need, until nothing is left. Throws ClassInputError. */
 export async function workOnClasses(options: WorkOptions): Promise<WorkDone> {
   return (await import('./classroom/workers/work-on-classes.ts')).workOnClasses(options);

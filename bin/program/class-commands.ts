@@ -22,6 +22,12 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .addOption(out())
     .option('--roster <csv>', 'the learners: id, name, email, group, extension, submitted, entry')
     .option('--assignment <json>', 'what counts and how; by default assignment.json in the folder')
+    .addOption(
+      new Option(
+        '--groups <meaning>',
+        "whether the roster's groups share their work (teams) or not; the class remembers it",
+      ).choices(['teams', 'sections']),
+    )
     .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
     .addOption(database('keep the class in PostgreSQL, so that other computers can take part'))
     .option('--preview', 'grade again, but only say whose grade would change; nothing counts yet')
@@ -138,6 +144,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .requiredOption('--reason <text>', 'why; the learner reads it')
     .option('--group <name>', 'only for this group of tests, in the points of the feedback page')
     .option('--bonus', 'allow more than full points')
+    .option('--no-late-penalty', 'take nothing off these points for lateness')
     .addHelpText(
       'after',
       '\nExample:\n  npx course class override ada etcd/mvcc-store 90 --out results --reason "typo in the brief"',

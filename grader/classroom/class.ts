@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { courseVersion } from '../course-version.ts';
 import type { SandboxDemand } from '../sandbox/box-supply.ts';
+import type { GroupMeaning } from './arrivals/arrival.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { checkSuites } from './assignment/check-suites.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
@@ -75,6 +76,16 @@ export class CourseClass extends OpenedClass {
     return CourseClass.begin(out, catalog, options);
   }
 
+  /** What the teacher has said of the groups of the class in a folder; undefined also where there is no class. */
+  static async recallGroups(
+    out: string,
+    catalog: readonly Exercise[],
+  ): Promise<GroupMeaning | undefined> {
+    if (!hasClass(out)) return undefined;
+    const course = await CourseClass.begin(out, catalog);
+    return course.groupMeaning().finally(() => course.close());
+  }
+
   private static async read(
     out: string,
     store: ClassStore,
@@ -84,12 +95,16 @@ export class CourseClass extends OpenedClass {
     return new CourseClass(out, store, catalog, rules ? JSON.parse(rules) : null);
   }
 
-  /** Takes in what learners handed in; nothing is graded yet. `known` are paths in the folder that are no learner's. */
+  /**
+   * Takes in what learners handed in; nothing is graded yet. `known` are paths in the folder that are no learner's. The class
+   * remembers what `groups` says.
+   */
   async enroll(
     dir: string,
     assignment: Assignment,
     roster: readonly RosterLearner[] | null,
     known: readonly string[] = [],
+    groups?: GroupMeaning,
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { book } = this.store;
@@ -97,12 +112,14 @@ export class CourseClass extends OpenedClass {
     this.known = rulesOf(assignment);
     await book.setFact('rules', JSON.stringify(this.known));
     await book.setFact('names', writeKnownNames(roster ?? []));
+    if (groups) await book.setFact('groups', groups);
     this.clearUnfinished();
     const { catalog, trees } = this;
     const input = {
       dir,
       known,
       roster,
+      groups: await this.groupMeaning(),
       assignment,
       catalog,
       trees,
@@ -188,6 +205,10 @@ export class CourseClass extends OpenedClass {
     const found = await similarities(this, compare ?? (await dolosCompare()), least);
     const page = this.write('similar.html', similarPage(this.rules().title, found, least));
     return { ...found, page };
+  }
+
+  private async groupMeaning(): Promise<GroupMeaning | undefined> {
+    return ((await this.store.book.fact('groups')) as GroupMeaning | null) ?? undefined;
   }
 
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {

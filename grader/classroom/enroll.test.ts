@@ -76,15 +76,6 @@ it("a teammate's newer note does not take the place of a group's work", async ()
   expect(notGraded).toEqual([]);
 });
 
-it('members of a group who handed in different work may be no group', async () => {
-  writeFiles(join(dir, 'ann'), whole);
-  writeFiles(join(dir, 'ben'), { ...whole, 'etcd/lease.ts': '3' });
-  const { notes } = await enrollClass('id,group', 'ann,Lab A', 'ben,Lab A');
-  expect(notes).toContainEqual(
-    expect.stringMatching(/group "Lab A" .* different files for etcd\/lease, .*"section"/),
-  );
-});
-
 it('every attempt is kept, also one with only one of the files', async () => {
   const start = (day: number) => `Week 1_ann_attempt_2026-11-0${day}-10-00-00`;
   await writeZip(join(dir, `${start(1)}_all.zip`), whole);

@@ -13,6 +13,7 @@ import { tellAttempt, tellInstead } from './arrivals/tell-attempt.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { followNames } from './follow-names.ts';
 import { numberOf } from './gradebook/attempts.ts';
+import { askAgain } from './gradebook/questions.ts';
 import type { TakenIn } from './intake/take-in.ts';
 import type { ClassBook, StoredLearner, StoredWork } from './store/class-book.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -32,7 +33,7 @@ export interface Enrolled extends Findings {
 export async function enroll(store: ClassStore, input: ClassInput): Promise<Enrolled> {
   const { assignment, trees } = input;
   const known = await readKnownTimes(store.book);
-  const arrivals = settleTimes(await readArrivals(input), assignment, known);
+  const arrivals = settleTimes(await readArrivals(input, assignment), assignment, known);
   const suites = await suiteHashes(assignment);
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const ids = exercises.map(({ id }) => id);
@@ -54,7 +55,16 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await store.book.enroll(learners, works);
   await store.book.setFact('unsure times', JSON.stringify(listUnsureTimes(arrivals, assignment)));
   await followNames(arrivals.learners, store.book.byHand);
-  return { learners: learners.length, ...listFindings(arrivals, assignment) };
+  const findings = listFindings(arrivals, assignment);
+  await keepQuestions(store.book, findings);
+  return { learners: learners.length, ...findings };
+}
+
+async function keepQuestions(book: ClassBook, { questions, notMatched }: Findings): Promise<void> {
+  const before = JSON.parse((await book.fact('questions')) ?? 'null');
+  const decisions = (await book.byHand.decisions()).length;
+  await book.setFact('questions', JSON.stringify(askAgain(questions, before, decisions)));
+  await book.setFact('not matched', JSON.stringify(notMatched));
 }
 
 /** When a class has taken in what it holds now. Only a submission that is the same as a whole has the same time. */
@@ -91,11 +101,13 @@ function describeLearner(
     problem: problemOf(attempts, inRoster && perhaps.length > 0),
     // Learners read these: they name nobody else.
     remarks: [
-      ...attempts.flatMap((attempt) => [
-        ...attempt.work.remarks,
-        ...(attempt.work.problem === null ? tellAttempt(attempt, exercises) : []),
+      ...new Set([
+        ...attempts.flatMap((attempt) => [
+          ...attempt.work.remarks,
+          ...(attempt.work.problem === null ? tellAttempt(attempt, exercises) : []),
+        ]),
+        ...(last && missesAll(attempts, exercises) ? [tellInstead(last, exercises)] : []),
       ]),
-      ...(last && missesAll(attempts, exercises) ? [tellInstead(last, exercises)] : []),
     ],
   };
 }

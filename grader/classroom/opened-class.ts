@@ -35,6 +35,7 @@ export class OpenedClass {
       works,
       overrides,
       ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
+      questions: JSON.parse((await book.fact('questions')) ?? '[]'),
       learners: await book.learners(),
       jobs: await book.jobs(),
       decisions: await book.byHand.decisions(),

@@ -28,6 +28,7 @@ export async function writeReport(course: OpenedClass, made: string): Promise<st
       onlyWaiting,
       slowest: slowest(jobs),
       lostComments: comments.lost,
+      notMatched: JSON.parse((await course.store.book.fact('not matched')) ?? '[]'),
       links: new Map(
         [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
       ),

@@ -12,11 +12,12 @@ import {
   proveCompiler,
   readAssignment,
   readRoster,
+  recallGroups,
   tryClass,
 } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { readGivenFile, requireFolder } from './class-files.ts';
+import { readGivenFile, requireFolder, requireRoomForFolder } from './class-files.ts';
 import { classProgress } from './class-progress.ts';
 import { demandBox } from './demand-box.ts';
 import { listenForStop } from './stop-signal.ts';
@@ -30,6 +31,7 @@ export interface ClassGradeOptions {
   readonly out: string;
   readonly roster?: string;
   readonly assignment?: string;
+  readonly groups?: 'teams' | 'sections';
   readonly jobs?: number;
   readonly sandbox: 'required' | 'auto';
   readonly dryRun?: boolean;
@@ -48,6 +50,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
   const catalog = readCatalog(courseRoot);
   const folder = requireFolder(resolve(dir));
   if (!options.dryRun) {
+    requireRoomForFolder(resolve(options.out));
     // Else each learner's grading would fail for the same reason.
     await proveCompiler();
     await demandBox(options.sandbox);
@@ -61,7 +64,14 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
   if (options.dryRun)
     return tellPreview(
       await previewClass(
-        { dir: folder, known, roster, catalog, timeZone: assignment.clockZone },
+        {
+          dir: folder,
+          known,
+          roster,
+          catalog,
+          timeZone: assignment.clockZone,
+          groups: options.groups ?? (await recallGroups(resolve(out), catalog)),
+        },
         assignment,
       ),
     );
@@ -72,7 +82,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
     tell: tellLine,
   });
   try {
-    const enrolled = await course.enroll(folder, assignment, roster, known);
+    const enrolled = await course.enroll(folder, assignment, roster, known, options.groups);
     printText(
       `${countNoun(enrolled.learners, 'learner')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
     );
@@ -81,7 +91,10 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
     printText(`${summary(grades)}\n`);
     if (!preview) printText(`The class's page: ${await course.report(new Date().toISOString())}\n`);
     if (finished) await tellChanges(course, preview);
-    const unsettled = tellFindings(enrolled, listSettled(grades));
+    const unsettled = tellFindings(
+      { ...enrolled, questions: grades.questions },
+      listSettled(grades),
+    );
     return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
   } finally {
     await course.close();
@@ -137,11 +150,15 @@ async function tellHowToHelp({ store: { database, book } }: CourseClass): Promis
 }
 
 function summary({ rows }: Gradebook): string {
-  const cells = rows.flatMap((row) => row.cells);
+  const all = rows.flatMap((row) => row.cells);
+  const cells = all.filter(({ held }) => !held);
   const countCells = (status: string) => cells.filter((cell) => cell.status === status).length;
   const aside = cells.filter((cell) => cell.aside !== null).length;
   return [
     `passed ${countCells('passed')}, failed ${countCells('failed')}, out of time ${countCells('timed-out')}, not submitted ${countCells('not-submitted')}, could not be graded ${countCells('not-gradable')}`,
+    ...(all.length > cells.length
+      ? [`Without a grade until you have answered: ${all.length - cells.length}.`]
+      : []),
     ...(aside > 0 ? [`Set aside for you to look at: ${aside}; the page says why.`] : []),
   ].join('\n');
 }

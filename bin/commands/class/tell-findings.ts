@@ -2,14 +2,14 @@ import type { Findings } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 
 /**
- * The list at the end of `course class grade`: what needs the teacher. True when something that was handed in has no grade yet.
- * Learners who are `settled` have one all the same, such as points by hand.
+ * The list at the end of `course class grade`: what needs the teacher. True when something that was handed in has no grade yet,
+ * or a question is open. Learners who are `settled` have one all the same, such as points by hand.
  */
 export function tellFindings(
   findings: Findings,
   settled: ReadonlySet<string> = new Set(),
 ): boolean {
-  const { notMatched, strangers, without, notes } = findings;
+  const { questions, notMatched, strangers, without, notes } = findings;
   const notGraded = findings.notGraded
     .filter(({ learners }) => learners.some((id) => !settled.has(id)))
     .map(({ text }) => text);
@@ -32,7 +32,14 @@ export function tellFindings(
   );
   tell('Without a submission', without);
   tell('Good to know', notes);
-  return notGraded.length + notMatched.length > 0 || (strangers.length > 0 && without.length > 0);
+  tell(
+    'Questions for you',
+    questions.map(({ text, remedy }) => `${text}\n    ${remedy}`),
+  );
+  return (
+    questions.length + notGraded.length + notMatched.length > 0 ||
+    (strangers.length > 0 && without.length > 0)
+  );
 }
 
 /** Prints a list under a heading, and what to do with it. */

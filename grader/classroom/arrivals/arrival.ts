@@ -1,5 +1,6 @@
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
+import type { NameReading } from '../intake/file-name.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
@@ -10,6 +11,12 @@ export interface ReadAttempt extends Attempt {
   /** The entry's name in the class's folder, and its kind. */
   readonly name: string;
   readonly kind: EntryKind;
+  /** The archive, folder or file in the entry, where that holds several uploads; else empty. */
+  readonly upload: string;
+  /** What tells whether it is newer than another attempt. Deadlines go by `time`. */
+  readonly made: HandInTime | null;
+  /** The name of a folder or file that calls it late. */
+  readonly lateBy?: string;
   /** When it was handed in; null: nobody knows. */
   readonly time: HandInTime | null;
   readonly work: TakenIn;
@@ -23,11 +30,18 @@ export interface Arrival extends Seat {
   readonly attempts: readonly ReadAttempt[];
 }
 
+/** What the roster's groups are: `teams` share their work, members of `sections` do not. */
+export type GroupMeaning = 'teams' | 'sections';
+
 /** All that came of a class's folder. */
 export interface Arrivals {
   readonly learners: readonly Arrival[];
   /** Files in the folder that are no learner's work. */
   readonly passedOver: readonly string[];
+  /** Entries whose names are not UTF-8. */
+  readonly recoded: readonly NameReading[];
   /** Without a roster, everybody in the folder is a learner of the class. */
   readonly hasRoster: boolean;
+  /** Undefined: the teacher has not said it. */
+  readonly groups: GroupMeaning | undefined;
 }

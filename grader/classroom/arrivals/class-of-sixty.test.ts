@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
+import { wholeCourse } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
@@ -106,7 +107,10 @@ describe.each(Object.keys(shapes) as DownloadShape[])('a class of 60 from %s', (
   it('gives everybody their own files and times', async () => {
     const [header] = Object.keys(rosters);
     const [trees, catalog] = [join(root, 'trees'), readCatalog(courseRoot)];
-    const arrivals = await readArrivals({ dir, roster: rosterOf(header!), trees, catalog });
+    const arrivals = await readArrivals(
+      { dir, roster: rosterOf(header!), trees, catalog },
+      wholeCourse(catalog),
+    );
     expect(people.map((_, i) => listFound(arrivals, i, trees))).toEqual(
       people.map(({ files }, i) => listPlanted(files, i)),
     );

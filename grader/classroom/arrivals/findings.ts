@@ -1,7 +1,9 @@
 import type { Assignment } from '../assignment/assignment.ts';
+import type { Question } from '../gradebook/questions.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
 import { missesAll } from './find-file.ts';
 import { listNotes } from './list-notes.ts';
+import { listQuestions } from './list-questions.ts';
 import { nameLearner } from './name-learner.ts';
 import { tellAttempt, tellInstead, tellLeftOut, tellPassedOver } from './tell-attempt.ts';
 
@@ -16,6 +18,8 @@ export interface NotGraded {
 /** What a teacher must settle, and what is only good to know. A line each. */
 export interface Findings {
   readonly notGraded: readonly NotGraded[];
+  /** Where a grade would rest on a guess. */
+  readonly questions: readonly Question[];
   /** Entries of which it is not clear whose they are. */
   readonly notMatched: readonly string[];
   /** Entries that the roster does not know; they are graded, and each has a row of its own. */
@@ -34,6 +38,7 @@ export function listFindings(arrivals: Arrivals, assignment: Assignment): Findin
   const entries = listEntries(learners);
   return {
     notGraded: entries.flatMap((entry) => tellNotGraded(entry, exercises)),
+    questions: listQuestions(arrivals, assignment),
     notMatched: strangers.flatMap(({ perhaps }) => perhaps),
     strangers: strangers.filter(({ perhaps }) => perhaps.length === 0).map(nameEntries),
     without: known
@@ -61,16 +66,20 @@ function listEntries(learners: readonly Arrival[]): Entry[] {
   const entries = new Map<string, { attempt: ReadAttempt; owners: Arrival[] }>();
   for (const learner of learners)
     for (const attempt of learner.attempts) {
-      const known = entries.get(attempt.path);
+      const known = entries.get(keyOf(attempt));
       if (known) known.owners.push(learner);
-      else entries.set(attempt.path, { attempt, owners: [learner] });
+      else entries.set(keyOf(attempt), { attempt, owners: [learner] });
     }
   return [...entries.values()];
 }
 
+function keyOf({ path, upload }: ReadAttempt): string {
+  return `${path}\n${upload}`;
+}
+
 function tellNotGraded(entry: Entry, exercises: readonly string[]): NotGraded[] {
   const { attempt, owners } = entry;
-  const isLast = owners.some(({ attempts }) => attempts.at(-1)!.path === attempt.path);
+  const isLast = owners.some(({ attempts }) => keyOf(attempts.at(-1)!) === keyOf(attempt));
   const isLost = isLast && owners.some(({ attempts }) => missesAll(attempts, exercises));
   const texts = isLost
     ? [tellInstead(attempt, exercises)]
@@ -87,7 +96,7 @@ function nameEntry({ attempt: { name }, owners }: Entry): string {
 }
 
 function nameEntries({ person, attempts }: Arrival): string {
-  const names = attempts.map(({ name }) => name);
+  const names = [...new Set(attempts.map(({ name }) => name))];
   return names.length === 1 && names[0] === person.id
     ? person.id
     : `${person.id} (${names.join(', ')})`;

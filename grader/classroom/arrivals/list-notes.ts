@@ -2,6 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
 import type { Arrival, Arrivals } from './arrival.ts';
+import { listDivided } from './divided-groups.ts';
 import { findFiles } from './find-file.ts';
 import { nameLearner } from './name-learner.ts';
 import { listUnsureTimes } from './settle-times.ts';
@@ -12,7 +13,8 @@ export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] 
   const { learners } = arrivals;
   return [
     ...tellUntouched(learners, exercises),
-    ...tellDivided(learners, exercises),
+    ...tellDivided(arrivals, exercises),
+    ...tellRecoded(arrivals),
     ...tellTimes(arrivals, assignment),
   ];
 }
@@ -33,37 +35,27 @@ function tellUntouched(learners: readonly Arrival[], exercises: readonly string[
   return [`These handed in only stubs as the course gives them, which have no points: ${names}.`];
 }
 
-/** Members of a group hand in together. Where each has work of their own, the column may mean something else, such as a lab. */
-function tellDivided(learners: readonly Arrival[], exercises: readonly string[]): string[] {
-  const groups = new Map(learners.map((learner) => [learner.person.group, learner]));
-  return [...groups].flatMap(([group, { handIns, attempts }]) => {
-    const filesOf = (exercise: string) =>
-      handIns.flatMap((handIn) => {
-        const own = attempts.filter(({ path }) => handIn.attempts.some((one) => one.path === path));
-        const last = own.findLast(({ found }) => found.files.has(exercise));
-        return last ? [last.work.files.get(last.found.files.get(exercise)!)] : [];
-      });
-    const divided = exercises.filter((exercise) => new Set(filesOf(exercise)).size > 1);
-    return group !== '' && divided.length > 0
-      ? [
-          `Members of the group "${group}" handed in different files for ${divided.join(', ')}, and the newest counts for all. If they do not work together, call the column of the roster "section".`,
-        ]
-      : [];
-  });
+/** The teacher has said that the groups are teams. */
+function tellDivided({ learners, groups }: Arrivals, exercises: readonly string[]): string[] {
+  const divided = groups === 'teams' ? listDivided(learners, exercises) : [];
+  if (divided.length === 0) return [];
+  return [
+    `Members of these teams handed in different work, and the newest file of each exercise counts for all: ${nameSome(divided)}.`,
+  ];
+}
+
+function tellRecoded({ recoded }: Arrivals): string[] {
+  if (recoded.length === 0) return [];
+  const names = nameSome(recoded.map(({ name, encoding }) => `"${name}" (${encoding})`));
+  return [
+    `These names are not stored as UTF-8, so the course read them in another encoding: ${names}.`,
+  ];
 }
 
 /** Where a due time is set, the teacher must hear of submissions whose time is unsure. */
 function tellTimes(arrivals: Arrivals, assignment: Assignment): string[] {
-  const { learners } = arrivals;
-  const marked = learners.filter(({ attempts }) =>
-    attempts.some(({ time, late }) => time === null && late),
+  const names = new Map(
+    arrivals.learners.map((learner) => [learner.person.id, nameLearner(learner)]),
   );
-  const names = new Map(learners.map((learner) => [learner.person.id, nameLearner(learner)]));
-  return [
-    ...(assignment.late ? marked : []).map(
-      (learner) =>
-        `${nameLearner(learner)} is marked late, but the download does not tell how late, so the least counts. Write the time into the column "submitted" of the roster.`,
-    ),
-    ...tellUnsureTimes(listUnsureTimes(arrivals, assignment), (id) => names.get(id)),
-  ];
+  return tellUnsureTimes(listUnsureTimes(arrivals, assignment), (id) => names.get(id));
 }

@@ -1,4 +1,9 @@
-import type { Arrival } from './arrival.ts';
+import type { Arrival, ReadAttempt } from './arrival.ts';
+
+/** Where an attempt lies in the class's folder. */
+export function nameAttempt({ name, upload }: ReadAttempt): string {
+  return upload === '' || name.endsWith(upload) ? name : `${name}/${upload}`;
+}
 
 /** A learner as a teacher knows them. */
 export function nameLearner({ person: { id, name } }: Pick<Arrival, 'person'>): string {

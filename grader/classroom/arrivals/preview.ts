@@ -5,7 +5,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival, ReadAttempt } from './arrival.ts';
 import { findFiles } from './find-file.ts';
 import { type Findings, listFindings } from './findings.ts';
-import { nameLearner } from './name-learner.ts';
+import { nameAttempt, nameLearner } from './name-learner.ts';
 import { type ArrivalsInput, readArrivals } from './read-arrivals.ts';
 import { settleTimes } from './settle-times.ts';
 
@@ -23,7 +23,7 @@ export async function previewClass(
 ): Promise<Preview> {
   const trees = mkdtempSync(join(tmpdir(), 'course-preview-'));
   try {
-    const arrivals = settleTimes(await readArrivals({ ...input, trees }), assignment);
+    const arrivals = settleTimes(await readArrivals({ ...input, trees }, assignment), assignment);
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
     return {
       ...listFindings(arrivals, assignment),
@@ -45,7 +45,9 @@ function describeLearner(learner: Arrival, exercises: readonly string[]): string
   return [nameLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-function describeTime({ name, time, late }: ReadAttempt): string {
+function describeTime(attempt: ReadAttempt): string {
+  const { time, late } = attempt;
+  const name = nameAttempt(attempt);
   if (time !== null) {
     const moment = new Date(time.ms).toLocaleString('sv');
     return time.source === 'files' ? `${name}, files of ${moment}` : `${name}, handed in ${moment}`;

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster.ts';
 import type { FoundAttempt } from '../intake/attempt.ts';
 import type { Label } from '../intake/downloads/label.ts';
@@ -15,7 +16,9 @@ import { groupHandIns } from '../intake/hand-in.ts';
 import { takeIn } from '../intake/take-in.ts';
 import { learnerFinder } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
-import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
+import type { Arrival, Arrivals, GroupMeaning, ReadAttempt } from './arrival.ts';
+import { markLate } from './late-mark.ts';
+import { splitUploads } from './split-uploads.ts';
 
 /** Where a class's work comes from. */
 export interface ArrivalsInput {
@@ -24,6 +27,8 @@ export interface ArrivalsInput {
   /** Paths in it that are no learner's: the roster, the output folder. */
   readonly known?: readonly string[];
   readonly roster: readonly RosterLearner[] | null;
+  /** What the teacher has said of the roster's groups. Until then, they are taken for teams. */
+  readonly groups?: GroupMeaning | undefined;
   /** All exercises of the course: learners often hand in their whole workspace. */
   readonly catalog: readonly Exercise[];
   /** Where times are read that a download or an archive tells without a zone. */
@@ -33,17 +38,26 @@ export interface ArrivalsInput {
 }
 
 /** Finds out who handed in what, and reads it. Nothing is graded. */
-export async function readArrivals(input: ArrivalsInput): Promise<Arrivals> {
+export async function readArrivals(
+  input: ArrivalsInput,
+  assignment: Assignment,
+): Promise<Arrivals> {
   const { labels, passedOver } = await labelAll(input);
-  const seats = seatLearners(groupHandIns(labels), input.roster);
-  const read = new Map<FoundAttempt, ReadAttempt>();
+  const { roster, groups } = input;
+  const people = groups === 'sections' ? roster?.map((one) => ({ ...one, group: '' })) : roster;
+  const seats = seatLearners(groupHandIns(labels), people ?? null);
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const read = new Map<FoundAttempt, Uploads>();
   const learners: Arrival[] = [];
   for (const seat of seats) {
     for (const attempt of attemptsOf(seat))
-      if (!read.has(attempt)) read.set(attempt, await readAttempt(attempt, input));
-    learners.push({ ...seat, attempts: inOrder(attemptsOf(seat).map((one) => read.get(one)!)) });
+      if (!read.has(attempt)) read.set(attempt, await readUploads(attempt, input, exercises));
+    const attempts = inOrder(attemptsOf(seat).map((one) => read.get(one)!));
+    const marked = attempts.map((one) => markLate(one, relative(input.dir, one.path), seat));
+    learners.push({ ...seat, attempts: marked });
   }
-  return { learners, passedOver, hasRoster: input.roster !== null };
+  const recoded = labels.map(({ entry }) => entry).filter(({ encoding }) => encoding);
+  return { learners, passedOver, recoded, hasRoster: roster !== null, groups };
 }
 
 /** Says of all entries whose they are by their names. */
@@ -73,17 +87,28 @@ function attemptsOf({ handIns }: Seat): FoundAttempt[] {
   return handIns.flatMap(({ attempts }) => attempts);
 }
 
-async function readAttempt(
+/** What came at one time as far as the class's folder tells, and the uploads in it. */
+interface Uploads {
+  readonly whole: ReadAttempt;
+  readonly uploads: readonly ReadAttempt[];
+}
+
+async function readUploads(
   attempt: FoundAttempt,
   { catalog, trees, timeZone }: ArrivalsInput,
-): Promise<ReadAttempt> {
+  exercises: readonly string[],
+): Promise<Uploads> {
   const work = await takeIn(attempt, trees, timeZone);
   const readText = (path: string) => decodeText(readFileSync(join(trees, work.tree, path)));
-  const found = findWork(catalog, [...work.files.keys()], readText);
-  const { path, late, parts } = attempt;
-  return {
+  const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
+  const found = find([...work.files.keys()]);
+  const { path, late, serial, parts } = attempt;
+  const whole: ReadAttempt = {
     path,
+    upload: '',
     time: work.time,
+    made: work.time,
+    ...(serial !== undefined && { serial }),
     ...(late !== undefined && { late }),
     name: parts[0]!.entry.name,
     kind: parts[0]!.entry.kind,
@@ -91,6 +116,7 @@ async function readAttempt(
     found,
     elsewhere: findElsewhere(catalog, found, work.elsewhere),
   };
+  return { whole, uploads: splitUploads(whole, exercises, find) };
 }
 
 /** An empty folder is what platforms make for those who hand in nothing. */
@@ -101,12 +127,14 @@ function isEmpty({ work }: ReadAttempt): boolean {
 }
 
 /** Oldest first, counted anew. What holds no work, such as a teammate's note, is no attempt beside one that does. */
-function inOrder(attempts: readonly ReadAttempt[]): ReadAttempt[] {
+function inOrder(attempts: readonly Uploads[]): ReadAttempt[] {
   const withWork = attempts.filter(
-    ({ work }) => work.files.size > 0 || work.leftOut.length > 0 || work.problem !== null,
+    ({ whole: { work } }) =>
+      work.files.size > 0 || work.leftOut.length > 0 || work.problem !== null,
   );
-  const rest = attempts.filter((attempt) => !isEmpty(attempt)).slice(-1);
+  const rest = attempts.filter(({ whole }) => !isEmpty(whole)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)
-    .toSorted((a, b) => (a.time?.ms ?? 0) - (b.time?.ms ?? 0))
+    .toSorted((a, b) => (a.whole.time?.ms ?? 0) - (b.whole.time?.ms ?? 0))
+    .flatMap(({ uploads }) => uploads)
     .map((attempt, index) => ({ ...attempt, number: index + 1 }));
 }

@@ -44,14 +44,21 @@ function settleTime(
 ): HandInTime | null {
   const { time } = attempt;
   if (person.submittedMs !== null) return { ms: person.submittedMs, source: 'platform' };
-  if (time?.source !== 'files' && time?.source !== 'archive') return time;
+  // Learners choose the times of their files and commits, so these count only where they agree with the school's mark.
+  const isMarked = attempt.late !== undefined && time !== null && time.source !== 'platform';
+  if (
+    isMarked &&
+    (time.source === 'files' || attempt.late !== costsPoints(time.ms, person, assignment))
+  )
+    return null;
+  if (isMarked || (time?.source !== 'files' && time?.source !== 'archive')) return time;
   const kept = keptMs === null ? null : { ms: keptMs, source: time.source };
   if (kept && !costsPoints(kept.ms, person, assignment)) return kept;
   const isLate = costsPoints(time.ms, person, assignment);
   return time.source === 'files' && isLate ? kept : time;
 }
 
-/** Lists whose time is unsure in a way that matters. Whom the platform marks as late is not among them. */
+/** Lists whose time is unsure in a way that matters. */
 export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment): UnsureTimes {
   if (assignment.dueMs === null || assignment.late === null) return { unknown: [], byFiles: [] };
   const idsOf = (isUnsure: (attempt: ReadAttempt, learner: Arrival) => boolean) =>
@@ -65,6 +72,13 @@ export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment):
       (attempt, { person }) =>
         isByFiles(attempt) && costsPoints(attempt.time!.ms, person, assignment),
     ),
+    byLearner: idsOf(
+      ({ time, late }, { person }) =>
+        late === undefined &&
+        (time?.source === 'archive' || time?.source === 'commit') &&
+        !costsPoints(time.ms, person, assignment),
+    ),
+    marked: idsOf(({ time, late, lateBy }) => time === null && late === true && !lateBy),
   };
 }
 

@@ -16,10 +16,7 @@ export interface ChosenAttempt {
 export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): Promise<string> {
   const { attempt, reason } = given;
   const learner = (await findRow(course, given.learner)).learner.id;
-  const works = (await course.store.book.works()).filter((work) => work.learner === learner);
-  const made = [
-    ...new Set(works.filter(({ missing }) => missing !== 'not-submitted').map(numberOf)),
-  ];
+  const made = await listAttempts(course, learner);
   if (attempt !== null && !made.includes(attempt))
     throw new ClassInputError(
       `${learner} has no attempt ${attempt}.`,
@@ -32,4 +29,12 @@ export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): 
     given.since,
   );
   return learner;
+}
+
+/** The numbers of the attempts in which a learner handed in something that counts, oldest first. */
+export async function listAttempts(course: OpenedClass, id: string): Promise<number[]> {
+  const works = (await course.store.book.works()).filter(
+    ({ learner, missing }) => learner === id && missing !== 'not-submitted',
+  );
+  return [...new Set(works.map(numberOf))].sort((a, b) => a - b);
 }

@@ -13,13 +13,15 @@ export interface GivenPoints {
   readonly reason: string;
   /** More than full points are meant. */
   readonly bonus?: boolean | undefined;
+  /** False: nothing is taken off these points for lateness. Only for the whole exercise. */
+  readonly latePenalty?: boolean | undefined;
   /** See ByHand. */
   readonly since?: number;
 }
 
 /** Sets points by hand; they stay when the work is graded again. Gives the learner's id. Throws ClassInputError. */
 export async function setPoints(course: OpenedClass, given: GivenPoints): Promise<string> {
-  const { exercise, points, reason } = given;
+  const { exercise, points, reason, latePenalty = true } = given;
   const { cell, id } = await findCell(course, given.learner, exercise);
   const group = given.group === undefined ? null : findGroup(course, exercise, given.group);
   const most = group === null ? cell.of : course.exercise(exercise).points[group]!;
@@ -29,8 +31,13 @@ export async function setPoints(course: OpenedClass, given: GivenPoints): Promis
       `${points} points are more than ${what} counts: ${most}.`,
       `Give a number up to ${most}, or add --bonus if you mean more than full points.`,
     );
+  if (group !== null && !latePenalty)
+    throw new ClassInputError(
+      `The late penalty is taken off the whole of ${exercise}, not off one group of its tests.`,
+      'Leave out --group, and give the points for the whole exercise.',
+    );
   await course.store.book.byHand.override(
-    { learner: id, exercise, group, points, reason },
+    { learner: id, exercise, group, points, reason, beforeLateness: latePenalty },
     given.since,
   );
   return id;

@@ -66,7 +66,8 @@ it('JUnit and GitHub get the same points', async () => {
 
 it('points by hand for work that could not be read are a grade like any other', async () => {
   const given = { learner: 'cleo', points: 4, reason: 'read on paper' };
-  for (const { id } of course.rules().exercises) await course.override({ ...given, exercise: id });
+  for (const { id } of course.rules().exercises)
+    await course.override({ latePenalty: false, ...given, exercise: id });
   const { text, complete } = await exportOf('gradescope', 'cleo');
   expect([JSON.parse(text).score, complete]).toEqual([8, true]);
   expect(text).toContain('read on paper');

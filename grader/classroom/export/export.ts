@@ -1,6 +1,7 @@
 import { type JunitSection, junitXml } from '../../report/junit.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
+import { isOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { feedbackMarkdown } from '../pages/feedback.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
@@ -40,7 +41,13 @@ export async function exportClass(
   const exported = await exportGrades(course, grades, format, options);
   const isForOne = ['junit', 'gradescope', 'github'].includes(format);
   const rows = isForOne ? await chooseRows(course, grades, options) : grades.rows;
-  return { ...exported, remarks: [...exported.remarks, ...tellUnsureGrades({ ...grades, rows })] };
+  const questions = grades.questions.filter((question) => isOpen(question, rows));
+  const remarks = [
+    ...exported.remarks,
+    ...questions.map(({ text, remedy }) => `${text} ${remedy}`),
+    ...tellUnsureGrades({ ...grades, rows }),
+  ];
+  return { ...exported, remarks, complete: exported.complete && questions.length === 0 };
 }
 
 async function exportGrades(

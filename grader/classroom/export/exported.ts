@@ -6,7 +6,7 @@ export interface Exported {
   readonly data: string | Uint8Array;
   /** What the teacher should hear of, a sentence each. */
   readonly remarks: readonly string[];
-  /** False when work that was handed in has no grade in it. */
+  /** False when work that was handed in has no grade in it, or a grade rests on a guess. */
   readonly complete: boolean;
 }
 

@@ -26,7 +26,7 @@ export interface Cell {
   readonly of: number;
   /** Before lateness and an override of the whole; points by hand for a group are in it. */
   readonly earned: number;
-  readonly override: Pick<Override, 'points' | 'reason'> | null;
+  readonly override: Pick<Override, 'points' | 'reason' | 'beforeLateness'> | null;
   /** Groups of tests whose points were set by hand. */
   readonly groups: readonly GroupOverride[];
   readonly job: string | null;
@@ -37,6 +37,8 @@ export interface Cell {
   readonly attempts: number;
   /** Nothing was found, but it can be among work that the roster does not know. */
   readonly open?: boolean;
+  /** It is not known which work counts: it has no points until the teacher has answered a question. */
+  readonly held?: boolean;
   /** Of that attempt. */
   readonly lateMs: number;
   readonly percentOff: number;
@@ -70,13 +72,18 @@ export function makeCell(rules: GradingRules, column: GradebookColumn, facts: Ce
   const earned = roundPoints(shareWith(groups, column, job, facts) * column.points);
   const whole = facts.overrides.findLast(({ group }) => !group);
   const given = whole && whole.points !== null ? whole : null;
+  const cut = (points: number) => roundPoints(points * (1 - percentOff / 100));
   return {
     exercise: column.id,
     status: statusOf(counting?.work, job),
-    points: given ? given.points! : roundPoints(earned * (1 - percentOff / 100)),
+    points: given && !given.beforeLateness ? given.points! : cut(given?.points ?? earned),
     of: column.points,
     earned,
-    override: given && { points: given.points, reason: given.reason },
+    override: given && {
+      points: given.points,
+      reason: given.reason,
+      ...(given.beforeLateness && { beforeLateness: true }),
+    },
     groups,
     job: counting?.work.job ?? null,
     aside: job?.aside ?? null,
@@ -88,8 +95,13 @@ export function makeCell(rules: GradingRules, column: GradebookColumn, facts: Ce
 }
 
 /** Whether there is a grade to defend: a verdict, points by hand, or nothing was handed in. */
-export function isDecided({ status, override, open }: Cell): boolean {
-  return override !== null || !(open || status === 'waiting' || status === 'not-gradable');
+export function isDecided({ status, override, open, held }: Cell): boolean {
+  return override !== null || !(open || held || status === 'waiting' || status === 'not-gradable');
+}
+
+/** Whether lateness lowers a cell's points. Points by hand can be final. */
+export function takesPenalty({ override }: Cell): boolean {
+  return override === null || override.beforeLateness === true;
 }
 
 /** How late a learner's attempt was, by the learner's own due time. */

@@ -76,7 +76,8 @@ function compareCells(
 }
 
 /** Points, or why there are none; that a passed exercise is a failed one now shows in them. */
-function tellCell({ status, points, of, override }: Cell): string {
+function tellCell({ status, points, of, override, held }: Cell): string {
+  if (held) return 'not decided';
   if (override === null && status === 'not-gradable') return 'could not be graded';
   if (override === null && status === 'waiting') return 'not graded yet';
   return `${points} of ${of}`;
@@ -86,6 +87,7 @@ function listReasons(before: Cell, after: Cell, factsOf: (job: string) => JobFac
   const byHand = ({ override, groups }: Cell) => JSON.stringify([override, groups]);
   const reasons = [
     byHand(before) !== byHand(after) && 'points were set by hand',
+    before.held !== after.held && (after.held ? 'there is a question' : 'a question is settled'),
     before.of !== after.of && `it counts ${after.of} points instead of ${before.of}`,
     before.job !== after.job && tellJobChange(before, after, factsOf),
     before.percentOff !== after.percentOff &&

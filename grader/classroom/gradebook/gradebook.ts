@@ -6,6 +6,13 @@ import type { JobSummary, StoredLearner, StoredWork } from '../store/class-book.
 import type { AttemptRule } from './attempts.ts';
 import { type Cell, isDecided, latenessOf, makeCell } from './cell.ts';
 import { sumPoints } from './points.ts';
+import {
+  type AskedQuestion,
+  holdCells,
+  isOpen,
+  type Question,
+  withoutChosen,
+} from './questions.ts';
 
 export type { Cell } from './cell.ts';
 
@@ -54,6 +61,8 @@ export interface Gradebook {
   readonly rows: readonly GradebookRow[];
   /** The sum of all columns' points. */
   readonly of: number;
+  /** What the teacher has not answered yet. */
+  readonly questions: readonly Question[];
   /** Absent in classes of older versions. */
   readonly unsureTimes?: UnsureTimes;
 }
@@ -64,6 +73,10 @@ export interface UnsureTimes {
   readonly unknown: readonly string[];
   /** They are late by the times of their files alone. */
   readonly byFiles: readonly string[];
+  /** They are in time by a time that they can choose. */
+  readonly byLearner?: readonly string[];
+  /** The platform calls them late, and does not tell how late. */
+  readonly marked?: readonly string[];
 }
 
 /** What a gradebook is made from. */
@@ -75,6 +88,7 @@ export interface GradebookFacts {
   /** Oldest first, as the decisions are. */
   readonly overrides: readonly Override[];
   readonly decisions?: readonly Decision[];
+  readonly questions?: readonly AskedQuestion[];
   readonly unsureTimes?: UnsureTimes;
   /** What each group of tests earned in a job; asked only where a group has points by hand. */
   readonly groupPoints?: (exercise: string, job: string | null) => readonly GroupPoints[];
@@ -90,6 +104,7 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
     (facts.decisions ?? []).map((made) => [`${made.learner}\n${made.about}`, made]),
   );
   const hasUnmatched = hasUnmatchedWork(facts.learners);
+  const asked = withoutChosen(facts.questions ?? [], facts.decisions ?? []);
   const rows = facts.learners.map((learner) => {
     const { id } = learner;
     const made = rules.exercises.map((column) =>
@@ -102,8 +117,10 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
         chosen: decisions.get(`${id}\nattempt`)?.value ?? null,
       }),
     );
-    const isOpen = hasUnmatched && learner.inRoster && hasNothing(made);
-    const cells = isOpen ? made.map((cell) => ({ ...cell, open: true })) : made;
+    const isMissed = hasUnmatched && learner.inRoster && hasNothing(made);
+    const cells = isMissed
+      ? made.map((cell) => ({ ...cell, open: true }))
+      : holdCells(id, made, asked);
     const decided = decisions.get(`${id}\nexcused`);
     const excused = Boolean(decided?.value ?? isExcused(learner, rules));
     const choice = decisions.get(`${id}\nattempt`) ?? null;
@@ -111,7 +128,8 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
   const { unsureTimes } = facts;
-  return { rules, rows, of, ...(unsureTimes && { unsureTimes }) };
+  const questions = asked.filter((question) => isOpen(question, rows));
+  return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
 }
 
 /** Whether there is work of somebody whom the roster does not know. It can be that of a learner from whom nothing was found. */

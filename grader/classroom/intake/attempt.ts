@@ -6,6 +6,8 @@ export interface Attempt {
   readonly path: string;
   /** Which one it is of the learner's own, from 1. */
   readonly number?: number;
+  /** The order in which the system received it, where it counts its files. */
+  readonly serial?: number;
   /** Whether the system that it comes from calls it late; undefined when it does not say. */
   readonly late?: boolean;
 }

@@ -17,6 +17,8 @@ export const caps = {
   /** Characters of a path and folders in it. */
   pathLength: 240,
   depth: 12,
+  /** Bytes of one name in UTF-8: file systems take no more. */
+  nameBytes: 255,
   /** Remarks that are kept of one entry. */
   remarks: 50,
 } as const;

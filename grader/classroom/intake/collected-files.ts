@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { makeVisible } from '../../verdict/visible.ts';
 import { caps } from './caps.ts';
 import { kindOfFile } from './entry.ts';
+import type { HandInTime } from './hand-in-time.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { pathVerdict } from './safe-path.ts';
@@ -45,6 +46,10 @@ export class CollectedFiles {
   /** Names of what else was there: notes, and a workspace's usual files. */
   readonly notes: string[] = [];
   readonly elsewhere: FileElsewhere[] = [];
+  /** When the files that were kept or looked into were changed, by path. */
+  readonly times = new Map<string, HandInTime>();
+  /** Names of the archives that hold all the files, each with a `/`: they are no part of the files' paths. */
+  wrapper = '';
   /** How many things were found, whatever they are, besides traces of programs. */
   count = 0;
   private archives: InnerArchive[] = [];
@@ -64,7 +69,7 @@ export class CollectedFiles {
     if (folder === '') return this;
     return {
       offer: (name, bytes) => this.offer(`${folder}/${name}`, bytes),
-      keep: (path, content) => this.keep(path, content),
+      keep: (path, content, time) => this.keep(path, content, time),
       leaveOut: (name, why) => this.leaveOut(`${folder}/${name}`, why),
       noteElsewhere: (file) => this.noteElsewhere(file),
     };
@@ -116,8 +121,9 @@ export class CollectedFiles {
   }
 
   /** Keeps a file that `offer` wanted, or only looks into it. True when it is kept. */
-  keep(path: string, content: Buffer): boolean {
+  keep(path: string, content: Buffer, time: HandInTime | null = null): boolean {
     const kind = kindOfFile(path);
+    if (time) this.times.set(path, time);
     if (kind === 'unknown') {
       if (exportsSomething.test(content.toString('latin1'))) this.leaveOut(path, nameAdvice);
       else this.note(path, content.length);

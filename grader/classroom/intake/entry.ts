@@ -1,5 +1,6 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
+import { encodePath, type NameReading, readDirectory } from './file-name.ts';
 
 /** How work lies in the class's folder. `clone` is a working copy of a repository, `packed` an archive that is not opened here. */
 export type EntryKind =
@@ -15,11 +16,10 @@ export type EntryKind =
   | 'unknown';
 
 /** One entry of the class's folder. */
-export interface ClassEntry {
-  /** As the folder shows it. */
-  readonly name: string;
+export interface ClassEntry extends NameReading {
   /** The name without the ending that tells its kind. */
   readonly stem: string;
+  /** For `encodePath`. */
   readonly path: string;
   readonly kind: EntryKind;
   /** When it was last modified, ms. */
@@ -60,17 +60,23 @@ export interface ClassFolder {
 
 /**
  * Reads a class's folder by name. Files of the system and the paths in `known` (the output folder, the roster) are no learners'
- * work. Throws when there is no such folder.
+ * work. A name that is not UTF-8 is read in the way that `isLearners` accepts, else in the likeliest. Throws when there is no such
+ * folder.
  */
-export function readClassFolder(dir: string, known: readonly string[] = []): ClassFolder {
+export function readClassFolder(
+  dir: string,
+  known: readonly string[] = [],
+  isLearners: (entry: ClassEntry) => boolean = () => false,
+): ClassFolder {
   const folder = {
     entries: [] as ClassEntry[],
     doubtful: [] as ClassEntry[],
     passedOver: [] as string[],
   };
-  for (const name of readdirSync(dir).sort()) {
-    const path = join(dir, name);
-    const stat = lstatSync(path);
+  for (const { name, path, readings } of readDirectory(dir).sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  )) {
+    const stat = lstatSync(encodePath(path));
     const isPlaceholder = placeholder.test(name);
     if (
       known.includes(path) ||
@@ -81,16 +87,14 @@ export function readClassFolder(dir: string, known: readonly string[] = []): Cla
       continue;
     }
     const kind = kindOf(path, name, stat);
-    const stem = stemOf(name.replace(placeholder, '$1'), kind);
+    const entries = readings.map((reading): ClassEntry => {
+      const stem = stemOf(reading.name.replace(placeholder, '$1'), kind);
+      return { ...reading, stem, path, kind, modifiedMs: stat.mtimeMs };
+    });
+    const entry = (entries.length > 1 && entries.find(isLearners)) || entries[0]!;
     const isDoubtful =
       isPlaceholder || stat.isSymbolicLink() || (stat.isFile() && tables.test(name));
-    folder[isDoubtful ? 'doubtful' : 'entries'].push({
-      name,
-      stem,
-      path,
-      kind,
-      modifiedMs: stat.mtimeMs,
-    });
+    folder[isDoubtful ? 'doubtful' : 'entries'].push(entry);
   }
   return folder;
 }
@@ -107,18 +111,24 @@ function isOutput(path: string, stat: Stats): boolean {
 /** Nothing where the folder cannot be read: whoever takes it in says so. */
 function listNames(folder: string): string[] {
   try {
-    return readdirSync(folder);
+    return readdirSync(encodePath(folder));
   } catch {
     return [];
   }
 }
 
 /** What an entry is, by its name and what lies there. */
-export function kindOf(path: string, name: string, stat: Stats = lstatSync(path)): EntryKind {
+export function kindOf(
+  path: string,
+  name: string,
+  stat: Stats = lstatSync(encodePath(path)),
+): EntryKind {
   if (stat.isDirectory()) {
     const names = new Set(listNames(path));
     if (['HEAD', 'objects', 'refs'].every((part) => names.has(part))) return 'repository';
-    return names.has('.git') && lstatSync(join(path, '.git')).isDirectory() ? 'clone' : 'folder';
+    return names.has('.git') && lstatSync(encodePath(join(path, '.git'))).isDirectory()
+      ? 'clone'
+      : 'folder';
   }
   return stat.isFile() ? kindOfFile(name) : 'unknown';
 }

@@ -27,7 +27,7 @@ export async function findEntries(
   known: readonly string[] = [],
   findLearner: FindLearner = () => undefined,
 ): Promise<EntryPlace[]> {
-  const top = { ...readClassFolder(dir, known), dir };
+  const top = readPlace(dir, known, findLearner);
   const [only, ...more] = top.entries;
   if (only?.kind === 'zip' && more.length === 0 && countOwners(await listZip(only.path)) > 0)
     throw new ClassInputError(
@@ -50,6 +50,10 @@ export async function findEntries(
   return places;
 }
 
+function readPlace(dir: string, known: readonly string[], findLearner: FindLearner): EntryPlace {
+  return { ...readClassFolder(dir, known, (entry) => findLearner(entry) !== undefined), dir };
+}
+
 /** The places in a folder that holds the work of several learners; null where it is an entry itself. */
 function openFolder(
   entry: ClassEntry,
@@ -60,7 +64,7 @@ function openFolder(
 ): EntryPlace[] | null {
   if (entry.kind !== 'folder' || depth > deepest || findLearner(entry) !== undefined) return null;
   const dir = entry.path;
-  const place = { ...readClassFolder(dir, known), dir };
+  const place = readPlace(dir, known, findLearner);
   const { entries, passedOver } = place;
   const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
   const owners = countOwners([...entries.map(({ name }) => name), ...passedOver]);

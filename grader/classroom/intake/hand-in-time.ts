@@ -19,6 +19,11 @@ export function laterOf(one: number | null, other: number): number | null {
   return other < noTimeBefore ? one : Math.max(one ?? other, other);
 }
 
+/** The time of a file in an archive; null where the program left it out. */
+export function packedTime(ms: number): HandInTime | null {
+  return ms < noTimeBefore ? null : { ms, source: 'archive' };
+}
+
 /** The latest time of the best source; null where nothing tells one. */
 export function chooseTime(times: readonly (HandInTime | null)[]): HandInTime | null {
   const known = times.filter((time) => time !== null);

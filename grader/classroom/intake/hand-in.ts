@@ -1,3 +1,4 @@
+import { dirname, join } from 'node:path';
 import type { AttemptPart, FoundAttempt } from './attempt.ts';
 import { keyOfOwner, type Label, type Owner } from './downloads/label.ts';
 import { bareName } from './find-work/bare-name.ts';
@@ -45,14 +46,17 @@ function splitResubmissions(labels: readonly Label[]): (readonly Label[])[] {
 }
 
 function attemptOf(labels: readonly Label[]): FoundAttempt {
-  const { submittedMs, late } = labels[0]!;
+  const { submittedMs, late, serial } = labels[0]!;
   // A note of the system's own, such as a receipt, is only of interest where nothing else came.
   const files = labels.filter(({ file }) => file !== null);
   const own = files.length > 0 ? files : labels;
+  const { entry } = own[0]!;
   const parts = own.map(({ entry, file }): AttemptPart => ({ entry, file: file ?? entry.name }));
   return {
-    path: own[0]!.entry.path,
+    // A store takes no bytes that are not UTF-8.
+    path: join(Buffer.from(dirname(entry.path)).toString(), entry.name),
     parts,
+    ...(serial !== undefined && { serial }),
     ...(submittedMs !== undefined && { submittedMs }),
     ...(late !== undefined && { late: labels.some((label) => label.late) }),
   };

@@ -67,6 +67,8 @@ function wrongWith(name: string, parts: readonly string[]): string | null {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   if (/[\u0000-\u001f\u007f]/.test(name)) return 'it holds control characters';
   if (name.length > caps.pathLength) return `it is longer than ${caps.pathLength} characters`;
+  if (parts.some((part) => Buffer.byteLength(part) > caps.nameBytes))
+    return `it has a name of more than ${caps.nameBytes} bytes`;
   if (parts.length > caps.depth) return `it lies deeper than ${caps.depth} folders`;
   return null;
 }

@@ -16,6 +16,10 @@ export interface TakenIn {
   readonly files: ReadonlyMap<string, string>;
   /** Null: nothing tells when it came. */
   readonly time: HandInTime | null;
+  /** When its files were changed, by path, as far as the source tells. */
+  readonly times: ReadonlyMap<string, HandInTime>;
+  /** What stands before each path where all files came in one archive: `Version 1/hand-in.zip/`. */
+  readonly wrapper: string;
   /** Names of TypeScript files and archives that were left out, and a line on each thing that was. */
   readonly leftOut: readonly string[];
   readonly remarks: readonly string[];
@@ -97,6 +101,7 @@ async function openArchives(
       if (depth > caps.archiveDepth)
         throw new IntakeProblem(`it lies in more than ${caps.archiveDepth} other archives`);
       const sink = isWhole ? files : files.below(name);
+      if (isWhole) files.wrapper += `${name}/`;
       const count = files.count;
       times.push(await readArchive(path, kindOfFile(name), sink, timeZone));
       requireFiles(files, count);
@@ -147,7 +152,7 @@ function keepFiles(
   return { tree: treeHash, files: hashes, ...namesIn(files) };
 }
 
-/** What is told of files that were not kept. */
-function namesIn({ leftOut, remarks, others, notes, elsewhere }: CollectedFiles) {
-  return { leftOut, remarks, others, notes, elsewhere };
+/** What is told of files besides their content. */
+function namesIn({ leftOut, remarks, others, notes, elsewhere, times, wrapper }: CollectedFiles) {
+  return { leftOut, remarks, others, notes, elsewhere, times, wrapper };
 }

@@ -77,7 +77,12 @@ function readTold(index: RosterIndex, { ids, name, accounts = [] }: Owner): Clue
 
 /** Teachers name folders `Example Ann (12345)`. Only words that can be nothing but an id count: first names are logins of others too often. */
 function readParts(index: RosterIndex, name: string, usual: ReadonlySet<string>): Clue[] {
-  const parts = name.split(/[^\p{L}\p{N}.@-]+/u);
+  // A hyphen can belong to an id. Beside a long number, it only separates: `10254700431-张三`.
+  const parts = name
+    .split(/[^\p{L}\p{N}.@-]+/u)
+    .flatMap((part) =>
+      index.likeIds.find(part).size > 0 ? [part] : part.split(/(?<=\d{5})-|-(?=\d{5})/),
+    );
   const ids = parts.filter((part) => /\d.*\d.*\d|.@./.test(part));
   return ids.flatMap((id) => {
     const beside = parts.filter((part) => part !== id && !usual.has(part)).join(' ');

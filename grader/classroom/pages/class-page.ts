@@ -1,13 +1,13 @@
 import { type Markup, markup } from '../../report/markup.ts';
 import type { LostComment } from '../by-hand/commented-files.ts';
-import { isDecided } from '../gradebook/cell.ts';
+import { isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Cell, type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { page } from './page.ts';
 import { sortScript } from './sort-script.ts';
 import { tellUnsureGrades } from './tell-times.ts';
-import { tellCell, words } from './wording.ts';
+import { tellCell, tellPenalty, words } from './wording.ts';
 
 /** One of the gradings that took longest. */
 export interface SlowGrading {
@@ -22,6 +22,8 @@ export interface ClassPageFacts {
   readonly exercises: readonly ExerciseSummary[];
   readonly slowest: readonly SlowGrading[];
   readonly lostComments?: readonly LostComment[];
+  /** Entries of which it is not clear whose they are, a line each. */
+  readonly notMatched?: readonly string[];
   /** Jobs in which nothing that is written is wrong, but not all is written. */
   readonly onlyWaiting: ReadonlySet<string>;
   /** Learner id -> their feedback page, relative to this one. */
@@ -37,6 +39,7 @@ export function classPage(facts: ClassPageFacts): string {
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${made}</p>
 ${factList(gradebook)}
+${questionList(facts)}
 <h2 id="look">Needs a look</h2>
 ${tellUnsureGrades(gradebook).map((text) => markup`<p class="warn">${text}</p>`)}
 ${attention(facts)}
@@ -71,9 +74,25 @@ function factList({ rows, of }: Gradebook): Markup {
   return markup`<ul class="facts">${facts.map(([name, value]) => markup`<li><b>${value}</b>${name}</li>`)}</ul>`;
 }
 
+function questionList({ gradebook, notMatched = [] }: ClassPageFacts): Markup | null {
+  const questions = [
+    ...gradebook.questions,
+    ...notMatched.map((text) => ({ text: `${text}.`, remedy: words.matchEntry })),
+  ];
+  if (questions.length === 0) return null;
+  const items = questions.map(
+    ({ text, remedy }) => markup`<li><p>${text}</p><p class="quiet">${remedy}</p></li>`,
+  );
+  return markup`<h2 id="questions">Questions for you</h2>
+<p>Some grades depend on your answers.</p>
+<ol class="questions">${items}</ol>`;
+}
+
 /** Lateness matters where it costs a grade something. */
 function isShownLate({ excused, cells }: GradebookRow): boolean {
-  return !excused && cells.some((cell) => cell.percentOff > 0 && isDecided(cell));
+  return (
+    !excused && cells.some((cell) => cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell))
+  );
 }
 
 function attention({ gradebook: { rows, rules }, links, lostComments }: ClassPageFacts): Markup {
@@ -106,7 +125,12 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
     .filter((cell) => cell.override !== null)
     .map(
       (cell) =>
-        [cell.exercise, words.override(cell.override!.points, cell.override!.reason)] as const,
+        [
+          cell.exercise,
+          [...tellPenalty(cell), words.override(cell.override!.points, cell.override!.reason)].join(
+            ' ',
+          ),
+        ] as const,
     );
   const groups = cells.flatMap((cell) =>
     cell.groups.map(
@@ -128,6 +152,9 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
     ...nothing,
     ...empty,
     ...learner.remarks.map((text) => ['', text] as const),
+    ...(cells.some(({ held }) => held)
+      ? [['', 'Has no grade until you have answered the question above.'] as const]
+      : []),
     ...aside,
     ...overrides,
     ...groups,
@@ -234,6 +261,8 @@ function totalMarkup({ excused, undecided, total }: GradebookRow, of: number): M
 }
 
 function cellMarkup({ excused }: GradebookRow, cell: Cell, onlyWaits: boolean): Markup {
+  if (cell.held)
+    return markup`<td class="number" data-sort="-1" title="waits for your answer">?</td>`;
   const { sign, text } = tellCell(cell.status, onlyWaits);
   const said = `${text}${cell.override ? `; ${words.override(cell.override.points, cell.override.reason)}` : ''}`;
   const tone =

@@ -3,10 +3,10 @@ import type { ReportedExercise } from '../../report/graded.ts';
 import { markdownCode, markdownText } from '../../report/markdown-text.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
 import type { PlacedComment } from '../by-hand/place-comments.ts';
-import { type Cell, isDecided } from '../gradebook/cell.ts';
+import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import { words } from './wording.ts';
+import { tellPenalty, words } from './wording.ts';
 
 /** One exercise as a learner reads of it: the cell of the gradebook, and the record as far as they may see it. */
 export interface FeedbackPart {
@@ -70,12 +70,14 @@ export function partNotes(row: GradebookRow, { cell, exercise }: FeedbackPart): 
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
   if (cell.status === 'not-gradable') notes.push(words.notGradable);
   if (cell.status === 'waiting') notes.push(words.waiting);
-  if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
+  if (cell.held) notes.push(words.held);
+  else if (cell.attempts > 1) notes.push(words.attempt(cell.attempt!));
   if (row.excused) return notes;
   if (isCutForLateness(cell) && !isLateAsOne(row))
     notes.push(words.lateExercise(cell.lateMs / 3_600_000, cell.percentOff));
   for (const given of cell.groups)
     notes.push(words.group(given, exercise.points[given.group] ?? 0));
+  notes.push(...tellPenalty(cell));
   if (cell.override) notes.push(words.override(cell.override.points, cell.override.reason));
   return notes;
 }
@@ -87,7 +89,7 @@ export function tellCounted({ excused }: GradebookRow, { cell }: FeedbackPart): 
 
 /** The record to show: a verdict on the work, never a trouble of ours. */
 export function chooseRecord({ record, cell }: FeedbackPart): ResultRecord | null {
-  return cell.status === 'not-gradable' || cell.status === 'waiting' ? null : record;
+  return cell.held || cell.status === 'not-gradable' || cell.status === 'waiting' ? null : record;
 }
 
 /** Nothing of the entry could be read, and nobody gave points for it by hand. */
@@ -95,14 +97,15 @@ function isUnreadable({ learner, cells }: GradebookRow): boolean {
   return learner.problem !== null && !cells.some(isDecided);
 }
 
-/** Lateness is told where it takes something away: not of points by hand, nor of what is not decided. */
+/** Lateness is told where it takes something away: not of final points, nor of what is not decided. */
 function isCutForLateness(cell: Cell): boolean {
-  return cell.percentOff > 0 && cell.override === null && isDecided(cell);
+  return cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell);
 }
 
 function isLateAsOne({ cells }: GradebookRow): boolean {
   const counting = cells.filter((cell) => cell.attempt !== null && isDecided(cell));
-  return new Set(counting.map(({ lateMs }) => lateMs)).size < 2;
+  const kinds = counting.map((cell) => `${cell.lateMs} ${isCutForLateness(cell)}`);
+  return new Set(kinds).size < 2;
 }
 
 function partMarkdown(row: GradebookRow, part: FeedbackPart): string {

@@ -1,5 +1,5 @@
 import { words as reportWords } from '../../report/wording.ts';
-import type { CellStatus, GroupOverride } from '../gradebook/cell.ts';
+import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
 
 /** Every sentence of a class's pages and feedback files. */
 export const words = {
@@ -38,15 +38,31 @@ export const words = {
     'The course could not read what you handed in. This does not lower your grade. Your teacher sees the problem and will look at it.',
   attempt: (attempt: number) => `Your attempt ${attempt} counts.`,
   comments: 'Comments of your teacher',
-  override: (points: number | null, reason: string) => `Set by hand to ${points}: ${reason}`,
+  override: (points: number | null, reason: string) =>
+    `Set by hand to ${points}${reason ? `: ${reason}` : '.'}`,
+  penaltyTaken: (percentOff: number, points: number) =>
+    `The late penalty of ${percentOff} % is taken off the points that were set by hand, so ${points} count.`,
+  penaltyWaived:
+    'This was handed in late, but nothing is taken off the points that were set by hand.',
+  held: 'Your teacher must first decide which work counts. This does not lower your grade.',
   group: ({ group, points, reason }: GroupOverride, worth: number) =>
-    `${group}: set by hand to ${points} of ${worth}: ${reason}`,
+    `${group}: set by hand to ${points} of ${worth}${reason ? `: ${reason}` : '.'}`,
+  matchEntry:
+    'Write the name of the entry into the column "entry" of the right learner. If none of them is right, move the entry out of the folder. Then run `class grade` again.',
   notGradable:
     'The course could not grade this exercise. This does not lower your grade. Your teacher sees the problem and will look at it.',
   notSubmitted: 'Nothing was handed in for this exercise.',
   waiting: 'This has not been graded yet.',
   leftOut: 'These files that you handed in were left out:',
 } as const;
+
+/** What lateness does to a cell's points by hand; nothing where it is in time, or has none. */
+export function tellPenalty(cell: Cell): string[] {
+  if (cell.override === null || cell.percentOff === 0) return [];
+  return [
+    takesPenalty(cell) ? words.penaltyTaken(cell.percentOff, cell.points) : words.penaltyWaived,
+  ];
+}
 
 /** `3.5 hours `; nothing where only the school's system knows how late. */
 function tellTime(hours: number): string {

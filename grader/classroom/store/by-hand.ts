@@ -7,9 +7,14 @@ export interface Override {
   /** A group of the exercise's tests, whose points are the exercise's own; null: the whole exercise, in the class's points. */
   readonly group?: string | null;
   readonly points: number | null;
+  /** For the whole exercise: the late penalty is taken off these points. Absent: they are final. */
+  readonly beforeLateness?: boolean;
   readonly reason: string;
   readonly atMs: number;
 }
+
+/** In the column `part`: the whole exercise, before lateness. With null there, the points are final. */
+const wholeBeforeLateness = '';
 
 /** What a teacher decided for a learner as a whole; the last one about the same counts. */
 export interface Decision {
@@ -54,10 +59,11 @@ export class ByHand {
 
   async override(given: Omit<Override, 'atMs'>, since?: number): Promise<void> {
     const { learner, exercise, group = null, points, reason } = given;
+    const part = group ?? (given.beforeLateness ? wholeBeforeLateness : null);
     await this.#write(
       since,
       'insert into overrides (learner, exercise, part, points, reason, at_ms) values (?, ?, ?, ?, ?, ?)',
-      ...[learner, exercise, group, points, reason, this.now()],
+      ...[learner, exercise, part, points, reason, this.now()],
     );
   }
 
@@ -66,7 +72,9 @@ export class ByHand {
     const rows = await this.database.all(
       'select learner, exercise, part as "group", points, reason, at_ms as "atMs" from overrides order by rowid',
     );
-    return rows as unknown as Override[];
+    return (rows as unknown as Override[]).map((row) =>
+      row.group === wholeBeforeLateness ? { ...row, group: null, beforeLateness: true } : row,
+    );
   }
 
   /** A learner is called otherwise from now on. What was decided under the old name stays theirs. */

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { ClassEntry } from '../entry.ts';
+import { encodePath } from '../file-name.ts';
 import type { Label, LabelPlace } from './label.ts';
 import { readMoment } from './read-moment.ts';
 
@@ -41,7 +42,7 @@ function markOf(found: RegExpExecArray): string {
 
 /** The first lines of a receipt: `Name: Ann Example (ann)`, `Date Submitted: Monday, November 2, 2026 10:11:12 AM CET`. */
 function readReceipt(path: string): { name?: string; login?: string; zone?: string } {
-  const text = readFileSync(path, 'utf8').slice(0, 2000);
+  const text = readFileSync(encodePath(path), 'utf8').slice(0, 2000);
   const [, name, login] = /^\uFEFF?Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
   const [, zone] = /^Date Submitted:.*\s([A-Z]{2,5})\s*$/m.exec(text) ?? [];
   return { ...(name !== undefined && { name, login: login! }), ...(zone && { zone }) };

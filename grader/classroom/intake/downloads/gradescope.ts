@@ -2,6 +2,7 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import type { ClassEntry } from '../entry.ts';
+import { encodePath } from '../file-name.ts';
 import type { Label, LabelPlace, Owner } from './label.ts';
 import { readMoment } from './read-moment.ts';
 
@@ -16,7 +17,7 @@ export function labelGradescope(
   entries: readonly ClassEntry[],
   { dir }: LabelPlace,
 ): (Label | null)[] {
-  const known = readMetadata(join(dir, 'submission_metadata.yml'));
+  const known = readMetadata(encodePath(join(dir, 'submission_metadata.yml')));
   return entries.map((entry) => {
     const about = known.get(entry.name) ?? known.get(entry.stem);
     const owners = (about?.[':submitters'] ?? []).map(ownerOf);
@@ -44,7 +45,7 @@ function ownerOf(submitter: Readonly<Record<string, unknown>>): Owner {
   return { ids, name: String(submitter[':name'] ?? '') };
 }
 
-function readMetadata(path: string): ReadonlyMap<string, Metadata> {
+function readMetadata(path: Buffer): ReadonlyMap<string, Metadata> {
   if (!lstatSync(path, { throwIfNoEntry: false })?.isFile()) return new Map();
   // Large exports hold several documents. Numbers stay texts: a student's number can begin with 0.
   const documents = parseAllDocuments(readFileSync(path, 'utf8'), { schema: 'failsafe' });

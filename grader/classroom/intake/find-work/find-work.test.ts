@@ -79,12 +79,6 @@ it('does not choose between two files of one name', () => {
   });
 });
 
-it('takes the newest version of a folder that Microsoft Teams made', () => {
-  const paths = [1, 2, 10].map((number) => `Week 1/Version ${number}/lease.ts`);
-  expect(findAmong(...paths).files).toEqual({ 'etcd/lease': paths[2] });
-  expect(findAmong(...paths, 'lease.ts').files).toEqual({});
-});
-
 it('needs no choice between two equal files', () => {
   expect(findAmong(['a/lease.ts', '1'], ['b/lease.ts', '1']).files).toEqual({
     'etcd/lease': 'a/lease.ts',

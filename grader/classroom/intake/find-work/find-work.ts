@@ -1,7 +1,6 @@
 import type { Exercise } from '../../../../exercises/catalog.ts';
 import { bareName, fileName } from './bare-name.ts';
 import { exportedNames } from './exported-names.ts';
-import { newestVersion } from './newest-version.ts';
 import { isUntouched, stubOf } from './stubs.ts';
 import { whyUnfit } from './why-unfit.ts';
 
@@ -57,9 +56,11 @@ export function findWork(
     );
     if (own.length === 0) continue;
     const rank = Math.min(...own.map((claim) => claim.rank));
-    const best = newestVersion(own.filter((claim) => claim.rank === rank).map(({ path }) => path));
-    const rest = own.filter((claim) => claim.rank !== rank).map(({ path }) => path);
+    const best = own.filter((claim) => claim.rank === rank).map(({ path }) => path);
     const text = readText(best[0]!);
+    const rest = own
+      .filter((claim) => claim.rank !== rank && !isHelper(claim, text))
+      .map(({ path }) => path);
     const why = whyUnfit(text);
     if (best.length > 1) found.unclear.set(exercise.id, best);
     else if (why) found.unfit.set(exercise.id, { path: best[0], why });
@@ -87,6 +88,11 @@ function claimOf(
   if (named.length === 1) return { exercise: named[0]!, path, rank: sureness.name };
   const exercise = exerciseByExports(named.length > 0 ? named : catalog, readText(path));
   return exercise && { exercise, path, rank: sureness.exports };
+}
+
+/** A file that the exercise's text imports can export the same names. */
+function isHelper({ path, rank }: Claim, text: string): boolean {
+  return rank === sureness.exports && importedNames([text]).has(bareName(path));
 }
 
 const names = new WeakMap<Exercise, string>();

@@ -1,5 +1,6 @@
 import {
   closeSync,
+  copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -12,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ExecaError, execa } from 'execa';
 import { caps } from '../caps.ts';
+import { encodePath } from '../file-name.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { chooseHead, parseRefs, type Ref, readRefs } from './refs.ts';
 
@@ -34,13 +36,13 @@ export class GitObjects {
   static async ofRepository(path: string): Promise<[GitObjects, string]> {
     const refs = readRefs(path);
     const commit = chooseHead(refs);
-    if (existsSync(join(path, 'objects', 'info', 'alternates')))
+    if (existsSync(encodePath(join(path, 'objects', 'info', 'alternates'))))
       throw new IntakeProblem('its objects lie in another repository (objects/info/alternates)');
     const git = new GitObjects(refs);
     await git.openRepository(commit.length === 64 ? 'sha256' : 'sha1', async () => {
       const info = join(git.dir, 'objects', 'info');
       mkdirSync(info, { recursive: true });
-      writeFileSync(join(info, 'alternates'), `${resolve(path, 'objects')}\n`);
+      writeFileSync(join(info, 'alternates'), encodePath(`${resolve(path, 'objects')}\n`));
     });
     return [git, commit];
   }
@@ -52,9 +54,12 @@ export class GitObjects {
     const git = new GitObjects(refs);
     let commit = '';
     await git.openRepository(format, async () => {
-      refs.push(...parseRefs(await git.text('bundle', 'list-heads', resolve(path))));
+      // An argument of a program cannot hold a name that is not UTF-8.
+      const bundle = join(git.dir, 'handed-in.bundle');
+      copyFileSync(encodePath(path), bundle);
+      refs.push(...parseRefs(await git.text('bundle', 'list-heads', bundle)));
       commit = chooseHead(refs);
-      await git.text('bundle', 'unbundle', resolve(path));
+      await git.text('bundle', 'unbundle', bundle);
     });
     return [git, commit];
   }
@@ -132,7 +137,7 @@ function cleanEnvironment(): Record<string, string> {
 /** A bundle says on its second line when its objects have longer names (gitformat-bundle). */
 function formatOfBundle(path: string): ObjectFormat {
   const start = Buffer.alloc(100);
-  const fd = openSync(path, 'r');
+  const fd = openSync(encodePath(path), 'r');
   try {
     readSync(fd, start);
   } finally {

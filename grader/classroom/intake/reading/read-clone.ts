@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileSink } from '../collected-files.ts';
+import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { GitObjects } from './git-objects.ts';
@@ -24,8 +25,8 @@ export async function readClone(root: string, files: FileSink): Promise<HandInTi
     offer: (name, bytes) => (name === '.git/.' ? null : files.offer(name, bytes)),
     leaveOut: (name, why) => files.leaveOut(name, why),
     noteElsewhere: (file) => files.noteElsewhere(file),
-    keep: (path, content) => {
-      const isKept = files.keep(path, content);
+    keep: (path, content, time) => {
+      const isKept = files.keep(path, content, time);
       if (isKept) kept.push(content);
       return isKept;
     },
@@ -65,7 +66,7 @@ const submoduleAdvice =
 
 function isEmpty(folder: string): boolean {
   try {
-    return readdirSync(folder).length === 0;
+    return readdirSync(encodePath(folder)).length === 0;
   } catch {
     return true;
   }

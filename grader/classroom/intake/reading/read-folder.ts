@@ -1,15 +1,7 @@
-import {
-  closeSync,
-  constants,
-  type Dirent,
-  fstatSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-} from 'node:fs';
-import { join } from 'node:path';
+import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync } from 'node:fs';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
+import { encodePath, type FolderItem, readDirectory } from '../file-name.ts';
 import { chooseTime, type HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 
@@ -23,12 +15,12 @@ export function readFolder(root: string, files: FileSink): HandInTime | null {
     const entries = prefix ? listInner(folder, prefix.slice(0, -1), files) : listFolder(folder);
     for (const entry of entries) {
       const name = prefix + entry.name;
-      if (entry.isDirectory()) {
+      if (entry.isFolder) {
         if (depth >= caps.depth) files.leaveOut(name, `it lies deeper than ${caps.depth} folders`);
         else if (skippedFolders.has(entry.name)) files.offer(`${name}/.`, 0);
-        else visit(join(folder, entry.name), `${name}/`, depth + 1);
-      } else if (entry.isFile()) {
-        times.push(readOne(join(folder, entry.name), name, files));
+        else visit(entry.path, `${name}/`, depth + 1);
+      } else if (entry.isFile) {
+        times.push(readOne(entry.path, name, files));
       } else files.leaveOut(name, 'it is a link or a device, not an ordinary file');
     }
   };
@@ -36,10 +28,19 @@ export function readFolder(root: string, files: FileSink): HandInTime | null {
   return chooseTime(times);
 }
 
+/** Something in a learner's folder. A link is neither a file nor a folder. */
+interface ListedItem extends FolderItem {
+  readonly isFolder: boolean;
+  readonly isFile: boolean;
+}
+
 /** What lies in a folder. Throws IntakeProblem when that cannot be seen. */
-export function listFolder(folder: string): Dirent[] {
+export function listFolder(folder: string): ListedItem[] {
   try {
-    return readdirSync(folder, { withFileTypes: true });
+    return readDirectory(folder).map((item) => {
+      const stat = lstatSync(encodePath(item.path));
+      return { ...item, isFolder: stat.isDirectory(), isFile: stat.isFile() };
+    });
   } catch (error) {
     throw new IntakeProblem(
       `the computer refuses to read it (${(error as NodeJS.ErrnoException).code})`,
@@ -48,7 +49,7 @@ export function listFolder(folder: string): Dirent[] {
 }
 
 /** The same for a folder in a submission: what cannot be seen is left out, and does not spoil the rest. */
-function listInner(folder: string, name: string, files: FileSink): Dirent[] {
+function listInner(folder: string, name: string, files: FileSink): ListedItem[] {
   try {
     return listFolder(folder);
   } catch (error) {
@@ -61,7 +62,7 @@ function listInner(folder: string, name: string, files: FileSink): Dirent[] {
 export function readOne(path: string, name: string, files: FileSink): HandInTime | null {
   let fd: number;
   try {
-    fd = openSync(path, openFlags);
+    fd = openSync(encodePath(path), openFlags);
   } catch (error) {
     files.leaveOut(
       name,
@@ -74,7 +75,8 @@ export function readOne(path: string, name: string, files: FileSink): HandInTime
     if (!stat.isFile()) return null;
     const kept = files.offer(name, stat.size);
     if (kept === null) return null;
-    return files.keep(kept, readFileSync(fd)) ? { ms: stat.mtimeMs, source: 'files' } : null;
+    const time: HandInTime = { ms: stat.mtimeMs, source: 'files' };
+    return files.keep(kept, readFileSync(fd), time) ? time : null;
   } finally {
     closeSync(fd);
   }

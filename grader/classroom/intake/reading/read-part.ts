@@ -1,9 +1,10 @@
 import { accessSync, constants, lstatSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import type { AttemptPart } from '../attempt.ts';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
 import { type EntryKind, kindOf } from '../entry.ts';
+import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { packedAdvice, pathVerdict } from '../safe-path.ts';
@@ -40,7 +41,7 @@ export async function readArchive(
 ): Promise<HandInTime | null> {
   if (kind === 'packed') throw new IntakeProblem(packedAdvice);
   if (kind === 'unknown') throw new IntakeProblem(whyUnknown(path));
-  const { size, mtimeMs } = statSync(path);
+  const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
   if (size === 0) throw new IntakeProblem('it is empty, perhaps an upload that broke off');
   if (size > caps.archiveBytes)
@@ -63,7 +64,7 @@ function readPacked(
 
 function requireReadable(path: string): void {
   try {
-    accessSync(path, constants.R_OK);
+    accessSync(encodePath(path), constants.R_OK);
   } catch (error) {
     throw new IntakeProblem(
       `the computer refuses to read it (${(error as NodeJS.ErrnoException).code})`,
@@ -73,7 +74,7 @@ function requireReadable(path: string): void {
 
 function whyUnknown(path: string): string {
   const verdict = pathVerdict(basename(path));
-  if (lstatSync(path).isSymbolicLink()) return 'it is only a link to another place';
+  if (lstatSync(encodePath(path)).isSymbolicLink()) return 'it is only a link to another place';
   if ('refuse' in verdict) return verdict.refuse;
   return 'it is neither a folder nor TypeScript, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files';
 }
@@ -83,11 +84,10 @@ function readLearnersFolder(
   path: string,
   files: FileSink,
 ): Promise<HandInTime | null> | HandInTime | null {
-  const names = listFolder(path).flatMap(({ name }) => (name.startsWith('.') ? [] : [name]));
-  const only = names.length === 1 ? join(path, names[0]!) : path;
-  const kind = names.length === 1 ? kindOf(only, names[0]!) : 'folder';
-  if (kind === 'clone') return readClone(only, files);
-  if (kind === 'repository') return readGit(only, kind, files);
+  const [only, ...more] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
+  const kind = only && more.length === 0 ? kindOf(only.path, only.name) : 'folder';
+  if (kind === 'clone') return readClone(only!.path, files);
+  if (kind === 'repository') return readGit(only!.path, kind, files);
   const newest = readFolder(path, files);
   return readTimestamp(path) ?? newest;
 }

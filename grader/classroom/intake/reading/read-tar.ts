@@ -5,7 +5,8 @@ import { createGunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
-import { laterOf } from '../hand-in-time.ts';
+import { encodePath } from '../file-name.ts';
+import { laterOf, packedTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 
 const ordinary = new Set<Header['type'] | undefined>(['file', 'contiguous-file', undefined]);
@@ -22,9 +23,10 @@ export async function readTar(
   const archive = extract();
   const packed = counter('bytes are in it', caps.archiveBytes);
   const unpacked = counter('bytes come out of it', caps.unpackedBytes);
+  const file = createReadStream(encodePath(path));
   const streams = gzipped
-    ? [createReadStream(path), packed, createGunzip(), unpacked, archive]
-    : [createReadStream(path), unpacked, archive];
+    ? [file, packed, createGunzip(), unpacked, archive]
+    : [file, unpacked, archive];
   const taking = takeEntries(archive, files);
   try {
     const [, newest] = await Promise.all([pipeline(streams), taking]);
@@ -51,7 +53,8 @@ async function takeEntries(
     }
     const chunks: Buffer[] = [];
     for await (const chunk of entry) chunks.push(chunk as Buffer);
-    if (files.keep(kept, Buffer.concat(chunks))) newest = laterOf(newest, mtime?.getTime() ?? 0);
+    const ms = mtime?.getTime() ?? 0;
+    if (files.keep(kept, Buffer.concat(chunks), packedTime(ms))) newest = laterOf(newest, ms);
   }
   return newest;
 }

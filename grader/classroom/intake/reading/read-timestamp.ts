@@ -10,8 +10,8 @@ import { readSmallFile } from './read-small-file.ts';
  * `20261102101112123` (zipSubmissions in Sakai's AssignmentServiceImpl.java). Null where there is none.
  */
 export function readTimestamp(folder: string): HandInTime | null {
-  const below = listFolder(folder).filter((entry) => entry.isDirectory());
-  const folders = below.length === 1 ? [folder, join(folder, below[0]!.name)] : [folder];
+  const below = listFolder(folder).filter((entry) => entry.isFolder);
+  const folders = below.length === 1 ? [folder, below[0]!.path] : [folder];
   for (const path of folders.map((place) => join(place, 'timestamp.txt'))) {
     const ms = readMoment(readSmallFile(path) ?? '');
     if (ms !== null) return { ms, source: 'platform' };

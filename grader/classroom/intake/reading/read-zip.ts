@@ -2,7 +2,8 @@ import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauz
 import { momentOf } from '../../assignment/time-zone.ts';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
-import { laterOf } from '../hand-in-time.ts';
+import { decodeName, encodePath } from '../file-name.ts';
+import { laterOf, packedTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 
 /**
@@ -25,8 +26,9 @@ export async function readZip(
       bytes += entry.uncompressedSize;
       if (bytes > caps.unpackedBytes)
         throw new IntakeProblem(`more than ${caps.unpackedBytes} bytes come out of it`);
-      if (files.keep(kept, await readContent(zip, entry)))
-        newest = laterOf(newest, changedMs(entry, timeZone));
+      const ms = changedMs(entry, timeZone);
+      if (files.keep(kept, await readContent(zip, entry), packedTime(ms)))
+        newest = laterOf(newest, ms);
     }
     return newest;
   } catch (error) {
@@ -57,7 +59,12 @@ export async function listZip(path: string): Promise<string[]> {
 
 async function openZip(path: string): Promise<ZipFile> {
   try {
-    return await openPromise(path, { lazyEntries: true, autoClose: false, decodeStrings: false });
+    // The library hands its path to node, which takes bytes, too.
+    return await openPromise(encodePath(path) as unknown as string, {
+      lazyEntries: true,
+      autoClose: false,
+      decodeStrings: false,
+    });
   } catch (error) {
     throw asProblem(error);
   }
@@ -80,12 +87,15 @@ function offerEntry(entry: Entry, files: FileSink): string | null {
 /** Names are decoded here: the library would refuse a whole archive for one name that leads out of it. */
 function nameOf(entry: Entry): string {
   const raw = entry.fileNameRaw ?? (entry.fileName as unknown as Buffer);
+  // Whatever the flags say, programs write UTF-8 or the code page of their computer.
+  const name = entry.extraFields.some(({ id }) => id === unicodePathField)
+    ? getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, false)
+    : decodeName(raw)[0]!.name;
   // Some programs for Windows separate folders by backslashes, against APPNOTE.TXT 4.4.17.
-  return getFileNameLowLevel(entry.generalPurposeBitFlag, raw, entry.extraFields, false).replaceAll(
-    '\\',
-    '/',
-  );
+  return name.replaceAll('\\', '/');
 }
+
+const unicodePathField = 0x7075;
 
 const formatBits = 0o170000;
 const ordinaryFile = 0o100000;

@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { IntakeProblem } from '../intake-problem.ts';
+import { listFolder } from './read-folder.ts';
 import { readSmallFile } from './read-small-file.ts';
 
 /** A name in a repository, such as `refs/heads/main`, and the commit that it stands for. */
@@ -54,10 +54,9 @@ export function listBranches(refs: readonly Ref[]): Ref[] {
 
 function listFiles(folder: string): string[] {
   try {
-    return readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .slice(0, mostRefs)
-      .map((entry) => join(entry.parentPath, entry.name));
+    return listFolder(folder)
+      .flatMap(({ path, isFolder }) => (isFolder ? listFiles(path) : [path]))
+      .slice(0, mostRefs);
   } catch {
     return [];
   }

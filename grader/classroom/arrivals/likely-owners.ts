@@ -1,0 +1,50 @@
+import { foldId, foldName } from '../matching/fold.ts';
+import type { Arrival, ReadAttempt } from './arrival.ts';
+
+/** The learners from whom an entry can be, although it was not given to them. */
+type FindOwners = (stray: ReadAttempt) => readonly Arrival[];
+
+/** Those whose id, whole name or own entry stands between separators in the name of an entry, or of something at its top. */
+export function ownersByName(owners: readonly Arrival[]): FindOwners {
+  const known = owners.map(({ person, attempts }) => {
+    const ids = [person.id, person.email.split('@')[0]!, ...(person.logins ?? [])];
+    const entries = attempts.map(({ name }) => stemOf(name));
+    const names = [
+      ...[...ids, ...entries].map((id) => wordsOf(id).join('')),
+      ...foldName(person.name),
+    ];
+    // A short number is that of a week or a copy.
+    return names.filter((name) => !/^\d{0,3}$/.test(name));
+  });
+  return ({ name, work }) => {
+    const tops = [...work.files.keys()].map((path) => (work.wrapper + path).split('/')[0]!);
+    const runs = new Set([name, ...new Set(tops)].flatMap(listRuns));
+    return owners.filter((_, index) => known[index]!.some((one) => runs.has(one)));
+  };
+}
+
+/** Without a roster, each entry is a learner, and only the mark of a copy tells otherwise. */
+export function ownersOfCopy(owners: readonly Arrival[]): FindOwners {
+  const byId = new Map(owners.map((owner) => [owner.person.id, owner]));
+  return ({ name }) => {
+    const [, original = ''] =
+      /^(.+?)(?:\s*[([]\d+[)\]]|[\s_-]+(?:copy|late|v\d+))$/i.exec(stemOf(name)) ?? [];
+    return byId.has(original) ? [byId.get(original)!] : [];
+  };
+}
+
+function stemOf(name: string): string {
+  return name.replace(/\.(?:tar\.gz|tgz|tar|zip|bundle|git|ts)$/i, '');
+}
+
+function wordsOf(text: string): string[] {
+  return foldId(text).match(/\p{L}+|\p{N}+/gu) ?? [];
+}
+
+/** All runs of neighbouring words, joined. A number goes on with the word before it only as a whole: `s10` is not in `s101`. */
+function listRuns(text: string): string[] {
+  const words = wordsOf(text);
+  return words.flatMap((_, start) =>
+    words.slice(start).map((_, more) => words.slice(start, start + more + 1).join('')),
+  );
+}

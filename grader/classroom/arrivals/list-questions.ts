@@ -1,0 +1,137 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { nameSome } from '../pages/name-some.ts';
+import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
+import { listDivided } from './divided-groups.ts';
+import { findFiles } from './find-file.ts';
+import { ownersByName, ownersOfCopy } from './likely-owners.ts';
+import { nameAttempt, nameLearner } from './name-learner.ts';
+import { isSurelyNewer } from './upload-order.ts';
+
+/** Asks wherever a grade would rest on a guess. */
+export function listQuestions(arrivals: Arrivals, assignment: Assignment): Question[] {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const ofGroups = askForGroups(arrivals, exercises);
+  // The answer about groups decides which attempts these have.
+  const others = arrivals.learners.filter(
+    ({ person }) => !ofGroups[0]?.learners.includes(person.id),
+  );
+  return [
+    ...ofGroups,
+    ...askForOwners(arrivals, exercises),
+    ...(assignment.attempts === 'last'
+      ? others.flatMap((one) => askForAttempt(one, exercises))
+      : []),
+    ...(assignment.late ? others.flatMap(askForTime) : []),
+  ];
+}
+
+function askForGroups({ learners, groups }: Arrivals, exercises: readonly string[]): Question[] {
+  const divided = groups ? [] : listDivided(learners, exercises);
+  if (divided.length === 0) return [];
+  const members = learners.filter(({ person }) => divided.includes(person.group));
+  return [
+    {
+      about: 'groups',
+      learners: members.map(({ person }) => person.id),
+      exercises,
+      text: `Are the groups of the roster teams that share one grade? Members of ${nameSome(divided.map((group) => `"${group}"`))} handed in different work.`,
+      remedy:
+        'If the groups are teams, run `class grade` again with --groups teams. If each learner works alone, as in a tutorial, use --groups sections. The class remembers your answer.',
+    },
+  ];
+}
+
+/** An entry that was given to nobody can be a second upload of a learner who has one: `ada (1).zip`, `Late/ada.zip`. */
+function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly string[]): Question[] {
+  const owners = learners.filter(
+    ({ inRoster, attempts }) => inRoster === hasRoster && attempts.length > 0,
+  );
+  const findOwners = hasRoster ? ownersByName(owners) : ownersOfCopy(owners);
+  const strays = learners.filter(({ inRoster }) => !inRoster).flatMap(({ attempts }) => attempts);
+  const remedy = (name: string) =>
+    `If it is, put it into one folder with the learner's other work, and call that folder "${name}". If it is not, name it in the column "entry" of the roster, rename it, or move it elsewhere. Then run \`class grade\` again.`;
+  return strays.flatMap((stray) =>
+    findOwners(stray).flatMap((owner): Question[] => {
+      const isNew = (id: string) => {
+        const content = contentOf(stray, id, exercises);
+        return (
+          content !== null &&
+          owner.attempts.every((own) => contentOf(own, id, exercises) !== content)
+        );
+      };
+      const text = `Is "${nameAttempt(stray)}" another upload of ${nameLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`;
+      const { id } = owner.person;
+      const open = exercises.filter(isNew);
+      return open.length > 0
+        ? [{ about: 'owner', learners: [id], exercises: open, text, remedy: remedy(id) }]
+        : [];
+    }),
+  );
+}
+
+function askForAttempt(learner: Arrival, exercises: readonly string[]): Question[] {
+  const { person, attempts } = learner;
+  if (attempts.length < 2) return [];
+  const open = exercises.filter((id) => {
+    const holding = attempts.filter((one) => contentOf(one, id, exercises) !== null);
+    const same = holding.filter(
+      (one) => contentOf(one, id, exercises) === contentOf(holding.at(-1)!, id, exercises),
+    );
+    const isReplaced = (older: ReadAttempt) =>
+      same.some(
+        (one) => one === older || (one.number! > older.number! && isSurelyNewer(one, older)),
+      );
+    return !holding.every(isReplaced);
+  });
+  if (open.length === 0) return [];
+  const choices = attempts
+    .map((one) => `${one.number} is "${nameChoice(one, open[0]!)}"`)
+    .join(', ');
+  const id = /^[\w.@-]+$/.test(person.id) ? person.id : `'${person.id.replaceAll("'", "'\\''")}'`;
+  return [
+    {
+      about: 'attempt',
+      learners: [person.id],
+      exercises: open,
+      text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
+      remedy: `Choose one with \`class attempt ${id} NUMBER\`, or on the page of \`class mark\`.`,
+    },
+  ];
+}
+
+function nameChoice(attempt: ReadAttempt, exercise: string): string {
+  const isPacked = attempt.upload !== '' || attempt.kind === 'typescript';
+  return nameAttempt(
+    isPacked ? attempt : { ...attempt, upload: attempt.found.files.get(exercise) ?? '' },
+  );
+}
+
+/** What tells an attempt's work on an exercise from another's; null where it has none. */
+function contentOf(attempt: ReadAttempt, id: string, exercises: readonly string[]): string | null {
+  const found = findFiles(attempt, exercises).get(id)!;
+  if ('file' in found) return attempt.work.files.get(found.file)!;
+  return found.missing === 'not-gradable' ? 'unreadable' : null;
+}
+
+function askForTime(learner: Arrival): Question[] {
+  const marked = learner.attempts.filter(
+    ({ lateBy, time }) => lateBy && time?.source !== 'platform',
+  );
+  if (marked.length === 0) return [];
+  const { lateBy, time } = marked.at(-1)!;
+  const least = learner.person.extension
+    ? 'no penalty counts, because of the extension'
+    : 'the least penalty counts';
+  return [
+    {
+      about: 'time',
+      learners: [learner.person.id],
+      exercises: [],
+      attempts: marked.map(({ number }) => number!),
+      text: `When did ${nameLearner(learner)} hand in? The name "${lateBy}" says that the work was late, but not how late. Until you answer, ${time ? 'the time of the files counts' : least}.`,
+      remedy:
+        'Write the time into the column "submitted" of the roster, then run `class grade` again.',
+    },
+  ];
+}
