@@ -5,10 +5,10 @@ import { excuseLearner } from '../by-hand/excuse-learner.ts';
 import { setPoints } from '../by-hand/set-points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { DecidedMeanwhile } from '../store/by-hand.ts';
-import { viewWork, type WorkView } from './marking-view.ts';
+import { type GivenByHand, viewWork, type WorkView } from './marking-view.ts';
 
-const text = v.pipe(v.string(), v.maxLength(10_000));
-const points = v.nullable(v.pipe(v.number(), v.minValue(0)));
+const text = v.pipe(v.string(), v.maxLength(10_000, 'A text can have at most 10,000 characters.'));
+const points = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
 const work = { learner: v.string(), exercise: v.string() };
 
 /** What somebody decides on the page. `was` is what they saw before: nothing of another person's is overwritten unseen. */
@@ -28,7 +28,11 @@ export const markSchema = v.variant('do', [
     group: v.nullable(v.string()),
     points,
     reason: text,
+    bonus: v.optional(v.boolean()),
+    latePenalty: v.optional(v.boolean()),
     was: points,
+    wasReason: v.optional(v.string()),
+    sent: v.optional(points),
   }),
   v.strictObject({
     do: v.literal('excuse'),
@@ -62,7 +66,8 @@ export async function markWork(
   for (let attempt = 1; ; attempt++) {
     const before = await viewWork(course, mark.learner, mark.exercise);
     const known = [mark.was, ...('sent' in mark && mark.sent !== undefined ? [mark.sent] : [])];
-    if (!known.includes(readValue(before, mark))) return { kept: false, work: before };
+    if (!known.includes(readValue(before, mark)) || hasOtherReason(before, mark))
+      return { kept: false, work: before };
     try {
       await carryOut(course, mark, before.version);
       return { kept: true, work: await viewWork(course, mark.learner, mark.exercise) };
@@ -77,16 +82,24 @@ function readValue(view: WorkView, mark: Mark): Mark['was'] {
   switch (mark.do) {
     case 'comment':
       return view.comments[mark.line] ?? null;
-    case 'points': {
-      const { group } = mark;
-      const given = group === null ? view : view.groups.find((each) => each.group === group);
-      return given?.override?.points ?? null;
-    }
+    case 'points':
+      return findGiven(view, mark.group)?.points ?? null;
     case 'excuse':
       return view.excused;
     case 'attempt':
       return view.chosen;
   }
+}
+
+function hasOtherReason(view: WorkView, mark: Mark): boolean {
+  if (mark.do !== 'points' || mark.wasReason === undefined) return false;
+  return mark.wasReason !== (findGiven(view, mark.group)?.reason ?? '');
+}
+
+function findGiven(view: WorkView, group: string | null): GivenByHand | null {
+  return (
+    (group === null ? view : view.groups.find((each) => each.group === group))?.override ?? null
+  );
 }
 
 async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise<void> {
@@ -95,8 +108,7 @@ async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise
       await commentLine(course, { ...mark, since });
       break;
     case 'points':
-      // Who types a number beside the full points sees both, so more than these is meant.
-      await setPoints(course, { ...mark, group: mark.group ?? undefined, bonus: true, since });
+      await setPoints(course, { ...mark, group: mark.group ?? undefined, since });
       break;
     case 'excuse':
       await excuseLearner(course, { ...mark, since });

@@ -95,7 +95,10 @@ export class MarkingServer {
       if (marked.kept) this.#restLater();
       return { status: marked.kept ? 200 : 409, body: marked.work };
     } catch (error) {
-      const isInput = error instanceof ClassInputError || error instanceof v.ValiError;
+      const isInput =
+        error instanceof ClassInputError ||
+        error instanceof v.ValiError ||
+        error instanceof SyntaxError;
       const { message } = error as Error;
       return { status: isInput ? 400 : 500, body: { problem: message } };
     }

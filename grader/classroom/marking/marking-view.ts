@@ -1,9 +1,11 @@
 import { failureText } from '../../report/failure-text.ts';
 import { groupRows } from '../../report/graded.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { listAttempts } from '../by-hand/choose-attempt.ts';
 import { CommentedFiles } from '../by-hand/commented-files.ts';
 import { linesOf } from '../by-hand/find-line.ts';
-import { findRow } from '../by-hand/find-named.ts';
+import { findCell } from '../by-hand/find-named.ts';
+import { isDecided, takesPenalty } from '../gradebook/cell.ts';
 import type { Cell, GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { chooseRecord, generalNotes, partNotes } from '../pages/feedback.ts';
@@ -19,6 +21,7 @@ export interface MarkedCell {
   readonly status: string;
   readonly points: number;
   readonly of: number;
+  readonly isDecided: boolean;
   readonly comments: number;
   /** Points by hand, for it or for one of its groups. */
   readonly byHand: boolean;
@@ -42,6 +45,14 @@ export interface ClassView {
   readonly version: number;
 }
 
+/** Points by hand. */
+export interface GivenByHand {
+  readonly points: number;
+  readonly reason: string;
+  /** Nothing is taken off them for lateness. */
+  readonly isFinal: boolean;
+}
+
 /** One learner's one exercise, to be marked. */
 export interface WorkView {
   readonly learner: string;
@@ -50,11 +61,16 @@ export interface WorkView {
   readonly status: string;
   readonly points: number;
   readonly of: number;
+  readonly isDecided: boolean;
+  readonly percentOff: number;
+  /** What the teacher has not answered yet about this learner. */
+  readonly questions: readonly string[];
   /** Points for the whole by hand. */
-  readonly override: { readonly points: number; readonly reason: string } | null;
+  readonly override: GivenByHand | null;
   readonly excused: boolean;
   readonly attempt: number | null;
-  readonly attempts: number;
+  /** Numbers of the learner's attempts. */
+  readonly attempts: readonly number[];
   /** The attempt that was chosen by hand. */
   readonly chosen: number | null;
   readonly notes: readonly string[];
@@ -66,7 +82,7 @@ export interface WorkView {
     readonly all: number;
     readonly earned: number;
     readonly worth: number;
-    readonly override: { readonly points: number; readonly reason: string } | null;
+    readonly override: GivenByHand | null;
   }[];
   readonly failures: readonly { readonly title: string; readonly text: string }[];
   readonly version: number;
@@ -101,6 +117,7 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
         status: tellStatus(cell),
         points: cell.points,
         of: cell.of,
+        isDecided: isDecided(cell),
         comments: placed.get(`${learner.id}\n${cell.exercise}`)!,
         byHand: cell.override !== null || cell.groups.length > 0,
       })),
@@ -118,8 +135,7 @@ export async function viewWork(
   exercise: string,
 ): Promise<WorkView> {
   const version = await course.store.book.byHand.count();
-  const row = await findRow(course, learner);
-  const cell = row.cells.find((each) => each.exercise === exercise)!;
+  const { row, cell, questions } = await findCell(course, learner, exercise);
   const comments = await (await CommentedFiles.read(course)).place(row.learner.id, cell);
   const part = {
     exercise: course.exercise(exercise),
@@ -135,10 +151,17 @@ export async function viewWork(
     status: tellStatus(cell),
     points: cell.points,
     of: cell.of,
-    override: cell.override && { points: cell.override.points!, reason: cell.override.reason },
+    isDecided: isDecided(cell),
+    percentOff: cell.percentOff,
+    questions: questions.map(({ text }) => text),
+    override: cell.override && {
+      points: cell.override.points!,
+      reason: cell.override.reason,
+      isFinal: !takesPenalty(cell),
+    },
     excused: row.excused,
     attempt: cell.attempt,
-    attempts: cell.attempts,
+    attempts: await listAttempts(course, row.learner.id),
     chosen: row.choice?.value ?? null,
     notes: [...notesOf(row, part), ...(code ? [] : [codeIsGone])],
     code: code ?? [],
@@ -146,7 +169,9 @@ export async function viewWork(
     groups: record
       ? groupRows({ ...part, record }).map(({ group, good, all, earned, worth }) => {
           const given = cell.groups.find((each) => each.group === group);
-          const override = given ? { points: given.points, reason: given.reason } : null;
+          const override = given
+            ? { points: given.points, reason: given.reason, isFinal: false }
+            : null;
           return { group, good, all, earned, worth, override };
         })
       : [],
@@ -157,6 +182,9 @@ export async function viewWork(
     version,
   };
 }
+
+const groupsDoNotCount =
+  'The points for groups of tests do not count while the whole exercise has points by hand.';
 
 const codeIsGone =
   'The code is not there: the folder submissions was deleted from the class’s folder, or not copied with it.';
@@ -177,7 +205,9 @@ function tellStatus(cell: Cell): string {
 }
 
 function notesOf(row: GradebookRow, part: Parameters<typeof partNotes>[1]): string[] {
-  return [...generalNotes(row), ...partNotes(row, part)];
+  const { override, groups } = part.cell;
+  const hidden = override && groups.length > 0 ? [groupsDoNotCount] : [];
+  return [...hidden, ...generalNotes(row), ...partNotes(row, part)];
 }
 
 /** Of each line only what stands there at last: the others were changed, or not written to their end. */

@@ -1,27 +1,26 @@
 import type { WorkView } from '../marking-view.ts';
 import { make, makeButton } from './dom.ts';
+import { pauseMs } from './server.ts';
 
 /** What the code needs of the page around it. */
 export interface CodeActions {
-  /** Keeps a comment; null takes it back. Gives what stands there if somebody else was quicker, and undefined when it was kept. */
+  /** Keeps a comment; null takes it back. Gives what stands there if somebody else was quicker, why it failed, or undefined when it was kept. */
   comment(
     line: number,
     text: string | null,
     was: string | null,
     sent?: string | null,
-  ): Promise<string | null | undefined>;
+  ): Promise<string | null | undefined | Error>;
   /** Comments that were used before. */
   phrases(): readonly string[];
 }
 
-/** After such a pause, what was typed until then is kept: a page can be closed at any moment. */
-const pauseMs = 700;
-
 /** Text that is being written. */
 export interface Draft {
-  readonly line: number;
-  /** Keeps it now. */
-  save(): Promise<void>;
+  /** Whether the marker was told why it is not kept. */
+  readonly isRefused: boolean;
+  /** Keeps it now; resolves with false when it is not kept. */
+  save(): Promise<boolean>;
 }
 
 /** The learner's code, with a comment below each line that has one. A click or Enter opens a line to be commented. */
@@ -29,23 +28,23 @@ export class CodeView {
   readonly element = make('ol', { className: 'code', aria: { label: 'Code' } });
   #work: WorkView | undefined;
   readonly #actions: CodeActions;
-  #draft: Draft | undefined;
+  readonly #drafts = new Map<number, Draft>();
   #line = 1;
 
   constructor(actions: CodeActions) {
     this.#actions = actions;
   }
 
-  /** The comment that is being written. */
-  get draft(): Draft | undefined {
-    return this.#draft;
+  /** The comments that are being written, or could not be kept. */
+  get drafts(): Draft[] {
+    return [...this.#drafts.values()];
   }
 
   show(work: WorkView): void {
     const isOther = work.learner !== this.#work?.learner || work.exercise !== this.#work.exercise;
     this.#work = work;
     if (isOther) this.#line = 1;
-    this.#draft = undefined;
+    this.#drafts.clear();
     this.element.replaceChildren(
       ...work.code.map((text, index) => this.#makeLine(index + 1, text, work.comments[index + 1])),
     );
@@ -67,8 +66,8 @@ export class CodeView {
 
   /** Opens the line in which the focus is. */
   write(line = this.#line): void {
-    if (!this.#work || this.#draft?.line === line) return;
-    void this.#draft?.save();
+    if (!this.#work || this.#drafts.has(line) || line > this.#work.code.length) return;
+    for (const draft of this.drafts) if (!draft.isRefused) void draft.save();
     this.#line = line;
     const row = this.element.children[line - 1]!;
     row.querySelector('.note')?.remove();
@@ -108,6 +107,7 @@ export class CodeView {
         onchange: () => {
           box.value = [box.value.trim(), used.value].filter(Boolean).join('\n');
           box.focus();
+          box.dispatchEvent(new Event('input'));
         },
       },
       make('option', { value: '', textContent: 'Used before …' }),
@@ -131,6 +131,10 @@ export class CodeView {
     /** `sent` is what went before and has no answer yet: the page can be closed at that moment. */
     const send = async (text: string | null, sent?: string | null): Promise<boolean> => {
       const now = await this.#actions.comment(line, text, was, sent);
+      if (now instanceof Error) {
+        warning.textContent = `Your text was not kept yet. ${now.message}`;
+        return false;
+      }
       // A later text was faster.
       if (now !== undefined && sending && sending.text !== text) return true;
       was = now === undefined ? text : now;
@@ -138,10 +142,19 @@ export class CodeView {
       warning.textContent = `Somebody else has written here meanwhile: “${now ?? 'nothing any more'}”. Your text was not kept yet. Save again to replace theirs.`;
       return false;
     };
-    const save = async () => {
-      if (await keep()) this.#close(line);
+    const save = async (): Promise<boolean> => {
+      const text = box.value;
+      if (!(await keep())) return false;
+      if (box.value !== text) return save();
+      if (box.isConnected) this.#close(line);
+      return true;
     };
-    this.#draft = { line, save };
+    this.#drafts.set(line, {
+      save,
+      get isRefused() {
+        return warning.textContent !== '';
+      },
+    });
     box.oninput = () => {
       clearTimeout(resting);
       // Who was told of another text decides alone whether to replace it.
@@ -167,11 +180,12 @@ export class CodeView {
   /** Shows the line as it is kept. */
   #close(line: number): void {
     const { code, comments } = this.#work!;
-    this.#draft = undefined;
-    this.element.children[line - 1]?.replaceWith(
-      this.#makeLine(line, code[line - 1]!, comments[line]),
-    );
-    this.focusLine(line);
+    const row = this.element.children[line - 1]!;
+    // The marker can already type elsewhere.
+    const hasFocus = row.contains(document.activeElement);
+    this.#drafts.delete(line);
+    row.replaceWith(this.#makeLine(line, code[line - 1]!, comments[line]));
+    if (hasFocus) this.focusLine(line);
   }
 
   /** What is kept now, without touching a comment that is being written. */
@@ -180,7 +194,7 @@ export class CodeView {
     this.#work = work;
     work.code.forEach((text, index) => {
       const line = index + 1;
-      if (this.#draft?.line === line || before?.comments[line] === work.comments[line]) return;
+      if (this.#drafts.has(line) || before?.comments[line] === work.comments[line]) return;
       this.element.children[index]?.replaceWith(this.#makeLine(line, text, work.comments[line]));
     });
   }

@@ -1,9 +1,16 @@
 // The page on which a class is marked. It keeps nothing itself: each decision is sent at once.
 import type { ClassView, WorkView } from '../marking-view.ts';
-import { CodeView } from './code-view.ts';
+import { CodeView, type Draft } from './code-view.ts';
 import { make, makeButton } from './dom.ts';
-import { fetchClass, fetchVersion, fetchWork, sendMark } from './server.ts';
-import { type Decision, drawPanel } from './work-panel.ts';
+import {
+  type Answer,
+  type Decision,
+  fetchClass,
+  fetchVersion,
+  fetchWork,
+  sendMark,
+} from './server.ts';
+import { WorkPanel } from './work-panel.ts';
 
 /** So often the page asks whether somebody else has decided something. */
 const lookMs = 3000;
@@ -25,13 +32,15 @@ const exercises = make('select', {
 const code = new CodeView({
   phrases: () => course.phrases,
   async comment(line, text, was, sent) {
-    const { kept, work } = await decide({ do: 'comment', line, text, was, sent });
-    return kept ? undefined : (work.comments[line] ?? null);
+    const answer = await decide(shown!, { do: 'comment', line, text, was, sent });
+    if (answer instanceof Error) return answer;
+    return answer.kept ? undefined : (answer.work.comments[line] ?? null);
   },
 });
 
 let course: ClassView;
 let shown: WorkView | undefined;
+let points: WorkPanel | undefined;
 let learner = '';
 
 const help =
@@ -80,12 +89,16 @@ function drawList(): void {
     ...listed().map(({ id, name, excused, cells }) => {
       const cell = cells.find(({ exercise }) => exercise === exercises.value);
       const marks = `${cell?.comments ? '✎ ' : ''}${cell?.byHand ? '✋ ' : ''}`;
-      const points = excused ? 'excused' : cell ? `${cell.points}/${cell.of}` : '';
+      const grade = excused
+        ? 'excused'
+        : cell
+          ? `${cell.isDecided ? cell.points : '?'}/${cell.of}`
+          : '';
       const button = make(
         'button',
         { type: 'button', onclick: () => void open(id, exercises.value) },
         make('span', { textContent: name }),
-        make('span', { className: 'quiet', textContent: marks + points }),
+        make('span', { className: 'quiet', textContent: marks + grade }),
       );
       if (id === learner) button.setAttribute('aria-current', 'true');
       return make('li', {}, button);
@@ -95,47 +108,83 @@ function drawList(): void {
 }
 
 async function open(id: string, exercise: string): Promise<void> {
-  await code.draft?.save();
   if (id === '') return;
   learner = id;
   exercises.value = exercise;
-  const work = await fetchWork(id, exercise).catch(tellProblem);
+  const work = (await saveDrafts()) && (await fetchWork(id, exercise).catch(tellProblem));
+  // The marker can have typed more in the meantime.
+  const canLeave = work && (await saveDrafts());
   // Somebody can have gone on while this one was on its way.
-  if (!work || work.learner !== learner || work.exercise !== exercises.value) return;
+  if (id !== learner || exercise !== exercises.value) return;
+  if (!work || !canLeave) {
+    learner = shown?.learner ?? '';
+    exercises.value = shown?.exercise ?? exercise;
+    return;
+  }
   show(work);
-  code.show(work);
   drawList();
   const position = listed().findIndex((each) => each.id === learner) + 1;
   place.textContent = `${work.name}, ${position} of ${listed().length}`;
   code.focusLine(1);
 }
 
-function show(work: WorkView): void {
-  shown = work;
-  panel.replaceChildren(...drawPanel(work, async (decision) => void (await decide(decision))));
+function listDrafts(): Draft[] {
+  return [...code.drafts, ...(points?.rows ?? [])];
 }
 
-/** Keeps a decision about the work that is shown. */
-async function decide(decision: Decision): Promise<{ kept: boolean; work: WorkView }> {
-  const { learner: who, exercise } = shown!;
+/** Keeps all that is being written. False when something is not kept: then the page must stay with this work. */
+async function saveDrafts(): Promise<boolean> {
+  const kept = await Promise.all(listDrafts().map((draft) => !draft.isRefused && draft.save()));
+  if (!kept.includes(false)) return true;
+  say.textContent =
+    'Something that you wrote here is not kept yet. Save it again, or take it back with Esc in its field.';
+  return false;
+}
+
+function show(work: WorkView): void {
+  shown = work;
+  points = new WorkPanel(work, (decision) => decide(work, decision));
+  panel.replaceChildren(points.element);
+  code.show(work);
+}
+
+/** Shows what is kept now. Another attempt has other code and other tests. */
+function take(work: WorkView): void {
+  if (work.learner !== shown?.learner || work.exercise !== shown.exercise) return;
+  const shape = ({ attempt, groups }: WorkView) => `${attempt} ${groups.length}`;
+  if (
+    shape(work) !== shape(shown) &&
+    code.drafts.length === 0 &&
+    !points!.rows.some((row) => row.isChanged)
+  )
+    show(work);
+  points!.take(work);
+  if (work.attempt === shown.attempt) code.take(work);
+}
+
+/** Keeps a decision about a work. */
+async function decide(about: WorkView, decision: Decision): Promise<Answer | Error> {
+  if (decision.do === 'attempt' && !(await saveDrafts())) return new Error(say.textContent!);
   try {
-    const answer = await sendMark({ ...decision, learner: who, exercise });
-    const isShown = shown?.learner === who && shown.exercise === exercise;
-    if (isShown) show(answer.work);
-    if (isShown) code.take(answer.work);
+    const answer = await sendMark({
+      ...decision,
+      learner: about.learner,
+      exercise: about.exercise,
+    });
+    take(answer.work);
     say.textContent = answer.kept
       ? `Kept for ${answer.work.name}.`
-      : 'Somebody else has just changed this, so yours was not kept. This is how it is now.';
-    void refresh();
+      : 'Somebody else has just changed this, so yours was not kept.';
+    void refresh().catch(tellProblem);
     return answer;
   } catch (error) {
-    tellProblem(error as Error);
-    return { kept: false, work: shown! };
+    say.textContent = `Not kept: ${(error as Error).message}`;
+    return error as Error;
   }
 }
 
 function tellProblem(error: Error): undefined {
-  say.textContent = `${error.message} What you wrote is still here. Is the command still running?`;
+  say.textContent = error.message;
   return undefined;
 }
 
@@ -148,11 +197,7 @@ async function refresh(): Promise<void> {
 async function look(): Promise<void> {
   if ((await fetchVersion().catch(() => course.version)) === course.version) return;
   await refresh();
-  if (!shown || panel.contains(document.activeElement)) return;
-  const work = await fetchWork(shown.learner, shown.exercise);
-  if (work.learner !== shown.learner || work.exercise !== shown.exercise) return;
-  show(work);
-  code.take(work);
+  if (shown) take(await fetchWork(shown.learner, shown.exercise));
 }
 
 function step(by: number): void {
@@ -204,8 +249,11 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   act();
 });
-// A comment that is being written is kept when the page is closed.
-addEventListener('pagehide', () => void code.draft?.save());
+// What is being written is kept when the page is closed. Where it cannot be, the browser asks first.
+addEventListener('pagehide', () => void saveDrafts());
+addEventListener('beforeunload', (event) => {
+  if (listDrafts().some(({ isRefused }) => isRefused)) event.preventDefault();
+});
 
 start().catch((error: Error) => {
   app.textContent = error.message;

@@ -1,98 +1,77 @@
-import type { Mark } from '../mark-work.ts';
 import type { WorkView } from '../marking-view.ts';
 import { make, makeButton } from './dom.ts';
+import { PointsRow, type RowView } from './points-row.ts';
+import type { Decide } from './server.ts';
 
-/** A decision about the work that is shown. */
-export type Decision = Mark extends infer Each
-  ? Each extends Mark
-    ? Omit<Each, 'learner' | 'exercise'>
-    : never
-  : never;
+/** Points, verdict and attempts beside the code of one work. */
+export class WorkPanel {
+  readonly element: HTMLElement;
+  readonly rows: readonly PointsRow[];
+  readonly #head = make('div');
+  readonly #notes = make('div');
+  readonly #choices = make('div');
+  readonly #decide: Decide;
+  #choicesShown = '';
 
-type Decide = (decision: Decision) => Promise<void>;
-
-/** Points, verdict and attempts beside the code. */
-export function drawPanel(work: WorkView, decide: Decide): (Node | string)[] {
-  const points = work.excused ? 'No grade: excused' : `${work.points} of ${work.of} points`;
-  return [
-    make('h2', { textContent: points }),
-    make('p', { textContent: work.status }),
-    ...work.notes.map((note) => make('p', { className: 'quiet', textContent: note })),
-    drawPoints(work, decide),
-    drawAttempts(work, decide),
-    drawExcuse(work, decide),
-    ...work.failures.map(({ title, text }, index) =>
+  constructor(work: WorkView, decide: Decide) {
+    this.#decide = decide;
+    this.rows = listRows(work).map((row) => new PointsRow(row, decide));
+    const table = make('table', {}, ...this.rows.map(({ element }) => element));
+    const failures = work.failures.map(({ title, text }, index) =>
       make(
         'details',
         { open: index === 0 },
         make('summary', { textContent: title }),
         make('pre', { textContent: text }),
       ),
-    ),
-  ];
+    );
+    this.element = make('div', {}, this.#head, table, this.#choices, this.#notes, ...failures);
+    this.take(work);
+  }
+
+  /** Shows what is kept now, without touching what is being written. */
+  take(work: WorkView): void {
+    this.#head.replaceChildren(
+      make('h2', { textContent: tellPoints(work) }),
+      make('p', { textContent: work.status }),
+      ...work.questions.map((text) => make('p', { className: 'warn', textContent: text })),
+    );
+    for (const [index, row] of listRows(work).entries()) this.rows[index]?.take(row);
+    // Drawn again only when they change: a button that is replaced under the mouse loses its click.
+    const choices = `${work.chosen} ${work.excused}`;
+    if (choices !== this.#choicesShown)
+      this.#choices.replaceChildren(
+        drawAttempts(work, this.#decide),
+        drawExcuse(work, this.#decide),
+      );
+    this.#choicesShown = choices;
+    this.#notes.replaceChildren(
+      ...work.notes.map((note) => make('p', { className: 'quiet', textContent: note })),
+    );
+  }
 }
 
-interface PointsRow {
-  readonly name: string;
-  readonly group: string | null;
-  readonly computed: string;
-  readonly override: WorkView['override'];
+function tellPoints({ excused, isDecided, points, of }: WorkView): string {
+  if (excused) return 'No grade: excused';
+  return isDecided ? `${points} of ${of} points` : 'No grade yet';
 }
 
 /** One row for the whole exercise, and one for each group of tests. */
-function drawPoints(work: WorkView, decide: Decide): HTMLElement {
-  const reason = make('input', {
-    placeholder: 'Reason, which the learner reads',
-    className: 'wide',
-    aria: { label: 'Reason for points by hand' },
-  });
-  const whole: PointsRow = {
-    name: 'Whole exercise',
-    group: null,
-    computed: `of ${work.of}`,
-    override: work.override,
-  };
-  const groups = work.groups.map(
-    ({ group, good, all, earned, worth, override }): PointsRow => ({
-      name: group,
+function listRows({ of, percentOff, override, groups }: WorkView): RowView[] {
+  return [
+    { group: null, computed: `of ${of}`, most: of, percentOff, override },
+    ...groups.map(({ group, good, all, earned, worth, override: own }) => ({
       group,
       computed: `${good}/${all} tests, ${earned} of ${worth}`,
-      override,
-    }),
-  );
-  const rows = [whole, ...groups].map(({ name, group, computed, override }) => {
-    const was = override?.points ?? null;
-    const input = make('input', {
-      inputMode: 'decimal',
-      value: was === null ? '' : String(was),
-      placeholder: '–',
-      title: override?.reason ?? 'Empty: as the tests say',
-      aria: { label: `Points by hand for ${name}` },
-      onchange: () => {
-        const text = input.value.trim().replace(',', '.');
-        const points = text === '' ? null : Number(text);
-        if (points !== null && !(points >= 0)) {
-          input.setCustomValidity('Write a number, or nothing.');
-          input.reportValidity();
-          return;
-        }
-        input.setCustomValidity('');
-        void decide({ do: 'points', group, points, reason: reason.value.trim(), was });
-      },
-    });
-    return make(
-      'tr',
-      {},
-      make('td', { textContent: name }),
-      make('td', { textContent: computed }),
-      make('td', {}, input),
-    );
-  });
-  return make('section', {}, make('table', {}, make('tbody', {}, ...rows)), reason);
+      most: worth,
+      percentOff: 0,
+      override: own,
+    })),
+  ];
 }
 
 function drawAttempts(work: WorkView, decide: Decide): HTMLElement | string {
-  if (work.attempts < 2) return '';
+  if (work.attempts.length < 2) return '';
   const choice = make(
     'select',
     {
@@ -105,8 +84,8 @@ function drawAttempts(work: WorkView, decide: Decide): HTMLElement | string {
         }),
     },
     make('option', { value: '', textContent: 'as the assignment says' }),
-    ...Array.from({ length: work.attempts }, (_, index) =>
-      make('option', { value: String(index + 1), textContent: `number ${index + 1}` }),
+    ...work.attempts.map((number) =>
+      make('option', { value: String(number), textContent: `number ${number}` }),
     ),
   );
   choice.value = String(work.chosen ?? '');
