@@ -37,7 +37,7 @@ function askForGroups({ learners, groups }: Arrivals, exercises: readonly string
       exercises,
       text: `Are the groups of the roster teams that share one grade? Members of ${nameSome(divided.map((group) => `"${group}"`))} handed in different work.`,
       remedy:
-        'If the groups are teams, run `class grade` again with --groups teams. If each learner works alone, as in a tutorial, use --groups sections. The class remembers your answer.',
+        'If the groups are teams, run `class grade` again with `--groups teams`. If each learner works alone, as in a tutorial, use `--groups sections`. The class remembers your answer.',
     },
   ];
 }
@@ -95,7 +95,7 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
       learners: [person.id],
       exercises: open,
       text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
-      remedy: `Choose one with \`class attempt ${id} NUMBER\`, or on the page of \`class mark\`.`,
+      remedy: `Choose one with \`class attempt ${id} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
     },
   ];
 }

@@ -81,11 +81,18 @@ function questionList({ gradebook, notMatched = [] }: ClassPageFacts): Markup | 
   ];
   if (questions.length === 0) return null;
   const items = questions.map(
-    ({ text, remedy }) => markup`<li><p>${text}</p><p class="quiet">${remedy}</p></li>`,
+    ({ text, remedy }) => markup`<li><p>${text}</p><p class="quiet">${withCode(remedy)}</p></li>`,
   );
   return markup`<h2 id="questions">Questions for you</h2>
 <p>Some grades depend on your answers.</p>
 <ol class="questions">${items}</ol>`;
+}
+
+/** What stands between backticks is a command. */
+function withCode(text: string): Markup[] {
+  return text
+    .split('`')
+    .map((part, index) => (index % 2 === 0 ? markup`${part}` : markup`<code>${part}</code>`));
 }
 
 /** Lateness matters where it costs a grade something. */
