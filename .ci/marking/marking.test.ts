@@ -104,8 +104,10 @@ describe.skipIf(!browser || !hasPostgres)('two people who mark the same learner 
   });
 
   it('are told when both write at one line, and no text is lost', async () => {
-    await ada.write(30, 'Mine');
+    // Ada types only afterwards, because a pause would keep her text before his.
+    await ada.write(30, '');
     await bob.comment(30, 'His');
+    await ada.page.type('Mine');
     await ada.save();
     await ada.page.waitFor("document.querySelector('.note .warn')?.textContent.includes('“His”')");
     expect(await ada.page.read("document.querySelector('textarea').value")).toBe('Mine');
