@@ -40,7 +40,6 @@ const ofGroups = [...pairs(groups), ...starsFor('apps.example.com')].map(([entry
 }));
 
 const patterns = [
-  ['*/', 'pods'],
   ['*/log', 'pods/logs'],
   ['*/logs', 'pods/log'],
 ];

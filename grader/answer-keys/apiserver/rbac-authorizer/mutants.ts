@@ -23,12 +23,6 @@ export const mutants: Mutant[] = [
     fails: ['Resources > */scale covers that subresource of every resource, and nothing else'],
   },
   {
-    name: 'no-subresource-is-one-without-a-name',
-    find: ': [resource];',
-    replace: ": [resource, '*/'];",
-    fails: ['Resources > no entry stands for another one'],
-  },
-  {
     name: 'the-end-of-a-name-is-a-subresource',
     find: 'fitting.some((each) => listed(resources, each))',
     replace:

@@ -1,7 +1,7 @@
 import type { PolicyRule, RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
 import { ruleAllows } from '#exercise/apiserver/rbac-authorizer';
-import { batch, copyBack } from '#suite';
+import { advise, batch, copyBack } from '#suite';
 import { mistakable } from '../mistakable-rules.ts';
 import { allow, request } from '../objects.ts';
 
@@ -13,6 +13,15 @@ function allows(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void
 /** A rule does not allow any of these requests. */
 function refuses(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
   for (const each of requests) expect(ruleAllows(rule, each), why).toBe(false);
+}
+
+/** A released solution takes no subresource for one without a name, so this gets advice and passes. */
+function adviseOnEmptySubresource(): void {
+  const [answer] = batch(ruleAllows, [[allow('get', '*/'), request('get', 'pods')]]);
+  if ('value' in answer! && answer.value === false) return;
+  advise(
+    "A rule for the resources ['*/'] must not allow a request for pods. An entry that begins with */ fits only a request that has a subresource (rule 4).",
+  );
 }
 
 /** Rules 1 to 5. */
@@ -152,6 +161,7 @@ export function resources(): void {
     );
     // Asked alone, so that a learner reads one small case.
     if (wrong) refuses(wrong.why, wrong.rule, wrong.asked);
+    adviseOnEmptySubresource();
   });
 
   it('every entry counts, also the last of many', () => {

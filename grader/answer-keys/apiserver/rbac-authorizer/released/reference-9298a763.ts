@@ -1,0 +1,135 @@
+import {
+  allowsPath,
+  type ClusterRole,
+  type ClusterRoleBinding,
+  type Decision,
+  explainDecision,
+  findUncoveredRules,
+  type Lister,
+  listRules,
+  type PolicyRule,
+  type RequestAttributes,
+  type RequestInfo,
+  type Role,
+  type RoleBinding,
+  type RoleGrant,
+  type RoleRef,
+  rulesOf,
+  type Subject,
+  type SubjectRulesReviewStatus,
+  type User,
+} from 'course/kit';
+
+/** Where the authorizer looks things up: caches of the four kinds, kept fresh by others. */
+export interface RbacListers {
+  readonly roles: Lister<Role>;
+  readonly clusterRoles: Lister<ClusterRole>;
+  readonly roleBindings: Lister<RoleBinding>;
+  readonly clusterRoleBindings: Lister<ClusterRoleBinding>;
+}
+
+/**
+ * Does this rule, by itself, allow the request?
+ *
+ * Settled by: pkg/apis/rbac/v1/evaluation_helpers.go and RuleAllows in plugin/pkg/auth/authorizer/rbac/rbac.go.
+ */
+export function ruleAllows(rule: PolicyRule, request: RequestInfo): boolean {
+  // Given: a request for a path, such as /healthz.
+  if (!request.isResourceRequest) return allowsPath(rule, request);
+  const { verb, apiGroup, resource, subresource, name } = request;
+  const { verbs, apiGroups, resources, resourceNames = [] } = rule;
+  const whole = subresource ? `${resource}/${subresource}` : resource;
+  return (
+    listed(verbs, verb) &&
+    listed(apiGroups, apiGroup) &&
+    (listed(resources, whole) || listed(resources, `*/${subresource}`)) &&
+    (resourceNames.length === 0 || resourceNames.includes(name))
+  );
+}
+
+function listed(entries: readonly string[] = [], wanted: string): boolean {
+  return entries.includes('*') || entries.includes(wanted);
+}
+
+/**
+ * Is the user meant by this subject of a binding?
+ * `bindingNamespace` is the namespace of a RoleBinding, '' for a ClusterRoleBinding.
+ *
+ * Settled by: appliesToUser in pkg/registry/rbac/validation/rule.go.
+ */
+export function subjectMatches(subject: Subject, user: User, bindingNamespace: string): boolean {
+  const { kind, name } = subject;
+  if (kind === 'User') return user.name === name;
+  if (kind === 'Group') return user.groups.includes(name);
+  const namespace = subject.namespace || bindingNamespace;
+  if (kind !== 'ServiceAccount' || namespace === '') return false;
+  return user.name === `system:serviceaccount:${namespace}:${name}`;
+}
+
+/** Role-based access control. Its `authorize` is an Authorizer of the kit: it never throws. */
+export class RbacAuthorizer {
+  readonly #listers: RbacListers;
+
+  constructor(listers: RbacListers) {
+    this.#listers = listers;
+  }
+
+  /**
+   * Every binding that counts for this user in this namespace, with the role that it names. '' is no namespace.
+   *
+   * Settled by: VisitRulesFor in pkg/registry/rbac/validation/rule.go.
+   */
+  #grantsOf(user: User, namespace: string): RoleGrant[] {
+    const { roleBindings, clusterRoleBindings } = this.#listers;
+    const local = namespace === '' ? [] : roleBindings.list(namespace);
+    return [...clusterRoleBindings.list(), ...local].flatMap((binding) => {
+      const home = binding.metadata.namespace ?? '';
+      const subject = binding.subjects?.find((each) => subjectMatches(each, user, home));
+      return subject ? [{ binding, subject, role: this.#findRole(binding.roleRef, home) }] : [];
+    });
+  }
+
+  #findRole({ kind, name }: RoleRef, home: string): Role | ClusterRole | undefined {
+    const { roles, clusterRoles } = this.#listers;
+    if (kind === 'ClusterRole') return clusterRoles.get('', name);
+    return kind === 'Role' ? roles.get(home, name) : undefined;
+  }
+
+  /**
+   * Can this user do this? `reason` says which binding allows it, or what is wrong with the user's bindings.
+   *
+   * Settled by: RBACAuthorizer.Authorize in plugin/pkg/auth/authorizer/rbac/rbac.go.
+   */
+  authorize(attributes: RequestAttributes): Decision {
+    const grants = this.#grantsOf(attributes.user, attributes.namespace);
+    // Nothing forbids: the first rule that allows the request decides.
+    const allowing = grants.find((grant) =>
+      rulesOf([grant]).some((rule) => ruleAllows(rule, attributes)),
+    );
+    return { allowed: allowing !== undefined, reason: explainDecision(grants, allowing) };
+  }
+
+  /** Given: all that the user can do in a namespace. `kubectl auth can-i --list` prints it. */
+  rulesFor(user: User, namespace: string): SubjectRulesReviewStatus {
+    return listRules(this.#grantsOf(user, namespace));
+  }
+
+  /**
+   * Given: what the user would give away without having it, by writing or binding a role with these rules in the namespace.
+   * If it is empty, the user can write or bind the role.
+   *
+   * Settled by: ConfirmNoEscalation in pkg/registry/rbac/validation/rule.go.
+   */
+  missingRules(user: User, namespace: string, rules: readonly PolicyRule[]): PolicyRule[] {
+    if (user.groups.includes('system:masters')) return [];
+    return uncoveredRules(rulesOf(this.#grantsOf(user, namespace)), rules);
+  }
+}
+
+/** Given: the smallest pieces of `wanted` that no rule of `owned` covers. */
+export function uncoveredRules(
+  owned: readonly PolicyRule[],
+  wanted: readonly PolicyRule[],
+): PolicyRule[] {
+  return findUncoveredRules(owned, wanted, ruleAllows);
+}
