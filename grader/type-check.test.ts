@@ -33,6 +33,14 @@ it('checks a file against the kit, strictly, whatever tsconfig.json lies beside 
   rmSync(root, { recursive: true, force: true });
 });
 
+it('knows the console in a file that does not import the kit', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'course types '));
+  const text = 'console.log(1); console.dir({}, { depth: null }); console.table([]);';
+  writeFileSync(join(root, 'a.ts'), text);
+  expect(await typeErrors(root, ['a.ts'])).toEqual(new Map([['a.ts', []]]));
+  rmSync(root, { recursive: true, force: true });
+});
+
 it('does not read a file that is far too long to be an exercise', async () => {
   const root = mkdtempSync(join(tmpdir(), 'course types '));
   writeFileSync(join(root, 'store.ts'), `const wrong: number = '';//${'a'.repeat(70_000)}`);

@@ -107,7 +107,8 @@ function projectFor(files: readonly string[]): object {
   const kit = existsSync(built) ? built : join(courseRoot, 'exercises', 'kit', 'index.ts');
   // Names of a file that exports nothing yet must not clash with those of another one.
   const compilerOptions = { ...learnerCompilerOptions(kit), moduleDetection: 'force' };
-  return { compilerOptions, files };
+  // The kit declares the globals, such as `console`, also for a file that does not import it.
+  return { compilerOptions, files: [...files, kit] };
 }
 
 function output(

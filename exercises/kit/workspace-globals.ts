@@ -9,6 +9,22 @@ interface Console {
   debug(...data: unknown[]): void;
   warn(...data: unknown[]): void;
   error(...data: unknown[]): void;
+  trace(...data: unknown[]): void;
+  /** With \`{ depth: null }\`, it prints all levels of an object. */
+  dir(
+    item: unknown,
+    options?: { depth?: number | null; maxArrayLength?: number | null; [option: string]: unknown },
+  ): void;
+  table(rows: unknown, columns?: readonly string[]): void;
+  assert(condition: unknown, ...data: unknown[]): void;
+  group(...data: unknown[]): void;
+  groupCollapsed(...data: unknown[]): void;
+  groupEnd(): void;
+  count(label?: string): void;
+  countReset(label?: string): void;
+  time(label?: string): void;
+  timeLog(label?: string, ...data: unknown[]): void;
+  timeEnd(label?: string): void;
 }
 declare var console: Console;
 

@@ -1,6 +1,10 @@
 import { caps } from './wire.ts';
 
-const printers = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'table'] as const;
+const printers = [
+  ...(['log', 'info', 'warn', 'error', 'debug', 'dir', 'dirxml', 'table', 'assert'] as const),
+  ...(['group', 'groupCollapsed', 'groupEnd', 'count', 'countReset'] as const),
+  ...(['time', 'timeLog', 'timeEnd'] as const),
+];
 
 /** So many pieces of output are told at once, between two answers; the rest comes with the answer. */
 const toldAtOnce = 20;
@@ -21,7 +25,7 @@ export const printedStream = {
  * The first pieces go to `tell` at once: code that never comes back is when its output is needed most.
  */
 export function capturePrinting(
-  format: (items: readonly unknown[]) => string,
+  format: (method: string, items: readonly unknown[]) => string,
   tell: (text: string) => void,
 ): () => string {
   let printed = '';
@@ -31,7 +35,13 @@ export function capturePrinting(
     if (told <= toldAtOnce) tell(text.slice(0, caps.textBytes));
     else if (printed.length < caps.textBytes) printed += text.slice(0, caps.textBytes);
   };
-  for (const printer of printers) console[printer] = (...items) => print(`${format(items)}\n`);
+  for (const printer of printers)
+    console[printer] = (...items: unknown[]) => {
+      const text = format(printer, items);
+      if (text !== '') print(text);
+    };
+  // Its stack would name places in the JavaScript, which the learner has never seen.
+  console.trace = console.log;
   return () => {
     const taken = printed.slice(0, caps.textBytes);
     printed = '';

@@ -1,7 +1,7 @@
-import { formatWithOptions } from 'node:util';
 import { constants, createContext, Script } from 'node:vm';
 import { lockDown } from './box-lockdown.ts';
 import { ChannelClosed, type Frames } from './frame.ts';
+import { makeOuterConsole } from './realm/outer-console.ts';
 import { outerTools } from './realm/outer-tools.ts';
 import type { Compiled, Outside } from './realm/outside.ts';
 import { realmProgram } from './realm/program.ts';
@@ -34,7 +34,7 @@ function serveInRealm(program: Script, frames: Frames, compileIn: CompileIn): vo
     tools: outerTools,
     receive: () => orExit(() => frames.receive()),
     send: (text) => orExit(() => trySend(frames, text)),
-    format: (items) => formatWithOptions({ customInspect: false }, ...items),
+    format: makeOuterConsole(),
     compile: (code, file, names) => compileIn(realm, code, file, names),
     crypto: () => getBuiltinModule('node:crypto'),
   });

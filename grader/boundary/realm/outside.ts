@@ -11,8 +11,8 @@ export interface Outside {
   receive(): string;
   /** Sends a frame; gives why it is too long, or null. */
   send(text: string): string | null;
-  /** Prints values as node's console does. */
-  format(items: readonly unknown[]): string;
+  /** What this method of node's console prints. */
+  format(method: string, items: readonly unknown[]): string;
   /** Makes a function of this realm from its body. */
   compile(code: string, file: string, names: readonly string[]): Compiled;
   crypto(): typeof Crypto;
