@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { TransformOptions, TransformResult } from 'esbuild';
 import { isAboutTheText, loadEsbuild, proveEsbuild } from '../../bundle/esbuild.ts';
+import { Pacer } from '../../sandbox/pacer.ts';
 import { childrenNamed, ProcessTree } from '../../sandbox/process-tree.ts';
 
 /** esbuild did not come back with this text: chained or nested so that it takes forever. */
@@ -57,11 +58,17 @@ async function judgeSilence(signal: AbortSignal): Promise<'hostile' | 'silent'> 
   await delay(limitMs, undefined, { signal });
   // A process that has loaded esbuild twice has two services, and nothing tells them apart.
   const services = childrenNamed(process.pid, 'esbuild').map((pid) => new ProcessTree(pid));
-  for (let passed = 0, worked = 0; passed < mostMs; passed += lookMs) {
-    await delay(lookMs, undefined, { signal });
-    const times = services.flatMap((service) => service.look()?.cpuMs ?? []);
-    worked += times.length > 0 ? Math.max(...times) : lookMs;
-    if (worked >= workMs) return 'hostile';
+  const pacer = new Pacer();
+  if (services.length === 0) pacer.run();
+  try {
+    for (let passed = 0, worked = 0; passed < mostMs; passed += lookMs) {
+      await delay(lookMs, undefined, { signal });
+      const times = services.flatMap((service) => service.look()?.cpuMs ?? []);
+      worked += times.length > 0 ? Math.max(...times) : pacer.look();
+      if (worked >= workMs) return 'hostile';
+    }
+    return 'silent';
+  } finally {
+    pacer.rest();
   }
-  return 'silent';
 }

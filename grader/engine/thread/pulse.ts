@@ -21,7 +21,13 @@ export class Pulse {
   }
 
   set waiting(forBox: boolean) {
+    if (forBox) Atomics.add(this.cells, cell.waits, 1);
     Atomics.store(this.cells, cell.waiting, forBox ? 1 : 0);
+  }
+
+  /** Counts how often the suite has begun to wait. */
+  get waits(): number {
+    return Atomics.load(this.cells, cell.waits);
   }
 
   /** The suite thread's id in the kernel; 0 where it is not known. */
@@ -45,5 +51,5 @@ export class Pulse {
   }
 }
 
-const cell = { bell: 0, test: 1, waiting: 2, threadId: 3 } as const;
+const cell = { bell: 0, test: 1, waiting: 2, threadId: 3, waits: 4 } as const;
 const cellCount = Object.keys(cell).length;

@@ -41,16 +41,12 @@ describe('time is charged to the code that is graded', () => {
     const account = new TimeAccount(limits);
     const still = { ...second, passedMs: 60_000, cpuMs: 0, asleep: true };
     expect(account.enter(still)).toBeNull();
-    expect(account.enter({ ...still, test: 2, cpuMs: null })).toBeNull();
+    expect(account.enter({ ...still, test: 2 })).toBeNull();
   });
 
   it('not when the suite itself computes', () => {
     const computing = { ...second, waiting: false, asleep: true, cpuMs: 0 };
     expect(until(() => computing)).toEqual({ verdict: 'stuck', looks: 30 });
-  });
-
-  it('by the clock on the wall where the kernel tells nothing', () => {
-    expect(until(() => ({ ...second, cpuMs: null }))).toEqual({ verdict: 'test', looks: 3 });
   });
 
   it('from test to test anew, until all together are too many', () => {

@@ -6,8 +6,8 @@ export interface Look {
   readonly test: number;
   /** True while the suite waits for the learner's code. */
   readonly waiting: boolean;
-  /** CPU time the learner's processes used since the look before; null where that cannot be known. */
-  readonly cpuMs: number | null;
+  /** CPU time the learner's processes used since the look before. */
+  readonly cpuMs: number;
   /** True when neither they nor the suite's thread want the CPU. */
   readonly asleep: boolean;
 }
@@ -61,6 +61,5 @@ export class TimeAccount {
 }
 
 function chargeFor({ passedMs, waiting, cpuMs, asleep }: Look): number {
-  if (cpuMs === null) return waiting ? passedMs : 0;
   return Math.max(cpuMs, waiting && asleep ? passedMs : 0);
 }

@@ -1,4 +1,5 @@
 import type { BoxProcess } from '../../sandbox/box-process.ts';
+import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { Pulse } from '../thread/pulse.ts';
 import { TimeAccount, type TimeLimits, type TimeVerdict } from './time-account.ts';
@@ -11,6 +12,8 @@ export class TimeWatch {
   private readonly timer: NodeJS.Timeout;
   private lookedAt = performance.now();
   private tree: ProcessTree | null = null;
+  private readonly pacer = new Pacer();
+  private waits = -1;
 
   constructor(
     private readonly pulse: Pulse,
@@ -28,6 +31,7 @@ export class TimeWatch {
 
   stop(): void {
     clearInterval(this.timer);
+    this.pacer.rest();
   }
 
   private look(): void {
@@ -35,13 +39,28 @@ export class TimeWatch {
     const passedMs = now - this.lookedAt;
     this.lookedAt = now;
     const times = this.tree?.look() ?? null;
+    const waiting = this.tree !== null && this.pulse.waiting;
+    const estimatedMs = this.estimate(waiting && times === null);
     const verdict = this.account.enter({
       passedMs,
       test: this.pulse.test,
-      waiting: this.tree !== null && this.pulse.waiting,
-      cpuMs: times?.cpuMs ?? null,
+      waiting,
+      cpuMs: times?.cpuMs ?? Math.min(estimatedMs, passedMs),
       asleep: times?.asleep === true && isThreadAsleep(this.pulse.threadId),
     });
     if (verdict) this.passed(verdict);
+  }
+
+  /**
+   * The box's CPU time where the kernel does not tell it. While suite and box take turns, the suite's own work stands for that of
+   * the box, which gets as few turns on a busy computer. During one long call, the pacer runs beside it.
+   */
+  private estimate(isNeeded: boolean): number {
+    const { waits } = this.pulse;
+    if (isNeeded && waits === this.waits) this.pacer.run();
+    else this.pacer.rest();
+    this.waits = waits;
+    const usedMs = this.pacer.look();
+    return isNeeded ? usedMs : 0;
   }
 }
