@@ -4,7 +4,13 @@ import type { Duplex } from 'node:stream';
 import type { Question } from '../../grader/boundary/protocol.ts';
 import { builtFile } from '../../grader/bundle/built-file.ts';
 import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
-import { boxCommand, boxStreams, channelFds, doorFd } from '../../grader/sandbox/command.ts';
+import {
+  boxCommand,
+  boxEnvironment,
+  boxStreams,
+  channelFds,
+  doorFd,
+} from '../../grader/sandbox/command.ts';
 import { killGroup } from '../../grader/sandbox/kill-group.ts';
 import { sandboxReport } from '../../grader/sandbox/strength.ts';
 import type { Input, Output } from '../kubernetes/live/exchange.ts';
@@ -195,7 +201,7 @@ function spawnCore(forDebuggers: boolean): ChildProcess {
       stdio: boxStreams('ignore', program, forDebuggers),
       detached: true,
       cwd: '/',
-      env: { PATH: process.env.PATH },
+      env: boxEnvironment(),
     });
   } finally {
     closeSync(program);

@@ -4,7 +4,14 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Ends } from '../boundary/frame.ts';
 import { type ChannelSocket, channelSocket } from './channel-socket.ts';
-import { type BoxCommand, boxCommand, boxStreams, channelFds, doorFd } from './command.ts';
+import {
+  type BoxCommand,
+  boxCommand,
+  boxEnvironment,
+  boxStreams,
+  channelFds,
+  doorFd,
+} from './command.ts';
 import { interruptNode } from './interrupt-node.ts';
 import { killGroup } from './kill-group.ts';
 import type { Strength } from './strength.ts';
@@ -69,8 +76,7 @@ function spawnBox(options: BoxOptions): ChildProcess {
       stdio: boxStreams('pipe', program, door !== undefined),
       detached: true,
       cwd: '/',
-      // A clean environment: nothing to read in it, and certificates named there would slow node's start.
-      env: { PATH: process.env.PATH },
+      env: boxEnvironment(),
     });
     child.unref();
     (child.stderr as Socket | null)?.unref();

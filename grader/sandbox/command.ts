@@ -33,6 +33,14 @@ export function boxStreams(
   ];
 }
 
+/**
+ * A clean environment: nothing to read in it, and certificates named there would slow node's start.
+ * Bubblewrap hides the computer's time zone; without it, the zone must be named to be the same.
+ */
+export function boxEnvironment(): NodeJS.ProcessEnv {
+  return { PATH: process.env.PATH, TZ: 'UTC' };
+}
+
 /** Megabytes of one box. Node reserves address space generously, so memory is limited by data size, not by address space. */
 const dataMb = 1024;
 /** Its other limits. */

@@ -46,6 +46,7 @@ async function gradeReference(demand: 'auto' | 'required' | 'none') {
 }
 
 const report = async () => (await import('./strength.ts')).sandboxReport();
+const forbidden = 'echo "bwrap: setting up uid map: Permission denied" >&2; exit 1';
 const standard = ['setpriv', 'prlimit'];
 
 describe.runIf(process.platform === 'linux')('where bubblewrap is missing', () => {
@@ -77,16 +78,17 @@ describe.runIf(process.platform === 'linux')('where bubblewrap is missing', () =
 
 describe.runIf(process.platform === 'linux')('where bubblewrap is there but cannot start', () => {
   it.each([
-    ['fails', 'exit 1'],
-    ['dies', 'kill -9 $$'],
-  ])('because it %s, grading at home falls back', async (_, script) => {
+    ['fails', 'exit 1', 'it ended with 1'],
+    ['dies', 'kill -9 $$', 'it ended with SIGKILL'],
+    ['is forbidden', forbidden, 'may not make namespaces here'],
+  ])('because it %s, grading at home falls back', async (_, script, why) => {
     machineWith(standard, script);
     expect(await gradeReference('auto')).toMatchObject({
       problem: null,
       status: 'passed',
       sandbox: withoutBox,
     });
-    expect((await report()).meaning).toContain('may not make namespaces here');
+    expect((await report()).meaning).toContain(why);
   });
 
   it('the advice for Ubuntu is the command that allows it', async () => {

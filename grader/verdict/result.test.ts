@@ -16,6 +16,7 @@ const submission = {
   hash: 'h',
   place: () => ({ file: 'a\u001b.ts', line: 1, column: 2 }),
   quote: () => 'throw it;',
+  listCode: () => [],
 };
 
 function test(

@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
+import { blameOldNode } from './newer-node.ts';
 import type { Difference, Place, ResultRecord, TestResult } from './record.ts';
 import { earnPoints } from './rules/group-points.ts';
 import { makeVisible } from './visible.ts';
@@ -35,6 +36,7 @@ interface PlacedSubmission {
   readonly hash: string;
   place(stack: string | null): Place | null;
   quote(place: Place): string;
+  listCode(): readonly string[];
 }
 
 /** Characters that a record keeps of one text. */
@@ -65,7 +67,7 @@ export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRe
   const status = statusOf(tests, run.problem);
   const at = submission.place(run.problem?.stack ?? null);
   const groups = earnPoints(facts.exercise.points, isOurs(status) ? [] : tests);
-  return {
+  const record = {
     ...base,
     status,
     problem: run.problem && problemOf({ ...run.problem, at, ...quoteAt(at, submission) }),
@@ -74,6 +76,7 @@ export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRe
     points: groups.reduce((sum, { earned }) => sum + earned, 0),
     groups,
   };
+  return blameOldNode(record, submission.listCode());
 }
 
 /** The fields that do not depend on how it ended; as they stand, a failure. */

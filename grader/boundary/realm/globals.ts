@@ -7,6 +7,7 @@ import { timers } from './inside/timers.ts';
 import { URL } from './inside/url.ts';
 import { URLSearchParams } from './inside/url-search-params.ts';
 import type { OuterTools } from './outer-tools.ts';
+import { installPolyfills } from './polyfills/install.ts';
 
 const globals = {
   global: globalThis,
@@ -25,6 +26,7 @@ const globals = {
 /** Gives a new realm the globals of Node that a learner's file may use. Runs inside the realm, before the file. */
 export function installGlobals(tools: OuterTools): void {
   sealTools(tools);
+  installPolyfills();
   for (const [name, value] of Object.entries(globals)) define(name, named(name, value));
   defineLate('Buffer', makeBuffer);
   defineLate('process', makeProcess);

@@ -95,6 +95,11 @@ export class Submission {
     return this.options.given?.has(text.trim()) ?? false;
   }
 
+  /** The JavaScript of all files that were read. */
+  listCode(): string[] {
+    return Array.from(this.modules.values(), ({ code }) => code);
+  }
+
   /** What the learner wrote at a place that `place` gave: the whole call that begins there. */
   quote({ file, line, column }: Place): string {
     return quoteCall(this.modules.get(file)?.text ?? '', line, column);

@@ -1,0 +1,82 @@
+// What a learner's file finds around it is the same on each computer, or the record says why not.
+import { afterAll, expect, it } from 'vitest';
+import { blameOldNode } from '../verdict/newer-node.ts';
+import { Grader } from './grader.ts';
+import { notebook, referenceText } from './testing/exercises.ts';
+import { Workspace } from './testing/workspace.ts';
+
+const grader = Grader.open();
+const workspace = new Workspace();
+afterAll(async () => {
+  await grader.close();
+  workspace.remove();
+});
+
+const gradeWith = (code: string) =>
+  workspace.grade(grader, `${referenceText(notebook)}\n${code}`, { patience: 200, owner: 'one' });
+
+async function printedBy(code: string): Promise<string | undefined> {
+  return (await gradeWith(`${code}; throw new Error('enough');`)).problem?.output;
+}
+
+it('a file passes that uses what Node 24 has added to the language', async () => {
+  const code = `let closed = false;
+    { using _ = { [Symbol.dispose]() { closed = true; } }; }
+    const { odd } = Object.groupBy(new Set([1]).union(new Set([3])).values().map((n) => n), () => 'odd');
+    if (!closed || odd.length !== 2 || !/[\\p{L}--b]/v.test('a')) throw new Error('wrong');`;
+  expect(await gradeWith(code)).toMatchObject({ status: 'passed', problem: null });
+});
+
+it.each([
+  [22, 'JSON.rawJSON("1")'],
+  [22, 'new ArrayBuffer(1).transfer()'],
+  [24, '/(?i:a)b/.test("Ab")'],
+  [24, '/(?<n>a)|(?<n>b)/.test("b")'],
+  [24, 'new DisposableStack().dispose()'],
+  [24, 'new Float16Array(1).fill(1)'],
+  [26, 'new Uint8Array(1).toHex()'],
+  [26, 'Temporal.Duration.from("PT1S")'],
+])('what needs Node %i passes there, and is no zero before: %s', async (since, code) => {
+  const { status, problem } = await gradeWith(code);
+  if (Number.parseInt(process.versions.node, 10) >= since) return expect(status).toBe('passed');
+  expect(status).toBe('not-gradable');
+  expect(problem?.message).toContain(
+    `needs Node ${since}, but it was graded on Node ${process.versions.node}`,
+  );
+});
+
+it('Node is blamed only for what it lacks, and only if the file fails', async () => {
+  const failed = await gradeWith('// Temporal.Now.instant()\nthrow new Error("(?:a)");');
+  expect(failed.status).toBe('failed');
+  const code = ['Temporal.Now.instant()'];
+  expect(blameOldNode(failed, code, '24.0.0').status).toBe('not-gradable');
+  expect(blameOldNode(failed, code, '26.0.0').status).toBe('failed');
+  expect(blameOldNode({ ...failed, status: 'passed' }, code, '24.0.0').status).toBe('passed');
+});
+
+it.each([
+  [
+    'console.dir({ a: { b: { c: { d: 1 } } } }, { depth: null, compact: true })',
+    '{ a: { b: { c: { d: 1 } } } }\n',
+  ],
+  ['console.group("a"); console.log("b"); console.groupEnd(); console.log("c")', 'a\n  b\nc\n'],
+  [
+    'console.count(); console.count(); console.countReset(); console.count()',
+    'default: 1\ndefault: 2\ndefault: 1\n',
+  ],
+  ['console.assert(true, "no"); console.assert(false, "yes")', 'Assertion failed: yes\n'],
+  ['console.time("t"); console.timeEnd("t")', expect.stringMatching(/^t: [\d.]+m?s\n$/)],
+  [
+    'console.table([{ pods: 3 }])',
+    expect.stringMatching(/│ \(index\) │ pods │\n.*\n│ +0 +│ +3 +│/),
+  ],
+])('%s prints what it does in Node', async (code, printed) => {
+  expect(await printedBy(code)).toEqual(printed);
+});
+
+it('the console calls no function that it would hand something of Node', async () => {
+  const code = `const called = () => { console.log('called'); return ''; };
+    const value = { [Symbol.for('nodejs.util.inspect.custom')]: called };
+    console.dir(value, { customInspect: true, stylize: called }); console.table([{ value }]); console.log(value)`;
+  expect(await printedBy(code)).not.toMatch(/^called$/m);
+});
