@@ -2,7 +2,7 @@
 // argv -> one command -> exit code.
 import { exitCode } from './exit-code.ts';
 import { hangUp } from './hang-up.ts';
-import { tellOldNode } from './old-node.ts';
+import { findUnsupported } from './unsupported.ts';
 
 // Who reads us may stop early, as `head` does, or close the terminal. The work goes on; it is not an error.
 for (const stream of [process.stdout, process.stderr])
@@ -15,9 +15,9 @@ for (const stream of [process.stdout, process.stderr])
 process.noDeprecation = true;
 
 const args = process.argv.slice(2);
-const tooOld = args[0] === 'doctor' ? undefined : tellOldNode(process.versions.node);
-if (tooOld) {
-  process.stderr.write(`${tooOld}\n`);
+const unsupported = args[0] === 'doctor' ? undefined : findUnsupported();
+if (unsupported) {
+  process.stderr.write(`${unsupported.what}\n${unsupported.fix}\n`);
   process.exitCode = exitCode.usage;
 } else {
   // Loaded only now, because an older node cannot even read all of it.

@@ -16,8 +16,8 @@ import { chooseEditor } from '../learner/editor.ts';
 import { restoreEditor } from '../learner/npm-editor.ts';
 import { findWorkspace, statePath } from '../learner/workspace.ts';
 import { tellMachineTrouble } from '../machine-trouble.ts';
-import { newerNode, tellOldNode } from '../old-node.ts';
 import { printJson, printText, terminalFacts } from '../terminal.ts';
+import { findUnsupported } from '../unsupported.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** One thing that was looked at. */
@@ -74,12 +74,12 @@ function text(findings: readonly DoctorFinding[]): string {
 }
 
 function node(): DoctorFinding {
-  const enough = tellOldNode(process.versions.node) === undefined;
+  const unsupported = findUnsupported();
   return {
     name: 'node',
-    state: enough ? 'good' : 'bad',
-    found: `${process.versions.node} on ${process.platform}${enough ? '' : ', but the course needs 20.19 or newer'}`,
-    advice: enough ? null : newerNode,
+    state: unsupported ? 'bad' : 'good',
+    found: unsupported?.what ?? `${process.versions.node} on ${process.platform}`,
+    advice: unsupported?.fix ?? null,
   };
 }
 

@@ -222,13 +222,13 @@ export class Session implements Sender, CallbackSession {
   private takeReady(): Channel {
     for (let previousFailed = false; ; previousFailed = true) {
       const ends = this.keeper.take(previousFailed);
-      const channel = new Channel(ends, (forBox) => this.keeper.waiting(forBox));
       try {
+        const channel = new Channel(ends, (forBox) => this.keeper.waiting(forBox));
         channel.awaitReady();
         this.keeper.ready();
         return channel;
-      } catch (error) {
-        if (!(error instanceof ChannelClosed || error instanceof ChannelBroken)) throw error;
+      } catch {
+        // No code of the learner's has run yet, so this box is to blame. The keeper says when to give up.
       }
     }
   }

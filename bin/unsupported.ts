@@ -1,0 +1,36 @@
+/** Why the course cannot run where it was started, and what to do. */
+export interface Unsupported {
+  readonly what: string;
+  readonly fix: string;
+}
+
+interface Runtime {
+  readonly platform: string;
+  readonly versions: { readonly node: string; readonly bun?: string; readonly deno?: string };
+}
+
+const installNode = 'Install the current Node from https://nodejs.org, or say: nvm install --lts';
+
+/** Undefined where the course can run. An old Node must be able to read this file. */
+export function findUnsupported({
+  platform,
+  versions,
+}: Runtime = process): Unsupported | undefined {
+  if (platform === 'win32')
+    return {
+      what: 'On Windows, the course runs only inside WSL, and this is Windows itself.',
+      fix: 'In PowerShell, say: wsl --install. Then open Ubuntu, and install Node and the course there.',
+    };
+  const other = versions.bun ? `Bun ${versions.bun}` : versions.deno && `Deno ${versions.deno}`;
+  if (other)
+    return {
+      what: `The course needs Node, and this is ${other}.`,
+      fix: `${installNode}. Then start the course with npx.`,
+    };
+  const [major = 0, minor = 0] = versions.node.split('.').map(Number);
+  if (major > 20 || (major === 20 && minor >= 19)) return undefined;
+  return {
+    what: `The course needs Node 20.19 or newer, and this is Node ${versions.node}.`,
+    fix: installNode,
+  };
+}
