@@ -4,7 +4,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { onPath } from '../../grader/sandbox/host.ts';
 
 /**
- * The course in a folder where it finds no TypeScript, as in a production install; gives its program.
+ * The course in a folder where it finds no TypeScript; gives its program.
  * It would check types beside each grading otherwise, which plain vitest does not do.
  */
 export function courseWithoutTypes(folder: string): string {
