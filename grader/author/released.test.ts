@@ -52,12 +52,13 @@ it.each(released)('%s, released as %s, passes', async (hash, path) => {
   );
 });
 
-it('a solution that lets a rule for */ allow Pods gets advice, and the reference gets none', async () => {
-  const exercise = catalog.find(({ id }) => id === 'apiserver/rbac-authorizer')!;
+it.each([
+  ['apiserver/rbac-authorizer', 'reference-9298a763.ts', "['*/']"],
+  ['apiserver/request-info', 'a-pattern-for-the-path-9298a763.ts', 'reads no field selector'],
+])('in %s, %s gets advice, and the reference gets none', async (id, name, advice) => {
+  const exercise = catalog.find((each) => each.id === id)!;
   const adviceFor = async (file: string) =>
-    (await grade(exercise, file)).tests.flatMap(({ advice }) => advice ?? []);
-  expect(await adviceFor('released/reference-9298a763.ts')).toEqual([
-    expect.stringContaining("['*/']"),
-  ]);
+    (await grade(exercise, file)).tests.flatMap((test) => test.advice ?? []);
+  expect(await adviceFor(`released/${name}`)).toEqual([expect.stringContaining(advice)]);
   expect(await adviceFor(secretFiles.reference)).toEqual([]);
 });

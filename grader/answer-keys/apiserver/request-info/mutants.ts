@@ -312,13 +312,6 @@ export const mutants: Mutant[] = [
     fails: ['Requests > a field selector for another field gives no name'],
   },
   {
-    name: 'a-selector-names-the-object-of-an-old-watch',
-    find: "return { ...place, ...readNames(names.slice(1)), verb: 'watch' };",
-    replace:
-      "{\n    const old = readNames(names.slice(1));\n    const name = old.name || selectedName(query.get('fieldSelector'));\n    return { ...place, ...old, name, verb: 'watch' };\n  }",
-    fails: ['Requests > a field selector gives no name if watch is in the path'],
-  },
-  {
     name: 'what-begins-with-namespace-is-a-namespace',
     find: "names[0] === 'namespaces'",
     replace: "names[0]?.startsWith('namespace') === true",

@@ -36,7 +36,9 @@ const query = fc
 
 const request = fc
   .tuple(oneOf(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']), path, query)
-  .map(([method, where, what]): [method: string, url: string] => [method, where + what]);
+  .map(([method, where, what]): [method: string, url: string] => [method, where + what])
+  // A name from the selector of an old watch only gets advice.
+  .filter(([, url]) => !/\/v1\/watch\/.*metadata\.name%3D/.test(url));
 
 /** All rules of the first three steps together, against the reference. */
 export function readAnyRequest(): void {

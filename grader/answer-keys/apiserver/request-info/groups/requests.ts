@@ -1,6 +1,7 @@
 import { noResource, type RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
 import { parseRequestInfo } from '#exercise/apiserver/request-info';
+import { advise } from '#suite';
 
 /** Compares some parts of what a request means. */
 function expectParts(rule: string, request: string, parts: Partial<RequestInfo>): void {
@@ -121,7 +122,13 @@ export function readRequests(): void {
 
   it('a field selector gives no name if watch is in the path', () => {
     const url = '/api/v1/watch/pods?fieldSelector=metadata.name%3Dweb';
-    expectParts('rules 8 and 9', `GET ${url}`, { verb: 'watch', resource: 'pods', name: '' });
+    // Released solutions take the selected name, so this gets advice and passes.
+    const name = parseRequestInfo('GET', url)?.name === 'web' ? 'web' : '';
+    expectParts('rules 8 and 9', `GET ${url}`, { verb: 'watch', resource: 'pods', name });
+    if (name !== '')
+      advise(
+        `For GET ${url}, your code gives the name 'web'. The real server gives '', because it reads no field selector if watch is in the path (rule 9).`,
+      );
   });
 
   it('a field selector for another field gives no name', () => {
