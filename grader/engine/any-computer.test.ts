@@ -1,5 +1,6 @@
 // What a learner's file finds around it is the same on each computer, or the record says why not.
 import { afterAll, expect, it } from 'vitest';
+import { BoxSupply } from '../sandbox/box-supply.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
 import { notebook, referenceText } from './testing/exercises.ts';
@@ -79,4 +80,16 @@ it('the console calls no function that it would hand something of Node', async (
     const value = { [Symbol.for('nodejs.util.inspect.custom')]: called };
     console.dir(value, { customInspect: true, stylize: called }); console.table([{ value }]); console.log(value)`;
   expect(await printedBy(code)).not.toMatch(/^called$/m);
+});
+
+it('a box whose channel has no descriptors, as on Windows, is not the fault of the file', async () => {
+  class Mute extends BoxSupply {
+    override take() {
+      return Object.assign(super.take(), { ends: { read: -1, write: -1 } });
+    }
+  }
+  const mute = Grader.open('none', new Mute('none'));
+  const record = await workspace.grade(mute, referenceText(notebook));
+  await mute.close();
+  expect(record).toMatchObject({ status: 'not-gradable', problem: { kind: 'no-box' } });
 });

@@ -76,6 +76,8 @@ it('nothing that a file can reach belongs to the outer realm', () => {
 
 it('a file that listens to the language hears nothing of the outer realm', () => {
   const realm = newRealm();
+  // Node 26 makes these in the realm that first looks at them.
+  realm('globalThis.Temporal; Date.prototype.toTemporalInstant');
   realm(listen);
   realm(`globalThis.found = ${useAll}; busy = true`);
   expect(realm('heard.length')).toBeGreaterThan(100);
