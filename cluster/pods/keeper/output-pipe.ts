@@ -14,15 +14,14 @@ let made = 0;
 
 /**
  * Makes pipes below a folder. Node would give a child socket pairs, and those cannot be opened by name:
- * `echo oops > /dev/stderr` has to work in a container. Gives none where this computer has no `mkfifo`.
+ * `echo oops > /dev/stderr` has to work in a container. Gives none where this computer cannot make them.
  */
 export function makeOutputPipes(folder: string, count: number): OutputPipe[] {
   const paths = Array.from({ length: count }, () => join(folder, `pipe-${++made}`));
   try {
-    execFileSync('mkfifo', ['-m', '600', ...paths]);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-    throw error;
+    execFileSync('mkfifo', paths, { stdio: 'ignore' });
+  } catch {
+    return [];
   }
   return paths.map(openPipe);
 }

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** A process and who has started it. */
 export interface ProcessEntry {
@@ -9,14 +9,12 @@ export interface ProcessEntry {
 
 /** All processes of the Pod; where there is no /proc, all that this user may see. */
 export function processTable(): ProcessEntry[] {
-  try {
+  if (existsSync('/proc/self/stat'))
     return readdirSync('/proc')
       .filter((name) => /^\d+$/.test(name))
       .flatMap((name) => readEntry(Number(name)));
-  } catch {
-    const text = execFileSync('ps', ['-axo', 'pid=,ppid='], { encoding: 'utf8' });
-    return text.trim().split('\n').map(readLine);
-  }
+  const { stdout, status } = spawnSync('ps', ['-axo', 'pid=,ppid='], { encoding: 'utf8' });
+  return status === 0 ? stdout.trim().split('\n').map(readLine) : [];
 }
 
 /** A process and all that it started, itself first. */

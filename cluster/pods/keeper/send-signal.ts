@@ -11,7 +11,9 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
 
 /** Kills a process with all below it. Their groups, too: a shell can start the next program while the processes are listed. */
 export function killTree(root: number): void {
-  for (const { pid } of treeOf(root, processTable())) {
+  const [, ...below] = treeOf(root, processTable());
+  // The root ends also where processes cannot be listed.
+  for (const pid of [root, ...below.map((each) => each.pid)]) {
     sendSignal(-pid, 'SIGKILL');
     sendSignal(pid, 'SIGKILL');
   }

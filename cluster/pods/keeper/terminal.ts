@@ -1,10 +1,18 @@
-import { execFile } from 'node:child_process';
-import { readlinkSync } from 'node:fs';
+import { execFile, spawnSync } from 'node:child_process';
+import { existsSync, readlinkSync } from 'node:fs';
 import type { ProcessEntry } from './process-table.ts';
 
-/** A command with a terminal of its own around it: `script` of util-linux, or that of BSD. */
+/** BSD's `script` refuses a socket as its input, and on macOS a named pipe, too. So `cat` passes the input on. */
+const bsdScript = 'exec 3<&0; exec script -q /dev/null "$@" < <(exec cat <&3 2> /dev/null) 3<&-';
+
+/** A command with a terminal of its own around it: `script` of util-linux, or that of BSD. Throws if there is neither. */
 export function withTerminal(command: readonly string[]): string[] {
-  if (process.platform !== 'linux') return ['script', '-q', '/dev/null', ...command];
+  const { error, status } = spawnSync('script', ['--version'], { stdio: 'ignore' });
+  if (error)
+    throw new Error(
+      'a terminal needs the program "script", which this computer lacks. Leave out -t, or install it: sudo apt install bsdutils',
+    );
+  if (status !== 0) return ['bash', '--norc', '-c', bsdScript, 'bash', ...command];
   return ['script', '-qefc', `exec ${command.map(quote).join(' ')}`, '/dev/null'];
 }
 
@@ -16,18 +24,23 @@ export function resizeTerminal(
 ): boolean {
   const terminal = tree.map(terminalOf).find((path) => path !== null);
   if (!terminal) return false;
-  const size = ['rows', String(rows), 'cols', String(columns)];
-  execFile('stty', [process.platform === 'linux' ? '-F' : '-f', terminal, ...size], () => {});
+  // The flag that names a terminal differs between systems.
+  execFile('sh', ['-c', `stty rows ${+rows} cols ${+columns} < ${quote(terminal)}`], () => {});
   return true;
 }
 
 function terminalOf({ pid }: ProcessEntry): string | null {
   try {
-    const path = readlinkSync(`/proc/${pid}/fd/0`);
-    return path.startsWith('/dev/pts/') ? path : null;
+    const path = existsSync('/proc/self') ? readlinkSync(`/proc/${pid}/fd/0`) : askPs(pid);
+    return /^\/dev\/(pts\/|ttys)\d+$/.test(path) ? path : null;
   } catch {
     return null;
   }
+}
+
+function askPs(pid: number): string {
+  const { stdout } = spawnSync('ps', ['-o', 'tty=', '-p', String(pid)], { encoding: 'utf8' });
+  return `/dev/${stdout.trim()}`;
 }
 
 function quote(word: string): string {

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { type ProcessEntry, processTable, readStat, treeOf } from '../keeper/process-table.ts';
 import type { Usage } from '../machine.ts';
@@ -71,8 +71,11 @@ function readOr<T>(read: () => T, otherwise: T): T {
 }
 
 function askPs(): ProcessUsage[] {
-  const text = execFileSync('ps', ['-axo', 'pid=,ppid=,rss=,time='], { encoding: 'utf8' });
-  return text
+  const { stdout, status } = spawnSync('ps', ['-axo', 'pid=,ppid=,rss=,time='], {
+    encoding: 'utf8',
+  });
+  if (status !== 0) return [];
+  return stdout
     .trim()
     .split('\n')
     .map((line) => {
