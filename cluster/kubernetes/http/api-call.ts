@@ -15,6 +15,8 @@ export interface ApiCall {
   readonly door: ApiDoor;
   readonly metrics: Metrics;
   readonly health: () => Health;
+  /** Whether Pods are plain processes of this computer. */
+  readonly hasUnconfinedPods: boolean;
   /** The registry of the call's resource. */
   readonly registry: ResourceRegistry;
   /** That of another one, for the same user. */

@@ -15,6 +15,7 @@ import { findResource } from './discovery/served-row.ts';
 import { findHandler } from './handlers.ts';
 import { allWell, type Health } from './health/component-statuses.ts';
 import { chooseForm } from './objects/forms.ts';
+import { warnOfUnconfinedExec } from './objects/unconfined-pods.ts';
 import { readSelection } from './options/read-selection.ts';
 import { printForPeople } from './print-for-people.ts';
 import { describeUnread, readRequest } from './read-request.ts';
@@ -35,6 +36,8 @@ export interface FrontOptions {
   readonly metrics?: Metrics;
   /** How the rest of the control plane is. */
   readonly health?: () => Health;
+  /** Whether Pods are plain processes of this computer. Clients are warned of it. */
+  readonly hasUnconfinedPods?: boolean;
   /** Hears of each request. */
   readonly note?: (dealing: Dealing) => void;
 }
@@ -66,7 +69,11 @@ export class ApiFront {
       this.#authorize({ ...info, user });
       const answer = this.#carryOut(info, request, user);
       note({ info, user, status: answer.status });
-      return addWarnings(answer, this.#door.takeWarnings());
+      const ofExec =
+        this.#options.hasUnconfinedPods && info.resource === 'pods' && !info.subresource
+          ? warnOfUnconfinedExec(request)
+          : [];
+      return addWarnings(answer, [...this.#door.takeWarnings(), ...ofExec]);
     } catch (error) {
       const answer = addWarnings(answerError(error), this.#door.takeWarnings());
       const fault = error instanceof ApiError ? {} : { fault: error };
@@ -92,7 +99,11 @@ export class ApiFront {
 
   #prepareCall(info: RequestInfo, request: WebRequest, user: User): ApiCall {
     const door = this.#door;
-    const { metrics = noMetrics, health = () => allWell } = this.#options;
+    const {
+      metrics = noMetrics,
+      health = () => allWell,
+      hasUnconfinedPods = false,
+    } = this.#options;
     const resource = findResource(info, door);
     const query = new URL(request.url, 'http://apiserver').searchParams;
     door.checkSelection(resource, readSelection(query));
@@ -107,6 +118,7 @@ export class ApiFront {
       door,
       metrics,
       health,
+      hasUnconfinedPods,
       registryOf,
       get registry() {
         return registryOf(resource);

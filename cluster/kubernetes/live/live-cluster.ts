@@ -44,6 +44,8 @@ export interface Beginning {
   readonly access: Access;
   /** The computer on which it runs. */
   readonly machine: MachineDescription;
+  /** Whether its Pods are plain processes there. */
+  readonly hasUnconfinedPods?: boolean;
 }
 
 /** Who has turns, and the exercises of which it is made. */
@@ -111,6 +113,7 @@ export class LiveCluster {
     );
     const front = new ApiFront(this.#cluster.apiserver, {
       metrics: this.#metrics,
+      hasUnconfinedPods: beginning.hasUnconfinedPods ?? false,
       health: () =>
         tellHealth(
           this.#cluster.components.filter((name) => this.#backOffs.waits(name)),

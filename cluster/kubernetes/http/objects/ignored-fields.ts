@@ -39,7 +39,7 @@ export function findIgnoredFields(resource: string, object: Unstructured): strin
 }
 
 /** What is false, empty or 0 asks for nothing. */
-function hasValue(value: unknown, [key, ...rest]: readonly string[]): boolean {
+export function hasValue(value: unknown, [key, ...rest]: readonly string[]): boolean {
   if (Array.isArray(value))
     return key === undefined
       ? value.length > 0

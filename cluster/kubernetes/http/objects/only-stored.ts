@@ -2,6 +2,7 @@ import { isObject, type Unstructured } from 'course/kit';
 import { definitions } from '../../apiserver/catalog/built-in.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
+import { warnOfUnconfinedPods } from './unconfined-pods.ts';
 
 /** Objects on which a component of a real cluster acts, and none of this one. */
 const onlyStored: readonly string[] = [
@@ -12,13 +13,19 @@ const onlyStored: readonly string[] = [
 ];
 
 /** What people should know who create such an object: nothing else would tell them why nothing happens. */
-export function warnOfOnlyStored({ resource, info }: ApiCall, object: Unstructured): string[] {
+export function warnOfOnlyStored(
+  { resource, info, hasUnconfinedPods }: ApiCall,
+  object: Unstructured,
+): string[] {
   if (resource === definitions) return warnOfDefinition(object);
   if (resource.definition || info.subresource) return [];
   if (onlyStored.includes(resource.resource))
     return [`this cluster stores ${resource.kind} objects, but no part of it acts on them`];
   const ignored = findIgnoredFields(resource.resource, object);
-  return ignored.length > 0 ? [`this cluster does not act on ${ignored.join(', ')}`] : [];
+  return [
+    ...(ignored.length > 0 ? [`this cluster does not act on ${ignored.join(', ')}`] : []),
+    ...(hasUnconfinedPods ? warnOfUnconfinedPods(resource.resource, object) : []),
+  ];
 }
 
 /** What a definition wants and this cluster cannot do. */
