@@ -93,7 +93,7 @@ describe.runIf(process.platform === 'linux')('where bubblewrap is there but cann
     const { adviseOnNamespaces } = await import('./strength.ts');
     const path = join(folder, 'apparmor');
     writeFileSync(path, '1\n');
-    expect(adviseOnNamespaces(path)).toContain('bwrap-userns-restrict');
+    expect(adviseOnNamespaces(path)).toContain('flags=(unconfined) { userns, }');
     writeFileSync(path, '0\n');
     expect(adviseOnNamespaces(path)).toContain('seccomp');
   });

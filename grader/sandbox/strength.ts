@@ -71,7 +71,7 @@ function explainRefusal(said: string): [why: string, advice: string] {
   if (/namespace|uid map|gid map|loopback|not permitted|permission denied/i.test(said))
     return [
       `bubblewrap is installed but may not make namespaces here (${said})`,
-      adviseOnNamespaces(),
+      adviseOnNamespaces(ubuntuSwitch, said),
     ];
   if (said.startsWith('bwrap: ') && !said.includes('execvp'))
     return [
@@ -87,11 +87,20 @@ function explainRefusal(said: string): [why: string, advice: string] {
 /** Ubuntu 24.04 and later forbid namespaces to all programs without an AppArmor profile of their own. */
 const ubuntuSwitch = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
 
-/** How a person can allow namespaces here. */
-export function adviseOnNamespaces(path = ubuntuSwitch): string {
-  if (existsSync(path) && readFileSync(path, 'utf8').trim() === '1')
-    return 'let AppArmor allow them to bubblewrap alone, by a profile that Ubuntu has: sudo apt-get install apparmor-profiles && sudo ln -s /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/ && sudo systemctl reload apparmor';
-  return "allow unprivileged user namespaces: a container's seccomp profile or AppArmor forbids them";
+/** Ubuntu's own profile for bubblewrap, on from 25.04, takes from a Pod the right to make its containers. */
+const ubuntuProfile = '/etc/apparmor.d/bwrap-userns-restrict';
+
+/** How a person can allow namespaces here. `said` is bubblewrap's refusal. */
+export function adviseOnNamespaces(path = ubuntuSwitch, said = ''): string {
+  const isAppArmor = existsSync(path)
+    ? readFileSync(path, 'utf8').trim() === '1'
+    : /uid map: Permission denied|RTM_NEWADDR/.test(said);
+  if (!isAppArmor)
+    return 'allow unprivileged user namespaces. On Debian: sudo sysctl kernel.unprivileged_userns_clone=1. Start a container with: --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined';
+  const disable = existsSync(ubuntuProfile)
+    ? `sudo ln -sf ${ubuntuProfile} /etc/apparmor.d/disable/ && `
+    : '';
+  return `let AppArmor allow namespaces to bubblewrap, and to what it starts: ${disable}echo 'abi <abi/4.0>, profile bwrap /usr/bin/bwrap flags=(unconfined) { userns, }' | sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap`;
 }
 
 const missing = 'bubblewrap is not installed';
