@@ -4,6 +4,7 @@ import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
 import type { LineReader, LineWish } from './addons/log-collector/line-reader.ts';
+import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
 import type { LiveCluster } from './doors/control/cluster-view.ts';
@@ -31,7 +32,15 @@ export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { storyId, storyOf } from './story/story-home.ts';
 export { keepScore, type OfficialScore, readScore } from './tour/official/last-score.ts';
-export type { AreaReport, Installed, LiveCluster, ObjectOutcome, RunningCluster, TourReport };
+export type {
+  AreaReport,
+  Installed,
+  LiveCluster,
+  ObjectOutcome,
+  PodReport,
+  RunningCluster,
+  TourReport,
+};
 
 /** The cluster of a workspace; undefined when it does not run. Throws MachineFault when no command reaches it. */
 export async function findCluster(workspace: string): Promise<RunningCluster | undefined> {
@@ -56,6 +65,11 @@ export async function connectCluster(workspace: string): Promise<LiveCluster | u
 /** Starts the cluster of a workspace in the background, unless it runs. Resolves when it answers. */
 export async function startCluster(request: StartRequest): Promise<StartedCluster> {
   return (await import('./daemon/start-cluster.ts')).startInBackground(request);
+}
+
+/** Starts a Pod without a cluster, to see how Pods fare on this computer. */
+export async function examinePods(): Promise<PodReport> {
+  return (await import('./daemon/examine-pods.ts')).examinePods();
 }
 
 /** Finds lines that containers of a workspace's cluster have printed, also when it does not run. Throws SelectorSyntaxError. */

@@ -19,6 +19,9 @@ import { tellMachineTrouble } from '../machine-trouble.ts';
 import { newerNode, tellOldNode } from '../old-node.ts';
 import { printJson, printText, terminalFacts } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
+import { missingKubectl } from './cluster/kubectl-here.ts';
+import { adviseInstall } from './cluster/lesson-tools.ts';
+import { podsFinding, servicesFinding } from './doctor-cluster.ts';
 
 /** One thing that was looked at. */
 export interface DoctorFinding {
@@ -48,16 +51,20 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     editor(),
     await types(),
     workspaceFinding(workspace),
+    await podsFinding(),
+    servicesFinding(),
     await tool(
       'kubectl',
       ['version', '--client'],
-      'drives your own cluster (npx course cluster up); without it, npx course cluster get shows the tables',
+      `it drives your own cluster; without it, npx course cluster get shows the tables. Get it: ${missingKubectl() ?? 'install it again'}`,
     ),
     await tool(
       'etcdctl',
       ['version'],
-      'shows the etcd of your own cluster: sudo apt-get install etcd-client',
+      `the lessons about etcd need it: ${adviseInstall(['etcdctl'])}`,
     ),
+    await tool('curl', ['--version'], `lessons call Services with it: ${adviseInstall(['curl'])}`),
+    await tool('dig', ['-v'], `the lesson about DNS needs it: ${adviseInstall(['dig'])}`),
     terminal(),
   ];
   if (json) printJson({ course: courseVersion, findings });
@@ -181,9 +188,9 @@ function workspaceFinding(flag?: string): DoctorFinding {
 }
 
 async function tool(name: string, args: string[], advice: string): Promise<DoctorFinding> {
-  const { stdout, failed } = await execa(name, args, { reject: false, timeout: 5000 });
+  const { stdout, stderr, failed } = await execa(name, args, { reject: false, timeout: 5000 });
   if (failed) return { name, state: 'note', found: 'not found', advice };
-  return { name, state: 'good', found: String(stdout).split('\n')[0]!, advice: null };
+  return { name, state: 'good', found: String(stdout || stderr).split(/\n| \(/)[0]!, advice: null };
 }
 
 function terminal(): DoctorFinding {

@@ -45,6 +45,11 @@ export class ClusterFolder {
     return join(this.path, 'kubeconfig');
   }
 
+  /** CURL_HOME of its shell. */
+  get curlHome(): string {
+    return join(this.path, 'curl');
+  }
+
   /** What the cluster's own program has printed. */
   get log(): string {
     return join(this.path, 'log');

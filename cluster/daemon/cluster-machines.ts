@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { Curlrc } from '../doors/services/curlrc.ts';
 import type { Reachable, Target } from '../doors/services/outside-door.ts';
 import { OutsideDoors } from '../doors/services/outside-doors.ts';
 import { isOwnCaller } from '../doors/services/own-caller.ts';
@@ -27,6 +28,8 @@ export interface MachinesOptions {
   readonly folder: string;
   /** What volumes show of this computer. */
   readonly disk: string;
+  /** Where curl is told the places of addresses that this computer cannot have. */
+  readonly curlHome: string;
   readonly core: () => LivingCore;
   /** Where the containers of a node write. */
   readonly logs: (node: string) => LogFolder;
@@ -41,12 +44,15 @@ export class ClusterMachines {
   readonly logs = new Map<string, LogFolder>();
   readonly #network: PodNetwork;
   readonly #doors: OutsideDoors;
+  readonly #curlrc: Curlrc;
+  #isClosed = false;
   #services: readonly ServicePlace[] = [];
   #apiServerPort: number | undefined;
   /** Where Services and Pods can be reached from this computer. */
   reachable: readonly Reachable[] = [];
 
-  constructor({ nodes, addresses, folder, disk, core, logs }: MachinesOptions) {
+  constructor({ nodes, addresses, folder, disk, curlHome, core, logs }: MachinesOptions) {
+    this.#curlrc = new Curlrc(curlHome);
     this.#core = core;
     this.addresses = addresses;
     const places = nodes.map((_, index) => addresses.nodeOf(index + 1));
@@ -138,7 +144,9 @@ export class ClusterMachines {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     this.#doors.close();
+    this.#curlrc.remove();
     await Promise.all(Array.from(this.#machines.values(), (machine) => machine.close()));
   }
 
@@ -174,6 +182,7 @@ export class ClusterMachines {
     );
     const all = [...targets, ...hostPorts].filter(({ address }) => address !== '');
     this.reachable = await this.#doors.show(all);
+    if (!this.#isClosed) this.#curlrc.update(this.reachable);
   }
 
   /** Services are for everybody. A Pod's own address can be called only from inside a cluster, so only by its owner here. */

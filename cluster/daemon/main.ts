@@ -53,7 +53,7 @@ async function startClaimed(
     pid: process.pid,
     course: courseVersion,
     runFolder,
-    ...(!walls.found && { remark: walls.says }),
+    ...(!walls.found && { remark: `${walls.says} \`npx course doctor\` says more.` }),
     apiserver: cluster.web.port,
     etcd: cluster.etcd.endpoints,
     ...(door && { debugPort: door.port }),

@@ -17,6 +17,7 @@ import { followServices } from '../doors/services/follow-services.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
 import { LogFolder } from '../pods/log/log-folder.ts';
+import { findWalls } from '../pods/walls/find-walls.ts';
 import { castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { LivingCore } from '../supervisor/living-core.ts';
@@ -98,6 +99,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     addresses,
     folder: runFolder,
     disk: folder.disk,
+    curlHome: folder.curlHome,
     core: () => core!,
     logs: (node) => new LogFolder(folder.logsOf(node), true),
   });
@@ -116,6 +118,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
         nodes,
         network,
         machine: describeComputer(),
+        hasUnconfinedPods: !findWalls().found,
         access: {
           tokens: { [user.token]: { name: user.name, groups: [] } },
           authorities: [certificates.authority, certificates.signer.certificate],

@@ -15,6 +15,8 @@ import { controlSocket } from './running-record.ts';
 export interface RunningCluster {
   readonly pid: number;
   readonly kubeconfig: string;
+  /** The folder with the settings by which curl finds its addresses. */
+  readonly curlHome: string;
   /** Its port on 127.0.0.1. */
   readonly apiserver: number;
   /** `https://127.0.0.1:2379`, for each member. */
@@ -49,6 +51,7 @@ function reachCluster(folder: ClusterFolder, record: RunningRecord): RunningClus
     apiserver,
     etcd,
     kubeconfig: folder.kubeconfig,
+    curlHome: folder.curlHome,
     services: planAddresses(folder.readSettings()?.network).services,
     etcdFiles: etcdFiles(folder.etcd),
     ...(remark && { remark }),

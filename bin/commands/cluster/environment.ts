@@ -1,13 +1,14 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
 import { needsApiVersion } from './etcdctl-here.ts';
 
-/** What kubectl and etcdctl look at to find the cluster, and to enter it. */
+/** What kubectl, etcdctl and curl look at to find the cluster, and to enter it. */
 export function clusterEnvironment(cluster: RunningCluster): Record<string, string> {
   const { kubeconfig, etcd, etcdFiles } = cluster;
   // A cluster that an older course has started, and that still runs, has no certificates for etcd.
   const asksForCertificate = etcd.every((endpoint) => endpoint.startsWith('https:'));
   return {
     KUBECONFIG: kubeconfig,
+    CURL_HOME: cluster.curlHome,
     ...(needsApiVersion() && { ETCDCTL_API: '3' }),
     ETCDCTL_ENDPOINTS: etcd.join(','),
     ...(asksForCertificate && {

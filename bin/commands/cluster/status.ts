@@ -1,4 +1,4 @@
-import type { ClusterView, HaltView } from '../../../cluster/index.ts';
+import type { ClusterView, HaltView, RunningCluster } from '../../../cluster/index.ts';
 import { countNoun } from '../../../exercises/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from './cluster-here.ts';
@@ -12,10 +12,18 @@ interface StatusOptions extends ClusterOptions {
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const [view, places] = await Promise.all([cluster.view(), cluster.places()]);
-  const problems = places.flatMap(({ problem }) => problem ?? []);
   if (json) return printJson({ ...view, places });
-  const remarks = [...problems, ...(cluster.remark ? [cluster.remark] : [])];
+  const remarks = [...tellPlaces(places), ...(cluster.remark ? [cluster.remark] : [])];
   printText(`${aimCommands(statusText(view, remarks), options)}\n`);
+}
+
+/** What is not at its own address on this computer. Pods that have only moved are left out, because people call Services. */
+export function tellPlaces(places: Awaited<ReturnType<RunningCluster['places']>>): string[] {
+  const told = places.filter(
+    ({ target, at, problem }) => problem && !(at && target.name.startsWith('Pod ')),
+  );
+  const curl = 'In `npx course cluster shell`, curl also finds them at their own addresses.';
+  return [...told.map(({ problem }) => problem!), ...(told.some(({ at }) => at) ? [curl] : [])];
 }
 
 /** As many names fit on a line or two. */

@@ -1,4 +1,4 @@
-import { findCluster, startCluster } from '../../../cluster/index.ts';
+import { examinePods, findCluster, startCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { clusterPort } from '../../learner/editor-launch.ts';
@@ -40,7 +40,7 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
   const view = await (await findCluster(root))?.view();
   if (nodes && view && view.nodes.length !== nodes)
     printText(`${aimCommands(keepsNodes(view.nodes.length), options)}\n`, process.stderr);
-  const text = upText(view ?? { parts: [], addons: [] }, missingKubectl());
+  const text = upText(view ?? { parts: [], addons: [] }, missingKubectl(), await examinePods());
   printText(aimCommands(text, options));
   if (debugPort) printText(`\n${clusterDebuggerText(debugPort)}`);
 }

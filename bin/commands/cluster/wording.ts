@@ -1,17 +1,25 @@
-import type { ClusterView, RunningCluster } from '../../../cluster/index.ts';
+import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
 import { countNoun } from '../../../exercises/words.ts';
+import { adviseInstall, type LessonTool } from './lesson-tools.ts';
 
 /** What `cluster up` says. */
 export function upText(
   { parts, addons }: Pick<ClusterView, 'parts' | 'addons'>,
   kubectl: string | null,
+  { walls, failure }: PodReport,
 ): string {
+  if (failure)
+    return `Your cluster has started, but Pods do not start on this computer: ${failure}\nThis command says what to do: npx course doctor\n`;
   const own = parts.filter((part) => part.own).length;
   const whose =
     own === 0
       ? 'All its parts come from the course.\nEach exercise that you pass replaces one of them with your code.'
       : `${countNoun(own, 'part')} of it ${own === 1 ? 'is' : 'are'} your code.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
+  if (!walls.found)
+    notes.push(
+      `${walls.says}\nkubectl warns you where this matters, and \`npx course doctor\` says more.\n`,
+    );
   const next = kubectl
     ? [
         'kubectl is not installed here, so the course shows the tables:',
@@ -52,7 +60,8 @@ export function alreadyUp({ pid }: Pick<RunningCluster, 'pid'>): string {
 }
 
 /** What the shell says when it opens. `kubectl` tells how to get it where it is missing. */
-export function shellText(kubectl: string | null, hasEtcdctl: boolean): string {
+export function shellText(kubectl: string | null, missing: readonly LessonTool[]): string {
+  const hasEtcdctl = !missing.includes('etcdctl');
   const lines = [
     ...(kubectl
       ? [`kubectl is not installed here. Get it: ${kubectl}`, 'Until then:', '']
@@ -67,6 +76,13 @@ export function shellText(kubectl: string | null, hasEtcdctl: boolean): string {
         ]),
     ...(kubectl ? ['  npx course cluster get pods -A'] : []),
     ...(hasEtcdctl ? ['  etcdctl get / --prefix --keys-only'] : []),
+    ...(missing.length > 0
+      ? [
+          '',
+          `Some lessons and goals need what this computer lacks: ${missing.join(', ')}.`,
+          `To install: ${adviseInstall(missing)}`,
+        ]
+      : []),
   ];
   return [...lines, '', '`exit` leaves this shell. The cluster keeps running.', '', ''].join('\n');
 }

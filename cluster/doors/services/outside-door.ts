@@ -22,6 +22,12 @@ export interface Reachable {
 /** Connects a caller with whoever stands behind an address of the cluster. Rejects if they must not meet. */
 export type Connect = (target: Target, caller: Socket) => Promise<Duplex>;
 
+/** The port of 127.0.0.1 for a target. Those below 10000 stay free for `kubectl port-forward` and the person's own servers. */
+function sharedPort({ name, port }: Target): number {
+  if (name.startsWith('Pod ')) return 0;
+  return port < 10_000 ? 20_000 + port : port;
+}
+
 /** Listens for one target. */
 export class OutsideDoor {
   readonly #connect: Connect;
@@ -40,11 +46,15 @@ export class OutsideDoor {
     const { address, port } = target;
     // Elsewhere only 127.0.0.1 is there without being root.
     if (platform !== 'linux')
-      return this.#openAnywhere('127.0.0.1', `${platform} has no address ${address}.`);
+      return this.#openAnywhere(
+        '127.0.0.1',
+        sharedPort(target),
+        `This computer has no address ${address}.`,
+      );
     const code = await this.#listen(address, port);
     if (code === null) return { target, at: { host: address, port } };
     if (code === 'EACCES')
-      return this.#openAnywhere(address, `Only root can listen on port ${port} here.`);
+      return this.#openAnywhere(address, 8000 + port, `Only root can listen on port ${port} here.`);
     const why =
       code === 'EADDRINUSE'
         ? `another program, perhaps the cluster of another workspace, has port ${port} of ${address}`
@@ -58,10 +68,10 @@ export class OutsideDoor {
     for (const stream of this.#streams) stream.destroy();
   }
 
-  /** On port 8080 in place of 80, or else on any. */
-  async #openAnywhere(host: string, why: string): Promise<Reachable> {
+  /** On the port `near`, or else on any. */
+  async #openAnywhere(host: string, near: number, reason: string): Promise<Reachable> {
     const target = this.#target;
-    const near = target.port < 1024 ? 8000 + target.port : target.port;
+    const why = `${target.name}: ${reason}`;
     const code = (await this.#listen(host, near)) && (await this.#listen(host, 0));
     if (code !== null) return { target, at: null, problem: `${why} No other port is free.` };
     const { port } = this.#server!.address() as { port: number };

@@ -56,9 +56,16 @@ it('where only 127.0.0.1 exists, a Service gets a port of it', async () => {
   const { host, port } = reachable!.at!;
   expect(host).toBe('127.0.0.1');
   expect(reachable!.problem).toBe(
-    `darwin has no address 127.96.200.1. Use 127.0.0.1:${port} instead.`,
+    `Service default/web: This computer has no address 127.96.200.1. Use 127.0.0.1:${port} instead.`,
   );
   expect(await say(host, port, 'hello')).toBe('127.96.200.1:18080 hello');
+});
+
+it('there, neither a Service nor a Pod takes the port that port-forward wants', async () => {
+  doors = new OutsideDoors(echo, 'darwin');
+  const pod = { name: 'Pod default/web', address: '127.244.1.1', port: 8080 };
+  for (const { at } of await doors.show([{ ...web, port: 80 }, pod]))
+    expect(at!.port).toBeGreaterThan(10_000);
 });
 
 it('a caller whom nobody answers is hung up on', async () => {

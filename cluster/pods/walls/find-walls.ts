@@ -1,13 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { isRoot } from '../../../grader/sandbox/host.ts';
-import { sandboxReport } from '../../../grader/sandbox/strength.ts';
+import { adviseOnNamespaces, sandboxReport } from '../../../grader/sandbox/strength.ts';
 import { behindWalls } from './pod-command.ts';
 
 /** Whether Pods have networks and files of their own here. */
 export interface Walls {
   readonly found: boolean;
-  /** What that means, and what to do for more. */
+  /** What that means. */
   readonly says: string;
+  /** What to do for walls; null if they are there, or cannot be had. */
+  readonly advice: string | null;
 }
 
 let known: Walls | undefined;
@@ -19,16 +21,22 @@ export function findWalls(): Walls {
 }
 
 function tryWalls(): Walls {
-  if (canStart(behindWalls('probe', ['bwrap', '--dev-bind', '/', '/', 'true'])))
-    return { found: true, says: 'Each Pod has its own network and files, through bubblewrap.' };
+  const isLinux = process.platform === 'linux';
+  if (isLinux && canStart(behindWalls('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
+    const says = 'Each Pod has its own network and files, through bubblewrap.';
+    return { found: true, says, advice: null };
+  }
+  if (!isLinux) return withoutWalls('bubblewrap needs Linux', null);
   const { strength, advice } = sandboxReport();
+  return strength === 'bubblewrap'
+    ? withoutWalls('bubblewrap cannot start inside bubblewrap here', adviseOnNamespaces())
+    : withoutWalls('bubblewrap does not work here', advice);
+}
+
+function withoutWalls(why: string, advice: string | null): Walls {
   const whose = isRoot() ? 'processes of root' : 'plain processes';
-  const what = `Pods are ${whose} that share the network and the files of this computer, because `;
-  if (strength === 'bubblewrap')
-    return { found: false, says: `${what}bubblewrap cannot start inside bubblewrap here.` };
-  const why =
-    process.platform === 'linux' ? 'bubblewrap does not work here' : 'bubblewrap needs Linux';
-  return { found: false, says: `${what}${why}.${advice ? ` For more, ${advice}.` : ''}` };
+  const says = `Pods are not confined: they are ${whose} that share the network and the files of this computer, because ${why}.`;
+  return { found: false, says, advice };
 }
 
 function canStart([program, ...args]: readonly string[]): boolean {

@@ -1,10 +1,10 @@
-import { realpathSync } from 'node:fs';
 import { asOtherUser } from '../../../grader/sandbox/command.ts';
 import { boxUser, lastingUser } from '../../../grader/sandbox/host.ts';
 import { imageFolder } from '../images/image-files.ts';
 import type { Place } from '../keeper/room/place.ts';
 import { bindShell } from './bind-shell.ts';
 import { bindDisk, type Disk, diskInside, showDisk } from './disk.ts';
+import { findNode, listNodeLibraries } from './node-files.ts';
 import { systemFolders } from './system-folders.ts';
 
 /** The descriptor on which node hands over its channel, and the one on which our program comes. */
@@ -25,9 +25,14 @@ export function ourProgram(node: string, program: string, what: string, options:
 /** The command line that starts a Pod's keeper, alone in its network. */
 export function walledPodCommand(hostname: string, disk?: Disk): string[] {
   const { node, program } = supplied;
+  const { bound, links } = systemFolders();
+  const real = findNode();
+  const libraries = listNodeLibraries([...bound, ...Object.keys(links)]);
+  // A Node with libraries of its own finds them by its own path.
+  const ofNode = libraries.length > 0 ? [real, ...libraries] : [];
   const place: Place = {
     home: '/pod',
-    system: { ...systemFolders(), supplied: supplied.folder },
+    system: { bound: [...bound, ...ofNode], links, supplied: supplied.folder },
     ...(disk && { disk: diskInside }),
   };
   const command = ourProgram(node, program, 'keep', place);
@@ -35,8 +40,9 @@ export function walledPodCommand(hostname: string, disk?: Disk): string[] {
     '--setenv',
     'NODE_CHANNEL_FD',
     String(channelFd),
-    '--ro-bind',
-    realpathSync(process.execPath),
+    ...ofNode.flatMap((path) => ['--ro-bind', path, path]),
+    ofNode.length > 0 ? '--symlink' : '--ro-bind',
+    real,
     node,
     '--ro-bind-data',
     String(programFd),

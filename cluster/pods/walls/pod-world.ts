@@ -8,6 +8,7 @@ import { shimFiles, shimFolder } from '../images/shims.ts';
 import type { Place } from '../keeper/room/place.ts';
 import type { WebOptions } from '../keeper/web/serve-web.ts';
 import type { Disk } from './disk.ts';
+import { findNode } from './node-files.ts';
 import { ourProgram, searchPath, supplied, walledPodCommand } from './pod-command.ts';
 
 /** What a supplied program is told, besides its place. */
@@ -68,10 +69,10 @@ export function openWorld(
 ): PodWorld {
   const { home } = place;
   return {
-    keeper: ourProgram(process.execPath, program, 'keep', { ...place, system: null }),
+    keeper: ourProgram(findNode(), program, 'keep', { ...place, system: null }),
     hasProgram: (name) => hasProgram(name, openFolders()),
     shims: (image) =>
-      shimFiles(image, openFolders(), ourProgram(process.execPath, program, 'lease-port', {})),
+      shimFiles(image, openFolders(), ourProgram(findNode(), program, 'lease-port', {})),
     environment: (container, own) => {
       const folder = join(home, 'rooms', container);
       const { PATH = openFolders().join(':'), ...given } = plain(own);
@@ -85,7 +86,7 @@ export function openWorld(
       };
     },
     suppliedCommand: (what, options, { container }) =>
-      ourProgram(process.execPath, program, what, {
+      ourProgram(findNode(), program, what, {
         ...options,
         // Relative to the container's folder: the whole path can be too long for a socket.
         sockets: '../..',

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { printText } from '../../../terminal.ts';
 import { type ClusterOptions, requireCluster } from '../cluster-here.ts';
 import { clusterEnvironment } from '../environment.ts';
-import { isInstalled, missingKubectl } from '../kubectl-here.ts';
+import { missingKubectl } from '../kubectl-here.ts';
+import { listMissingTools } from '../lesson-tools.ts';
 import { proxyExceptions } from '../proxy-exceptions.ts';
 import { shellText } from '../wording.ts';
 import { startShell } from './start-shell.ts';
@@ -17,7 +18,7 @@ export async function shell(options: ClusterOptions): Promise<void> {
     ...clusterEnvironment(cluster),
     ...proxyExceptions(process.env, await cluster.places(), cluster.services),
   };
-  printText(shellText(missingKubectl(), isInstalled('etcdctl')));
+  printText(shellText(missingKubectl(), listMissingTools()));
   const program = process.env.SHELL || '/bin/sh';
   const folder = mkdtempSync(join(tmpdir(), 'course-shell-'));
   try {

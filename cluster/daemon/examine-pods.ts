@@ -1,0 +1,22 @@
+import { tryPod } from '../pods/try-pod.ts';
+import { findWalls, type Walls } from '../pods/walls/find-walls.ts';
+import { makeRunFolder } from './run-folder.ts';
+import { removeRunFolder } from './running-record.ts';
+
+/** How Pods fare on this computer. */
+export interface PodReport {
+  readonly walls: Walls;
+  /** Why a Pod did not start or answer, in one line. */
+  readonly failure: string | undefined;
+}
+
+/** Starts a Pod where a cluster would start it, and removes it again. */
+export async function examinePods(): Promise<PodReport> {
+  const failure = await tryInRunFolder().catch((error: Error) => error.message);
+  return { walls: findWalls(), failure: failure?.replace(/\s+/g, ' ').slice(0, 300) };
+}
+
+async function tryInRunFolder(): Promise<string | undefined> {
+  const folder = await makeRunFolder();
+  return tryPod(folder).finally(() => removeRunFolder(folder));
+}
