@@ -1,16 +1,28 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  chownSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TryStep } from '../../bin/content/lesson.ts';
-import { course, TypedCommand } from './typed-command.ts';
+import { course, TypedCommand, type User } from './typed-command.ts';
 
 /** A reader waits, too, until Pods run, or until an autoscaler has new numbers. */
 const patienceMs = 60_000;
 const pauseMs = 500;
 /** Where lessons reach Ingresses and names. */
-const usualDoors = [':8880', '-p 8053'] as const;
+const usualDoors = [':8880', '@127.0.0.1 -p 8053'] as const;
+const nobody = 65534;
+const forbidden = '#!/bin/sh\necho "bwrap: setting up uid map: Permission denied" >&2\nexit 1\n';
 
 /** A new cluster as a reader has it, for the commands of one lesson. */
 export class TrialCluster {
@@ -20,18 +32,22 @@ export class TrialCluster {
   /** Another cluster of this computer can have the doors that the lessons name. */
   readonly #ownDoors: readonly string[];
 
-  constructor(kubectl: string) {
+  readonly #user: User;
+
+  /** Without `walls`, bubblewrap is forbidden as on Ubuntu, and the reader is an ordinary user, also if root runs the test. */
+  constructor(kubectl: string, walls = true) {
     const programs = join(this.#home, 'programs');
     mkdirSync(programs);
-    symlinkSync(kubectl, join(programs, 'kubectl'));
+    this.#user = walls || process.getuid!() !== 0 ? {} : { uid: nobody, gid: nobody };
+    if (this.#user.uid) chownSync(this.#home, nobody, nobody);
+    // Another user cannot follow a link into root's home.
+    (this.#user.uid ? copyFileSync : symlinkSync)(kubectl, join(programs, 'kubectl'));
+    if (!walls) writeFileSync(join(programs, 'bwrap'), forbidden, { mode: 0o755 });
     const PATH = `${programs}${delimiter}${process.env.PATH}`;
     this.#environment = { PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') };
     this.#course('init', 'my-cluster');
     const told = this.#course('cluster', 'up');
-    this.#ownDoors = [
-      /shop\.localhost(:\d+)/.exec(told)![1]!,
-      /-p \d+/.exec(told)?.[0] ?? usualDoors[1],
-    ];
+    this.#ownDoors = [/shop\.localhost(:\d+)/.exec(told)![1]!, /@[\d.]+( -p \d+)?/.exec(told)![0]];
     for (const [, name, value] of this.#course('cluster', 'env').matchAll(
       /^export (\w+)='?(.*?)'?$/gm,
     ))
@@ -77,7 +93,13 @@ export class TrialCluster {
     const goesOn = step.command.endsWith('&');
     const ends = Date.now() + patienceMs;
     for (;;) {
-      const running = new TypedCommand(step, this.#workspace, this.#environment, patienceMs);
+      const running = new TypedCommand(
+        step,
+        this.workspace,
+        this.#environment,
+        patienceMs,
+        this.#user,
+      );
       if (goesOn) {
         await running.waitForStart();
         this.#left.push(running);
@@ -92,17 +114,28 @@ export class TrialCluster {
 
   /** What a reader exports holds for all later commands. */
   #valueAfter(command: string, variable: string): string {
-    const options = { env: this.#environment, encoding: 'utf8' } as const;
+    const options = {
+      ...this.#user,
+      cwd: this.workspace,
+      env: this.#environment,
+      encoding: 'utf8',
+    } as const;
     return execFileSync('bash', ['--norc', '-c', `${command}; printf %s "$${variable}"`], options);
   }
 
-  get #workspace(): string {
+  /** Where the reader types. */
+  get workspace(): string {
     const made = join(this.#home, 'my-cluster');
     return existsSync(made) ? made : this.#home;
   }
 
   #course(...args: string[]): string {
-    const options = { cwd: this.#workspace, env: this.#environment, encoding: 'utf8' } as const;
+    const options = {
+      ...this.#user,
+      cwd: this.workspace,
+      env: this.#environment,
+      encoding: 'utf8',
+    } as const;
     return execFileSync(process.execPath, [course, ...args], options);
   }
 }

@@ -27,9 +27,12 @@ it('an output that a lesson only imagines is found', async () => {
 let cluster: TrialCluster | undefined;
 afterEach(() => cluster?.close());
 
-describe.skipIf(!kubectl || !hasTools)('a reader sees what the lesson says', () => {
+describe.skipIf(!kubectl || !hasTools).each([
+  { walls: true, where: 'on this computer' },
+  { walls: false, where: 'as an ordinary user without bubblewrap' },
+])('a reader sees what the lesson says, $where', ({ walls }) => {
   it.each(takeTodaysPart(lessons, 10))('$id', async ({ fences }) => {
-    cluster = new TrialCluster(kubectl);
+    cluster = new TrialCluster(kubectl, walls);
     for (const steps of fences) expect(await cluster.type(steps)).toBeNull();
   });
 });

@@ -7,6 +7,12 @@ import { findMissingLine } from './missing-line.ts';
 /** What `npx course` runs. */
 export const course = builtFile('course.js');
 
+/** Who types; empty: the user of the test. */
+export interface User {
+  readonly uid?: number;
+  readonly gid?: number;
+}
+
 /** A command that was typed. */
 export class TypedCommand {
   readonly #step: TryStep;
@@ -19,6 +25,7 @@ export class TypedCommand {
     cwd: string,
     env: NodeJS.ProcessEnv,
     private readonly patienceMs: number,
+    user: User = {},
   ) {
     this.#step = step;
     const typed = step.command
@@ -26,6 +33,7 @@ export class TypedCommand {
       .replace(/^npx course /, `'${process.execPath}' '${course}' `);
     // A group of its own, so that a watch ends with its shell.
     this.#child = spawn('bash', ['--norc', '-c', typed], {
+      ...user,
       cwd,
       env,
       detached: true,

@@ -22,12 +22,15 @@ export const clusterDns: Addon = {
     const host = process.platform === 'linux' ? address : '127.0.0.1';
     const everybodys = await listen(host, [usualPort, 0], askName);
     const usual = await listen(host, [53], askName).catch(() => undefined);
+    // Lessons name this place, because each computer has it.
+    const common = await listen('127.0.0.1', [usualPort], askName).catch(() => undefined);
     const port = usual ? '' : ` -p ${everybodys.port}`;
     return {
       use: `dig @${host}${port} web.default.svc.cluster.local`,
       close() {
         everybodys.close();
         usual?.close();
+        common?.close();
       },
     };
   },
