@@ -1,6 +1,7 @@
 import { imageName } from '../../../exercises/small-cluster/node/image-name.ts';
 import { tagOf } from '../keeper/web/site.ts';
 import { type Image, images } from './images.ts';
+import { installCommand } from './install-command.ts';
 
 /** The supplied image of this name. Registry and folders do not matter: `registry.k8s.io/echoserver:1.10` is `echoserver`. */
 export function findImage(reference: string): Image | undefined {
@@ -23,6 +24,6 @@ export function explainMissingImage(
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
-    return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${process.platform === 'darwin' ? `brew install ${needs.brew ?? needs.package}` : `sudo apt install ${needs.package}`}`;
+    return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
   return undefined;
 }

@@ -80,7 +80,7 @@ it('an image that is a program of this computer says what to install', () => {
 });
 
 it('python has both of its names, whatever this computer calls it', () => {
-  expect(imageFiles(findImage('python:3.12')!, [], [])).toEqual([
+  expect(imageFiles(findImage('python:3.12')!, [])).toEqual([
     { path: `${imageFolder}/python`, text: '#!/bin/sh\nexec \'python3\' "$@"\n', mode: 0o755 },
   ]);
 });

@@ -135,10 +135,15 @@ export const images: readonly Image[] = [
   ...demoImages,
   {
     names: ['curl'],
-    says: 'The program curl of this computer; other programs can be named, too.',
+    says: 'The program curl; other programs can be named, too.',
     runs: {
-      // As the real one does it: what begins with a minus is for curl.
-      entrypoint: ['sh', '-c', 'case "$1" in -*) set -- curl "$@";; esac; exec "$@"', 'sh'],
+      // As the real one does it: what is no program is for curl.
+      entrypoint: [
+        'sh',
+        '-c',
+        'command -v -- "$1" >/dev/null || set -- curl "$@"; exec "$@"',
+        'sh',
+      ],
       args: ['curl', '--help'],
     },
   },

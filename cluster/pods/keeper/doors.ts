@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { openGateway } from './gateway.ts';
 import type { Door, Surroundings } from './messages.ts';
 import { hostsFile, type Place, resolverFile } from './room/place.ts';
 import { tell, tellDatagrams } from './tell.ts';
@@ -9,9 +10,12 @@ import { tell, tellDatagrams } from './tell.ts';
 export class Doors {
   readonly #open = new Map<string, { close(): void }>();
   readonly #place: Place;
+  #known: readonly Door[] = [];
 
+  /** A Pod without a network of its own has one gateway for all of them. */
   constructor(place: Place) {
     this.#place = place;
+    if (!place.system) openGateway(() => this.#known);
   }
 
   /** Opens new doors, closes those that are gone, and writes down the names. */
@@ -19,6 +23,8 @@ export class Doors {
     // Written in place: the containers have these very files.
     writeFileSync(hostsFile(this.#place), hosts);
     if (names) writeFileSync(resolverFile(this.#place), names);
+    this.#known = doors;
+    if (!this.#place.system) return;
     const wanted = new Map(
       doors.map((door) => [[door.address, door.port, door.protocol].join(), door]),
     );

@@ -9,7 +9,8 @@ const given = JSON.parse(options);
 if (what === 'web') import('./web/serve-web.ts').then(({ serveWeb }) => serveWeb(given, words));
 else if (what === 'agnhost')
   import('./web/agnhost.ts').then(({ runAgnhost }) => runAgnhost(given, words));
-else if (what === 'nc') import('./netcat.ts').then(({ runNetcat }) => runNetcat(words));
+else if (what === 'client')
+  import('./clients/run-client.ts').then(({ runClient }) => runClient(words));
 else if (what === 'stress') import('./stress.ts').then(({ runStress }) => runStress(words));
 else if (what === 'lease-port')
   import('./leased-port.ts').then(({ leasePort }) => leasePort(words[0]!));

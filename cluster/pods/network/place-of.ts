@@ -3,7 +3,7 @@ import type { LocalPod } from '../pod/local-pod.ts';
 import { listHostPorts } from './host-ports.ts';
 import type { PodPlace } from './pod-network.ts';
 
-/** How others can reach a Pod. With walls it has a network of its own, in which it must be told of the others. */
+/** How others can reach a Pod. Only with walls can its own programs take the ports of others. */
 export function placeOf(pod: LocalPod, walls: boolean, node = ''): PodPlace {
   const { uid, name, namespace } = pod.identity;
   const { hostname = name, disk: _, ...wishes } = pod.wishes;
@@ -19,9 +19,9 @@ export function placeOf(pod: LocalPod, walls: boolean, node = ''): PodPlace {
     datagrams: [...new Set(containers.flatMap(servedDatagrams))],
     node,
     hostPorts: listHostPorts(containers, node),
-    taken: containers.filter((each) => !servesAlone(each)).flatMap(servedPorts),
+    taken: containers.filter((each) => walls && !servesAlone(each)).flatMap(servedPorts),
     dial: (port, caller) => pod.process.dial(port, caller),
     dialDatagrams: (caller) => pod.process.dialDatagrams(caller),
-    ...(walls && { know: (surroundings) => pod.process.know(surroundings) }),
+    know: (surroundings) => pod.process.know(surroundings),
   };
 }

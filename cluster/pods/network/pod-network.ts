@@ -53,7 +53,7 @@ export interface PodPlace {
   dial(port: number, caller?: string): Promise<Duplex>;
   /** Gives a socket from which datagrams reach it at 127.0.0.1. */
   dialDatagrams?(caller?: string): Promise<UdpSocket>;
-  /** Absent where Pods share the network of this computer. */
+  /** Tells it whom it can reach. */
   know?(surroundings: Surroundings): void;
 }
 

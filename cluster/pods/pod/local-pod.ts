@@ -7,6 +7,7 @@ import type {
   SandboxWishes,
 } from '../../../exercises/small-cluster/node/machine.ts';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
+import { clientFiles } from '../images/client-files.ts';
 import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import { imageFiles } from '../images/image-files.ts';
@@ -116,8 +117,10 @@ export class LocalPod {
     const command = containerCommand(container, image, supplied, env);
     const { files, folders = [] } = given;
     const place = { container: name, ip: this.ip };
-    const netcat = this.#options.world.suppliedCommand('nc', { image: reference }, place);
-    const ofImage = imageFiles(image, supplied, netcat);
+    const { world } = this.#options;
+    const client = world.suppliedCommand('client', { image: reference }, place);
+    const clients = clientFiles(world.clientFolder, client, world.hasProgram);
+    const ofImage = [...clients, ...imageFiles(image, supplied)];
     const lastWords = container.terminationMessagePath || '/dev/termination-log';
     const room = {
       room: name,

@@ -25,6 +25,8 @@ export interface ContainerPlace {
 export interface PodWorld {
   /** Starts the Pod's keeper. */
   readonly keeper: readonly string[];
+  /** Where our curl and its kind lie: behind those of this computer, or before them where only ours know Services. */
+  readonly clientFolder: string;
   /** Whether its containers find a program of this computer. */
   hasProgram(name: string): boolean;
   /** What a container needs here besides the files of its image. */
@@ -33,7 +35,7 @@ export interface PodWorld {
   environment(container: string, own: readonly EnvVar[]): Record<string, string>;
   /** The command line of a supplied program. It listens on the Pod's own addresses. */
   suppliedCommand(
-    program: 'web' | 'nc' | SuppliedTool,
+    program: 'web' | 'client' | SuppliedTool,
     options: SuppliedOptions,
     place: ContainerPlace,
   ): string[];
@@ -42,6 +44,7 @@ export interface PodWorld {
 /** A Pod with its own network and files. */
 export function walledWorld(hostname: string, disk?: Disk): PodWorld {
   return {
+    clientFolder: imageFolder,
     keeper: walledPodCommand(hostname, disk),
     hasProgram: (name) => hasProgram(name),
     shims: () => [],
@@ -68,6 +71,7 @@ export function openWorld(
 ): PodWorld {
   const { home } = place;
   return {
+    clientFolder: shimFolder,
     keeper: ourProgram(process.execPath, program, 'keep', { ...place, system: null }),
     hasProgram: (name) => hasProgram(name, openFolders()),
     shims: (image) =>

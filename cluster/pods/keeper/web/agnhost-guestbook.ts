@@ -1,3 +1,4 @@
+import { readPage } from './call-others.ts';
 import type { Site } from './site.ts';
 
 /**
@@ -10,7 +11,7 @@ export function agnhostGuestbook(flags: Readonly<Record<string, string>>): Site 
   const entries = new Map<string, string>();
   const ask = async (host: string, url: string) => {
     try {
-      return { body: await (await fetch(`http://${host}:${port}${url}`)).text() };
+      return { body: await readPage(`http://${host}:${port}${url}`) };
     } catch (error) {
       return { status: 417, body: `encountered error: ${(error as Error).message}\n` };
     }

@@ -1,17 +1,17 @@
-import { connect } from 'node:net';
+import { connectOther } from './call-others.ts';
 
 const patienceMs = 3000;
 
 /** Sends one command to a redis server, and gives its answer; null for a key without a value. Rejects if nobody answers, or with its error. */
-export function askRedis(host: string, words: readonly string[]): Promise<string | null> {
+export async function askRedis(host: string, words: readonly string[]): Promise<string | null> {
   const command = words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('');
+  const socket = await connectOther(host, 6379);
   return new Promise((resolve, reject) => {
-    const socket = connect({ host, port: 6379, timeout: patienceMs });
     let said = Buffer.alloc(0);
-    socket.once('connect', () => socket.write(`*${words.length}\r\n${command}`));
+    socket.setTimeout(patienceMs).write(`*${words.length}\r\n${command}`);
     socket.once('timeout', () => socket.destroy(new Error(`${host} does not answer`)));
     socket.once('error', reject);
-    socket.once('close', () => reject(new Error(`${host} has hung up`)));
+    socket.once('end', () => reject(new Error(`${host} has hung up`)));
     socket.on('data', (chunk) => {
       said = Buffer.concat([said, chunk]);
       const answer = readReply(said);

@@ -1,4 +1,5 @@
 import { createSocket } from 'node:dgram';
+import { readPage } from './call-others.ts';
 import type { Page } from './site.ts';
 
 const patienceMs = 5000;
@@ -18,7 +19,7 @@ export async function dialOthers(query: URLSearchParams): Promise<Page> {
     const asked =
       protocol === 'udp'
         ? sendDatagram(host!, Number(port), words)
-        : readPage(`http://${host}:${port}/${words}`);
+        : readPage(`http://${host}:${port}/${words}`, AbortSignal.timeout(patienceMs));
     await asked.then(
       (answer) => responses.push(answer),
       (error: Error) => errors.push(error.message),
@@ -26,10 +27,6 @@ export async function dialOthers(query: URLSearchParams): Promise<Page> {
   }
   const told = { ...(responses.length > 0 && { responses }), ...(errors.length > 0 && { errors }) };
   return { body: JSON.stringify(told) };
-}
-
-async function readPage(url: string): Promise<string> {
-  return (await fetch(url, { signal: AbortSignal.timeout(patienceMs) })).text();
 }
 
 function sendDatagram(host: string, port: number, words: string): Promise<string> {

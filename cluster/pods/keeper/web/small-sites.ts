@@ -1,4 +1,5 @@
 import { text } from 'node:stream/consumers';
+import { readPage } from './call-others.ts';
 import { work } from './course-site.ts';
 import { type Site, tagOf } from './site.ts';
 
@@ -22,7 +23,7 @@ export const hostnameSite: Site = (_, { name }) => ({ body: name });
 /** For the tutorial about a front and a back: hands on what the Service `hello` says. */
 export const frontSite: Site = async () => {
   try {
-    return { type: 'application/json', body: await (await fetch('http://hello')).text() };
+    return { type: 'application/json', body: await readPage('http://hello') };
   } catch {
     return { status: 502, body: 'The Service "hello" gives no answer.\n' };
   }

@@ -1,5 +1,6 @@
 import { request as ask, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { connectOther } from '../call-others.ts';
 import type { Page } from '../site.ts';
 
 /** Where requests go on, as `proxy_pass` and its friends say it. */
@@ -27,8 +28,9 @@ export async function passOn(
   const body = await buffer(request);
   const sent = { ...request.headers, host: place, connection: 'close', ...own };
   try {
+    const socket = await connectOther(host, Number(port ?? 80));
     const answer = await new Promise<IncomingMessage>((done, fail) => {
-      ask({ host, port: port ?? 80, method, path, headers: sent }, done)
+      ask({ createConnection: () => socket, method, path, headers: sent }, done)
         .once('error', fail)
         .end(body);
     });

@@ -1,0 +1,160 @@
+import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { basename, join } from 'node:path';
+import type { Client } from './client.ts';
+import { connectAddress, describeFailure } from './connect-address.ts';
+import { findAddress } from './connect-host.ts';
+import { timedOut, withDeadline } from './deadline.ts';
+import {
+  basicAuthorization,
+  findEndpoint,
+  findRedirect,
+  type HttpRequest,
+  listHead,
+  mergeHeaders,
+  readUrl,
+  secure,
+  send,
+} from './http-request.ts';
+import { BadUsage, listOptions, Options } from './options.ts';
+import { type Output, openOutput } from './output.ts';
+
+/** It asks once, as that of busybox does, whatever `--tries` says. */
+const table = {
+  'output-document': 'O=',
+  'directory-prefix': 'P=',
+  quiet: 'q',
+  'no-verbose': '',
+  'server-response': 'S',
+  spider: '',
+  timeout: 'T=',
+  tries: 't=',
+  header: '=',
+  'user-agent': 'U=',
+  'post-data': '=',
+  'post-file': '=',
+  'no-check-certificate': '',
+  'ca-certificate': '=',
+  'no-proxy': '',
+  'inet4-only': '4',
+};
+type WgetOptions = Options<keyof typeof table>;
+
+const mostRedirects = 16;
+
+/** Downloads pages, with the words and exit codes of busybox 1.35. */
+export const wget: Client = {
+  usage: `wget [OPTIONS] URL...\nOptions: ${listOptions(table)}`,
+  usageCode: 1,
+  async run(words) {
+    const plain = words.map((word) => (word === '-nv' ? '--no-verbose' : word));
+    const options = new Options(table, plain);
+    const urls = options.operands.map(readUrl);
+    if (urls.length === 0) throw new BadUsage('a URL is missing');
+    const download = new Download(options);
+    for (const url of urls) await download.fetch(url).catch(explainTimeout);
+    return 0;
+  },
+};
+
+class Download {
+  readonly #options: WgetOptions;
+  readonly #timeoutMs: number;
+  /** With `-O`, all pages go into one file. */
+  #document: Output | undefined;
+
+  constructor(options: WgetOptions) {
+    this.#options = options;
+    this.#timeoutMs = (options.number('timeout') ?? 900) * 1000;
+  }
+
+  async fetch(url: URL): Promise<void> {
+    const response = await this.#follow(url, mostRedirects);
+    if (response.statusCode! >= 300)
+      throw new Error(`server returned error: ${listHead(response)[0]}`);
+    if (this.#options.has('spider')) return this.#say('remote file exists');
+    const own = join(this.#options.get('directory-prefix') ?? '', findFileName(url));
+    const path = this.#options.get('output-document') ?? own;
+    const write = this.#open(path);
+    this.#say(path === '-' ? 'writing to stdout' : `saving to '${path}'`);
+    let bytes = 0;
+    for await (const chunk of response) {
+      bytes += chunk.length;
+      await write(chunk);
+    }
+    const bar = `100% |${'*'.repeat(32)}| ${String(bytes).padStart(5)}  0:00:00 ETA`;
+    this.#say(`${basename(path).slice(0, 20).padEnd(20)} ${bar}`);
+    this.#say(path === '-' ? 'written to stdout' : `'${path}' saved`);
+  }
+
+  async #follow(url: URL, left: number): Promise<IncomingMessage> {
+    const response = await this.#ask(url, left === mostRedirects);
+    if (this.#options.has('server-response'))
+      for (const line of [...listHead(response), '']) console.error(`  ${line}`);
+    const next = findRedirect(response, url);
+    if (next && left === 0) throw new Error('too many redirections');
+    return next ? this.#follow(next, left - 1) : response;
+  }
+
+  async #ask(url: URL, isFirst: boolean): Promise<IncomingMessage> {
+    const request = this.#makeRequest(url);
+    const { host, port } = findEndpoint(url);
+    const address = await findAddress(host).catch(() => {
+      throw new Error(`bad address '${url.host}'`);
+    });
+    if (isFirst) this.#say(`Connecting to ${url.host} (${address}:${port})`);
+    const connecting = connectAddress(address, port).catch((error: Error) => {
+      throw new Error(`can't connect to remote host (${address}): ${describeFailure(error)}`);
+    });
+    const authority = this.#options.get('ca-certificate');
+    const tls = {
+      rejectUnauthorized: !this.#options.has('no-check-certificate'),
+      ...(authority && { ca: readFileSync(authority) }),
+    };
+    const connection = connecting.then((plain) => secure(plain, url, tls));
+    const socket = await withDeadline(connection, this.#timeoutMs);
+    socket.setTimeout(this.#timeoutMs, () => socket.destroy(timedOut()));
+    return send(socket, request).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ETIMEDOUT') throw error;
+      const why = error.syscall ? `: ${describeFailure(error)}` : '';
+      throw new Error(`error getting response${why}`);
+    });
+  }
+
+  #makeRequest(url: URL): HttpRequest {
+    const [data, file] = [this.#options.get('post-data'), this.#options.get('post-file')];
+    const body = file ? readFileSync(file) : data === undefined ? undefined : Buffer.from(data);
+    const usual = Object.entries({
+      Host: url.host,
+      'User-Agent': this.#options.get('user-agent') ?? 'Wget',
+      Connection: 'close',
+      Authorization: basicAuthorization(url),
+      'Content-Type': body ? 'application/x-www-form-urlencoded' : '',
+      'Content-Length': body ? String(body.length) : '',
+    });
+    const headers = mergeHeaders(usual, this.#options.all('header'));
+    return { method: body ? 'POST' : 'GET', url, headers, body };
+  }
+
+  #open(path: string): Output {
+    try {
+      if (!this.#options.has('output-document')) return openOutput(path, 'wx');
+      this.#document ??= openOutput(path);
+      return this.#document;
+    } catch (error) {
+      throw new Error(`can't open '${path}': ${describeFailure(error as Error)}`, { cause: error });
+    }
+  }
+
+  #say(line: string): void {
+    if (!this.#options.has('quiet') && !this.#options.has('no-verbose')) console.error(line);
+  }
+}
+
+function findFileName({ pathname }: URL): string {
+  return pathname.split('/').at(-1) || 'index.html';
+}
+
+function explainTimeout(error: NodeJS.ErrnoException): never {
+  throw error.code === 'ETIMEDOUT' ? new Error('download timed out', { cause: error }) : error;
+}
