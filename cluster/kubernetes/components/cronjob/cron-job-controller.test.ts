@@ -71,6 +71,30 @@ describe('a CronJob', async () => {
     expect(jobs()).toHaveLength(count);
   });
 
+  it.each([
+    ['* * * * *', 14, 60],
+    ['*/5 * * * *', 24 * 400, 300],
+    ['@every 2m', 14, 120],
+  ])('with the schedule %s starts one Job after %i hours of sleep', (schedule, hours, seconds) => {
+    const { test, jobs, told } = start({ schedule });
+    test.pass(1);
+    test.clock.advance(hours * 3_600_000);
+    test.pass(15);
+    expect(jobs()).toHaveLength(1);
+    const { lastScheduleTime } = test.you.get('cronjobs', 'default', 'hello').status!;
+    expect(test.clock.now() - parseTime(lastScheduleTime!)).toBeLessThan(seconds * 1000);
+    expect(told()).toEqual(['TooManyMissedTimes', 'SuccessfulCreate']);
+  });
+
+  it('starts the Job of this minute after a sleep, though it has a deadline', () => {
+    const { test, jobs, told } = start({ startingDeadlineSeconds: 90 });
+    test.pass(1);
+    test.clock.advance(14 * 3_600_000);
+    test.pass(15);
+    expect(jobs()).toHaveLength(1);
+    expect(told()).toEqual(['SuccessfulCreate']);
+  });
+
   it('tells what became of its Jobs', () => {
     const { test, endAll, jobs, told } = start({ successfulJobsHistoryLimit: 0 });
     test.pass(65);

@@ -26,8 +26,10 @@ export interface CronJobControllerOptions {
   readonly events: EventRecorder;
 }
 
-/** After a long pause, only the last of the missed times counts, and the search for it ends here. */
-const mostMissed = 100;
+/** After a long pause, only the last of the missed times counts, and more than so many are worth a warning. */
+const manyMissed = 100;
+const tooManyMissed =
+  'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
 
 /** Creates a Job whenever its schedule says so. Settled by kubernetes pkg/controller/cronjob/cronjob_controllerv2.go. */
 export class CronJobController implements Controller {
@@ -38,7 +40,7 @@ export class CronJobController implements Controller {
   }
 
   sync(key: string): SyncResult {
-    const { client, clock } = this.#given;
+    const { client, clock, events } = this.#given;
     const { namespace, name } = splitKey(key);
     const cronJob = findObject(client, 'cronjobs', namespace, name);
     if (!cronJob?.spec || cronJob.metadata.deletionTimestamp) return undefined;
@@ -46,7 +48,9 @@ export class CronJobController implements Controller {
     const jobs = this.#listJobs(cronJob);
     this.#tellEnds(cronJob, jobs);
     this.#forgetOldJobs(cronJob, jobs);
-    const due = suspend ? undefined : findDueTime(cronJob, clock.now());
+    const { due, hasMissedMany } = suspend ? {} : findDueTime(cronJob, clock.now());
+    if (hasMissedMany && !cronJob.spec.startingDeadlineSeconds)
+      events.event(cronJob, 'Warning', 'TooManyMissedTimes', tooManyMissed);
     const failure = failureOf(() => due && this.#startJob(cronJob, jobs, due));
     this.#writeStatus(cronJob, failure ? undefined : due);
     if (failure) throw failure;
@@ -149,17 +153,32 @@ export class CronJobController implements Controller {
   }
 }
 
-/** The last time that has come and for which there was no Job yet. */
-function findDueTime({ spec, status, metadata }: Stored<CronJob>, now: number): number | undefined {
+/** The last time that has come and for which there was no Job yet, and whether more than `manyMissed` have come. */
+function findDueTime(
+  { spec, status, metadata }: Stored<CronJob>,
+  now: number,
+): { readonly due?: number | undefined; readonly hasMissedMany?: true } {
   let due: number | undefined;
   let time = parseTime(status?.lastScheduleTime ?? metadata.creationTimestamp);
-  for (let missed = 0; missed < mostMissed; missed++) {
+  for (let missed = 0; missed <= manyMissed; missed++) {
     const next = findNextTime(spec!.schedule, time);
-    if (next === undefined || next > now) return due;
+    if (next === undefined || next > now) return { due };
     time = next;
     due = next;
   }
-  return due;
+  return { due: findLastTime(spec!.schedule, time, now), hasMissedMany: true };
+}
+
+/** The last time of a schedule that is not after `now`, by bisection. `known` is one of its times. */
+function findLastTime(schedule: string, known: number, now: number): number {
+  let [last, from, to] = [known, known, now];
+  while (from < to) {
+    const middle = Math.floor((from + to) / 2);
+    const next = findNextTime(schedule, middle);
+    if (next === undefined || next > now) to = middle;
+    else [last, from] = [next, middle + 1];
+  }
+  return last;
 }
 
 function findEnd({ status }: Job) {
