@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { MachineFault } from '../../grader/machine-fault.ts';
 import { type Certificates, makeCertificates } from '../doors/certificates/certificates.ts';
-import { writeKubeconfig } from '../doors/certificates/kubeconfig.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { DiskPlace } from './disk-place.ts';
 
@@ -135,12 +134,13 @@ export class ClusterFolder {
     };
   }
 
+  /** A cluster that has a new name is a copy. Its kubeconfig leads to the original, so it is put aside. */
   saveSettings(settings: ClusterSettings): void {
     mkdirSync(this.path, { recursive: true, mode: 0o700 });
+    const before = readJson(this.#settingsPath) as ClusterSettings | undefined;
+    if (before?.name !== settings.name && existsSync(this.kubeconfig))
+      renameSync(this.kubeconfig, `${this.kubeconfig}.before`);
     replaceFile(this.#settingsPath, JSON.stringify(settings));
-    const { ports, ...rest } = settings;
-    if (ports.apiserver)
-      replaceFile(this.kubeconfig, writeKubeconfig({ ...rest, port: ports.apiserver }));
   }
 
   get #settingsPath(): string {

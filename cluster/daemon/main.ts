@@ -9,6 +9,7 @@ import { ControlServer } from '../doors/control/control-server.ts';
 import { findWalls } from '../pods/walls/find-walls.ts';
 import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { keepKubeconfig } from './keep-kubeconfig.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 import { proveLoopback } from './prove-loopback.ts';
 import { controlSocket, noteRunning, type RunningRecord } from './running-record.ts';
@@ -61,6 +62,7 @@ async function startClaimed(
   const [one, two, three] = record.etcd.map((endpoint) => Number(new URL(endpoint).port));
   const used = { apiserver: record.apiserver, etcd: [one!, two!, three!] as const };
   folder.saveSettings({ ...settings, ports: used });
+  await keepKubeconfig(folder, settings, record.apiserver);
   await watchOver(cluster, folder, record, claim);
   return { running: record, remarks: cluster.remarks };
 }

@@ -1,0 +1,64 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { renewCertificates } from '../doors/certificates/certificates.ts';
+import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
+import { keepKubeconfig } from './keep-kubeconfig.ts';
+
+let [root, folder, settings] = [] as unknown as [string, ClusterFolder, ClusterSettings];
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), 'kubeconfig-'));
+  folder = new ClusterFolder(root);
+  settings = { ...folder.makeSettings(1, 'secret'), name: 'home' };
+  await start(settings, 6443);
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+async function start(next: ClusterSettings, port: number) {
+  folder.saveSettings({ ...next, ports: { apiserver: port } });
+  await keepKubeconfig(folder, next, port);
+  return read();
+}
+
+const read = () => parse(readFileSync(folder.kubeconfig, 'utf8'), { version: '1.1' });
+
+it('a start keeps the namespace, users and contexts that people have set, and renews the rest', async () => {
+  const config = read();
+  config.contexts[0].context.namespace = 'no';
+  config.contexts.push({ name: 'bob', context: { cluster: 'home', user: 'bob' } });
+  config.users[1].user = { 'client-key': 'ada.key' };
+  config.users.push({ name: 'bob', user: { token: 'of bob' } });
+  config.clusters.push({ name: 'far', cluster: { server: 'https://far.example' } });
+  config['current-context'] = 'bob';
+  writeFileSync(folder.kubeconfig, stringify(config));
+  const certificates = renewCertificates(settings.certificates, Date.now(), 0);
+
+  const after = await start({ ...settings, certificates }, 7443);
+
+  expect(after['current-context']).toBe('bob');
+  expect(after.contexts).toEqual(config.contexts);
+  expect(after.users.slice(1)).toEqual(config.users.slice(1));
+  expect(after.clusters[1]).toEqual(config.clusters[1]);
+  expect(after.clusters[0].cluster.server).toBe('https://127.0.0.1:7443');
+  expect(atob(after.users[0].user['client-certificate-data'])).toBe(certificates.admin.certificate);
+});
+
+it('a start brings back what people have deleted', async () => {
+  const whole = read();
+  writeFileSync(folder.kubeconfig, 'contexts: null\nusers: []\ncurrent-context: gone\n');
+  expect(await start(settings, 6443)).toEqual(whole);
+});
+
+it.each(['', 'words', '- 1', 'users: 3', 'a: [b'])('the text %j is put aside', async (text) => {
+  const whole = read();
+  writeFileSync(folder.kubeconfig, text);
+  expect(await start(settings, 6443)).toEqual(whole);
+  expect(readFileSync(`${folder.kubeconfig}.damaged`, 'utf8')).toBe(text);
+});
+
+it('the kubeconfig of a copy does not lead to the original', async () => {
+  const { clusters, 'current-context': current } = await start({ ...settings, name: 'copy' }, 7443);
+  expect([current, clusters.length]).toEqual(['copy', 1]);
+});
