@@ -38,8 +38,8 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
   it('doctor starts a Pod, and has a command for Ubuntu', async () => {
     await see(
       'npx course doctor',
-      '- pods … a Pod started and answered. Pods are not confined…',
-      '…To do: …',
+      '- pods a Pod started and answered. Pods are not confined…',
+      'To do: … sudo …',
     );
   });
 
