@@ -65,7 +65,10 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
       'Warning: …/data at $POD_FILES/data',
       'Warning: …does not act on spec.containers.workingDir',
     );
-    await see('kubectl run plain --image=web 2>&1 | head -1', 'pod/plain created');
+    await see(
+      'kubectl run plain --image=http-echo -- -text=hi 2>&1 | head -1',
+      'pod/plain created',
+    );
     await see('kubectl delete deployments,pods --all --now');
   });
 

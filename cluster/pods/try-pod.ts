@@ -1,10 +1,12 @@
+import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { setTimeout as pause } from 'node:timers/promises';
 import type { MachineNews } from '../../exercises/small-cluster/node/machine.ts';
 import { openMachine } from './local-machine.ts';
 import type { Machine } from './machine.ts';
 import { PodNetwork } from './network/pod-network.ts';
 
-const patienceMs = 30_000;
+const patienceMs = 60_000;
 const [node, sandbox, container] = ['trial', 'trial', { name: 'web', image: 'web' }];
 const pod = { namespace: 'default', name: 'trial', uid: 'trial' };
 
@@ -12,19 +14,21 @@ const pod = { namespace: 'default', name: 'trial', uid: 'trial' };
 export async function tryPod(folder: string): Promise<string | undefined> {
   const network = new PodNetwork(() => Promise.reject(new Error('there is no Service')));
   const machine = openMachine({ node, folder, network });
+  let isOver = false;
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<string>((resolve) => {
     timer = setTimeout(resolve, patienceMs, `it did not answer in ${patienceMs / 1000} seconds`);
   });
   try {
-    return await Promise.race([runServer(machine), late]);
+    return await Promise.race([runServer(machine, () => isOver), late]);
   } finally {
+    isOver = true;
     clearTimeout(timer);
     await machine.close();
   }
 }
 
-async function runServer(machine: Machine): Promise<string | undefined> {
+async function runServer(machine: Machine, isOver: () => boolean): Promise<string | undefined> {
   const news = await new Promise<MachineNews[]>((resolve) => {
     machine.onNews = () => setImmediate(() => resolve(machine.takeNews()));
     const start = { id: 'trial', sandbox, pod, container, restartCount: 0, files: [], shared: {} };
@@ -33,13 +37,20 @@ async function runServer(machine: Machine): Promise<string | undefined> {
       { do: 'start-container', ...start },
     ]);
   });
+  machine.onNews = () => {};
   const end = news.find((each) => each.news === 'ended');
   if (end) return end.message ?? ((await readLog(machine)) || `exit code ${end.exitCode}`);
-  return askPage(machine).catch((error: Error) => error.message);
+  // On a busy computer, a server can count as started before it listens.
+  while (!isOver()) {
+    const connection = await machine.dialPort(pod.uid, 80).catch(() => undefined);
+    if (connection) return askPage(connection);
+    if (machine.takeNews().length > 0) break;
+    await pause(100);
+  }
+  return `its web server has ended: ${await readLog(machine).catch(() => '')}`;
 }
 
-async function askPage(machine: Machine): Promise<string | undefined> {
-  const connection = await machine.dialPort(pod.uid, 80);
+async function askPage(connection: Duplex): Promise<string | undefined> {
   connection.write('GET / HTTP/1.0\r\n\r\n');
   const [status] = (await text(connection)).split('\r\n');
   return status?.includes(' 200 ') ? undefined : `its web server answered "${status}"`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterView } from '../../../cluster/index.ts';
-import { statusText } from './status.ts';
+import { statusText, tellPlaces } from './status.ts';
 
 const empty = { nodes: [], members: [], parts: [], components: [], addons: [], objects: [] };
 
@@ -21,4 +21,17 @@ it('if several files are the learner’s, the one that threw is not called guilt
   };
   expect(tell('etcd/watch', 'etcd/lease')).toContain('npx course cluster blame');
   expect(tell('etcd/watch')).not.toContain('npx course cluster blame');
+});
+
+it('a Service that has moved is named, and the Pods behind it are left out', () => {
+  const at = { host: '127.0.0.1', port: 20_080 };
+  const places = ['Service default/web', 'Pod default/web-1'].map((name) => ({
+    target: { name, address: '127.96.1.1', port: 80 },
+    at,
+    problem: `${name} has moved.`,
+  }));
+  expect(tellPlaces(places)).toEqual([
+    'Service default/web has moved.',
+    expect.stringContaining('curl'),
+  ]);
 });

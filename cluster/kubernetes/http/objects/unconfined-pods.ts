@@ -23,7 +23,7 @@ const needWalls = [
 ];
 
 /** Supplied images whose program is one of this computer, and calls others or runs what it is given. */
-const borrowing = /(^|\/)(kubectl|gb-redis-follower)([:@]|$)/;
+const borrowing = /(^|\/)(curl|kubectl|gb-redis-follower)([:@]|$)/;
 
 /** What people should know who create an object that makes such Pods. */
 export function warnOfUnconfinedPods(resource: string, object: Unstructured): string[] {
@@ -53,7 +53,7 @@ function warnOfCommands(spec: PodSpec): string[] {
   if (names.length === 0) return [];
   return [
     `the commands of container ${names.join(', ')} are not confined: they run ${meaning}`,
-    'these commands find no token of a ServiceAccount in /var/run/secrets, only the supplied wget, curl, nc, nslookup and dig know the names of Services, and no Service reaches a port that they open',
+    'these commands find no token of a ServiceAccount in /var/run/secrets, only the supplied wget, curl, nc, nslookup and dig know the names of Services, and no Service reaches a server of your own',
   ];
 }
 
@@ -69,12 +69,14 @@ function warnOfVolumes(spec: PodSpec): string[] {
 }
 
 function hasOwnCommand(container: Container): boolean {
+  const { image = '', args } = container;
+  // Flags go to the supplied program, and so do all arguments of agnhost.
+  const isCommand = /^[^-]/.test(listOf(args)[0] ?? '') && !/agnhost/.test(image);
   const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
   const handlers = [...probes, 'lifecycle.postStart', 'lifecycle.preStop'];
-  const paths = ['command', 'args', 'stdin', ...handlers.map((each) => `${each}.exec`)];
+  const paths = ['command', 'stdin', ...handlers.map((each) => `${each}.exec`)];
   return (
-    paths.some((path) => hasValue(container, path.split('.'))) ||
-    borrowing.test(container.image ?? '')
+    paths.some((path) => hasValue(container, path.split('.'))) || borrowing.test(image) || isCommand
   );
 }
 
