@@ -8,6 +8,7 @@ import { shimFiles, shimFolder } from '../images/shims.ts';
 import type { Place } from '../keeper/room/place.ts';
 import type { WebOptions } from '../keeper/web/serve-web.ts';
 import type { Disk } from './disk.ts';
+import { findNode } from './node-files.ts';
 import { ourProgram, searchPath, supplied, walledPodCommand } from './pod-command.ts';
 
 /** What a supplied program is told, besides its place. */
@@ -25,6 +26,8 @@ export interface ContainerPlace {
 export interface PodWorld {
   /** Starts the Pod's keeper. */
   readonly keeper: readonly string[];
+  /** Where our curl and its kind lie: behind those of this computer, or before them where only ours know Services. */
+  readonly clientFolder: string;
   /** Whether its containers find a program of this computer. */
   hasProgram(name: string): boolean;
   /** What a container needs here besides the files of its image. */
@@ -33,7 +36,7 @@ export interface PodWorld {
   environment(container: string, own: readonly EnvVar[]): Record<string, string>;
   /** The command line of a supplied program. It listens on the Pod's own addresses. */
   suppliedCommand(
-    program: 'web' | 'nc' | SuppliedTool,
+    program: 'web' | 'client' | SuppliedTool,
     options: SuppliedOptions,
     place: ContainerPlace,
   ): string[];
@@ -42,6 +45,7 @@ export interface PodWorld {
 /** A Pod with its own network and files. */
 export function walledWorld(hostname: string, disk?: Disk): PodWorld {
   return {
+    clientFolder: imageFolder,
     keeper: walledPodCommand(hostname, disk),
     hasProgram: (name) => hasProgram(name),
     shims: () => [],
@@ -68,10 +72,11 @@ export function openWorld(
 ): PodWorld {
   const { home } = place;
   return {
-    keeper: ourProgram(process.execPath, program, 'keep', { ...place, system: null }),
+    keeper: ourProgram(findNode(), program, 'keep', { ...place, system: null }),
+    clientFolder: shimFolder,
     hasProgram: (name) => hasProgram(name, openFolders()),
     shims: (image) =>
-      shimFiles(image, openFolders(), ourProgram(process.execPath, program, 'lease-port', {})),
+      shimFiles(image, openFolders(), ourProgram(findNode(), program, 'lease-port', {})),
     environment: (container, own) => {
       const folder = join(home, 'rooms', container);
       const { PATH = openFolders().join(':'), ...given } = plain(own);
@@ -85,7 +90,7 @@ export function openWorld(
       };
     },
     suppliedCommand: (what, options, { container }) =>
-      ourProgram(process.execPath, program, what, {
+      ourProgram(findNode(), program, what, {
         ...options,
         // Relative to the container's folder: the whole path can be too long for a socket.
         sockets: '../..',
