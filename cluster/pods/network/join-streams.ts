@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 
 /** Connects a caller with whom they called. If that fails, the caller is hung up on. Never rejects. */
@@ -25,7 +26,8 @@ function breakTogether(one: Duplex, other: Duplex): void {
 }
 
 /** With a reset: the caller learns that it failed, and does not take it for an empty answer. */
-function hangUp(caller: Duplex & { resetAndDestroy?: () => void }): void {
-  if (caller.resetAndDestroy) caller.resetAndDestroy();
+function hangUp(caller: Duplex): void {
+  // Only TCP has one, and the caller of a socket file has no address.
+  if (caller instanceof Socket && caller.remoteAddress) caller.resetAndDestroy();
   else caller.destroy();
 }

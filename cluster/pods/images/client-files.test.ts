@@ -1,0 +1,28 @@
+import { spawnSync } from 'node:child_process';
+import { expect, it } from 'vitest';
+import { clientFiles } from './client-files.ts';
+import { installCommand } from './install-command.ts';
+
+const filesWithout = (...missing: string[]) =>
+  clientFiles('/first', ['client'], (name) => !missing.includes(name));
+
+it.each([
+  ['openssl', /^openssl: not found\. .* install openssl\n$/],
+  ['ps', /^ps: not found\. .* install procps/],
+  ['ping', /^ping: not found\. .* nc -zv NAME PORT\n$/],
+])('%s says what to do where this computer lacks it', (name, advice) => {
+  const { text } = filesWithout(name).find(({ path }) => path === `/opt/image/${name}`)!;
+  const { stderr, status } = spawnSync('sh', ['-c', text], { encoding: 'utf8' });
+  expect(stderr).toMatch(advice);
+  expect(status).toBe(127);
+});
+
+it('a program that this computer has gets no advice', () => {
+  expect(filesWithout().filter(({ path }) => !path.startsWith('/first/'))).toEqual([]);
+});
+
+it('a Mac installs with Homebrew', () => {
+  const packages = { apt: 'dnsutils', brew: 'bind' };
+  expect(installCommand(packages, 'darwin')).toBe('brew install bind');
+  expect(installCommand(packages, 'linux')).toBe('sudo apt install dnsutils');
+});
