@@ -7,7 +7,7 @@ import { type Blame, blameText } from './blame-wording.ts';
 export interface CheckReport {
   readonly format: 'course/cluster-check/v1';
   readonly passed: number;
-  /** How many official tests can apply to a cluster whose Pods are processes. */
+  /** How many official tests can apply to a cluster whose Pods are processes, and can be tried on this computer. */
   readonly all: number;
   readonly areas: readonly AreaReport[];
   /** The exercises whose files were the learner's. */
@@ -40,7 +40,8 @@ export function checkText(report: CheckReport, catalog: readonly Exercise[]): st
     ...table,
     '',
     ...areas.flatMap((area) => failedLines(area, report, catalog)),
-    ...leftOutLines(areas),
+    ...leftOutLines('Not checked:', areas, false),
+    ...leftOutLines(notTried(areas), areas, true),
     ...(blame ? [blameText(blame)] : []),
   ].join('\n');
 }
@@ -64,11 +65,16 @@ function failedLines(
   });
 }
 
-/** What this course cannot check, so that nobody looks for it in their own code. */
-function leftOutLines(areas: readonly AreaReport[]): string[] {
+function notTried(areas: readonly AreaReport[]): string {
+  const count = areas.flatMap(({ leftOut }) => leftOut).filter(({ notHere }) => notHere).length;
+  return `This computer cannot try ${countNoun(count, 'more test')}. That is no fault of your cluster:`;
+}
+
+/** What this course or this computer cannot check, so that nobody looks for it in their own code. */
+function leftOutLines(title: string, areas: readonly AreaReport[], isLack: boolean): string[] {
   const reasons = new Map<string, string[]>();
   for (const { name, leftOut } of areas)
-    for (const { test, why } of leftOut)
+    for (const { test, why } of leftOut.filter(({ notHere = false }) => notHere === isLack))
       reasons.set(why, [...(reasons.get(why) ?? []), `[${name}] ${test}`]);
   if (reasons.size === 0) return [];
   const groups = [...reasons].flatMap(([why, tests]) => [
@@ -77,5 +83,5 @@ function leftOutLines(areas: readonly AreaReport[]): string[] {
       ? tests.map((test) => `    ${test}`)
       : [`    ${countNoun(tests.length, 'test')}`]),
   ]);
-  return ['Not checked:', ...groups, ''];
+  return [title, ...groups, ''];
 }

@@ -1,5 +1,6 @@
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { findCluster } from '../../daemon/running-cluster.ts';
+import { fitArea, thisComputer } from './needs.ts';
 import { officialAreas } from './official-areas.ts';
 import type { LeftOut, OfficialArea } from './official-check.ts';
 import { type Checked, takeChecks } from './take-checks.ts';
@@ -9,7 +10,7 @@ export interface AreaReport {
   /** `sig-node` */
   readonly name: string;
   readonly passed: number;
-  /** Those that can apply to a cluster whose Pods are processes. */
+  /** Those that can apply to a cluster whose Pods are processes, and can be tried on this computer. */
   readonly all: number;
   readonly failed: readonly FailedTest[];
   readonly leftOut: readonly LeftOut[];
@@ -36,10 +37,14 @@ export interface CheckRequest {
 
 /** Does what the official conformance tests do, in namespaces of its own. */
 export async function checkCluster({ root, only, tell }: CheckRequest): Promise<AreaReport[]> {
-  const { apiserver: port, ask } = (await findCluster(root))!;
+  const { apiserver: port, ask, remark } = (await findCluster(root))!;
   const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
   const { certificates } = new ClusterFolder(root).readSettings()!;
-  const areas = officialAreas.filter(({ name }) => !only || only.includes(name));
+  // The cluster's remark says why its Pods have no walls. Bubblewrap can have been installed since it started.
+  const computer = thisComputer(remark === undefined);
+  const areas = officialAreas
+    .filter(({ name }) => !only || only.includes(name))
+    .map((area) => fitArea(area, computer));
   const checks = areas.flatMap((area) => area.checks);
   const done: Checked[] = [];
   await takeChecks({ port, certificates, compact }, checks, (checked) => {
@@ -57,7 +62,7 @@ function reportArea({ name, checks, leftOut }: OfficialArea, done: readonly Chec
   return {
     name,
     passed: checks.length - failed.length,
-    all: checks.length + leftOut.filter(({ never }) => !never).length,
+    all: checks.length + leftOut.filter(({ never, notHere }) => !never && !notHere).length,
     failed,
     leftOut,
   };

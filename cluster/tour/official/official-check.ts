@@ -1,5 +1,6 @@
 import type { PartName } from '#cluster';
 import type { CheckedCluster } from './checked-cluster.ts';
+import type { Need } from './needs.ts';
 
 /** Something that an official conformance test of Kubernetes asks for. */
 export interface OfficialCheck {
@@ -9,6 +10,8 @@ export interface OfficialCheck {
   readonly suspect?: PartName;
   /** It changes what all namespaces share, such as the nodes. So no other check runs beside it. */
   readonly alone?: true;
+  /** What it needs of the computer. Where that is missing, it is not tried. */
+  readonly needs?: readonly Need[];
   /** Uses the cluster as a client does, in a namespace that is made for it. Throws Surprise. */
   readonly look: (cluster: CheckedCluster) => Promise<void>;
 }
@@ -20,6 +23,8 @@ export interface LeftOut {
   readonly why: string;
   /** It can never apply to a cluster whose Pods are processes, so it does not count. */
   readonly never?: true;
+  /** It has a check, but this computer lacks what that needs. So it does not count here. */
+  readonly notHere?: true;
 }
 
 /** The official tests of one special interest group. */

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { takeTodaysPart } from '../../../exercises/testing/todays-part.ts';
+import { findWalls } from '../../pods/walls/find-walls.ts';
 import { LivingWorkspace } from '../../stamina/living-workspace.ts';
+import { fitArea, thisComputer } from './needs.ts';
 import { officialAreas } from './official-areas.ts';
 import { takeChecks } from './take-checks.ts';
 
@@ -15,8 +17,11 @@ it('a cluster of references does what the official tests ask for', async () => {
   const { certificates, cluster } = workspace;
   const { apiserver: port, ask } = cluster;
   const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
+  const areas = officialAreas.map((area) => fitArea(area, thisComputer(findWalls().found)));
+  const lacks = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
+  for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);
   const checks = takeTodaysPart(
-    officialAreas.flatMap((area) => area.checks),
+    areas.flatMap((area) => area.checks),
     20,
   );
   const failed: object[] = [];

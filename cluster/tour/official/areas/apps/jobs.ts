@@ -52,6 +52,7 @@ async function findNode(cluster: CheckedCluster): Promise<string> {
 export const jobChecks: readonly OfficialCheck[] = [
   {
     test: 'Job should run a job to completion when tasks sometimes fail and are locally restarted',
+    needs: ['walls'],
     suspect,
     async look(cluster) {
       const container = { image: busybox, command: failOnce, ...data };
@@ -92,6 +93,7 @@ export const jobChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
+    needs: ['walls', 'hostname'],
     async look(cluster) {
       const command = script('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
       const container = { image: busybox, command };
@@ -125,6 +127,7 @@ export const jobChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition',
+    needs: ['walls'],
     async look(cluster) {
       const marker = '/data/$JOB_COMPLETION_INDEX';
       const command = script(

@@ -65,6 +65,7 @@ const names = (pods: readonly Stored<Pod>[]) => pods.map(({ metadata }) => metad
 export const statefulSetChecks: readonly OfficialCheck[] = [
   {
     test: `${basic} Scaling should happen in predictable order and halt if any stateful pod is unhealthy`,
+    needs: ['walls'],
     suspect,
     async look(cluster) {
       const changes = await cluster.watch(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
@@ -90,6 +91,7 @@ export const statefulSetChecks: readonly OfficialCheck[] = [
   },
   {
     test: `${basic} Burst scaling should run to completion even with unhealthy pods`,
+    needs: ['walls'],
     suspect,
     async look(cluster) {
       const spec = { replicas: 1, podManagementPolicy: 'Parallel' };

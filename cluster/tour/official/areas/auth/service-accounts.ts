@@ -24,6 +24,7 @@ const wishes: readonly (readonly [pod: boolean | undefined, account: string, has
 export const serviceAccountChecks: readonly OfficialCheck[] = [
   {
     test: 'ServiceAccounts should mount an API token into pods',
+    needs: ['walls'],
     suspect,
     async look(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
@@ -70,6 +71,7 @@ export const serviceAccountChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'ServiceAccounts should mount projected service account token',
+    needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const sources = [{ serviceAccountToken: { path: 'token', expirationSeconds: 3600 } }];
@@ -83,6 +85,7 @@ export const serviceAccountChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
+    needs: ['walls'],
     suspect,
     async look(cluster) {
       const audience = 'checked';

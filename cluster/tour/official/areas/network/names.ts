@@ -130,6 +130,7 @@ export const nameChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'DNS should support configurable pod DNS nameservers',
+    needs: ['walls'],
     async look(cluster) {
       const dnsConfig = { nameservers: ['1.1.1.1'], searches: ['resolv.conf.local'] };
       const own = { dnsPolicy: 'None', dnsConfig };

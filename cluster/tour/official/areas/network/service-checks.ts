@@ -41,9 +41,7 @@ function checkAffinity(test: string, onNode: boolean, steps: readonly string[]):
     suspect,
     async look(cluster) {
       const type = onNode ? 'NodePort' : 'ClusterIP';
-      const servers = startServers(cluster, 3);
-      await startClient(cluster);
-      await servers;
+      await Promise.all([startServers(cluster, 3), startClient(cluster)]);
       const { clusterIP, ports } = await createService(cluster, {
         type,
         sessionAffinity: steps[0]!,
@@ -153,6 +151,7 @@ export const serviceChecks: readonly OfficialCheck[] = [
   })),
   {
     test: 'Services should serve endpoints on same port and different protocols',
+    needs: ['walls', 'bash'],
     suspect,
     async look(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);

@@ -12,22 +12,27 @@ async function startAll(cluster: CheckedCluster, hostNetwork: boolean): Promise<
     const { spec, ...server } = makeServer(`web-${i}`);
     return startPod(cluster, { ...server, spec: { ...spec!, nodeName: metadata.name } });
   });
-  await client;
-  return Promise.all(servers);
+  return (await Promise.all([client, ...servers])).slice(1);
 }
 
 const protocols = [
   {
     protocol: 'http',
+    needs: [],
     send: (cluster: CheckedCluster, ip: string) => callFrom(cluster, `http://${ip}:8080/hostName`),
   },
-  { protocol: 'udp', send: (cluster: CheckedCluster, ip: string) => sendFrom(cluster, ip, 8080) },
-];
+  {
+    protocol: 'udp',
+    needs: ['walls', 'bash'],
+    send: (cluster: CheckedCluster, ip: string) => sendFrom(cluster, ip, 8080),
+  },
+] as const;
 
 /** Upstream: test/e2e/common/network/networking.go. */
-const networkingChecks = protocols.flatMap(({ protocol, send }) => [
+const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
   {
     test: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
+    needs,
     async look(cluster: CheckedCluster) {
       const servers = await startAll(cluster, false);
       const [asked] = servers as [Pod];
@@ -41,6 +46,7 @@ const networkingChecks = protocols.flatMap(({ protocol, send }) => [
   },
   {
     test: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
+    needs,
     async look(cluster: CheckedCluster) {
       for (const { status } of await startAll(cluster, true)) {
         const answer = async () => (await send(cluster, status?.podIP ?? '')).slice(0, 3);
@@ -55,6 +61,7 @@ export const trafficChecks: readonly OfficialCheck[] = [
   ...networkingChecks,
   {
     test: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
+    needs: ['walls', 'bash'],
     async look(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));
       const nodeName = items[0].metadata.name;

@@ -1,3 +1,4 @@
+import { needingWalls } from '../../needs.ts';
 import type { OfficialArea } from '../../official-check.ts';
 import { immutableChecks } from './immutable-objects.ts';
 import { persistentVolumeChecks } from './persistent-volumes.ts';
@@ -13,13 +14,13 @@ import { subPathChecks } from './volumes/sub-paths.ts';
 export const storage: OfficialArea = {
   name: 'sig-storage',
   checks: [
-    ...readChecks,
-    ...followChecks,
+    ...needingWalls(readChecks),
+    ...needingWalls(followChecks),
     ...immutableChecks,
-    ...ownFieldChecks,
-    ...emptyDirChecks,
-    ...subPathChecks,
-    allSourcesCheck,
+    ...needingWalls(ownFieldChecks),
+    ...needingWalls(emptyDirChecks),
+    ...needingWalls(subPathChecks),
+    ...needingWalls([allSourcesCheck]),
     ...manyVolumeChecks,
     ...persistentVolumeChecks,
     ...storageObjectChecks,

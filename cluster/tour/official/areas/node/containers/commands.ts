@@ -34,6 +34,7 @@ export const commandChecks: readonly OfficialCheck[] = [
   ...replaced.map(
     ([what, own, printed]): OfficialCheck => ({
       test: `Containers should be able to override ${what}`,
+      needs: own.command ? ['walls'] : [],
       suspect: 'kubelet/compute-pod-actions',
       async look(cluster) {
         const log = await runPod(cluster, makePod('teller', { image: agnhost, ...own }));

@@ -31,20 +31,20 @@ const lastWords: readonly (readonly [
 ])[] = [
   [
     'as empty when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: script('/bin/echo -n DONE; /bin/true'), ...fallBack },
+    { command: script('/bin/echo -n DONE; true'), ...fallBack },
     'Succeeded: ',
   ],
   [
     'from file when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set',
     {
-      command: script('/bin/echo -n OK > /dev/termination-log; /bin/echo DONE; /bin/true'),
+      command: script('/bin/echo -n OK > /dev/termination-log; /bin/echo DONE; true'),
       ...fallBack,
     },
     'Succeeded: OK',
   ],
   [
     'from log output if TerminationMessagePolicy FallbackToLogsOnError is set',
-    { command: script('/bin/echo -n DONE; /bin/false'), ...fallBack },
+    { command: script('/bin/echo -n DONE; false'), ...fallBack },
     'Failed: DONE',
   ],
   [
@@ -62,6 +62,7 @@ const lastWords: readonly (readonly [
 export const endingChecks: readonly OfficialCheck[] = [
   {
     test: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
+    needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await Promise.all(policies.map(([policy, seen]) => expectRuns(cluster, policy, seen)));
@@ -70,6 +71,7 @@ export const endingChecks: readonly OfficialCheck[] = [
   ...lastWords.map(
     ([what, container, words]): OfficialCheck => ({
       test: `Container Runtime blackbox test on terminated container should report termination message ${what}`,
+      needs: container.command!.join().includes('/dev/') ? ['walls'] : [],
       suspect: 'kubelet/pod-phase-and-conditions',
       async look(cluster) {
         const { spec } = makePod(longName, container);

@@ -6,7 +6,7 @@ import { busybox, makePod, pause } from '../../../pods.ts';
 /** Upstream: test/e2e/common/node/init_container.go. */
 export const initContainerChecks: readonly OfficialCheck[] = [
   ...[
-    { restartPolicy: 'Never', own: { command: ['/bin/true'] }, phase: 'Succeeded' },
+    { restartPolicy: 'Never', own: { command: ['true'] }, phase: 'Succeeded' },
     { restartPolicy: 'Always', own: { image: pause }, phase: 'Running' },
   ].map(
     ({ restartPolicy, own, phase }): OfficialCheck => ({
@@ -58,7 +58,7 @@ function prepared(programs: readonly string[], { metadata, spec }: Pod): Pod {
   const initContainers = programs.map((program, index) => ({
     name: `init-${index}`,
     image: busybox,
-    command: [`/bin/${program}`],
+    command: [program],
   }));
   return { metadata, spec: { ...spec!, initContainers } };
 }

@@ -10,8 +10,9 @@ const liveness = { image: agnhost, args: ['liveness'] };
 const webServer = { image: agnhost, args: ['test-webserver'] };
 const healthServer = { image: agnhost, args: ['grpc-health-checking'] };
 
+/** The file lies in the working directory, because Pods without walls have the /tmp of this computer. */
 function readHealth(seconds: number): Partial<Container> {
-  const text = `echo ok > /tmp/health; sleep ${seconds}; rm -f /tmp/health; sleep 600`;
+  const text = `echo ok > health; sleep ${seconds}; rm -f health; sleep 600`;
   return { image: busybox, command: script(text) };
 }
 
@@ -19,7 +20,7 @@ function readHealth(seconds: number): Partial<Container> {
 const well: readonly (readonly [test: string, container: Partial<Container>, probe: Probe])[] = [
   ['/healthz http', webServer, { httpGet: { path: '/', port: 80 } }],
   ['GRPC', healthServer, { grpc: { port: 5000 } }],
-  ['exec "cat /tmp/health"', readHealth(600), { exec: { command: ['cat', '/tmp/health'] } }],
+  ['exec "cat /tmp/health"', readHealth(600), { exec: { command: ['cat', 'health'] } }],
   ['tcp:8080', liveness, { tcpSocket: { port: 8080 } }],
 ];
 
@@ -28,7 +29,7 @@ const ill: typeof well = [
   ['/healthz http', liveness, { httpGet: { path: '/healthz', port: 8080 } }],
   // Nobody listens on this port.
   ['GRPC', healthServer, { grpc: { port: 2333 }, initialDelaySeconds: 3 }],
-  ['exec "cat /tmp/health"', readHealth(3), { exec: { command: ['cat', '/tmp/health'] } }],
+  ['exec "cat /tmp/health"', readHealth(3), { exec: { command: ['cat', 'health'] } }],
 ];
 
 /** Upstream: test/e2e/common/node/container_probe.go. */
@@ -92,7 +93,7 @@ export const probeChecks: readonly OfficialCheck[] = [
     test: 'Probing container with readiness probe that fails should never be ready and never restart',
     suspect: 'kubelet/probe-worker',
     async look(cluster) {
-      const readinessProbe = { ...often, exec: { command: ['/bin/false'] } };
+      const readinessProbe = { ...often, exec: { command: ['false'] } };
       await cluster.create('pods', keptPod({ ...webServer, readinessProbe }));
       const url = cluster.url('pods', 'probed');
       await cluster.await(async () => (await cluster.get(url)).status.phase, 'Running');

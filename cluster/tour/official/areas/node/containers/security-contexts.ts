@@ -9,6 +9,7 @@ const ofContainer: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
 export const securityContextChecks: readonly OfficialCheck[] = [
   {
     test: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
+    needs: ['walls'],
     async look(cluster) {
       const securityContext = { runAsUser: 65534 };
       const log = await runPod(
@@ -20,6 +21,7 @@ export const securityContextChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
+    needs: ['walls'],
     async look(cluster) {
       const pod = makePod('who', { command: script('id') }, { securityContext: ofPod });
       cluster.expect(readIds(await runPod(cluster, pod)), ['1001', '2001']);
@@ -27,6 +29,7 @@ export const securityContextChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
+    needs: ['walls'],
     async look(cluster) {
       const container = { command: script('id'), securityContext: ofContainer };
       const pod = makePod('who', container, { securityContext: ofPod });
@@ -45,6 +48,7 @@ export const securityContextChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
+    needs: ['walls', 'ip'],
     async look(cluster) {
       const command = script('ip link add dummy0 type dummy || true');
       const pod = makePod('maker', { command, securityContext: { privileged: false } });
@@ -55,6 +59,7 @@ export const securityContextChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
+    needs: ['walls'],
     async look(cluster) {
       const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';
       const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 };

@@ -20,7 +20,7 @@ export const kubeletChecks: readonly OfficialCheck[] = [
     test: 'Kubelet when scheduling a busybox command that always fails in a pod should be possible to delete',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
-      await cluster.create('pods', makePod('p', { command: ['/bin/false'] }));
+      await cluster.create('pods', makePod('p', { command: ['false'] }));
       await cluster.do('DELETE', cluster.url('pods', 'p'));
       const status = async () => (await cluster.ask('GET', cluster.url('pods', 'p'))).status;
       await cluster.await(status, 404);
@@ -30,7 +30,7 @@ export const kubeletChecks: readonly OfficialCheck[] = [
     test: 'Kubelet when scheduling a busybox command that always fails in a pod should have an terminated reason',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
-      await cluster.create('pods', makePod('p', { command: ['/bin/false'] }));
+      await cluster.create('pods', makePod('p', { command: ['false'] }));
       const end = async () => {
         const { containerStatuses = [] } = (await cluster.get(cluster.url('pods', 'p'))).status;
         const { exitCode = 0, reason = '' } = containerStatuses[0]?.state.terminated ?? {};
@@ -41,6 +41,7 @@ export const kubeletChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
+    needs: ['walls'],
     async look(cluster) {
       const securityContext = { readOnlyRootFilesystem: true };
       const command = script('echo test > /file; sleep 240');
@@ -53,6 +54,7 @@ export const kubeletChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
+    needs: ['walls'],
     async look(cluster) {
       const hostAliases = [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }];
       const pod = makePod('p', { image: agnhost, args: ['etc-hosts'] }, { hostAliases });
@@ -62,6 +64,7 @@ export const kubeletChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'KubeletManagedEtcHosts should test kubelet managed /etc/hosts file',
+    needs: ['walls'],
     async look(cluster) {
       await startPod(
         cluster,

@@ -36,6 +36,7 @@ export const variableExpansionChecks: readonly OfficialCheck[] = [
   ),
   {
     test: 'Variable Expansion should allow substituting values in a volume subpath',
+    needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const pod = mountPart('$(POD_NAME)', 'test -d /whole/reader; echo $?', [
@@ -73,6 +74,7 @@ export const variableExpansionChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Variable Expansion should succeed in writing subpaths in container',
+    needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await startPod(cluster, mountOfAnnotation());

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { checkReport, checkText } from './check-wording.ts';
+
+it('tests that this computer cannot try are told apart, and are no fault of the cluster', () => {
+  const leftOut = [
+    { test: 'Sysctls', why: 'It sets a kernel parameter.', never: true },
+    { test: 'Privileged', why: 'Pods need the program ip.', notHere: true },
+  ] as const;
+  const area = { name: 'sig-node', passed: 3, all: 3, failed: [], leftOut };
+  expect(checkText(checkReport([area], [], undefined), [])).toBe(
+    `Your cluster does what 3 of 3 official conformance tests of Kubernetes ask for.
+
+  sig-node    3 of 3
+
+Not checked:
+  It sets a kernel parameter.
+    [sig-node] Sysctls
+
+This computer cannot try 1 more test. That is no fault of your cluster:
+  Pods need the program ip.
+    [sig-node] Privileged
+`,
+  );
+});
