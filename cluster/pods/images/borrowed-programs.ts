@@ -8,7 +8,6 @@ const borrowed: Readonly<Record<string, Packages>> = {
   bash: same('bash'),
   free: procps,
   git: same('git'),
-  hostname: { apt: 'hostname' },
   ifconfig: { apt: 'net-tools' },
   ip: { apt: 'iproute2', brew: 'iproute2mac' },
   jq: same('jq'),

@@ -11,6 +11,7 @@ export const clientPackages = {
   dig: bind,
   getent: { apt: 'libc-bin' },
   host: { apt: 'bind9-host', brew: 'bind' },
+  hostname: { apt: 'hostname' },
   nc: { apt: 'netcat-openbsd', brew: 'netcat' },
   nslookup: bind,
   wget: { apt: 'wget', brew: 'wget' },

@@ -22,5 +22,6 @@ export function openGateway(listDoors: () => readonly Door[]): void {
       return tell({ news: 'calls', ...door }, stream);
     });
   });
-  server.listen(gatewayFile);
+  // A Pod that cannot call others can still run.
+  server.on('error', () => {}).listen(gatewayFile);
 }

@@ -63,6 +63,7 @@ const forms: readonly (readonly [command: string, printed: string, code?: number
   ['dig nobody | grep -o "status: [A-Z]*"', 'status: NXDOMAIN\n'],
   ['host web', `${web} has address ${address}\n`],
   ['host nobody', 'Host nobody not found: 3(NXDOMAIN)\n', 1],
+  ['hostname && hostname -i', 'web-2\n127.244.1.2\n'],
   ['getent hosts nobody', '', 2],
 ];
 

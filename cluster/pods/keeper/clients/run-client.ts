@@ -12,6 +12,7 @@ const clients: Readonly<Record<ClientName, () => Promise<Client>>> = {
   dig: async () => (await import('./dig.ts')).dig,
   getent: async () => (await import('./getent.ts')).getent,
   host: async () => (await import('./host.ts')).host,
+  hostname: async () => (await import('./hostname.ts')).hostname,
   nc: async () => (await import('./netcat.ts')).netcat,
   nslookup: async () => (await import('./nslookup.ts')).nslookup,
   wget: async () => (await import('./wget.ts')).wget,

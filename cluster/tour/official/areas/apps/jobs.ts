@@ -93,7 +93,6 @@ export const jobChecks: readonly OfficialCheck[] = [
   },
   {
     test: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
-    needs: ['walls', 'hostname'],
     async look(cluster) {
       const command = script('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
       const container = { image: busybox, command };

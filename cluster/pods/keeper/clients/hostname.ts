@@ -1,0 +1,21 @@
+import type { Client } from './client.ts';
+import { Options, Unsupported } from './options.ts';
+import { lookUpHost } from './resolver.ts';
+
+const table = { short: 's', fqdn: 'f', 'ip-address': 'i', 'all-ip-addresses': 'I' };
+
+/** Prints the name or the address of the Pod. Without walls, the real one tells those of this computer. */
+export const hostname: Client = {
+  usage: 'hostname [-s | -f | -i | -I]',
+  usageCode: 1,
+  async run(words) {
+    const options = new Options(table, words);
+    if (options.operands.length > 0) throw new Error('you must be root to change the host name');
+    const name = process.env.HOSTNAME;
+    if (!name) throw new Unsupported('the name of a Pod without the variable HOSTNAME');
+    const wantsAddress = options.has('ip-address') || options.has('all-ip-addresses');
+    const [entry] = wantsAddress || options.has('fqdn') ? await lookUpHost(name) : [];
+    console.log(wantsAddress ? (entry?.address ?? '127.0.0.1') : (entry?.names[0] ?? name));
+    return 0;
+  },
+};
