@@ -1,11 +1,11 @@
 import { request } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { connect } from 'node:tls';
 import type {
   OutsideAnswer,
   OutsideCall,
 } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import { startTls } from '../pods/network/start-tls.ts';
 
 /** Connects with a Service of the cluster. */
 type DialService = (address: string, port: number) => Promise<Duplex>;
@@ -42,7 +42,7 @@ async function post(
     signal,
     // An agent, even `false`, would look for the address itself.
     ...(socket
-      ? { createConnection: () => connect({ ...trust, socket, servername: hostname }) }
+      ? { createConnection: () => startTls(socket, { ...trust, servername: hostname }) }
       : { agent: false }),
   });
   const answered = new Promise<string>((resolve, reject) => {

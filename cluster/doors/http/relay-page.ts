@@ -1,9 +1,9 @@
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { connect } from 'node:tls';
 import { ApiError } from 'course/kit';
 import type { PageConnection } from '../../kubernetes/http/pod-connection.ts';
+import { startTls } from '../../pods/network/start-tls.ts';
 import { rewriteLink, rewriteLinks } from './rewrite-links.ts';
 
 /** They are between the client and the apiserver: nobody behind it may see them. */
@@ -19,7 +19,7 @@ export async function relayPage(
   const kept = Object.entries(asked.headers).filter(([name]) => !hidden.includes(name));
   try {
     const plain = await dial(address, port);
-    const socket = secure ? connect({ socket: plain, rejectUnauthorized: false }) : plain;
+    const socket = secure ? startTls(plain, { rejectUnauthorized: false }) : plain;
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       const call = request({
         method: asked.method,

@@ -1,6 +1,6 @@
 import { type ClientRequest, request } from 'node:http';
-import { connect } from 'node:tls';
 import type { HTTPGetAction } from 'course/kit';
+import { startTls } from '../network/start-tls.ts';
 import type { Dialer } from './ask-probe.ts';
 
 /**
@@ -18,7 +18,7 @@ export async function requestPage(
   const end = AbortSignal.timeout(timeoutMs);
   try {
     const plain = await dial();
-    const socket = secure ? connect({ socket: plain, rejectUnauthorized: false }) : plain;
+    const socket = secure ? startTls(plain, { rejectUnauthorized: false }) : plain;
     const asked = request(url.replace(/^https/, 'http'), {
       createConnection: () => socket,
       signal: end,

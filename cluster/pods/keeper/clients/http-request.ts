@@ -48,9 +48,9 @@ export function basicAuthorization({ username, password }: URL, given?: string):
 /** Begins TLS on a connection if the URL wants it. */
 export async function secure(socket: Socket, url: URL, tls: ConnectionOptions): Promise<Socket> {
   if (url.protocol !== 'https:') return socket;
-  const { connect } = await import('node:tls');
+  const { startTls } = await import('../../network/start-tls.ts');
   const { host } = findEndpoint(url);
-  const secured = connect({ ...tls, socket, host, ...(!isIP(host) && { servername: host }) });
+  const secured = startTls(socket, { ...tls, host, ...(!isIP(host) && { servername: host }) });
   await once(secured, 'secureConnect');
   return secured;
 }
