@@ -76,7 +76,7 @@ const busyboxForms: typeof forms = [
   ['wget -qO- web/missing', 'wget: server returned error: HTTP/1.1 404 Not Found\n', 1],
   ['wget -qO- nobody', "wget: bad address 'nobody'\n", 1],
   ['wget -qO- -T 1 web/never', 'wget: download timed out\n', 1],
-  ['wget -qO- web:81 2>&1 | cut -c 1-28', 'wget: error getting response\n'],
+  ['wget -qO- web:81 2>/dev/null', '', 1],
   ['nc -zv -w 5 web 80', `web (${address}:80) open\n`],
   ['nc -z web 82', `nc: can't connect to remote host (${address}): Connection refused\n`, 1],
   ['printf "GET / HTTP/1.0\\r\\n\\r\\n" | nc web 80 | tail -1', 'hello\n'],
