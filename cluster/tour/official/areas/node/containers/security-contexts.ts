@@ -42,7 +42,7 @@ export const securityContextChecks: readonly OfficialCheck[] = [
       const securityContext = { readOnlyRootFilesystem: false };
       await runPod(
         cluster,
-        makePod('writer', { command: script('touch checkfile'), securityContext }),
+        makePod('writer', { command: script('echo > checkfile'), securityContext }),
       );
     },
   },

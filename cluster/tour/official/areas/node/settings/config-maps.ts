@@ -1,9 +1,9 @@
 import type { Container } from 'course/kit';
 import type { OfficialCheck } from '../../../official-check.ts';
 import { tryOperations } from '../../../operations.ts';
-import { makePod, runPod, script } from '../../../pods.ts';
+import { makePod, runPod } from '../../../pods.ts';
 
-const printAll: Partial<Container> = { command: script('env') };
+const printAll: Partial<Container> = { command: ['env'] };
 
 /** Upstream: test/e2e/common/node/configmap.go. */
 export const configMapChecks: readonly OfficialCheck[] = [

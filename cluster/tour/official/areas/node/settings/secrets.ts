@@ -1,5 +1,5 @@
 import type { OfficialCheck } from '../../../official-check.ts';
-import { makePod, runPod, script } from '../../../pods.ts';
+import { makePod, runPod } from '../../../pods.ts';
 
 const data = { 'data-1': btoa('value-1\n'), 'data-2': btoa('value-2\n') };
 
@@ -12,7 +12,7 @@ export const secretChecks: readonly OfficialCheck[] = [
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
       const valueFrom = { secretKeyRef: { name: 'words', key: 'data-1' } };
       const env = [{ name: 'SECRET_DATA', valueFrom }];
-      const log = await runPod(cluster, makePod('reader', { command: script('env'), env }));
+      const log = await runPod(cluster, makePod('reader', { command: ['env'], env }));
       cluster.expect(log.includes('SECRET_DATA=value-1\n'), true);
     },
   },
@@ -23,7 +23,7 @@ export const secretChecks: readonly OfficialCheck[] = [
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
       const secretRef = { name: 'words' };
       const envFrom = [{ secretRef }, { prefix: 'p-', secretRef }];
-      const log = await runPod(cluster, makePod('reader', { command: script('env'), envFrom }));
+      const log = await runPod(cluster, makePod('reader', { command: ['env'], envFrom }));
       const lines = log.split('\n');
       for (const name of ['data-1', 'p-data-1'])
         cluster.expect(lines.includes(`${name}=value-1`), true);
