@@ -51,5 +51,6 @@ it("with Yarn's Plug'n'Play the course grades, from its workspace too, and a cla
 
   mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
   copyFileSync(answer, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
-  expect(yarn('course', 'class', 'grade', 'class', '--out', 'results')).toContain('passed 1,');
+  const classGrade = ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'];
+  expect(yarn('course', ...classGrade)).toContain('passed 1,');
 });

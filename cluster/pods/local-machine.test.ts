@@ -6,6 +6,7 @@ import { afterEach, expect, it } from 'vitest';
 import { LogFolder } from './log/log-folder.ts';
 import { inBothWorlds } from './testing/both-worlds.ts';
 import { TestMachine } from './testing/test-machine.ts';
+import { findWalls } from './walls/find-walls.ts';
 
 let computer: TestMachine;
 afterEach(() => computer.close());
@@ -76,7 +77,10 @@ inBothWorlds((walls) => {
   });
 });
 
-it.each([
+const hasPgrep = spawnSync('pgrep', ['-V']).error === undefined;
+if (!hasPgrep) console.warn('SKIPPED: shells that loop, because pgrep is not installed');
+
+it.runIf(hasPgrep).each([
   ['runs', 'SIGCONT'],
   ['gets no time', 'SIGSTOP'],
 ])('without walls, nothing is left of shells that loop, if their keeper %s', async (_, signal) => {
@@ -114,13 +118,16 @@ it('a container whose log cannot be written does not start, and others do', asyn
   rmSync(folder, { recursive: true });
 });
 
-it('a Pod whose sandbox could not start gets another one with its next container', async () => {
-  const disk = join(mkdtempSync(join(tmpdir(), 'disk-')), 'disk');
-  writeFileSync(disk, 'in the way');
-  computer = new TestMachine({ disk });
-  const uid = computer.run({ image: 'pause' }, {}, { disk: true });
-  expect(await computer.hear('ended')).toMatchObject({ exitCode: 128, reason: 'StartError' });
-  rmSync(disk);
-  computer.start(uid, { image: 'pause' }, { restartCount: 1 });
-  await computer.hear('started', `${uid}-1`);
-});
+it.runIf(findWalls().found)(
+  'a Pod whose sandbox could not start gets another one with its next container',
+  async () => {
+    const disk = join(mkdtempSync(join(tmpdir(), 'disk-')), 'disk');
+    writeFileSync(disk, 'in the way');
+    computer = new TestMachine({ disk });
+    const uid = computer.run({ image: 'pause' }, {}, { disk: true });
+    expect(await computer.hear('ended')).toMatchObject({ exitCode: 128, reason: 'StartError' });
+    rmSync(disk);
+    computer.start(uid, { image: 'pause' }, { restartCount: 1 });
+    await computer.hear('started', `${uid}-1`);
+  },
+);

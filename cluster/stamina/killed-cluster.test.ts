@@ -21,7 +21,7 @@ afterAll(async () => {
 
 const isOf = {
   daemon: /cluster-program/,
-  core: /node.*box\.cjs/,
+  core: /node.*(box\.cjs|fd\/4)/,
   pod: /^\S*node .* (keep|web) /,
 };
 
