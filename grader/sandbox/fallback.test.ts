@@ -32,6 +32,8 @@ function machineWith(names: string[], bwrap?: string): void {
     writeFileSync(join(bin, 'bwrap'), `#!/bin/sh\n${bwrap}\n`);
     chmodSync(join(bin, 'bwrap'), 0o755);
   }
+  // The box's user has to find them.
+  for (const each of [folder, bin]) chmodSync(each, 0o755);
   process.env.PATH = bin;
 }
 
@@ -113,8 +115,6 @@ it.runIf((await report()).strength === 'bubblewrap')(
     const refuse =
       'case "$*" in *--disable-userns*) echo "bwrap: Unknown option" >&2; exit 1;; esac';
     machineWith(standard, `${refuse}\nexec ${bwrap} "$@"`);
-    // The box's user has to find it.
-    for (const each of [folder, process.env.PATH!]) chmodSync(each, 0o755);
     expect(await gradeReference('required')).toMatchObject({
       status: 'passed',
       sandbox: 'bubblewrap',

@@ -65,8 +65,8 @@ export function listParts({ row, parts }: Feedback): readonly FeedbackPart[] {
 }
 
 /** Sentences about one exercise that stand beside its record. */
-export function partNotes(row: GradebookRow, { cell, exercise }: FeedbackPart): string[] {
-  const notes: string[] = [];
+export function partNotes(row: GradebookRow, { cell, exercise, record }: FeedbackPart): string[] {
+  const notes = record?.problem?.kind === 'old-node' ? [record.problem.message] : [];
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
   if (cell.status === 'not-gradable') notes.push(words.notGradable);
   if (cell.status === 'waiting') notes.push(words.waiting);
