@@ -3,7 +3,7 @@ import { installCommand } from '../../pods/images/install-command.ts';
 import type { OfficialArea, OfficialCheck } from './official-check.ts';
 
 /** Programs that checks run in containers, and that not every computer has, with their packages on Debian. */
-const packages = { bash: 'bash', ip: 'iproute2' };
+const packages = { bash: 'bash', ip: 'iproute2', script: 'bsdutils' };
 
 /** What a check needs of the computer. `walls`: each Pod has its own files, users and network. */
 export type Need = 'walls' | keyof typeof packages;

@@ -15,10 +15,12 @@ const debuggerContainer: EphemeralContainer = {
 export const ephemeralContainerChecks: readonly OfficialCheck[] = [
   {
     test: 'Ephemeral Containers will start an ephemeral container in an existing pod',
+    needs: ['script'],
     look: joinPod,
   },
   {
     test: 'Ephemeral Containers should update the ephemeral containers in an existing pod',
+    needs: ['script'],
     async look(cluster) {
       await joinPod(cluster);
       const url = `${cluster.url('pods', 'target')}/ephemeralcontainers`;
