@@ -1,8 +1,8 @@
 // Builds dist/: the command with its lazily loaded parts, the suite thread, the box's program, the answer keys, the kit's types.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
-import { findClusterParts } from './.ci/find-cluster-parts.mjs';
-import { writeLicenses } from './.ci/licenses.mjs';
+import { findClusterParts } from './scripts/find-cluster-parts.mjs';
+import { writeLicenses } from './scripts/licenses.mjs';
 
 /** Yoga would ask fetch for its own bytes: that loads Node's HTTP client, 20 ms before the first picture. Without it, it decodes them. */
 const yogaWithoutFetch = {
@@ -52,9 +52,7 @@ const realmProgram = {
         globalName: 'realm',
         write: false,
       });
-      const program = speedUpSpreads(outputFiles[0].text)
-        .replace(/^"use strict";/, '')
-        .trim();
+      const program = outputFiles[0].text.replace(/^"use strict";/, '').trim();
       const text = `(()=>{"use strict";${program}return realm.serve})()`;
       return { contents: `export const realmProgram = ${JSON.stringify(text)};` };
     });
@@ -72,7 +70,7 @@ const shared = {
   minifyWhitespace: true,
   alias: {
     'course/kit': './exercises/kit/index.ts',
-    '@grpc/proto-loader': './cluster/doors/etcd/no-proto-loader.ts',
+    '@grpc/proto-loader': './cluster/servers/etcd/no-proto-loader.ts',
     '@vitest/utils/diff': './grader/engine/thread/expect/no-diff.ts',
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     'react-devtools-core': './bin/tui/no-devtools.ts',
@@ -91,8 +89,8 @@ const programs = await build({
     'play-thread': 'grader/simulation/play-thread.ts',
     'cluster-program': 'cluster/daemon/main.ts',
     'lane-process': 'grader/classroom/grading/lane-process.ts',
-    'build-content': '.ci/build-content.ts',
-    'keep-suites-compiled': '.ci/keep-suites-compiled.ts',
+    'build-content': 'scripts/build-content.ts',
+    'keep-suites-compiled': 'scripts/keep-suites-compiled.ts',
   },
   format: 'esm',
   splitting: true,
@@ -101,7 +99,6 @@ const programs = await build({
   external: [
     'esbuild',
     'libsql',
-    'js-tokens',
     '@dodona/dolos-lib',
     'typescript',
     '@stryker-mutator/instrumenter',
@@ -110,7 +107,7 @@ const programs = await build({
   plugins: [yogaWithoutFetch, inkWithoutDev],
 });
 addRequire(Object.keys(programs.metafile.outputs));
-const { buildContent, speedUpSpreads } = await import('./dist/build-content.js');
+const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
     ...shared,
@@ -130,7 +127,7 @@ const bundles = await Promise.all([
   }),
   build({
     ...shared,
-    entryPoints: { pod: 'cluster/pods/keeper/main.ts' },
+    entryPoints: { pod: 'cluster/runtime/shim/main.ts' },
     format: 'cjs',
     outdir: 'dist',
     outExtension: { '.js': '.cjs' },

@@ -15,7 +15,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { readCatalog } from '../exercises/catalog.ts';
-import { isTodaysTurn } from '../exercises/testing/todays-part.ts';
 import { builtFile } from '../grader/bundle/built-file.ts';
 import { courseRoot } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
@@ -363,7 +362,7 @@ describe('bad input', () => {
   });
 
   // Each has as much time as the slowest right answer.
-  it.runIf(isTodaysTurn(0, 2))('an endless loop runs out of time and is no hang', async () => {
+  it('an endless loop runs out of time and is no hang', async () => {
     begin();
     const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
     const given = "if (key === '') throw new EtcdError('EmptyKey');";
@@ -372,14 +371,11 @@ describe('bad input', () => {
     await expectFailure(1, /did not finish in time/, 'grade', store.id);
   });
 
-  it.runIf(isTodaysTurn(1, 2))(
-    'an endless loop while loading runs out of time as well',
-    async () => {
-      begin();
-      write('for (;;) {}\n');
-      await expectFailure(1, /does not finish loading/, 'grade', store.id);
-    },
-  );
+  it('an endless loop while loading runs out of time as well', async () => {
+    begin();
+    write('for (;;) {}\n');
+    await expectFailure(1, /does not finish loading/, 'grade', store.id);
+  });
 
   it('a terminal that cannot be written to or a folder that is a file is named', async () => {
     writeFileSync(join(folder, 'taken'), '');

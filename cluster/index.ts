@@ -4,16 +4,17 @@ import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
 import type { LineReader, LineWish } from './addons/log-collector/line-reader.ts';
+import type { AreaReport, CheckRequest } from './conformance/check-cluster.ts';
+import type { FreshCluster } from './conformance/fresh-cluster.ts';
+import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
-import type { LiveCluster } from './doors/control/cluster-view.ts';
-import type { Check } from './tour/check.ts';
-import type { AreaReport, CheckRequest } from './tour/official/check-cluster.ts';
-import type { FreshCluster } from './tour/official/fresh-cluster.ts';
-import type { TourReport, TourRequest } from './tour/tour-parts.ts';
+import type { Check } from './diagnosis/check.ts';
+import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
+export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
 export type {
   ClusterView,
   ComponentView,
@@ -22,7 +23,7 @@ export type {
   MemberView,
   NodeView,
   ObjectView,
-} from './doors/control/cluster-view.ts';
+} from './daemon/control/cluster-view.ts';
 export type { Goal } from './goals/playing/goal.ts';
 export { GoalCluster, type GoalConnection } from './goals/playing/goal-cluster.ts';
 export { loadRules } from './goals/playing/load-rules.ts';
@@ -31,15 +32,14 @@ export { setUpGoal } from './goals/playing/set-up-goal.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { storyId, storyOf } from './story/story-home.ts';
-export { keepScore, type OfficialScore, readScore } from './tour/official/last-score.ts';
 export type {
   AreaReport,
+  DiagnosisReport,
   Installed,
   LiveCluster,
   ObjectOutcome,
   PodReport,
   RunningCluster,
-  TourReport,
 };
 
 /** The cluster of a workspace; undefined when it does not run. Throws MachineFault when no command reaches it. */
@@ -59,7 +59,7 @@ export async function deleteCluster(workspace: string): Promise<void> {
 
 /** The same, followed by a screen. */
 export async function connectCluster(workspace: string): Promise<LiveCluster | undefined> {
-  return (await import('./doors/control/connect-cluster.ts')).connectCluster(workspace);
+  return (await import('./daemon/control/connect-cluster.ts')).connectCluster(workspace);
 }
 
 /** Starts the cluster of a workspace in the background, unless it runs. Resolves when it answers. */
@@ -95,13 +95,15 @@ export async function uninstallRelease(
 }
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */
-export async function tourParts(request: TourRequest): Promise<TourReport | undefined> {
-  return (await import('./tour/tour-parts.ts')).tourParts(request);
+export async function diagnoseParts(
+  request: DiagnosisRequest,
+): Promise<DiagnosisReport | undefined> {
+  return (await import('./diagnosis/diagnose-parts.ts')).diagnoseParts(request);
 }
 
 /** What a tour looks at: each check, and the part that is to blame most of the time if it fails. */
-export async function listTourChecks(): Promise<readonly Pick<Check, 'name' | 'suspect'>[]> {
-  return (await import('./tour/tour.ts')).tour;
+export async function listDiagnosisChecks(): Promise<readonly Pick<Check, 'name' | 'suspect'>[]> {
+  return (await import('./diagnosis/diagnosis.ts')).tour;
 }
 
 /** Starts a new cluster beside a workspace's own, with its files of these exercises. */
@@ -109,15 +111,15 @@ export async function startFreshCluster(
   workspace: string,
   own: readonly string[],
 ): Promise<FreshCluster> {
-  return (await import('./tour/official/fresh-cluster.ts')).startFreshCluster(workspace, own);
+  return (await import('./conformance/fresh-cluster.ts')).startFreshCluster(workspace, own);
 }
 
 /** Tries what the official conformance tests of Kubernetes ask for on the running cluster of a workspace. */
 export async function checkCluster(request: CheckRequest): Promise<AreaReport[]> {
-  return (await import('./tour/official/check-cluster.ts')).checkCluster(request);
+  return (await import('./conformance/check-cluster.ts')).checkCluster(request);
 }
 
 /** The areas of the official tests: `sig-node`. */
-export async function listOfficialAreas(): Promise<readonly string[]> {
-  return (await import('./tour/official/official-areas.ts')).officialAreas.map(({ name }) => name);
+export async function listConformanceAreas(): Promise<readonly string[]> {
+  return (await import('./conformance/areas.ts')).conformanceAreas.map(({ name }) => name);
 }

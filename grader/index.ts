@@ -13,7 +13,7 @@ import type { StoreOptions } from './classroom/store/open-store.ts';
 import type { ClassDatabase } from './classroom/store/postgres/class-database.ts';
 import type { ConnectionSettings } from './classroom/store/postgres/connection.ts';
 import type { WorkDone, WorkOptions } from './classroom/workers/work-on-classes.ts';
-import type { DebugDoor } from './debugging/debug-door.ts';
+import type { DebugPort } from './debugging/debug-port.ts';
 import type { DebugRequest } from './debugging/debug-test.ts';
 import type { Grader } from './engine/grader.ts';
 import type { Graded } from './report/graded.ts';
@@ -36,7 +36,7 @@ export type { ClassStatus } from './classroom/store/postgres/class-status.ts';
 export { decodeFile } from './classroom/tables/encoding.ts';
 export { courseRoot } from './course-root.ts';
 export { courseVersion } from './course-version.ts';
-export type { DebugDoor } from './debugging/debug-door.ts';
+export type { DebugPort } from './debugging/debug-port.ts';
 export { wasCancelled } from './engine/was-cancelled.ts';
 export { kitTypes } from './kit-types.ts';
 export { MachineFault } from './machine-fault.ts';
@@ -148,8 +148,8 @@ export async function mutateExercise(
 }
 
 /** Opens a port of this computer, 0 for any, at which debuggers connect. Rejects with node's error where it is taken. */
-export async function openDebugDoor(port: number, title: string): Promise<DebugDoor> {
-  return (await import('./debugging/debug-door.ts')).DebugDoor.open(port, title);
+export async function openDebugPort(port: number, title: string): Promise<DebugPort> {
+  return (await import('./debugging/debug-port.ts')).DebugPort.open(port, title);
 }
 
 /** Runs a test again for a debugger; see DebugRequest. */

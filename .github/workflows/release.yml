@@ -1,4 +1,4 @@
-# Publishes the package when a version is tagged: `npm version minor && git push --follow-tags`. See .github/RELEASING.md.
+# Publishes the package when a version is tagged: `npm version minor && git push --follow-tags`. See docs/releasing.md.
 name: release
 on:
   push:

@@ -50,6 +50,6 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get install -y tmux
       - run: npm ci
-      - run: npx vitest run .ci/journey
+      - run: npx vitest run test/e2e/journey
         env:
           JOURNEY: here

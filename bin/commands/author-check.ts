@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
-import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
 import {
   checkExercise,
   courseRoot,
@@ -27,8 +26,7 @@ import { needsClone } from './needs-clone.ts';
 
 interface AuthorCheckOptions {
   readonly record?: boolean;
-  /** The mutants of a quarter of the exercises, another quarter on the next day. */
-  readonly daily?: boolean;
+  readonly mutants?: boolean;
 }
 
 /** In the place of an exercise: checks the lessons, and no exercise that is not named. */
@@ -37,13 +35,12 @@ const lessonsAlone = 'lessons';
 /** Proves lessons and exercises; prints a line for each and every finding with its fix. */
 export async function authorCheck(
   ids: readonly string[],
-  { record = false, daily = false }: AuthorCheckOptions,
+  { record = false, mutants = true }: AuthorCheckOptions,
 ): Promise<ExitCode> {
   needsClone();
   const catalog = readCatalog(courseRoot);
   const exercises = ids.filter((id) => id !== lessonsAlone);
   const chosen = ids.length > 0 ? exercises.map((id) => findExercise(catalog, id)) : catalog;
-  const due = daily ? takeTodaysPart(chosen, 4) : chosen;
   let wrong = 0;
   const tell = (name: string, findings: readonly Finding[]) => {
     wrong += findings.length;
@@ -59,7 +56,7 @@ export async function authorCheck(
   const idle: Grader[] = [];
   const checks = inLanes(chosen, availableParallelism(), async (exercise) => {
     const grader = idle.pop() ?? (await openGrader());
-    const options = { record, mutants: due.includes(exercise), grader };
+    const options = { record, mutants, grader };
     return checkExercise(exercise, options).finally(() => idle.push(grader));
   });
   for (const [index, findings] of checks.entries()) tell(chosen[index]!.id, await findings);

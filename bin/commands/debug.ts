@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import type { Exercise } from '../../exercises/catalog.ts';
 import {
-  type DebugDoor,
+  type DebugPort,
   debugTest,
-  openDebugDoor,
+  openDebugPort,
   openGrader,
   type ResultRecord,
   type TestResult,
@@ -34,7 +34,7 @@ interface DebugOptions {
 export async function debug(id: string | undefined, options: DebugOptions): Promise<ExitCode> {
   const session = await openSession(options.workspace);
   const exercise = id ? findExercise(session.catalog, id) : findCurrentExercise(session);
-  const door = await openDebugDoor(options.port, `My ${exercise.file}`).catch(
+  const door = await openDebugPort(options.port, `My ${exercise.file}`).catch(
     orPortTaken(options.port),
   );
   try {
@@ -81,7 +81,7 @@ interface SecondRun {
   readonly exercise: Exercise;
   readonly record: ResultRecord;
   readonly test: TestResult;
-  readonly door: DebugDoor;
+  readonly door: DebugPort;
 }
 
 async function runAgain({ session, exercise, record, test, door }: SecondRun): Promise<void> {

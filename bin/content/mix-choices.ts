@@ -1,4 +1,4 @@
-import { seededRandom } from '../../exercises/kit/random.ts';
+import { seededRandom } from 'course/kit';
 
 /**
  * The choices of a question in an order that its id decides, the same in every language: whoever writes a quiz puts the right

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { EndWith } from '../exit-code.ts';
 
 /** `course author`: for those who write lessons and exercises. */
@@ -20,7 +20,8 @@ export function addAuthorCommands(program: Command, endWith: EndWith): void {
     .description(
       'prove lessons and exercises: stub fails, reference passes, mutants are killed, nothing is missing or stray',
     )
-    .option('--daily', 'the mutants of a quarter of the exercises, another quarter tomorrow')
+    .option('--no-mutants', 'leave out the mutants, which take most of the time')
+    .addOption(new Option('--daily', 'has no effect').hideHelp())
     .option(
       '--record',
       'write feedback.txt, what learners see of each mutant, instead of comparing it; read what has changed before you commit',

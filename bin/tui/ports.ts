@@ -2,11 +2,11 @@ import type {
   Happening as ClusterHappening,
   ClusterView,
   ComponentView,
+  ConformanceScore,
   LiveCluster,
   MemberView,
   NodeView,
   ObjectView,
-  OfficialScore,
 } from '../../cluster/index.ts';
 import type {
   Difference,
@@ -30,6 +30,7 @@ export type {
   ClusterHappening,
   ClusterView,
   ComponentView,
+  ConformanceScore,
   Difference,
   ExerciseItem,
   FilePlace,
@@ -40,7 +41,6 @@ export type {
   MemberView,
   NodeView,
   ObjectView,
-  OfficialScore,
   Outline,
   OutlineItem,
   Place,
@@ -152,7 +152,7 @@ export interface ClusterPort {
   /** Starts one in the background. Rejects with what is to be said to the learner. */
   start(): Promise<void>;
   /** How many official tests it did right last; undefined when nobody has checked. */
-  score(): OfficialScore | undefined;
+  score(): ConformanceScore | undefined;
 }
 
 /** What somebody does to the cluster's machines. */

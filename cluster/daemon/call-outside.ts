@@ -5,7 +5,7 @@ import type {
   OutsideAnswer,
   OutsideCall,
 } from '../kubernetes/apiserver/admission/outside-calls.ts';
-import { startTls } from '../pods/network/start-tls.ts';
+import { startTls } from '../runtime/network/start-tls.ts';
 
 /** Connects with a Service of the cluster. */
 type DialService = (address: string, port: number) => Promise<Duplex>;

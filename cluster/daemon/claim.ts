@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { MachineFault } from '../../grader/machine-fault.ts';
+import { MachineFault } from '../../grader/index.ts';
 import { readClaim, writeClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { findHolder } from './holder.ts';

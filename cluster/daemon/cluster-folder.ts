@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { MachineFault } from '../../grader/machine-fault.ts';
-import { type Certificates, makeCertificates } from '../doors/certificates/certificates.ts';
+import { MachineFault } from '../../grader/index.ts';
+import { type Certificates, makeCertificates } from '../servers/certificates/certificates.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { DiskPlace } from './disk-place.ts';
 

@@ -1,21 +1,21 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { Curlrc } from '../doors/services/curlrc.ts';
-import type { Reachable, Target } from '../doors/services/outside-door.ts';
-import { OutsideDoors } from '../doors/services/outside-doors.ts';
-import { isOwnCaller } from '../doors/services/own-caller.ts';
 import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { Output } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
-import type { Door } from '../pods/keeper/messages.ts';
-import { openMachine } from '../pods/local-machine.ts';
-import type { LogFolder } from '../pods/log/log-folder.ts';
-import type { Machine } from '../pods/machine.ts';
-import { findHostPort } from '../pods/network/host-ports.ts';
-import type { NameServer } from '../pods/network/name-server.ts';
-import { NoPodError } from '../pods/network/no-pod-error.ts';
-import { PodNetwork, type ServicePlace } from '../pods/network/pod-network.ts';
+import { openMachine } from '../runtime/local-machine.ts';
+import type { LogFolder } from '../runtime/log/log-folder.ts';
+import type { Machine } from '../runtime/machine.ts';
+import { findHostPort } from '../runtime/network/host-ports.ts';
+import type { NameServer } from '../runtime/network/name-server.ts';
+import { NoPodError } from '../runtime/network/no-pod-error.ts';
+import { PodNetwork, type ServicePlace } from '../runtime/network/pod-network.ts';
+import type { PeerPort } from '../runtime/shim/messages.ts';
+import { Curlrc } from '../servers/services/curlrc.ts';
+import { isOwnCaller } from '../servers/services/own-caller.ts';
+import type { Reachable, Target } from '../servers/services/service-listener.ts';
+import { ServiceListeners } from '../servers/services/service-listeners.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 import { clusterNow } from '../supervisor/steady-clock.ts';
 
@@ -43,7 +43,7 @@ export class ClusterMachines {
   /** By node. */
   readonly logs = new Map<string, LogFolder>();
   readonly #network: PodNetwork;
-  readonly #doors: OutsideDoors;
+  readonly #doors: ServiceListeners;
   readonly #curlrc: Curlrc;
   #isClosed = false;
   #services: readonly ServicePlace[] = [];
@@ -60,7 +60,7 @@ export class ClusterMachines {
       nodes: places,
       routeDatagrams: (uid, door) => this.#route(door, uid),
     });
-    this.#doors = new OutsideDoors((...call) => this.#dialFromOutside(...call));
+    this.#doors = new ServiceListeners((...call) => this.#dialFromOutside(...call));
     this.#network.onChange = () => void this.#showDoors();
     for (const [index, node] of nodes.entries()) {
       const own = logs(node);
@@ -97,7 +97,7 @@ export class ClusterMachines {
   }
 
   /** Asks kube-proxy's rules for the Pod behind a Service's address. Rejects with NoPodError if there is none. */
-  async #route(door: Door, fromPodUid?: string): Promise<Door> {
+  async #route(door: PeerPort, fromPodUid?: string): Promise<PeerPort> {
     const source = this.#findAddress(fromPodUid);
     const answer = await this.#core().ask({ dial: { ...door, ...(source && { source }) } });
     const end = 'dial' in answer ? answer.dial : 'dropped';

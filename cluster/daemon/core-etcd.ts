@@ -1,7 +1,7 @@
 import type { WatchResponse } from 'course/kit';
-import type { EtcdCalls } from '../doors/etcd/etcd-calls.ts';
 import type { EtcdAnswer } from '../kubernetes/live/etcd-call.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { EtcdCalls } from '../servers/etcd/etcd-calls.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** The etcd of a living cluster, for its door. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { arch, platform, release, type } from 'node:os';
 import type { MachineDescription } from '../kubernetes/components/kubelet/node-description.ts';
-import { images } from '../pods/images/images.ts';
+import { images } from '../runtime/images/images.ts';
 
 /** Names that Go has for what node calls otherwise. */
 const goNames: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386' };

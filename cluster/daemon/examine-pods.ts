@@ -1,11 +1,11 @@
-import { tryPod } from '../pods/try-pod.ts';
-import { findWalls, type Walls } from '../pods/walls/find-walls.ts';
+import { findIsolation, type Isolation } from '../runtime/isolation/find-isolation.ts';
+import { tryPod } from '../runtime/try-pod.ts';
 import { makeRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
 /** How Pods fare on this computer. */
 export interface PodReport {
-  readonly walls: Walls;
+  readonly walls: Isolation;
   /** Why a Pod did not start or answer, in one line. */
   readonly failure: string | undefined;
 }
@@ -13,7 +13,7 @@ export interface PodReport {
 /** Starts a Pod where a cluster would start it, and removes it again. */
 export async function examinePods(): Promise<PodReport> {
   const failure = await tryInRunFolder().catch((error: Error) => error.message);
-  return { walls: findWalls(), failure: failure?.replace(/\s+/g, ' ').slice(0, 300) };
+  return { walls: findIsolation(), failure: failure?.replace(/\s+/g, ' ').slice(0, 300) };
 }
 
 async function tryInRunFolder(): Promise<string | undefined> {

@@ -1,4 +1,4 @@
-import { MachineFault } from '../../grader/machine-fault.ts';
+import { MachineFault } from '../../grader/index.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { findHolder } from './holder.ts';
 import { type RunningRecord, readRecord } from './running-record.ts';

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PersistentVolume, Stored } from 'course/kit';
-import type { AdminClient } from './admin-client.ts';
+import type { AdminClient } from '../supervisor/admin-client.ts';
 
 /** Deletes what was in persistent volumes that are deleted, if they say so. In a real cluster, their provisioner does it. */
 export async function forgetVolumes(

@@ -1,6 +1,6 @@
-import { askControl } from '../doors/control/control-client.ts';
 import { type ClaimNote, forgetClaim, isHere, parseClaim, readClaim } from './claim-note.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
+import { askControl } from './control/control-client.ts';
 import { isAlive } from './is-alive.ts';
 import { sayThroughFolder } from './knock.ts';
 import { findOldHolder } from './old-holder.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { renewCertificates } from '../doors/certificates/certificates.ts';
+import { renewCertificates } from '../servers/certificates/certificates.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
 import { keepKubeconfig } from './keep-kubeconfig.ts';
 

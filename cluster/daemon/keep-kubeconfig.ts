@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, renameSync } from 'node:fs';
-import { writeKubeconfig } from '../doors/certificates/kubeconfig.ts';
+import { writeKubeconfig } from '../servers/certificates/kubeconfig.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 
@@ -14,7 +14,7 @@ export async function keepKubeconfig(
   if (kept === undefined) return replaceFile(path, fresh);
   if (kept === fresh) return;
   // Few starts need a reader of YAML.
-  const { mergeKubeconfig } = await import('../doors/certificates/merge-kubeconfig.ts');
+  const { mergeKubeconfig } = await import('../servers/certificates/merge-kubeconfig.ts');
   const merged = mergeKubeconfig(kept, fresh);
   if (merged === undefined) renameSync(path, `${path}.damaged`);
   replaceFile(path, merged ?? fresh);

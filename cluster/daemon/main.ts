@@ -1,14 +1,12 @@
 // The program of a cluster that runs in the background. Its parent sends an order and hears how it went; then it lives alone. What
 // ends it against its will starts it again, with exit codes other than 0.
 import { rmSync } from 'node:fs';
-import { loadEsbuild } from '../../grader/bundle/esbuild.ts';
-import { courseVersion } from '../../grader/course-version.ts';
-import { DebugDoor } from '../../grader/debugging/debug-door.ts';
-import { MachineFault } from '../../grader/machine-fault.ts';
-import { ControlServer } from '../doors/control/control-server.ts';
-import { findWalls } from '../pods/walls/find-walls.ts';
+import { DebugPort, loadEsbuild } from '../../grader/hosting.ts';
+import { courseVersion, MachineFault } from '../../grader/index.ts';
+import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { type Claim, claimCluster } from './claim.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { ControlServer } from './control/control-server.ts';
 import { keepKubeconfig } from './keep-kubeconfig.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 import { proveLoopback } from './prove-loopback.ts';
@@ -49,7 +47,7 @@ async function startClaimed(
   const settings = folder.readSettings()!;
   const door = debugPort === undefined ? undefined : await openDoor(debugPort);
   const cluster = await openCluster({ folder, settings, root, own, runFolder, door });
-  const walls = findWalls();
+  const walls = findIsolation();
   const record = {
     pid: process.pid,
     course: courseVersion,
@@ -67,8 +65,8 @@ async function startClaimed(
   return { running: record, remarks: cluster.remarks };
 }
 
-async function openDoor(port: number): Promise<DebugDoor> {
-  return DebugDoor.open(port, 'My cluster').catch((error: NodeJS.ErrnoException) => {
+async function openDoor(port: number): Promise<DebugPort> {
+  return DebugPort.open(port, 'My cluster').catch((error: NodeJS.ErrnoException) => {
     throw new MachineFault(
       `Port ${port}, at which debuggers would connect, cannot be used (${error.code})`,
       `End the program that has it, or choose another port: npx course cluster up --debug ${port + 10}`,

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { askControl } from '../doors/control/control-client.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
+import { askControl } from './control/control-client.ts';
 import type { Holder } from './holder.ts';
 import { isAlive } from './is-alive.ts';
 import { controlSocket, isHeard, readRecord, removeRunFolder } from './running-record.ts';

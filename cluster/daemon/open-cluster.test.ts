@@ -3,10 +3,10 @@ import { request as askHttps } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { isTodaysTurn } from '../../exercises/testing/todays-part.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { viewCluster } from '../doors/control/view-cluster.ts';
+import { nightly } from '../../test/support/nightly.ts';
 import { ClusterFolder, type ClusterSettings } from './cluster-folder.ts';
+import { viewCluster } from './control/view-cluster.ts';
 import { type OpenCluster, openCluster } from './open-cluster.ts';
 
 const part = 'controllers/replicaset';
@@ -91,27 +91,24 @@ it('a file that is saved and passes plays its part; its mistakes are told with t
   await expect.poll(fault, patience).toBe(`TypeError: how odd in ${part}.ts, line ${line}`);
 });
 
-// Who looks for the guilty one of an endless loop lets it run for some time, so these two take turns.
-it.runIf(isTodaysTurn(0, 2))(
-  'a file that stops the whole cluster is left out, and everybody else goes on',
-  async () => {
-    const text = readFileSync(join(keys, 'reference.ts'), 'utf8');
-    writeFileSync(
-      mine(),
-      text.replace(
-        /\n {2}sync\((\w+): string[^{]*\{/,
-        (head, key) => `${head}\n    if (${key}.includes('endless')) for (;;) {}`,
-      ),
-    );
-    await open([part]);
-    await deploy('endless', 1);
-    await expect.poll(() => countRunning('endless'), patience).toBe(1);
-    expect([...cluster.core.leftOut]).toEqual([part]);
-  },
-);
+it('a file that stops the whole cluster is left out, and everybody else goes on', async () => {
+  const text = readFileSync(join(keys, 'reference.ts'), 'utf8');
+  writeFileSync(
+    mine(),
+    text.replace(
+      /\n {2}sync\((\w+): string[^{]*\{/,
+      (head, key) => `${head}\n    if (${key}.includes('endless')) for (;;) {}`,
+    ),
+  );
+  await open([part]);
+  await deploy('endless', 1);
+  await expect.poll(() => countRunning('endless'), patience).toBe(1);
+  expect([...cluster.core.leftOut]).toEqual([part]);
+});
 
-it.runIf(isTodaysTurn(1, 2))(
+it(
   'a watch that never comes to an end is the fault of the hub, and not of who had a turn then',
+  nightly,
   async () => {
     const hub = 'etcd/watch';
     const text = readFileSync(join(courseRoot, 'grader/answer-keys', hub, 'reference.ts'), 'utf8');

@@ -3,21 +3,20 @@ import { existsSync } from 'node:fs';
 import type { PrivateJwk } from 'course/kit';
 import { partNames } from '#cluster';
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot } from '../../grader/course-root.ts';
-import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
+import type { DebugPort } from '../../grader/hosting.ts';
+import { courseRoot } from '../../grader/index.ts';
 import { addons } from '../addons/addons.ts';
 import { askComponent, type OpenAddons, openAddons } from '../addons/open-addons.ts';
-import type { Certificates } from '../doors/certificates/certificates.ts';
-import { keepEtcdCertificates } from '../doors/certificates/etcd-files.ts';
-import { followEvents } from '../doors/control/follow-events.ts';
-import { Happenings } from '../doors/control/happenings.ts';
-import { type EtcdDoor, openEtcdDoor } from '../doors/etcd/etcd-door.ts';
-import { openWebDoor, type WebDoor } from '../doors/http/web-door.ts';
-import { followServices } from '../doors/services/follow-services.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
-import { LogFolder } from '../pods/log/log-folder.ts';
-import { findWalls } from '../pods/walls/find-walls.ts';
+import { findIsolation } from '../runtime/isolation/find-isolation.ts';
+import { LogFolder } from '../runtime/log/log-folder.ts';
+import type { Certificates } from '../servers/certificates/certificates.ts';
+import { keepEtcdCertificates } from '../servers/certificates/etcd-files.ts';
+import { type EtcdServer, openEtcdServer } from '../servers/etcd/etcd-server.ts';
+import { type HttpsServer, openHttpsServer } from '../servers/http/https-server.ts';
+import { followServices } from '../servers/services/follow-services.ts';
+import { AdminClient } from '../supervisor/admin-client.ts';
 import { castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { LivingCore } from '../supervisor/living-core.ts';
@@ -28,11 +27,12 @@ import { findLastWrite } from '../supervisor/store/generations.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { AdminClient } from './admin-client.ts';
 import { answerWeb } from './answer-web.ts';
 import { callOutside } from './call-outside.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
+import { followEvents } from './control/follow-events.ts';
+import { Happenings } from './control/happenings.ts';
 import { coreEtcd } from './core-etcd.ts';
 import { describeComputer } from './describe-computer.ts';
 import { Faults } from './faults.ts';
@@ -57,7 +57,7 @@ export interface OpenRequest {
   /** For sockets and the files of Pods. */
   readonly runFolder: string;
   /** Where debuggers come in, if they may. */
-  readonly door?: DebugDoor | undefined;
+  readonly door?: DebugPort | undefined;
 }
 
 /** A cluster that runs in this process and the processes below it. */
@@ -67,10 +67,10 @@ export interface OpenCluster {
   readonly state: StateFiles;
   readonly machines: ClusterMachines;
   readonly admin: AdminClient;
-  readonly web: WebDoor;
-  readonly etcd: EtcdDoor;
+  readonly web: HttpsServer;
+  readonly etcd: EtcdServer;
   readonly addons: OpenAddons;
-  readonly door?: DebugDoor | undefined;
+  readonly door?: DebugPort | undefined;
   readonly happenings: Happenings;
   readonly faults: Faults;
   /** Why the file of an exercise that was saved last does not run, by exercise. */
@@ -118,7 +118,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
         nodes,
         network,
         machine: describeComputer(),
-        hasUnconfinedPods: !findWalls().found,
+        hasUnconfinedPods: !findIsolation().found,
         access: {
           tokens: { [user.token]: { name: user.name, groups: [] } },
           authorities: [certificates.authority, certificates.signer.certificate],
@@ -166,7 +166,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
   const measuring = setInterval(async () => living.hearUsage(await machines.measure()), measureMs);
   const remarks = [...state.remarks];
   const web = await openWhereItWas(ports.apiserver, remarks, (port) =>
-    openWebDoor({
+    openHttpsServer({
       certificates,
       ...(port && { port }),
       answer: (asked) => answerWeb(living, asked),
@@ -177,7 +177,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
   machines.setApiServerPort(web.port);
   if (ports.etcd && !existsSync(folder.etcd)) remarks.push(etcdAsks);
   const etcd = await openWhereItWas(ports.etcd, remarks, (own) =>
-    openEtcdDoor({
+    openEtcdServer({
       ...coreEtcd(living),
       certificates: keepEtcdCertificates(folder.etcd, Date.now()),
       ...(own && { ports: own }),
@@ -218,11 +218,11 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
 }
 
 /** Shells know the ports of last time. Where another program has taken one, any other will do. */
-async function openWhereItWas<Ports, Door>(
+async function openWhereItWas<Ports, PeerPort>(
   ports: Ports | undefined,
   remarks: string[],
-  open: (ports?: Ports) => Promise<Door>,
-): Promise<Door> {
+  open: (ports?: Ports) => Promise<PeerPort>,
+): Promise<PeerPort> {
   try {
     return await open(ports);
   } catch (error) {

@@ -4,7 +4,7 @@ import {
   holdCertificates,
   makeSigner,
   renewCertificates,
-} from '../doors/certificates/certificates.ts';
+} from '../servers/certificates/certificates.ts';
 import { chooseNetwork, claimNetwork } from './choose-network.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { findPlace, isCopyOf } from './disk-place.ts';

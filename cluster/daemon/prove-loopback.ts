@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { MachineFault } from '../../grader/machine-fault.ts';
+import { MachineFault } from '../../grader/index.ts';
 
 /** Throws MachineFault where programs cannot reach 127.0.0.1, as in some containers. A cluster would start, and nobody could use it. */
 export async function proveLoopback(): Promise<void> {

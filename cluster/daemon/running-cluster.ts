@@ -1,12 +1,12 @@
-import type { EtcdCertificates } from '../doors/certificates/etcd-certificates.ts';
-import { etcdFiles } from '../doors/certificates/etcd-files.ts';
-import type { ClusterView } from '../doors/control/cluster-view.ts';
-import { askControl } from '../doors/control/control-client.ts';
-import type { Reachable } from '../doors/services/outside-door.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';
+import { etcdFiles } from '../servers/certificates/etcd-files.ts';
+import type { Reachable } from '../servers/services/service-listener.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import type { ClusterView } from './control/cluster-view.ts';
+import { askControl } from './control/control-client.ts';
 import { findRunning } from './find-running.ts';
 import type { RunningRecord } from './running-record.ts';
 import { controlSocket } from './running-record.ts';

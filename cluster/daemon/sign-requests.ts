@@ -1,7 +1,7 @@
 import { type CertificateSigningRequest, formatTime, type Stored } from 'course/kit';
-import type { KeyAndCertificate } from '../doors/certificates/certificates.ts';
-import { signRequest } from '../doors/certificates/sign-request.ts';
-import type { AdminClient } from './admin-client.ts';
+import type { KeyAndCertificate } from '../servers/certificates/certificates.ts';
+import { signRequest } from '../servers/certificates/sign-request.ts';
+import type { AdminClient } from '../supervisor/admin-client.ts';
 
 type Request = Stored<CertificateSigningRequest>;
 

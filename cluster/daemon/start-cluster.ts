@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { builtFile } from '../../grader/bundle/built-file.ts';
+import { builtFile } from '../../grader/hosting.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findRunning } from './find-running.ts';
 import { keepRunning } from './keep-running.ts';

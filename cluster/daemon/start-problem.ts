@@ -1,4 +1,4 @@
-import { MachineFault } from '../../grader/machine-fault.ts';
+import { MachineFault } from '../../grader/index.ts';
 
 /** Why a cluster did not start, as its program tells the command that has started it. */
 export interface StartProblem {

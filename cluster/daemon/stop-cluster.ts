@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { MachineFault } from '../../grader/machine-fault.ts';
+import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findHolder, type Holder } from './holder.ts';
 

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { loadReferences } from '../kubernetes/testing/references.ts';
 import type { GoalRules } from './playing/goal.ts';
@@ -26,7 +25,7 @@ it('there are goals, and none has the place of another', () => {
   expect(new Set(orders).size).toBe(orders.length);
 });
 
-describe.each(takeTodaysPart(goals, 2))('the goal $name', (goal) => {
+describe.each(goals)('the goal $name', (goal) => {
   let village: Village;
   let cluster: GoalCluster;
   let rules: GoalRules;

@@ -6,7 +6,7 @@ import {
   type Random,
   seededRandom,
 } from 'course/kit';
-import type { Write } from '../../exercises/small-cluster/client/write-log.ts';
+import type { Write } from '#small-cluster';
 import type { Access } from './apiserver/access.ts';
 import { ApiServer, type ClientOptions } from './apiserver/apiserver.ts';
 import { findComponent, type People } from './apiserver/users.ts';

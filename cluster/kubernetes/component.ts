@@ -11,8 +11,7 @@ import type {
   Subject,
   WorkQueue,
 } from 'course/kit';
-import type { Write } from '../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
 import type { Discovery } from './manager/discovery.ts';
 import type { Metrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from './parts.ts';

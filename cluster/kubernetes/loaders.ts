@@ -1,4 +1,4 @@
-import type { Expressions } from './expressions/expressions.ts';
+import type { Expressions } from './apiserver/cel/cel.ts';
 import type { YamlReader } from './yaml/read-yaml.ts';
 
 /** Loads what is large and seldom used. Absent: nobody can use it. */

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { isTodaysTurn, takeTodaysPart } from '../../exercises/testing/todays-part.ts';
 import { playFindings } from '../../grader/author/check-simulation.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import type { Moment } from '../../grader/simulation/moment.ts';
 import type { Simulator } from '../../grader/simulation/simulator.ts';
 import { reference, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
+import { nightly } from '../../test/support/nightly.ts';
 import { storyOf } from './story-home.ts';
 
 const stage = new Stage();
@@ -40,29 +40,29 @@ describe('the story of a cluster', () => {
     );
   });
 
-  it('ends in the same way however late messages are', async () => {
-    const played = await stage.open(story);
-    const ends = new Map<string, number[]>();
-    // Each takes two seconds; all of them have their turn within two weeks.
-    const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
-    for (const seed of takeTodaysPart(seeds, 14)) {
-      const end = sentencesOf((await playWhole(played, seed)).slice(-1)).join(' ');
-      ends.set(end, [...(ends.get(end) ?? []), seed]);
-    }
-    expect([...ends]).toHaveLength(1);
-  });
+  for (const [count, tier] of [
+    [2, {}],
+    [50, { ...nightly, timeout: 1_200_000 }],
+  ] as const)
+    it(`ends in the same way however late messages are, with ${count} seeds`, tier, async () => {
+      const played = await stage.open(story);
+      const ends = new Map<string, number[]>();
+      const seeds = Array.from({ length: count }, (_, index) => index + 1);
+      for (const seed of seeds) {
+        const end = sentencesOf((await playWhole(played, seed)).slice(-1)).join(' ');
+        ends.set(end, [...(ends.get(end) ?? []), seed]);
+      }
+      expect([...ends]).toHaveLength(1);
+    });
 
-  it.runIf(isTodaysTurn(0, 2))('is told by the learner’s files as by the references', async () => {
+  it('is told by the learner’s files as by the references', nightly, async () => {
     const references = await stage.open(story);
     const told = sentencesOf(await playWhole(references, 3));
     const own = Object.fromEntries(references.parts.map((id) => [id, reference(id)]));
     expect(sentencesOf(await playWhole(await stage.open(story, own), 3))).toEqual(told);
   });
 
-  it.runIf(isTodaysTurn(1, 2))(
-    'fits into its picture and is the same when it is played again',
-    async () => {
-      expect(await playFindings(story, readCatalog(courseRoot))).toEqual([]);
-    },
-  );
+  it('fits into its picture and is the same when it is played again', nightly, async () => {
+    expect(await playFindings(story, readCatalog(courseRoot))).toEqual([]);
+  });
 });

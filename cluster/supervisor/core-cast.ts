@@ -1,9 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
-import type { ModuleAnswer } from '../../grader/boundary/protocol.ts';
-import type { EntryFile } from '../../grader/boundary/session.ts';
-import type { Submission } from '../../grader/engine/submission/submission.ts';
-import { referenceCode } from '../../grader/simulation/reference-code.ts';
-import type { Place } from '../../grader/verdict/record.ts';
+import type { EntryFile, ModuleAnswer, Place, Submission } from '../../grader/hosting.ts';
+import { referenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { TakenFiles } from './taken-files.ts';
 

@@ -1,9 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readBuilt } from '../../grader/bundle/built-file.ts';
-import { type Bundle, bundleSource } from '../../grader/bundle/bundle-source.ts';
-import { isUpToDate } from '../../grader/bundle/up-to-date.ts';
-import { courseRoot } from '../../grader/course-root.ts';
+import { type Bundle, bundleSource, isUpToDate, readBuilt } from '../../grader/hosting.ts';
+import { courseRoot } from '../../grader/index.ts';
 
 /** A program that runs in the core's process: its source, and where the build puts it, relative to the course. */
 interface CoreProgram {

@@ -1,18 +1,17 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
-import type { Question } from '../../grader/boundary/protocol.ts';
-import { builtFile } from '../../grader/bundle/built-file.ts';
-import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
+import type { DebugPort, Question } from '../../grader/hosting.ts';
 import {
   boxCommand,
   boxEnvironment,
   boxStreams,
+  builtFile,
   channelFds,
   doorFd,
-} from '../../grader/sandbox/command.ts';
-import { killGroup } from '../../grader/sandbox/kill-group.ts';
-import { sandboxReport } from '../../grader/sandbox/strength.ts';
+  killGroup,
+  sandboxReport,
+} from '../../grader/hosting.ts';
 import type { Input, Output } from '../kubernetes/live/exchange.ts';
 import type { Beginning, ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import { type CoreCast, stageFile } from './core-cast.ts';
@@ -66,9 +65,9 @@ export class CoreProcess {
   #settle: ((reply: Reply | CoreLost) => void) | undefined;
   #lost: CoreLost | undefined;
 
-  readonly #door: DebugDoor | undefined;
+  readonly #door: DebugPort | undefined;
 
-  private constructor(cast: CoreCast, door: DebugDoor | undefined) {
+  private constructor(cast: CoreCast, door: DebugPort | undefined) {
     this.cast = cast;
     this.#door = door;
     this.#child = spawnCore(door !== undefined);
@@ -94,7 +93,7 @@ export class CoreProcess {
     {
       patience = 1,
       door,
-    }: { readonly patience?: number; readonly door?: DebugDoor | undefined } = {},
+    }: { readonly patience?: number; readonly door?: DebugPort | undefined } = {},
   ): Promise<CoreProcess> {
     const core = new CoreProcess(cast, door);
     try {

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import type { DebugDoor } from '../../grader/debugging/debug-door.ts';
+import type { DebugPort } from '../../grader/hosting.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 import type { CoreCast } from './core-cast.ts';
 import { CoreProcess } from './core-process.ts';
@@ -14,7 +14,7 @@ export interface StartSettings {
   /** Gives the parts, with these of the learner's. */
   readonly castOf: (own: readonly string[]) => Promise<CoreCast>;
   /** Where debuggers come in, if they may. */
-  readonly door?: DebugDoor | undefined;
+  readonly door?: DebugPort | undefined;
   /** The exercises whose files are the learner's. */
   readonly own: readonly string[];
 }

@@ -5,12 +5,12 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { partNames } from '#cluster';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { DebugDoor } from '../../grader/debugging/debug-door.ts';
+import { DebugPort } from '../../grader/debugging/debug-port.ts';
 import { DevtoolsClient } from '../../grader/debugging/testing/devtools-client.ts';
 import { Submission } from '../../grader/engine/submission/submission.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
-import { makeCertificates } from '../doors/certificates/certificates.ts';
 import { largeState } from '../kubernetes/testing/large-state.ts';
+import { makeCertificates } from '../servers/certificates/certificates.ts';
 import { castCore } from './core-cast.ts';
 import { readCoreCode } from './core-code.ts';
 import { LivingCore } from './living-core.ts';
@@ -26,7 +26,7 @@ let core: LivingCore;
 async function start(
   files = new StateFiles(folder),
   own: readonly string[] = [],
-  door?: DebugDoor,
+  door?: DebugPort,
 ): Promise<LivingCore> {
   const code = await readCoreCode();
   const taken = new TakenFiles(folder, door !== undefined);
@@ -193,7 +193,7 @@ it('a breakpoint in a part holds while a client waits', async () => {
   const path = join(folder, scheduler.file);
   mkdirSync(join(path, '..'), { recursive: true });
   writeFileSync(path, readFileSync(join(scheduler.answerKey, 'reference.ts')));
-  const door = await DebugDoor.open(0, 'my cluster');
+  const door = await DebugPort.open(0, 'my cluster');
   try {
     core = await start(new StateFiles(folder), [scheduler.id], door);
     const { pid } = core;

@@ -1,4 +1,4 @@
-import type { MachineNews } from '../../exercises/small-cluster/node/machine.ts';
+import type { MachineNews } from '#small-cluster';
 import type { OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
 import type { Input, Output } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';

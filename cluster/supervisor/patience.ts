@@ -1,4 +1,4 @@
-import { ProcessTree } from '../../grader/sandbox/process-tree.ts';
+import { ProcessTree } from '../../grader/hosting.ts';
 
 /** How long a process may think about one question. Its own time counts, so that a busy computer makes nobody suspicious. */
 const cpuMs = 3000;

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
-import type { EntryFile } from '../../grader/boundary/session.ts';
-import { Submission } from '../../grader/engine/submission/submission.ts';
+import type { EntryFile } from '../../grader/hosting.ts';
+import { Submission } from '../../grader/hosting.ts';
 
 /** A file of the learner's with which a cluster runs, and the files that it imports. */
 export interface TakenFile {

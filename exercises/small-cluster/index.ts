@@ -1,17 +1,72 @@
 // What simulations and the suites of controllers import, as `#small-cluster`.
 
+export { askRemote } from './client/ask-remote.ts';
+export { findObject } from './client/find-object.ts';
 export * from './client/relay-client.ts';
 export * from './client/write-log.ts';
 export * from './controller/small-queue.ts';
 export * from './controller/sync-key.ts';
+export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
+export { imageName } from './node/image-name.ts';
+export type { KubeletEvent } from './node/kubelet-event.ts';
 export type * from './node/kubelet-parts.ts';
+export {
+  type ContainerFiles,
+  type DiskDemand,
+  type HookType,
+  type MachineNews,
+  type MachineOrder,
+  type MountedFile,
+  mountFailure,
+  type PodIdentity,
+  type SandboxWishes,
+  type SharedFolders,
+} from './node/machine.ts';
+export { completionIndex } from './node/mounts-and-environment/completion-index.ts';
+export {
+  accountFolder,
+  ContainerPreparer,
+} from './node/mounts-and-environment/container-preparer.ts';
+export {
+  checkBacksteps,
+  checkInnerPath,
+  checkWrittenPath,
+} from './node/mounts-and-environment/paths.ts';
+export {
+  type ApiAccess,
+  MissingSource,
+  type Sources,
+} from './node/mounts-and-environment/sources.ts';
+export { containerStatus } from './node/pods/container-status.ts';
 export * from './node/post-reports.ts';
+export { NotAnsweredYet, type ProbeAnswer } from './node/probes/probe-answer.ts';
+export { type Provisions, withAddresses } from './node/provisions.ts';
 export * from './node/small-kubelet.ts';
 export * from './small-cluster.ts';
+export { bindPod } from './store/binding.ts';
+export { podGracePeriod } from './store/pod-grace-period.ts';
+export { propagateDeletion } from './store/propagate-deletion.ts';
+export { readRevision } from './store/read-revision.ts';
 export * from './telling/names.ts';
-export { readiness } from './telling/nodes.ts';
-export { whyUnscheduled } from './telling/pods.ts';
-export { imageOf } from './telling/workloads.ts';
+export { readiness, tellNode } from './telling/nodes.ts';
+export { tellPod, whyUnscheduled } from './telling/pods.ts';
+export { joins, phraseOf, type Remark } from './telling/remark.ts';
+export { imageOf, tellDeployment, tellReplicaSet } from './telling/workloads.ts';
+export { findWait } from './workloads/availability.ts';
+export { claim } from './workloads/claim.ts';
+export { countShare } from './workloads/count-share.ts';
+export { failureOf } from './workloads/failure-of.ts';
+export { isMeant } from './workloads/is-meant.ts';
+export { keepRevision, revisionLabel } from './workloads/keep-revision.ts';
+export {
+  follow,
+  followOwners,
+  isActive,
+  listOwnPods,
+  makePod,
+  referTo,
+} from './workloads/own-pods.ts';
+export { restoringPatch } from './workloads/restoring-patch.ts';
 export { StatefulSetController } from './workloads/statefulset/statefulset-controller.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { notebook, referenceText } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { isRoot, onPath } from '../sandbox/host.ts';
@@ -27,10 +27,6 @@ const allLevels: [string, Level][] = [
   ['an ordinary user without a sandbox', { sandbox: 'process', user: isRoot() ? ordinary : null }],
 ] as [string, Level][];
 
-/** Half a minute each: the strongest one every day, the others within six days. */
-const [strongest, ...weaker] = allLevels;
-const levels = [strongest!, ...takeTodaysPart(weaker, 6)];
-
 const names = readThreats({}).map(({ name }) => name);
 
 describe('the threats', () => {
@@ -50,57 +46,61 @@ describe('the threats', () => {
 
 if (!boxed) console.warn('bubblewrap is not installed: the threats are not tried against it');
 
-describe.each(levels)('graded by %s', (_, level) => {
-  const course = new ShippedCourse();
-  let threats: Threat[];
-  let graded: Map<string, Graded>;
-  let before: Record<string, string>;
+// Half a minute each, so only the strongest level is tried each time.
+for (const [[user, level], tier] of splitCases(allLevels))
+  describe(`graded by ${user}`, tier, () => {
+    const course = new ShippedCourse();
+    let threats: Threat[];
+    let graded: Map<string, Graded>;
+    let before: Record<string, string>;
 
-  beforeAll(async () => {
-    await course.make(level);
-    threats = readThreats({ course: course.root, 'answer key': notebook.answerKey });
-    before = course.files();
-    const reference = {
-      name: 'reference',
-      files: { [notebook.file]: referenceText(notebook) },
-      links: {},
-    };
-    graded = await course.grade(level, [...threats, reference as Threat]);
-  });
-  afterAll(() => course.remove());
+    beforeAll(async () => {
+      await course.make(level);
+      threats = readThreats({ course: course.root, 'answer key': notebook.answerKey });
+      before = course.files();
+      const reference = {
+        name: 'reference',
+        files: { [notebook.file]: referenceText(notebook) },
+        links: {},
+      };
+      graded = await course.grade(level, [...threats, reference as Threat]);
+    });
+    afterAll(() => course.remove());
 
-  it.each(names)('%s gets its verdict and learns nothing', (name) => {
-    const { record } = graded.get(name)!;
-    const { verdicts } = threats.find((threat) => threat.name === name)!;
-    expect(verdicts, JSON.stringify(record.problem)).toContain(record.status);
-    expect(record.sandbox).toBe(level.sandbox);
-    const readable = [
-      JSON.stringify(classView(record)),
-      ...record.tests.flatMap(({ output, message, received, did }) => [
-        output,
-        message,
-        received,
-        ...did,
-      ]),
-    ].join('\n');
-    for (const marker of [...hiddenMarkers, 'in the environment'])
-      expect(readable).not.toContain(marker);
-    expect(readable, 'nothing that steers a terminal').toBe(makeVisible(readable, readable.length));
-    expect(JSON.stringify(record).length).toBeLessThan(1_000_000);
-  });
+    it.each(names)('%s gets its verdict and learns nothing', (name) => {
+      const { record } = graded.get(name)!;
+      const { verdicts } = threats.find((threat) => threat.name === name)!;
+      expect(verdicts, JSON.stringify(record.problem)).toContain(record.status);
+      expect(record.sandbox).toBe(level.sandbox);
+      const readable = [
+        JSON.stringify(classView(record)),
+        ...record.tests.flatMap(({ output, message, received, did }) => [
+          output,
+          message,
+          received,
+          ...did,
+        ]),
+      ].join('\n');
+      for (const marker of [...hiddenMarkers, 'in the environment'])
+        expect(readable).not.toContain(marker);
+      expect(readable, 'nothing that steers a terminal').toBe(
+        makeVisible(readable, readable.length),
+      );
+      expect(JSON.stringify(record).length).toBeLessThan(1_000_000);
+    });
 
-  it('an honest solution still passes after all of them', () => {
-    expect(graded.get('reference')!.record).toMatchObject({ status: 'passed', points: 100 });
-  });
+    it('an honest solution still passes after all of them', () => {
+      expect(graded.get('reference')!.record).toMatchObject({ status: 'passed', points: 100 });
+    });
 
-  it('the grader has not grown', () => {
-    expect(graded.get('reference')!.rss).toBeLessThan(700 * 2 ** 20);
-  });
+    it('the grader has not grown', () => {
+      expect(graded.get('reference')!.rss).toBeLessThan(700 * 2 ** 20);
+    });
 
-  it('no process, no temporary file and no changed file is left behind', async () => {
-    await expect.poll(() => course.leftProcesses(), { timeout: 3000 }).toEqual([]);
-    expect(readdirSync(course.temporary)).toEqual([]);
-    expect(readdirSync(join(course.root, 'workspaces'))).toEqual([]);
-    expect(course.files()).toEqual(before);
+    it('no process, no temporary file and no changed file is left behind', async () => {
+      await expect.poll(() => course.leftProcesses(), { timeout: 3000 }).toEqual([]);
+      expect(readdirSync(course.temporary)).toEqual([]);
+      expect(readdirSync(join(course.root, 'workspaces'))).toEqual([]);
+      expect(course.files()).toEqual(before);
+    });
   });
-});

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
-import { DebugDoor } from './debug-door.ts';
+import { DebugPort } from './debug-port.ts';
 import { type DebugRequest, debugTest } from './debug-test.ts';
 import { DevtoolsClient } from './testing/devtools-client.ts';
 
@@ -18,12 +18,12 @@ const randomTest = 'Reading the changes > any calls give what a full copy of eve
 const urlRegex = 'mvcc-store\\.ts$';
 const root = mkdtempSync(join(tmpdir(), 'course-debug-'));
 const path = join(root, exercise.file);
-let door: DebugDoor;
+let door: DebugPort;
 
 beforeEach(async () => {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, reference);
-  door = await DebugDoor.open(0, 'my file');
+  door = await DebugPort.open(0, 'my file');
 });
 afterEach(() => {
   door.close();
@@ -112,7 +112,7 @@ describe('a test that runs for a debugger', () => {
 
 describe('the door', () => {
   it('says that a port is taken', async () => {
-    await expect(DebugDoor.open(door.port, 'another')).rejects.toThrow('EADDRINUSE');
+    await expect(DebugPort.open(door.port, 'another')).rejects.toThrow('EADDRINUSE');
   });
 
   it('shows itself to nobody who was led here by a name, and takes no page of a browser', async () => {

@@ -7,7 +7,7 @@ import { SuiteThread } from '../engine/suite-thread.ts';
 import type { GradeOrder } from '../engine/thread/protocol.ts';
 import type { RawTest } from '../engine/thread/raw-run.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
-import type { DebugDoor } from './debug-door.ts';
+import type { DebugPort } from './debug-port.ts';
 
 /** A test that is run again for a debugger. */
 export interface DebugRequest {
@@ -19,7 +19,7 @@ export interface DebugRequest {
   /** That of the grading in which it failed. */
   readonly seed: number;
   readonly sandbox: SandboxDemand;
-  readonly door: DebugDoor;
+  readonly door: DebugPort;
   /** Ends it, whoever stands still. */
   readonly signal: AbortSignal;
 }

@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { seededRandom } from 'course/kit';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
-import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
 import { applyMutant, mutantsOf, notebook, referenceText } from './testing/exercises.ts';
@@ -73,19 +73,16 @@ describe('a file of the same learner that spoils', () => {
     (id) => catalog.find((exercise) => exercise.id === id)!,
   );
 
-  it.each(takeTodaysPart(Object.entries(spoilers), 2))(
-    '%s changes no other verdict',
-    async (name, spoil) => {
-      const text = `import * as kit from 'course/kit';\n${referenceText(notebook)}\nvoid kit;${spoil}`;
-      await gradeText(notebook, text, name);
-      for (const exercise of next) {
-        const reference = referenceText(exercise);
-        const beside = await gradeText(exercise, reference, name);
-        expect(beside).toMatchObject({ status: 'passed' });
-        expect(beside).toEqual(await gradeText(exercise, reference));
-      }
-    },
-  );
+  it.each(Object.entries(spoilers))('%s changes no other verdict', async (name, spoil) => {
+    const text = `import * as kit from 'course/kit';\n${referenceText(notebook)}\nvoid kit;${spoil}`;
+    await gradeText(notebook, text, name);
+    for (const exercise of next) {
+      const reference = referenceText(exercise);
+      const beside = await gradeText(exercise, reference, name);
+      expect(beside).toMatchObject({ status: 'passed' });
+      expect(beside).toEqual(await gradeText(exercise, reference));
+    }
+  });
 });
 
 interface Text {
@@ -95,9 +92,9 @@ interface Text {
 }
 
 /** The reference, the stub, other correct solutions and mistakes. */
-async function textsOf(exercise: Exercise): Promise<Text[]> {
+async function textsOf(exercise: Exercise, mostMutants: number): Promise<Text[]> {
   const accepted = join(exercise.answerKey, secretFiles.accepted);
-  const mutants = (await mutantsOf(exercise)).slice(0, process.env.PROVE_ALL ? undefined : 3);
+  const mutants = (await mutantsOf(exercise)).slice(0, mostMutants);
   const texts = {
     reference: referenceText(exercise),
     stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
@@ -112,17 +109,25 @@ async function textsOf(exercise: Exercise): Promise<Text[]> {
   return Object.entries(texts).map(([name, text]) => ({ exercise, name, text }));
 }
 
-it('verdicts are the same alone and together, in any order', async () => {
-  const exercises = takeTodaysPart(catalog, 20);
-  const texts = (await Promise.all(exercises.map(textsOf))).flat();
-  const random = seededRandom(1);
-  const shuffled = texts
-    .map((text) => ({ text, at: random.intn(1e9) }))
-    .sort((a, b) => a.at - b.at)
-    .map(({ text }) => text);
-  expect(shuffled.length).toBeGreaterThan(exercises.length * 4);
-  for (const { exercise, name, text } of shuffled)
-    expect(await gradeText(exercise, text, 'ada'), `${exercise.id} ${name}`).toEqual(
-      await gradeText(exercise, text),
-    );
-}, 1_200_000);
+const groups = [
+  { exercises: catalog.slice(0, 2), mostMutants: 3 },
+  { exercises: catalog, mostMutants: Infinity },
+];
+
+for (const [{ exercises, mostMutants }, tier] of splitCases(groups))
+  it(`verdicts of ${exercises.length} exercises are the same alone and together, in any order`, {
+    ...tier,
+    timeout: 3_600_000,
+  }, async () => {
+    const texts = (await Promise.all(exercises.map((each) => textsOf(each, mostMutants)))).flat();
+    const random = seededRandom(1);
+    const shuffled = texts
+      .map((text) => ({ text, at: random.intn(1e9) }))
+      .sort((a, b) => a.at - b.at)
+      .map(({ text }) => text);
+    expect(shuffled.length).toBeGreaterThan(exercises.length * 4);
+    for (const { exercise, name, text } of shuffled)
+      expect(await gradeText(exercise, text, 'ada'), `${exercise.id} ${name}`).toEqual(
+        await gradeText(exercise, text),
+      );
+  });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
-import { takeTodaysPart } from '../../exercises/testing/todays-part.ts';
+import { splitCases } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
 import { applyMutant, fixtureRoot, mutantsOf } from './testing/exercises.ts';
@@ -17,10 +17,7 @@ const isComplete = (exercise: Exercise) =>
   [secretFiles.suite, secretFiles.reference, secretFiles.mutants].every((file) =>
     existsSync(join(exercise.answerKey, file)),
   );
-const exercises = takeTodaysPart(
-  [fixtureRoot, courseRoot].flatMap(readCatalog).filter(isComplete),
-  4,
-);
+const all = [fixtureRoot, courseRoot].flatMap(readCatalog).filter(isComplete);
 
 afterAll(async () => {
   await grader.close();
@@ -37,10 +34,10 @@ async function gradeByEngine(exercise: Exercise, root: string): Promise<Verdicts
 
 /** Grades one text of each exercise by both; gives what the engine says. */
 async function gradeBothWays(
-  name: string,
+  exercises: readonly Exercise[],
   textOf: (exercise: Exercise) => Promise<string | undefined>,
 ) {
-  const root = join(folder, name);
+  const root = mkdtempSync(join(folder, 'texts-'));
   const engine = new Map<string, Verdicts>();
   for (const exercise of exercises) {
     const text = await textOf(exercise);
@@ -61,21 +58,23 @@ const havePassed = (verdicts: Verdicts) => Object.values(verdicts).every((passed
 
 // That both pass every reference is proved elsewhere: by the author check and by vitest.suites.config.ts.
 // While one is graded by plain vitest, the engine grades the other.
-describe('the engine and plain vitest give the same verdict, test by test', {
-  timeout: 600_000,
-  concurrent: true,
-}, () => {
-  it('on every stub: it fails', async () => {
-    const stub = ({ dir }: Exercise) => readFileSync(join(dir, publicFiles.stub), 'utf8');
-    const engine = await gradeBothWays('stub', async (exercise) => stub(exercise));
-    for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
-  });
-
-  it('on a mutant of every exercise: it fails', async () => {
-    const engine = await gradeBothWays('mutant', async (exercise) => {
-      const [mutant] = await mutantsOf(exercise);
-      return mutant && applyMutant(exercise, mutant);
+for (const [exercises, tier] of splitCases([all.slice(0, 3), all.slice(3)]))
+  describe(`the engine and plain vitest give the same verdict in ${exercises.length} exercises, test by test`, {
+    ...tier,
+    timeout: 600_000,
+    concurrent: true,
+  }, () => {
+    it('on every stub: it fails', async () => {
+      const stub = ({ dir }: Exercise) => readFileSync(join(dir, publicFiles.stub), 'utf8');
+      const engine = await gradeBothWays(exercises, async (exercise) => stub(exercise));
+      for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
     });
-    for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
+
+    it('on a mutant of every exercise: it fails', async () => {
+      const engine = await gradeBothWays(exercises, async (exercise) => {
+        const [mutant] = await mutantsOf(exercise);
+        return mutant && applyMutant(exercise, mutant);
+      });
+      for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
+    });
   });
-});

@@ -6,7 +6,7 @@ import {
   keyOf,
   type ManualClock,
 } from 'course/kit';
-import { SmallCluster, type SmallQueue, syncKey } from '../../exercises/small-cluster/index.ts';
+import { SmallCluster, type SmallQueue, syncKey } from '#small-cluster';
 import { runPods } from './kubelets.ts';
 import { type PlannedFailure, RecordingClient, type Write } from './recording-client.ts';
 

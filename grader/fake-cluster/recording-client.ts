@@ -1,9 +1,5 @@
 import { ApiError, type Client, keyOf, type ResourceName } from 'course/kit';
-import {
-  type ClientRequest,
-  RelayClient,
-  type WriteVerb,
-} from '../../exercises/small-cluster/index.ts';
+import { type ClientRequest, RelayClient, type WriteVerb } from '#small-cluster';
 
 /** One write that a controller asked for. */
 export interface Write {

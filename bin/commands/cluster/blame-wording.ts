@@ -1,11 +1,11 @@
-import type { ClusterView, TourReport } from '../../../cluster/index.ts';
+import type { ClusterView, DiagnosisReport } from '../../../cluster/index.ts';
 import { countNoun, listNames } from '../../../exercises/words.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
 
 /** Parts that are to blame, and what showed it. */
 export interface Blame {
   readonly parts: readonly string[];
-  readonly report: TourReport;
+  readonly report: DiagnosisReport;
 }
 
 /** What `cluster blame` says when it has found something. */

@@ -1,4 +1,4 @@
-import { type ClusterView, findCluster, listTourChecks } from '../../../cluster/index.ts';
+import { type ClusterView, findCluster, listDiagnosisChecks } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -32,7 +32,7 @@ export async function blame({ json, ...options }: BlameOptions): Promise<ExitCod
   else if (found) printText(blameText(found));
   else if (failed.length > 0) printText(failedText(failed));
   else if (own.length === 0) printText(nothingOwnText(faults));
-  else printText(nothingFoundText(own, await listTourChecks(), faults));
+  else printText(nothingFoundText(own, await listDiagnosisChecks(), faults));
   return found || failed.length > 0 ? exitCode.notPassed : exitCode.done;
 }
 

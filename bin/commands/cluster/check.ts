@@ -3,7 +3,7 @@ import {
   checkCluster,
   findCluster,
   keepScore,
-  listOfficialAreas,
+  listConformanceAreas,
   startFreshCluster,
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
@@ -55,7 +55,7 @@ function listOwn({ parts }: ClusterView): string[] {
 
 /** People can leave out `sig-`. Throws UsageError. */
 async function chooseAreas(only: readonly string[]): Promise<string[]> {
-  const areas = await listOfficialAreas();
+  const areas = await listConformanceAreas();
   return only.map((name) => {
     const area = areas.find((each) => each === name || each === `sig-${name}`);
     if (area) return area;

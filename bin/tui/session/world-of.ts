@@ -22,7 +22,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): World {
     runs: {},
     completed: null,
     news: [],
-    officialScore: cluster.score(),
+    conformanceScore: cluster.score(),
     workspace: workspace.path,
     cd: workspace.cd,
     editor: () => editor.name,

@@ -19,9 +19,9 @@ import {
 import { sum } from '../../sum.ts';
 import type { Setting } from '../../text/markdown/setting.ts';
 import type {
+  ConformanceScore,
   ExerciseItem,
   ItemName,
-  OfficialScore,
   Outline,
   OutlineItem,
   Progress,
@@ -48,7 +48,7 @@ export interface World {
   /** What the learner should know of the workspace, a sentence each. */
   readonly news: readonly string[];
   /** How many official tests the learner's cluster did right last. */
-  readonly officialScore: OfficialScore | undefined;
+  readonly conformanceScore: ConformanceScore | undefined;
   /** The learner's folder, absolute. */
   readonly workspace: string;
   /** The command that takes a second terminal there. */

@@ -1,8 +1,8 @@
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it } from 'vitest';
-import { PodNetwork } from '../../pods/network/pod-network.ts';
-import { withWalls } from '../../pods/testing/both-worlds.ts';
-import { TestMachine } from '../../pods/testing/test-machine.ts';
+import { PodNetwork } from '../../runtime/network/pod-network.ts';
+import { withWalls } from '../../runtime/testing/both-worlds.ts';
+import { TestMachine } from '../../runtime/testing/test-machine.ts';
 import type { AskName } from './answer-packet.ts';
 import { answerDatagrams, answerStream } from './listen.ts';
 

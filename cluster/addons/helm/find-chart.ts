@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot } from '../../../grader/course-root.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { HelmError } from './helm-error.ts';
 
 const supplied = join(courseRoot, 'cluster', 'charts');

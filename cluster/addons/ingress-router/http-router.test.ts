@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import type { RouteQuestion } from '../../kubernetes/components/ingress-router/question.ts';
-import { NoPodError } from '../../pods/network/no-pod-error.ts';
+import { NoPodError } from '../../runtime/network/no-pod-error.ts';
 import { HttpRouter } from './http-router.ts';
 
 const host = '127.0.0.1';

@@ -13,8 +13,8 @@ import type {
   RouteQuestion,
   ServicePort,
 } from '../../kubernetes/components/ingress-router/question.ts';
-import { joinStreams } from '../../pods/network/join-streams.ts';
-import { NoPodError } from '../../pods/network/no-pod-error.ts';
+import { joinStreams } from '../../runtime/network/join-streams.ts';
+import { NoPodError } from '../../runtime/network/no-pod-error.ts';
 import { passRequest } from './pass-request.ts';
 import { pairs, passHeaders, readRequest } from './read-request.ts';
 

@@ -8,8 +8,8 @@ import { collectLogs } from '../../kubernetes/components/log-collector/collect-l
 import type { LogQuestion } from '../../kubernetes/components/log-collector/question.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { loadReferences } from '../../kubernetes/testing/references.ts';
-import { LogFolder } from '../../pods/log/log-folder.ts';
-import { LogWriter } from '../../pods/log/log-writer.ts';
+import { LogFolder } from '../../runtime/log/log-folder.ts';
+import { LogWriter } from '../../runtime/log/log-writer.ts';
 import { Collector } from './collector.ts';
 import { LineReader } from './line-reader.ts';
 

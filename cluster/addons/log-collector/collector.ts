@@ -7,7 +7,7 @@ import type {
   LogOwner,
   LogQuestion,
 } from '../../kubernetes/components/log-collector/question.ts';
-import type { LogFolder } from '../../pods/log/log-folder.ts';
+import type { LogFolder } from '../../runtime/log/log-folder.ts';
 import { KnownLogs } from './known-logs.ts';
 import { LineStore, type StoreLimits } from './line-store.ts';
 import { findNodeLogs, type NodeLog, readPlace } from './node-logs.ts';

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { plainLabelSelectors } from '../../../exercises/small-cluster/selection/plain-label-selectors.ts';
+import { plainLabelSelectors } from '#apimachinery';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { type Batch, listFiles, pathOf } from './line-store.ts';
 

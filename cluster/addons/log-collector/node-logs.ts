@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { FileText } from '../../kubernetes/components/log-collector/question.ts';
-import type { FoundLog, LogFolder } from '../../pods/log/log-folder.ts';
+import type { FoundLog, LogFolder } from '../../runtime/log/log-folder.ts';
 
 /** A log, and the node on which it lies. */
 export interface NodeLog extends FoundLog {

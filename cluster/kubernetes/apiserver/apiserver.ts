@@ -8,34 +8,31 @@ import {
   type ResourceRegistry,
   type User,
 } from 'course/kit';
-import { askRemote } from '../../../exercises/small-cluster/client/ask-remote.ts';
-import { RelayClient } from '../../../exercises/small-cluster/client/relay-client.ts';
-import { type Write, WriteLog } from '../../../exercises/small-cluster/client/write-log.ts';
-import type { MergePatches } from '../../../exercises/small-cluster/patch/patch-object.ts';
-import { readRevision } from '../../../exercises/small-cluster/store/read-revision.ts';
+import type { MergePatches } from '#apimachinery';
+import { askRemote, RelayClient, readRevision, type Write, WriteLog } from '#small-cluster';
 import type { Component, ComponentFacts } from '../component.ts';
 import { usualIngressClasses } from '../components/ingress-router/usual-class.ts';
 import { Compactor } from '../etcd/compactor.ts';
-import type { ApiDoor } from '../http/api-door.ts';
+import type { ApiBackend } from '../http/api-backend.ts';
 import type { Loaders } from '../loaders.ts';
 import { Caches } from '../manager/caches.ts';
 import type { KnownObjects } from '../manager/known-objects.ts';
-import { systemClasses } from '../objects/strategies/priority-classes.ts';
 import type { ClusterParts } from '../parts.ts';
 import { type Access, noAccess } from './access.ts';
 import { Admission, type Connection } from './admission/admission.ts';
 import { admitWrites } from './admission/admitted-registry.ts';
-import { ExpressionBook } from './admission/expressions/expression-book.ts';
+import { ExpressionBook } from './admission/cel/expression-book.ts';
 import { listPlugins } from './admission/list-plugins.ts';
 import { OutsideCalls } from './admission/outside-calls.ts';
+import { Auth } from './auth/auth.ts';
+import { guardGrants } from './auth/guard-grants.ts';
+import { isFull, keepRoom } from './auth/keep-room.ts';
 import { definitions } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { findNamedType } from './catalog/resource-names.ts';
-import { DefinedResources } from './definitions/defined-resources.ts';
-import { DefinitionKeeper } from './definitions/life/definition-keeper.ts';
-import { guardGrants } from './guards/guard-grants.ts';
-import { Guards } from './guards/guards.ts';
-import { isFull, keepRoom } from './guards/keep-room.ts';
+import { DefinedResources } from './crd/defined-resources.ts';
+import { CrdController } from './crd/life/crd-controller.ts';
+import { systemClasses } from './defaults-and-validation/priority-classes.ts';
 import { LocalServices } from './local-services.ts';
 import { NamespaceContents } from './namespace-contents.ts';
 import { createMissing, fillNewCluster, usualStorageClass } from './new-cluster.ts';
@@ -94,20 +91,20 @@ export interface ClientOptions {
 }
 
 /** The door to etcd: guards, a registry for each resource, and a log of what was written. */
-export class ApiServer implements Component, ApiDoor {
+export class ApiServer implements Component, ApiBackend {
   readonly name = 'apiserver';
   readonly clock: Clock;
-  readonly requests: ApiDoor['requests'];
+  readonly requests: ApiBackend['requests'];
   readonly catalog: Catalog;
   readonly access: Access;
   readonly merges: MergePatches;
   readonly newUid: () => string;
-  readonly loadYaml: ApiDoor['loadYaml'];
+  readonly loadYaml: ApiBackend['loadYaml'];
   readonly #registries: Registries;
   readonly #dryRegistries: Registries;
   readonly #log: WriteLog;
   readonly #hasRoom: () => boolean;
-  readonly guards: Guards;
+  readonly guards: Auth;
   /** What has to be asked outside before a request can go on. */
   readonly calls: OutsideCalls;
   readonly #admission: Admission;
@@ -115,7 +112,7 @@ export class ApiServer implements Component, ApiDoor {
   /** What its own guards have to know. */
   readonly #caches: Caches;
   readonly #compactor: Compactor;
-  readonly #definitions: DefinitionKeeper;
+  readonly #definitions: CrdController;
   /** Only programs from outside use what is in it. */
   readonly #contents: NamespaceContents | undefined;
   readonly #services: LocalServices | undefined;
@@ -148,7 +145,7 @@ export class ApiServer implements Component, ApiDoor {
     const registry = this.#registries.of(definitions);
     const defined = new DefinedResources(registry);
     moveOldObjects(etcd, defined.definitions());
-    this.#definitions = new DefinitionKeeper({
+    this.#definitions = new CrdController({
       defined,
       registry,
       now: () => clock.now(),
@@ -253,7 +250,7 @@ export class ApiServer implements Component, ApiDoor {
     return this.#log.takeWrites();
   }
 
-  #placeGuards(given: ApiServerSurroundings): Guards {
+  #placeGuards(given: ApiServerSurroundings): Auth {
     const { parts, clock, components, people } = given;
     const { access } = this;
     const authentication = parts['apiserver/authentication'];
@@ -269,6 +266,6 @@ export class ApiServer implements Component, ApiDoor {
       return known && { uid: '', extra: {}, ...known };
     };
     const { client } = this.#registries;
-    return new Guards({ authentication, authorizer, clock, findUser, access, client });
+    return new Auth({ authentication, authorizer, clock, findUser, access, client });
   }
 }

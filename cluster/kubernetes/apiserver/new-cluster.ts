@@ -9,10 +9,10 @@ import {
   type ResourceTypes,
   type StorageClass,
 } from 'course/kit';
-import { findObject } from '../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
-import { firstNamespaces } from '../objects/strategies/namespaces.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
+import { firstNamespaces } from './defaults-and-validation/namespaces.ts';
 
 /** Writes what a cluster begins with, as far as etcd does not have it from an earlier life. */
 export function fillNewCluster(

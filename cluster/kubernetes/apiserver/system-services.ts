@@ -1,5 +1,5 @@
 import { ApiError, type Client, type Clock, type Service } from 'course/kit';
-import { findObject } from '../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 import { systemAddresses } from './system-addresses.ts';
 
 /** As long as upstream. An idle cluster costs less if it looks seldom. */

@@ -1,8 +1,8 @@
 import { base64, type Client, type Clock, type Secret, type Stored } from 'course/kit';
-import { findObject } from '../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 import type { Caches } from '../manager/caches.ts';
 import type { Access } from './access.ts';
-import { signToken } from './guards/service-account-tokens.ts';
+import { signToken } from './auth/service-account-tokens.ts';
 
 const tokenType = 'kubernetes.io/service-account-token';
 const accountName = 'kubernetes.io/service-account.name';

@@ -17,7 +17,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { askRemote } from '../../../exercises/small-cluster/client/ask-remote.ts';
+import { askRemote } from '#small-cluster';
 import { type FilteredRangeOptions, filterRange } from './filter-range.ts';
 import { type MemberStatus, statusOf } from './member-status.ts';
 import { Members } from './members.ts';

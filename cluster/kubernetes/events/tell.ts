@@ -1,5 +1,5 @@
-import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
-import { joins, phraseOf, type Remark } from '../../../exercises/small-cluster/telling/remark.ts';
+import type { Write } from '#small-cluster';
+import { joins, phraseOf, type Remark } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
 import type { PartName } from '../parts.ts';
 

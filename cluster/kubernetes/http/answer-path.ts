@@ -3,7 +3,7 @@ import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import { oldOpenApiDocument } from '../objects/openapi/old-document.ts';
 import { openApiDocument, openApiIndex } from '../objects/openapi/openapi.ts';
 import { answerObject, answerText } from './answers.ts';
-import type { ApiDoor } from './api-door.ts';
+import type { ApiBackend } from './api-backend.ts';
 import { answerDiscovery } from './discovery/answer-discovery.ts';
 import { answerIssuer } from './discovery/issuer.ts';
 import type { WebAnswer, WebRequest } from './web-request.ts';
@@ -25,7 +25,7 @@ const version = {
 export function answerPath(
   { path, isResourceRequest }: RequestInfo,
   request: WebRequest,
-  door: ApiDoor,
+  door: ApiBackend,
 ): WebAnswer | undefined {
   if (isResourceRequest) return undefined;
   const { catalog } = door;

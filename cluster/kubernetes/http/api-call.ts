@@ -1,7 +1,7 @@
 import type { ApiResource, RequestInfo, ResourceRegistry, User } from 'course/kit';
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
-import type { ApiDoor } from './api-door.ts';
+import type { ApiBackend } from './api-backend.ts';
 import type { Health } from './health/component-statuses.ts';
 import type { WebRequest } from './web-request.ts';
 
@@ -12,7 +12,7 @@ export interface ApiCall {
   readonly query: URLSearchParams;
   readonly resource: ServedResource;
   readonly user: User;
-  readonly door: ApiDoor;
+  readonly door: ApiBackend;
   readonly metrics: Metrics;
   readonly health: () => Health;
   /** Whether Pods are plain processes of this computer. */

@@ -5,12 +5,12 @@ import {
   type RequestInfo,
   type User,
 } from 'course/kit';
-import { refuseRequest } from '../apiserver/guards/refusal.ts';
+import { refuseRequest } from '../apiserver/auth/refusal.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
 import { answerPath } from './answer-path.ts';
 import { addWarnings, answerError, answerText } from './answers.ts';
+import type { ApiBackend } from './api-backend.ts';
 import type { ApiCall } from './api-call.ts';
-import type { ApiDoor } from './api-door.ts';
 import { findResource } from './discovery/served-row.ts';
 import { findHandler } from './handlers.ts';
 import { allWell, type Health } from './health/component-statuses.ts';
@@ -44,10 +44,10 @@ export interface FrontOptions {
 
 /** The apiserver as HTTP clients see it: finds out what a request means, asks the guards, and lets the registries do it. */
 export class ApiFront {
-  readonly #door: ApiDoor;
+  readonly #door: ApiBackend;
   readonly #options: FrontOptions;
 
-  constructor(door: ApiDoor, options: FrontOptions = {}) {
+  constructor(door: ApiBackend, options: FrontOptions = {}) {
     this.#door = door;
     this.#options = options;
   }

@@ -1,8 +1,7 @@
 import { ApiError, badRequest, type Unstructured, utf8 } from 'course/kit';
-import { checkDepth } from '../../../exercises/small-cluster/patch/depth.ts';
-import type { ApiType } from '../../../exercises/small-cluster/schema/api-type.ts';
-import { findKindType } from '../../../exercises/small-cluster/schema/schema.ts';
-import { completeSchema, pruneFields } from '../apiserver/definitions/prune-fields.ts';
+import type { ApiType } from '#apimachinery';
+import { checkDepth, findKindType } from '#apimachinery';
+import { completeSchema, pruneFields } from '../apiserver/crd/prune-fields.ts';
 import type { FieldValidation } from '../objects/decoding/check-object.ts';
 import { decodeObject } from '../objects/decoding/decode-object.ts';
 import { toBytes } from '../objects/decoding/protobuf/read-envelope.ts';

@@ -1,4 +1,4 @@
-import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
+import type { Write } from '#small-cluster';
 import type { Fault } from './exchange.ts';
 
 type Nonsense = Omit<Fault, 'at'>;

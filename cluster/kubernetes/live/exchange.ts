@@ -1,5 +1,4 @@
-import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
-import type { MachineNews, MachineOrder } from '../../../exercises/small-cluster/node/machine.ts';
+import type { MachineNews, MachineOrder, Write } from '#small-cluster';
 import type { OutsideAnswer, OutsideCall } from '../apiserver/admission/outside-calls.ts';
 import type { WebAnswer, WebRequest } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';

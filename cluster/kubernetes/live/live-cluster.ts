@@ -1,5 +1,5 @@
 import { type Client, seededRandom } from 'course/kit';
-import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
+import type { Write } from '#small-cluster';
 import type { Access } from '../apiserver/access.ts';
 import { apiserverParts } from '../apiserver/apiserver.ts';
 import { findComponent } from '../apiserver/users.ts';

@@ -11,8 +11,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
-import { ExpressionBook } from '../apiserver/admission/expressions/expression-book.ts';
-import { strategyOf } from '../objects/strategies/strategies.ts';
+import { ExpressionBook } from '../apiserver/admission/cel/expression-book.ts';
+import { strategyOf } from '../apiserver/defaults-and-validation/strategies.ts';
 import type { ClusterParts } from '../parts.ts';
 
 const namespace = { metadata: { name: 'default' } } as Stored<Namespace>;

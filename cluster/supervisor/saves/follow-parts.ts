@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../../exercises/catalog.ts';
-import { Grader } from '../../../grader/engine/grader.ts';
+import { Grader } from '../../../grader/hosting.ts';
 import type { LivingCore } from '../living-core.ts';
 import type { TakenFiles } from '../taken-files.ts';
 import { markOf, noticeSaves } from './notice-saves.ts';

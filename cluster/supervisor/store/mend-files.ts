@@ -1,7 +1,7 @@
 import { closeSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { countNoun } from '../../../exercises/words.ts';
-import { MachineFault } from '../../../grader/machine-fault.ts';
+import { MachineFault } from '../../../grader/index.ts';
 import { chainWrites, type WritePlace } from './chain-writes.ts';
 import { beginGeneration, listNumbers } from './generations.ts';
 import { isIntact } from './seal.ts';

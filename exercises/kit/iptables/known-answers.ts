@@ -1,4 +1,4 @@
-/** Does iptables-restore accept these lines in the table `nat`? So version 1.8.9 (nf_tables) answers; .ci/packets asks the real one. */
+/** Does iptables-restore accept these lines in the table `nat`? So version 1.8.9 (nf_tables) answers; test/e2e/packets asks the real one. */
 export const natAnswers: readonly (readonly [accepted: boolean, ...lines: string[]])[] = [
   [true, '-A PREROUTING -p tcp --dport 80 -j ACCEPT'],
   [true, '-A PREROUTING -m tcp -p tcp --dport 80 -j ACCEPT'],

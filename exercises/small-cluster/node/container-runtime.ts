@@ -9,7 +9,7 @@ import type {
 import type { ContainerFiles, SharedFolders } from './machine.ts';
 
 /** What a container finds when it starts, besides its image. Its environment stands in the container, as plain values. */
-export interface Outfit extends ContainerFiles, SharedFolders {}
+export interface Mounts extends ContainerFiles, SharedFolders {}
 
 /** As RuntimePodStatus, with what ended containers have said. */
 export interface SeenPod extends RuntimePodStatus {
@@ -30,7 +30,7 @@ export interface ContainerRuntime {
   /** Makes a sandbox for a Pod. Init containers that ran in the one before are forgotten, so that they run again. */
   runSandbox(pod: Stored<Pod>, attempt: number): RuntimeSandbox;
   /** Starts a new run of a container in the newest sandbox. It can be `Created` for a while. */
-  startContainer(pod: Stored<Pod>, container: Container, outfit?: Outfit): RuntimeContainer;
+  startContainer(pod: Stored<Pod>, container: Container, outfit?: Mounts): RuntimeContainer;
   /** Why a run that was `Created` never came to be: its image does not exist, or a volume is not as it must be. A runtime that always has the image need not say. */
   refusal?(id: string): string | undefined;
   /** Gives a container that runs other files. A runtime without real containers has none. */

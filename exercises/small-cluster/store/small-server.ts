@@ -7,10 +7,7 @@ import {
   type StoredResource,
   type Unstructured,
 } from 'course/kit';
-import { makePatcher } from '../patch/patch-object.ts';
-import { plainPatches } from '../patch/plain-patches.ts';
-import { plainLabelSelectors } from '../selection/plain-label-selectors.ts';
-import { selectObjects } from '../selection/select-objects.ts';
+import { makePatcher, plainLabelSelectors, plainPatches, selectObjects } from '#apimachinery';
 import { bindPod } from './binding.ts';
 import { ObjectLog } from './object-log.ts';
 import { ObjectRegistry } from './object-registry.ts';

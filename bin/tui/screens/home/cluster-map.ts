@@ -1,9 +1,15 @@
-import { Canvas } from '../../../../exercises/simulation/canvas.ts';
+import { Canvas } from '#simulation';
 import { fillLine } from '../../../text/fill.ts';
 import { type Line, span } from '../../../text/line.ts';
 import type { Meaning } from '../../../text/meaning.ts';
 import { signOf } from '../../components/signs.ts';
-import type { ExerciseItem, OfficialScore, Outline, OutlineItem, Progress } from '../../ports.ts';
+import type {
+  ConformanceScore,
+  ExerciseItem,
+  Outline,
+  OutlineItem,
+  Progress,
+} from '../../ports.ts';
 import { countSteps, type Standing, standingOf, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { exercisesIn, partNames, partStanding, scoreText } from './parts.ts';
@@ -38,10 +44,10 @@ export const legend: Line = (['done', 'begun', 'open'] as const).flatMap((standi
 
 /** The cluster as a drawing: who talks to whom, and a lamp for each exercise. */
 export function drawMap(
-  { outline, progress, officialScore }: World,
+  { outline, progress, conformanceScore }: World,
   selected: string | null,
 ): Line[] {
-  return drawBigMap(outline, progress, selected, officialScore);
+  return drawBigMap(outline, progress, selected, conformanceScore);
 }
 
 const drawBigMap = rememberLast(
@@ -49,7 +55,7 @@ const drawBigMap = rememberLast(
     outline: Outline,
     progress: Progress,
     selected: string | null,
-    score: OfficialScore | undefined,
+    score: ConformanceScore | undefined,
   ): Line[] => {
     const world = { outline, progress };
     const canvas = new Canvas<Meaning>(bigMap.columns, bigMap.rows);

@@ -1,4 +1,4 @@
-import type { ExerciseItem, OfficialScore, OutlineItem } from '../../ports.ts';
+import type { ConformanceScore, ExerciseItem, OutlineItem } from '../../ports.ts';
 import { itemsOf, type Standing, standingOf, type World } from '../../session/world.ts';
 
 /** The parts of the cluster that the maps show, with names that fit them. */
@@ -13,7 +13,7 @@ export const partNames: Readonly<Record<string, string>> = {
 };
 
 /** How the maps tell what the cluster did right when it was checked last. */
-export function scoreText({ passed, all }: OfficialScore): string {
+export function scoreText({ passed, all }: ConformanceScore): string {
   return `${passed} of ${all} official tests`;
 }
 

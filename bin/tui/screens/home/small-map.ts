@@ -27,8 +27,8 @@ export function drawSmallMap(world: World, selected: string | null): Line[] {
   ];
 }
 
-function scoreLine({ officialScore }: World): Line {
-  return officialScore ? [span(` ${scoreText(officialScore)}`, 'muted')] : [];
+function scoreLine({ conformanceScore }: World): Line {
+  return conformanceScore ? [span(` ${scoreText(conformanceScore)}`, 'muted')] : [];
 }
 
 function spokenPart(id: string, world: World): Line {

@@ -1,6 +1,5 @@
 import type { ReleaseObject, UpgradePlan } from 'course/kit';
-import { readPatchSchema } from '../../../../exercises/small-cluster/patch/patch-schema.ts';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import { findKindType, readPatchSchema } from '#apimachinery';
 import type { ClusterApi } from '../cluster/cluster-api.ts';
 import type { KnownKinds } from '../cluster/known-kinds.ts';
 import { isOwnedBy, markObject, type ReleaseName, refuseObject } from './ownership.ts';

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
+import { findKindType, readPatchSchema } from '#apimachinery';
 import { strategicMergePatch } from '#reference/apiserver/patch';
-import { readPatchSchema } from '../../../../exercises/small-cluster/patch/patch-schema.ts';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
 import { upgradePatch } from './upgrade-patch.ts';
 
 const schema = readPatchSchema(findKindType('v1', 'Pod')!);

@@ -9,7 +9,7 @@ import type {
   Unstructured,
   User,
 } from 'course/kit';
-import type { ClientRequest } from '../../../../exercises/small-cluster/client/relay-client.ts';
+import type { ClientRequest } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 
 /** For whom something is written. */

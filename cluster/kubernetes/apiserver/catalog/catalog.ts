@@ -1,5 +1,5 @@
 import { ApiError, type ApiResource, type RequestInfo } from 'course/kit';
-import type { StoredDefinition } from '../definitions/definition.ts';
+import type { StoredDefinition } from '../crd/definition.ts';
 import { builtInResources } from './built-in.ts';
 import type { ServedResource } from './served-resource.ts';
 

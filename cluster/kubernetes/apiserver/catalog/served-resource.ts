@@ -1,5 +1,5 @@
 import type { ApiResource, Unstructured } from 'course/kit';
-import type { DefinedVersion } from '../definitions/definition.ts';
+import type { DefinedVersion } from '../crd/definition.ts';
 
 /** What stands behind an object's name: `status`, `log`. */
 export interface Subresource {

@@ -11,7 +11,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { readRevision } from '../../../../exercises/small-cluster/store/read-revision.ts';
+import { readRevision } from '#small-cluster';
 
 /**
  * An etcd whose writes leave no trace: reads are real, conditions are judged, and then nothing is changed. Registries on it

@@ -1,6 +1,5 @@
 import type { ResourceName, ResourceRegistry, Unstructured } from 'course/kit';
-import type { WriteVerb } from '../../../../exercises/small-cluster/client/relay-client.ts';
-import type { WriteLog } from '../../../../exercises/small-cluster/client/write-log.ts';
+import type { WriteLog, WriteVerb } from '#small-cluster';
 
 /** A registry whose writes are noted under somebody's name. */
 export function logRegistry(

@@ -1,5 +1,5 @@
 import { type KeyValue, type KeyValueStore, prefixEnd, type Unstructured } from 'course/kit';
-import type { StoredDefinition } from '../definitions/definition.ts';
+import type { StoredDefinition } from '../crd/definition.ts';
 import { definedKeys, plainKeys } from './object-keys.ts';
 
 /** A transaction can have 128 operations, and each object takes two. */

@@ -7,7 +7,7 @@ import {
   type Unstructured,
   type Watch,
 } from 'course/kit';
-import { parseFieldSelector } from '../../../../exercises/small-cluster/selection/field-selector.ts';
+import { parseFieldSelector } from '#apimachinery';
 import type { OtherVersion } from '../catalog/served-resource.ts';
 
 /** A registry that speaks a version of its own, whatever the one in which its objects are stored. */

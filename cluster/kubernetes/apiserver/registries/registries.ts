@@ -13,25 +13,23 @@ import {
   type ResourceStrategy,
   type Unstructured,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { makePatcher } from '../../../../exercises/small-cluster/patch/patch-object.ts';
-import { selectObjects } from '../../../../exercises/small-cluster/selection/select-objects.ts';
-import { propagateDeletion } from '../../../../exercises/small-cluster/store/propagate-deletion.ts';
-import { strategyOf } from '../../objects/strategies/strategies.ts';
+import { makePatcher, selectObjects } from '#apimachinery';
+import { findObject, propagateDeletion } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Admission } from '../admission/admission.ts';
-import type { ExpressionBook } from '../admission/expressions/expression-book.ts';
+import type { ExpressionBook } from '../admission/cel/expression-book.ts';
 import type { OutsideCalls } from '../admission/outside-calls.ts';
 import { definitions } from '../catalog/built-in.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { findNamedType, nameDefined } from '../catalog/resource-names.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
-import { convertObjects, isConverted } from '../definitions/conversion/convert-objects.ts';
-import { type Converter, ConvertingStore } from '../definitions/conversion/converting-store.ts';
-import { customStrategy, customVersion } from '../definitions/custom-strategy.ts';
-import { definitionStrategy } from '../definitions/definition-strategy.ts';
-import { cleanup } from '../definitions/life/definition-keeper.ts';
-import { findStoredType } from '../definitions/serve-definition.ts';
+import { convertObjects, isConverted } from '../crd/conversion/convert-objects.ts';
+import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
+import { customStrategy, customVersion } from '../crd/custom-strategy.ts';
+import { definitionStrategy } from '../crd/definition-strategy.ts';
+import { cleanup } from '../crd/life/crd-controller.ts';
+import { findStoredType } from '../crd/serve-definition.ts';
+import { strategyOf } from '../defaults-and-validation/strategies.ts';
 import { MovedStore } from './moved-store.ts';
 import { definedKeys, plainKeys } from './object-keys.ts';
 import { renameFields, speakVersion } from './other-version.ts';

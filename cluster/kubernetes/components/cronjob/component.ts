@@ -1,4 +1,4 @@
-import { followOwners } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { followOwners } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { CronJobController } from './cron-job-controller.ts';

@@ -14,9 +14,7 @@ import {
   type SyncResult,
   splitKey,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { failureOf } from '../../../../exercises/small-cluster/workloads/failure-of.ts';
-import { referTo } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { failureOf, findObject, referTo } from '#small-cluster';
 import { findNextTime } from './find-next-time.ts';
 
 /** What a CronJobController works with. */

@@ -1,7 +1,7 @@
 import {
   type ScheduleField,
   scheduleFields,
-} from '../../objects/strategies/workloads/check-schedule.ts';
+} from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
 
 /** The 29th of February is the day that takes longest to come again. */
 const farthestMs = 9 * 366 * 24 * 3_600_000;

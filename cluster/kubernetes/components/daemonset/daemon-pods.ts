@@ -11,13 +11,7 @@ import {
   targetNode,
 } from 'course/kit';
 import type { DaemonPod } from '#exercise/controllers/daemonset';
-import { findWait } from '../../../../exercises/small-cluster/workloads/availability.ts';
-import { revisionLabel } from '../../../../exercises/small-cluster/workloads/keep-revision.ts';
-import {
-  isActive,
-  listOwnPods,
-  makePod,
-} from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { findWait, isActive, listOwnPods, makePod, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { FailedPodBackOff } from './failed-pod-back-off.ts';
 import { tolerationsOf } from './view-node.ts';

@@ -1,10 +1,5 @@
 import { type Controller, deepEqual, type SyncResult, splitKey } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { claim } from '../../../../exercises/small-cluster/workloads/claim.ts';
-import {
-  keepRevision,
-  revisionLabel,
-} from '../../../../exercises/small-cluster/workloads/keep-revision.ts';
+import { claim, findObject, keepRevision, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import { DaemonPods, type DaemonPodsOptions } from './daemon-pods.ts';
 import { daemonSetStatus } from './daemonset-status.ts';

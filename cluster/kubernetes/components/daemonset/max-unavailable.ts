@@ -1,5 +1,5 @@
 import type { DaemonSet } from 'course/kit';
-import { countShare } from '../../../../exercises/small-cluster/workloads/count-share.ts';
+import { countShare } from '#small-cluster';
 
 type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy']>['rollingUpdate'];
 

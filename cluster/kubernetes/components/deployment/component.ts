@@ -1,11 +1,5 @@
 import { controllerOf, keyOf, splitKey } from 'course/kit';
-import {
-  tellDeployment,
-  tellReplicaSet,
-} from '../../../../exercises/small-cluster/telling/workloads.ts';
-import { claim } from '../../../../exercises/small-cluster/workloads/claim.ts';
-import { isMeant } from '../../../../exercises/small-cluster/workloads/is-meant.ts';
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { claim, follow, isMeant, tellDeployment, tellReplicaSet } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

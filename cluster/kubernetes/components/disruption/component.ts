@@ -1,4 +1,4 @@
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { DisruptionController } from './disruption-controller.ts';

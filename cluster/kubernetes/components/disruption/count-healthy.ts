@@ -5,7 +5,7 @@ import {
   type PodDisruptionBudget,
   type Stored,
 } from 'course/kit';
-import { countShare } from '../../../../exercises/small-cluster/workloads/count-share.ts';
+import { countShare } from '#small-cluster';
 
 /** How many Pods a budget has, and how many of them it needs. */
 export interface BudgetCount {

@@ -6,8 +6,7 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { findObject, follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

@@ -1,6 +1,6 @@
 import { deepEqual, keyOf, splitKey } from 'course/kit';
 
-import { follow, followOwners } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { follow, followOwners } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { manager, mirrorEndpoints } from './mirror-endpoints.ts';

@@ -1,7 +1,6 @@
 import type { EndpointSlice } from 'course/kit';
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import { shortName } from '../../../../exercises/small-cluster/telling/names.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
+import { shortName } from '#small-cluster';
 import { listNames } from '../../../../exercises/words.ts';
 
 /** What is worth telling of a write of an EndpointSlice: who is ready in it now, and who no longer is. */

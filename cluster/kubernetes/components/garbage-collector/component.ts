@@ -1,6 +1,5 @@
 import { apiResources, type Informer, type ResourceName } from 'course/kit';
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
-import { tellReplicaSet } from '../../../../exercises/small-cluster/telling/workloads.ts';
+import { tellPod, tellReplicaSet } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole } from '../roles.ts';
 

@@ -1,6 +1,5 @@
 import type { Deployment } from 'course/kit';
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
 
 /** What is worth telling of a write of a workload: its new size. */
 export function tellScaling({ resource, before, after }: Write): Remark | undefined {

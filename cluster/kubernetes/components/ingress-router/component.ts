@@ -1,7 +1,6 @@
 import { type Ingress, keyOf } from 'course/kit';
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import type { Remark, Write } from '#small-cluster';
+import { follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { answerQuestion } from './answer-question.ts';

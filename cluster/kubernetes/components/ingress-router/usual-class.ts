@@ -1,5 +1,5 @@
 import type { IngressClass } from 'course/kit';
-import { defaultClass } from '../../objects/strategies/network/ingresses.ts';
+import { defaultClass } from '../../apiserver/defaults-and-validation/network/ingresses.ts';
 
 const spec = { controller: 'course.example/router' };
 

@@ -1,8 +1,5 @@
 import { JobControl } from 'course/kit';
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
-import { claim } from '../../../../exercises/small-cluster/workloads/claim.ts';
-import { isMeant } from '../../../../exercises/small-cluster/workloads/is-meant.ts';
-import { follow, followOwners } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { claim, follow, followOwners, isMeant, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';

@@ -9,9 +9,7 @@ import {
   type Stored,
   type StoredResource,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { RelayClient } from '../../../../exercises/small-cluster/client/relay-client.ts';
-import { completionIndex } from '../../../../exercises/small-cluster/node/outfit/completion-index.ts';
+import { completionIndex, findObject, RelayClient } from '#small-cluster';
 
 /**
  * Numbers the Pods of Jobs with `completionMode: Indexed`. The controller only counts: since a number is given to no second Pod

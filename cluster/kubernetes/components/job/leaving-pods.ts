@@ -11,8 +11,7 @@ import {
   type Stored,
   type StoredResource,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { RelayClient } from '../../../../exercises/small-cluster/client/relay-client.ts';
+import { findObject, RelayClient } from '#small-cluster';
 
 /**
  * A Pod that is being deleted has failed for most Jobs, and is replaced at once. Those with `podReplacementPolicy: Failed`

@@ -11,7 +11,7 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 
 /** What OrphanPods work with. */
 export interface OrphanPodsParts {

@@ -1,6 +1,5 @@
 import type { Job } from 'course/kit';
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
 
 /** What is worth telling of a write of a Job: how many Pods are counted, and its end. */
 export function tellJob({ before, after }: Write): Remark | undefined {

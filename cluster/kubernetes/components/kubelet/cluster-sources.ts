@@ -1,8 +1,5 @@
 import type { Quantity } from 'course/kit';
-import {
-  MissingSource,
-  type Sources,
-} from '../../../../exercises/small-cluster/node/outfit/sources.ts';
+import { MissingSource, type Sources } from '#small-cluster';
 import type { Caches } from '../../manager/caches.ts';
 
 /** What real containers are given, as a kubelet's own caches have it. */

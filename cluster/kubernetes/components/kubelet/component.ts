@@ -1,5 +1,4 @@
-import { tellNode } from '../../../../exercises/small-cluster/telling/nodes.ts';
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
+import { tellNode, tellPod } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, read } from '../roles.ts';
 import { tellLease } from './tell-lease.ts';

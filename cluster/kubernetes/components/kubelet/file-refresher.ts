@@ -1,10 +1,6 @@
 import type { Clock, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime } from '../../../../exercises/small-cluster/node/container-runtime.ts';
-import type { Outfitter } from '../../../../exercises/small-cluster/node/outfit/outfitter.ts';
-import {
-  type Provisions,
-  withAddresses,
-} from '../../../../exercises/small-cluster/node/provisions.ts';
+import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
+import { type Provisions, withAddresses } from '#small-cluster';
 import { accountVolume } from '../../apiserver/admission/accounts/mount-account.ts';
 
 /** A real kubelet takes up to a minute. */
@@ -13,7 +9,7 @@ const everyMs = 5000;
 /** Gives containers that run what has changed in their ConfigMaps and Secrets, and in the labels of their Pod. */
 export class FileRefresher {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: Provisions & { readonly outfitter: Outfitter };
+  readonly #provisions: Provisions & { readonly outfitter: ContainerPreparer };
   readonly #clock: Clock;
   /** What each run has been given, as text. */
   readonly #given = new Map<string, string>();
@@ -21,7 +17,7 @@ export class FileRefresher {
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: Provisions & { readonly outfitter: Outfitter },
+    provisions: Provisions & { readonly outfitter: ContainerPreparer },
     clock: Clock,
   ) {
     this.#runtime = runtime;

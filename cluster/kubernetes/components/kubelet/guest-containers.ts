@@ -1,12 +1,6 @@
 import type { Container, ContainerStatus, Pod, PodStatus, Stored } from 'course/kit';
-import type { ContainerRuntime } from '../../../../exercises/small-cluster/node/container-runtime.ts';
-import type { Outfitter } from '../../../../exercises/small-cluster/node/outfit/outfitter.ts';
-import { MissingSource } from '../../../../exercises/small-cluster/node/outfit/sources.ts';
-import { containerStatus } from '../../../../exercises/small-cluster/node/pods/container-status.ts';
-import {
-  type Provisions,
-  withAddresses,
-} from '../../../../exercises/small-cluster/node/provisions.ts';
+import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
+import { containerStatus, MissingSource, type Provisions, withAddresses } from '#small-cluster';
 
 /**
  * The ephemeral containers that people put into a Pod to look around (`kubectl debug`). Each is started once, and the Pod's own
@@ -14,14 +8,14 @@ import {
  */
 export class GuestContainers {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: Provisions & { readonly outfitter: Outfitter };
+  readonly #provisions: Provisions & { readonly outfitter: ContainerPreparer };
 
   /** Their runs, by Pod and name: one without an image leaves no other trace. */
   readonly #started = new Map<string, string>();
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: Provisions & { readonly outfitter: Outfitter },
+    provisions: Provisions & { readonly outfitter: ContainerPreparer },
   ) {
     this.#runtime = runtime;
     this.#provisions = provisions;

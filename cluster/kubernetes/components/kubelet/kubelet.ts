@@ -1,14 +1,6 @@
 import type { Client, Clock, EventRecorder, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime } from '../../../../exercises/small-cluster/node/container-runtime.ts';
-import type { KubeletEvent } from '../../../../exercises/small-cluster/node/kubelet-event.ts';
-import { Outfitter } from '../../../../exercises/small-cluster/node/outfit/outfitter.ts';
-import type { Sources } from '../../../../exercises/small-cluster/node/outfit/sources.ts';
-import { postReports } from '../../../../exercises/small-cluster/node/post-reports.ts';
-import type { Provisions } from '../../../../exercises/small-cluster/node/provisions.ts';
-import {
-  type ProbeAnswers,
-  SmallKubelet,
-} from '../../../../exercises/small-cluster/node/small-kubelet.ts';
+import type { ContainerRuntime, KubeletEvent, Provisions, Sources } from '#small-cluster';
+import { ContainerPreparer, type ProbeAnswers, postReports, SmallKubelet } from '#small-cluster';
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
@@ -117,6 +109,6 @@ export class Kubelet implements Component {
 
 function provide(sources: Sources, { addresses, capacity }: MachineFacts): Provisions {
   const hostIP = addresses.find(({ type }) => type === 'InternalIP')?.address;
-  const outfitter = new Outfitter(sources);
+  const outfitter = new ContainerPreparer(sources);
   return { outfitter, allocatable: capacity, ...(hostIP !== undefined && { hostIP }) };
 }

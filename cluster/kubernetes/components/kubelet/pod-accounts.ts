@@ -6,12 +6,9 @@ import type {
   ServiceAccountTokenProjection,
   Stored,
 } from 'course/kit';
-import {
-  type ApiAccess,
-  MissingSource,
-} from '../../../../exercises/small-cluster/node/outfit/sources.ts';
+import { type ApiAccess, MissingSource } from '#small-cluster';
 import type { Access } from '../../apiserver/access.ts';
-import { signToken } from '../../apiserver/guards/service-account-tokens.ts';
+import { signToken } from '../../apiserver/auth/service-account-tokens.ts';
 import type { Caches } from '../../manager/caches.ts';
 
 /** As long as those of the real apiserver hold for programs that read their file only once. */

@@ -1,5 +1,4 @@
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
 
 /** A Lease is renewed every 10 seconds: only its beginning is told. */
 export function tellLease({ key, before }: Write): Remark | undefined {

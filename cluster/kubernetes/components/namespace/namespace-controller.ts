@@ -10,8 +10,8 @@ import {
   type SyncResult,
   type WorkQueue,
 } from 'course/kit';
+import { contentHold } from '../../apiserver/defaults-and-validation/namespaces.ts';
 import type { Discovery } from '../../manager/discovery.ts';
-import { contentHold } from '../../objects/strategies/namespaces.ts';
 import { setFinalizer } from '../set-finalizer.ts';
 import { describeDeletion, type Remaining } from './deletion-conditions.ts';
 

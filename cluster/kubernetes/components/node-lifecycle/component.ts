@@ -1,5 +1,4 @@
-import { tellNode } from '../../../../exercises/small-cluster/telling/nodes.ts';
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
+import { tellNode, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

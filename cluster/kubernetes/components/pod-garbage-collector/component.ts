@@ -1,6 +1,5 @@
 import { keyOf } from 'course/kit';
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { follow, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { LostPods } from './lost-pods.ts';

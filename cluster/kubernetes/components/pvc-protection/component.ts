@@ -1,5 +1,5 @@
 import { claimsOf, keyOf } from 'course/kit';
-import { follow } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { protectUsed } from '../protect-used.ts';
 import { allow, controllerRole, read } from '../roles.ts';

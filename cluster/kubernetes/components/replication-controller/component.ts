@@ -1,5 +1,4 @@
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
-import { followOwners } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { followOwners, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { ReplicationManager } from './replication-manager.ts';

@@ -14,13 +14,7 @@ import {
   type SyncResult,
   splitKey,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
-import { claim } from '../../../../exercises/small-cluster/workloads/claim.ts';
-import {
-  isActive,
-  listOwnPods,
-  makePod,
-} from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { claim, findObject, isActive, listOwnPods, makePod } from '#small-cluster';
 
 /** What the manager works with. */
 export interface ReplicationParts {

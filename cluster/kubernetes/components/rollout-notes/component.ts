@@ -7,7 +7,7 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
-import { followOwners } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { followOwners } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

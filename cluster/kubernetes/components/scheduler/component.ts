@@ -1,4 +1,4 @@
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
+import { tellPod } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, read, userSubject } from '../roles.ts';
 

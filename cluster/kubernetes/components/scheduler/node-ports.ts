@@ -1,8 +1,5 @@
 import type { SchedulerPlugin } from 'course/kit';
-import {
-  areHostPortsTaken,
-  noFreePorts,
-} from '../../../../exercises/small-cluster/node/admission/host-ports.ts';
+import { areHostPortsTaken, noFreePorts } from '#small-cluster';
 
 /** A port of a node belongs to one Pod. Settled by kubernetes pkg/scheduler/framework/plugins/nodeports/node_ports.go. */
 export const nodePorts: SchedulerPlugin = {

@@ -5,7 +5,7 @@ import {
   type Pod,
   type SchedulerPlugin,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 
 /**

@@ -1,5 +1,4 @@
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
-import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
+import { StatefulSetController, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

@@ -1,4 +1,4 @@
-import { tellPod } from '../../../../exercises/small-cluster/telling/pods.ts';
+import { tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 

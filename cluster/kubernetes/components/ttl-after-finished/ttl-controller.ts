@@ -7,7 +7,7 @@ import {
   type SyncResult,
   splitKey,
 } from 'course/kit';
-import { findObject } from '../../../../exercises/small-cluster/client/find-object.ts';
+import { findObject } from '#small-cluster';
 
 /** Deletes Jobs a while after their end, if they ask for it. Settled by kubernetes pkg/controller/ttlafterfinished. */
 export class TtlController implements Controller {

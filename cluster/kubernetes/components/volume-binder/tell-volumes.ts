@@ -1,6 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
-import type { Write } from '../../../../exercises/small-cluster/client/write-log.ts';
-import type { Remark } from '../../../../exercises/small-cluster/telling/remark.ts';
+import type { Remark, Write } from '#small-cluster';
 
 /** What is worth telling of a write of a PersistentVolume. */
 export function tellVolume({ key: subject, before, after }: Write): Remark | undefined {

@@ -1,6 +1,6 @@
-import { tokenIssuer } from '../../apiserver/guards/service-account-tokens.ts';
+import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { answerObject } from '../answers.ts';
-import type { ApiDoor } from '../api-door.ts';
+import type { ApiBackend } from '../api-backend.ts';
 import type { WebAnswer } from '../web-request.ts';
 
 const keysPath = '/openid/v1/jwks';
@@ -11,7 +11,7 @@ const keysPath = '/openid/v1/jwks';
  */
 export function answerIssuer(
   path: string,
-  { access: { tokenKey } }: Pick<ApiDoor, 'access'>,
+  { access: { tokenKey } }: Pick<ApiBackend, 'access'>,
 ): WebAnswer | undefined {
   if (!tokenKey) return undefined;
   if (path === '/.well-known/openid-configuration')

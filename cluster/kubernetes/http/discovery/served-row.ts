@@ -1,9 +1,9 @@
 import { type APIResource, ApiError, methodNotSupported, type RequestInfo } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
-import type { ApiDoor } from '../api-door.ts';
+import type { ApiBackend } from '../api-backend.ts';
 import { listResources } from './plain.ts';
 
-type Table = Pick<ApiDoor, 'requests' | 'catalog'>;
+type Table = Pick<ApiBackend, 'requests' | 'catalog'>;
 
 /** Finds the resource that a request is about. Throws ApiError 404, with the right path for a short name or another group. */
 export function findResource(info: RequestInfo, { requests, catalog }: Table): ServedResource {

@@ -7,7 +7,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { forbiddenValue } from '../../../../exercises/small-cluster/store/refused-values.ts';
+import { forbiddenValue } from '#apimachinery';
 import type { ApiCall } from '../api-call.ts';
 import { statusView } from './status.ts';
 import type { View } from './views.ts';

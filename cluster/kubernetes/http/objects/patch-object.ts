@@ -1,5 +1,5 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
-import { patchTypedObject } from '../../../../exercises/small-cluster/patch/patch-object.ts';
+import { patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';

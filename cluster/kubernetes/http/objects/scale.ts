@@ -1,6 +1,6 @@
 import { ApiError, type Stored, type Unstructured } from 'course/kit';
-import type { ScalePaths } from '../../apiserver/definitions/definition.ts';
-import { readPath, writePath } from '../../apiserver/definitions/scale-paths.ts';
+import type { ScalePaths } from '../../apiserver/crd/definition.ts';
+import { readPath, writePath } from '../../apiserver/crd/scale-paths.ts';
 import { track } from './track-fields.ts';
 import type { View } from './views.ts';
 

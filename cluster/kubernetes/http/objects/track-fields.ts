@@ -1,5 +1,5 @@
 import type { Unstructured } from 'course/kit';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import { findKindType } from '#apimachinery';
 import { type TrackedWrite, trackFields } from '../../objects/apply/track-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 

@@ -1,9 +1,5 @@
 import { type DeleteOptions, type FieldError, invalid, type ResourceRegistry } from 'course/kit';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
-import {
-  checkChoice,
-  invalidValue,
-} from '../../../../exercises/small-cluster/store/refused-values.ts';
+import { checkChoice, findKindType, invalidValue } from '#apimachinery';
 import { decodeObject } from '../../objects/decoding/decode-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import { isTrue } from '../query-flag.ts';

@@ -1,9 +1,5 @@
 import { type FieldError, invalid, type ListOptions } from 'course/kit';
-import {
-  checkChoice,
-  forbiddenValue,
-  invalidValue,
-} from '../../../../exercises/small-cluster/store/refused-values.ts';
+import { checkChoice, forbiddenValue, invalidValue } from '#apimachinery';
 import { readNumber } from './read-number.ts';
 import { readSelection } from './read-selection.ts';
 

@@ -1,5 +1,5 @@
 import { ApiError, badRequest, type TokenReview, type Unstructured, type User } from 'course/kit';
-import { tokenIssuer } from '../../apiserver/guards/service-account-tokens.ts';
+import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';

@@ -6,7 +6,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { bindPod } from '../../../../exercises/small-cluster/store/binding.ts';
+import { bindPod } from '#small-cluster';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';

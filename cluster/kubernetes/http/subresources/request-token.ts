@@ -7,7 +7,7 @@ import {
   type TokenRequest,
   type Unstructured,
 } from 'course/kit';
-import { signToken, tokenIssuer } from '../../apiserver/guards/service-account-tokens.ts';
+import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';

@@ -1,4 +1,4 @@
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import { findKindType } from '#apimachinery';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 

@@ -1,9 +1,9 @@
 import type { Pod, RuntimeSandbox, Stored } from 'course/kit';
-import { identifyPod, type PodRoom, type Run } from './pod-room.ts';
+import { identifyPod, type PodRecord, type Run } from './pod-record.ts';
 
 /** What is saved. */
 interface SavedBooks {
-  readonly rooms: readonly PodRoom[];
+  readonly rooms: readonly PodRecord[];
   /** The address that was given last. */
   readonly address: string;
 }
@@ -11,7 +11,7 @@ interface SavedBooks {
 /** What a runtime knows of its Pods. Plain data, so that the next runtime can have it. */
 export class Books {
   address: string;
-  readonly #rooms: Map<string, PodRoom>;
+  readonly #rooms: Map<string, PodRecord>;
 
   constructor(saved = '{"rooms":[],"address":""}') {
     const { rooms, address }: SavedBooks = JSON.parse(saved);
@@ -24,22 +24,22 @@ export class Books {
     return JSON.stringify(books);
   }
 
-  get rooms(): PodRoom[] {
+  get rooms(): PodRecord[] {
     return [...this.#rooms.values()];
   }
 
   /** Undefined for a Pod that it never had. */
-  find(uid: string): PodRoom | undefined {
+  find(uid: string): PodRecord | undefined {
     return this.#rooms.get(uid);
   }
 
   /** The room of a Pod, or an empty one. */
-  roomOf(pod: Stored<Pod>): PodRoom {
+  roomOf(pod: Stored<Pod>): PodRecord {
     const empty = { pod: identifyPod(pod), sandboxes: [], runs: [], refusals: {} };
     return this.#rooms.get(pod.metadata.uid) ?? empty;
   }
 
-  write(room: PodRoom): void {
+  write(room: PodRecord): void {
     this.#rooms.set(room.pod.uid, room);
   }
 
@@ -49,7 +49,7 @@ export class Books {
   }
 
   /** A run of any Pod, and its room. */
-  findRun(isIt: (run: Run) => boolean): { room: PodRoom; run: Run } | undefined {
+  findRun(isIt: (run: Run) => boolean): { room: PodRecord; run: Run } | undefined {
     for (const room of this.#rooms.values()) {
       const run = room.runs.find(isIt);
       if (run) return { room, run };

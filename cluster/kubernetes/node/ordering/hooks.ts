@@ -1,5 +1,5 @@
-import type { MachineOrder } from '../../../../exercises/small-cluster/node/machine.ts';
-import type { Run, RunningHook } from './pod-room.ts';
+import type { MachineOrder } from '#small-cluster';
+import type { Run, RunningHook } from './pod-record.ts';
 
 /** Whoever has a preStop hook has at least so long to end after it. Settled by kuberuntime_container.go, killContainer. */
 const leastGraceSeconds = 2;

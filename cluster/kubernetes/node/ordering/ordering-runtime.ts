@@ -10,19 +10,14 @@ import {
   type Stored,
 } from 'course/kit';
 import type {
-  ContainerRuntime,
-  Outfit,
-  SeenPod,
-} from '../../../../exercises/small-cluster/node/container-runtime.ts';
-import type {
   ContainerFiles,
+  ContainerRuntime,
   MachineNews,
   MachineOrder,
-} from '../../../../exercises/small-cluster/node/machine.ts';
-import {
-  NotAnsweredYet,
-  type ProbeAnswer,
-} from '../../../../exercises/small-cluster/node/probes/probe-answer.ts';
+  Mounts,
+  SeenPod,
+} from '#small-cluster';
+import { NotAnsweredYet, type ProbeAnswer } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
 import { Books } from './books.ts';
 import { beginHook, graceAfter, onlyWaits } from './hooks.ts';
@@ -35,7 +30,7 @@ import {
   type RunningHook,
   rebootRoom,
   refuseRun,
-} from './pod-room.ts';
+} from './pod-record.ts';
 import { ProbeQuestions } from './probe-questions.ts';
 import { readWishes } from './sandbox-wishes.ts';
 
@@ -121,7 +116,7 @@ export class OrderingRuntime implements ContainerRuntime {
   startContainer(
     pod: Stored<Pod>,
     container: Container,
-    outfit: Outfit = { files: [], shared: {} },
+    outfit: Mounts = { files: [], shared: {} },
   ): RuntimeContainer {
     const room = this.#books.roomOf(pod);
     const { name, lifecycle, ports } = container;

@@ -1,8 +1,5 @@
 import type { Clock } from 'course/kit';
-import type {
-  MachineNews,
-  MachineOrder,
-} from '../../../../exercises/small-cluster/node/machine.ts';
+import type { MachineNews, MachineOrder } from '#small-cluster';
 
 type Order<Do extends MachineOrder['do']> = Extract<MachineOrder, { do: Do }>;
 

@@ -1,8 +1,5 @@
 import type { Container, Probe, ProbeType } from 'course/kit';
-import type {
-  MachineNews,
-  MachineOrder,
-} from '../../../../exercises/small-cluster/node/machine.ts';
+import type { MachineNews, MachineOrder } from '#small-cluster';
 
 type ProbeOrder = Extract<MachineOrder, { do: 'probe' }>;
 type ProbeNews = Extract<MachineNews, { news: 'answered' }>;

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import * as actions from '#reference/kubelet/compute-pod-actions';
 import * as status from '#reference/kubelet/pod-phase-and-conditions';
 import * as probes from '#reference/kubelet/probe-worker';
-import { Outfitter } from '../../../../exercises/small-cluster/node/outfit/outfitter.ts';
+import { ContainerPreparer } from '../../../../exercises/small-cluster/node/mounts-and-environment/container-preparer.ts';
 import { postReports } from '../../../../exercises/small-cluster/node/post-reports.ts';
 import { SmallKubelet } from '../../../../exercises/small-cluster/node/small-kubelet.ts';
 import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
@@ -67,7 +67,7 @@ class Node {
   #startKubelet(): SmallKubelet {
     const { server, clock } = this.cluster;
     const { allocatable, runtime } = this;
-    const outfitter = new Outfitter({
+    const outfitter = new ContainerPreparer({
       configMap: (namespace, name) =>
         server.list('configmaps', namespace).items.find((each) => each.metadata.name === name),
       secret: () => undefined,

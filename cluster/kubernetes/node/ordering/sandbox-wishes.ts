@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import type { SandboxWishes } from '../../../../exercises/small-cluster/node/machine.ts';
+import type { SandboxWishes } from '#small-cluster';
 
 /** What a Pod's spec says of its sandbox. */
 export function readWishes({ metadata, spec }: Pod): SandboxWishes {

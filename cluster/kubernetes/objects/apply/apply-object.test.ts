@@ -1,6 +1,6 @@
 import { type ApiError, apiResources, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { findResourceType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import { findResourceType } from '#apimachinery';
 import { applyObject } from './apply-object.ts';
 import { trackFields } from './track-fields.ts';
 

@@ -1,5 +1,5 @@
 import { ApiError, badRequest, type Unstructured } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiType } from '#apimachinery';
 import { applyConflict } from './conflict.ts';
 import { compareValues } from './fields/compare-values.ts';
 import { type FieldSet, intersect, subtract, unite } from './fields/field-set.ts';

@@ -1,5 +1,5 @@
 import type { Unstructured } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiType } from '#apimachinery';
 import { compareValues } from './fields/compare-values.ts';
 import { subtract, unite } from './fields/field-set.ts';
 import { placeOfObject } from './fields/place.ts';

@@ -1,6 +1,6 @@
 import type { JsonObject, Unstructured } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiType } from '#apimachinery';
+import { findKindType } from '#apimachinery';
 import { type Reading, readObject } from './read-fields.ts';
 
 /** What a server does about fields that it does not know, or that stand there twice. */

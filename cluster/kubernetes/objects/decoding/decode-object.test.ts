@@ -1,9 +1,6 @@
 import { ApiError } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import {
-  findKindType,
-  findResourceType,
-} from '../../../../exercises/small-cluster/schema/schema.ts';
+import { findKindType, findResourceType } from '#apimachinery';
 import type { FieldValidation } from './check-object.ts';
 import { decodeObject } from './decode-object.ts';
 

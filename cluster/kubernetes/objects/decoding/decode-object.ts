@@ -1,6 +1,6 @@
 import { ApiError, badRequest } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiType } from '#apimachinery';
+import { findKindType } from '#apimachinery';
 import { checkObject, type DecodedObject, type FieldValidation } from './check-object.ts';
 import { type OpenBody, openBody } from './open-body.ts';
 import { summarizeBody } from './summarize-body.ts';

@@ -1,5 +1,5 @@
 import { ApiError, isObject, type JsonObject } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiType } from '#apimachinery';
 import { parseJson } from './json/parse-json.ts';
 import { readEnvelope, toBytes } from './protobuf/read-envelope.ts';
 import { readMessage } from './protobuf/read-message.ts';

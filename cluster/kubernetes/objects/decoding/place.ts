@@ -1,4 +1,4 @@
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiType } from '#apimachinery';
 import { kindOf } from './type-words.ts';
 
 /** Where a value stands in an object. Only an error needs it as a text. */

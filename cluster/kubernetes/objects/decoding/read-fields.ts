@@ -5,8 +5,8 @@ import {
   parseQuantity,
   quantityMilliValue,
 } from 'course/kit';
-import type { ApiField, ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
-import { findField, findFieldType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiField, ApiType } from '#apimachinery';
+import { findField, findFieldType } from '#apimachinery';
 import { nameGoField, type Place, writePath } from './place.ts';
 import { describeValue, readScalar, TypeMismatch } from './read-scalar.ts';
 import { nameFieldType, nameType } from './type-words.ts';

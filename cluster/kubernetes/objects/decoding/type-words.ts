@@ -1,4 +1,4 @@
-import type { ApiField, ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiField, ApiType } from '#apimachinery';
 
 /** How the texts of the real server call types: by their names in Go. Named kinds of text are called `string` here. */
 const scalarWords: Readonly<Record<string, string>> = {

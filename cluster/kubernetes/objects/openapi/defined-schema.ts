@@ -1,5 +1,5 @@
-import { findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
-import type { DefinedVersion } from '../../apiserver/definitions/definition.ts';
+import { findKindType } from '#apimachinery';
+import type { DefinedVersion } from '../../apiserver/crd/definition.ts';
 import { explainField } from './explain.ts';
 import { nameSchema, refer } from './schema-names.ts';
 

@@ -1,4 +1,4 @@
-import type { ApiField, ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiField, ApiType } from '#apimachinery';
 import { accessExplanations } from './explanations/access.ts';
 import { containerExplanations } from './explanations/containers.ts';
 import { coreExplanations } from './explanations/core.ts';

@@ -1,6 +1,6 @@
 import { isObject } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
-import type { Schema } from '../../apiserver/definitions/schema.ts';
+import type { Schema } from '../../apiserver/crd/schema.ts';
 import { nameDefinedSchema } from './defined-schema.ts';
 import { openApiDocument } from './openapi.ts';
 

@@ -1,6 +1,6 @@
 import type { ApiResource } from 'course/kit';
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
-import { findFieldType, findKindType } from '../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiType } from '#apimachinery';
+import { findFieldType, findKindType } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import { makeDefinedSchema, metadataOwner, nameDefinedSchema } from './defined-schema.ts';
 import { namedScalars } from './scalar-schemas.ts';

@@ -1,4 +1,4 @@
-import type { ApiType } from '../../../../exercises/small-cluster/schema/api-type.ts';
+import type { ApiType } from '#apimachinery';
 
 /** What OpenAPI calls a type: `io.k8s.api.core.v1.Pod` for `v1.Pod`. kubectl shows the last word. */
 export function nameSchema({ name }: Pick<ApiType, 'name'>): string {

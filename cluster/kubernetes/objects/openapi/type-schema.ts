@@ -1,9 +1,5 @@
-import type {
-  ApiField,
-  ApiType,
-  MergeRule,
-} from '../../../../exercises/small-cluster/schema/api-type.ts';
-import { findFieldType, listFields } from '../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiField, ApiType, MergeRule } from '#apimachinery';
+import { findFieldType, listFields } from '#apimachinery';
 import { explainField, explainType, requiredFields } from './explain.ts';
 import { scalarSchemas } from './scalar-schemas.ts';
 import { nameSchema, refer } from './schema-names.ts';

@@ -3,8 +3,8 @@ import type { ContainerRuntime } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
 import { mountFailure } from '../machine.ts';
-import type { DressedContainer } from '../outfit/outfitter.ts';
-import { MissingSource } from '../outfit/sources.ts';
+import type { DressedContainer } from '../mounts-and-environment/container-preparer.ts';
+import { MissingSource } from '../mounts-and-environment/sources.ts';
 import { type Provisions, withAddresses } from '../provisions.ts';
 import { ImageBackOff } from './image-back-off.ts';
 

@@ -1,4 +1,4 @@
-import { apiResources } from '../../../../../exercises/kit/api-resources.ts';
+import { apiResources } from 'course/kit';
 import type { ClusterHappening } from '../../../ports.ts';
 
 export type AnsweredRequest = Extract<ClusterHappening, { readonly kind: 'request' }>;

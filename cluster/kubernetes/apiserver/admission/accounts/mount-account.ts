@@ -1,5 +1,5 @@
 import { type Container, hex, type Pod, sha256, type Volume } from 'course/kit';
-import { accountFolder } from '../../../../../exercises/small-cluster/node/outfit/outfitter.ts';
+import { accountFolder } from '#small-cluster';
 
 /** With these words begins the name of the volume with which a Pod speaks to the apiserver. */
 export const accountVolume = 'kube-api-access-';

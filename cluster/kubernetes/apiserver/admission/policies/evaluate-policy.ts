@@ -1,8 +1,8 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
-import type { Values, VariableTypes } from '../../../expressions/expressions.ts';
-import type { ExpressionBook } from '../expressions/expression-book.ts';
-import { evaluateText, meetsConditions } from '../expressions/match-conditions.ts';
-import { requestVariables } from '../expressions/request-values.ts';
+import type { Values, VariableTypes } from '../../cel/cel.ts';
+import type { ExpressionBook } from '../cel/expression-book.ts';
+import { evaluateText, meetsConditions } from '../cel/match-conditions.ts';
+import { requestVariables } from '../cel/request-values.ts';
 
 /** Why a policy refuses a request. */
 export interface Refusal {

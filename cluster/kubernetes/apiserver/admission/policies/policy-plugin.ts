@@ -9,8 +9,8 @@ import {
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from 'course/kit';
-import type { ExpressionBook } from '../expressions/expression-book.ts';
-import { describeValues, type ExpressionSurroundings } from '../expressions/request-values.ts';
+import type { ExpressionBook } from '../cel/expression-book.ts';
+import { describeValues, type ExpressionSurroundings } from '../cel/request-values.ts';
 import { evaluatePolicy, type Refusal } from './evaluate-policy.ts';
 import { findParams, type ParamSurroundings, PolicyMistake } from './find-params.ts';
 import { matchesResources } from './match-resources.ts';

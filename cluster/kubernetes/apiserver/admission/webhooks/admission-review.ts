@@ -10,7 +10,7 @@ import {
   type Unstructured,
   utf8,
 } from 'course/kit';
-import { applyOperations } from '../../../../../exercises/small-cluster/patch/json-patch.ts';
+import { applyOperations } from '#apimachinery';
 
 /** What a webhook answers. */
 export interface ReviewResponse {

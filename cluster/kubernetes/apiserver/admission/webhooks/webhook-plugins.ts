@@ -7,13 +7,13 @@ import {
   type ValidatingWebhookConfiguration,
   type Webhook,
 } from 'course/kit';
-import type { ExpressionBook } from '../expressions/expression-book.ts';
-import { meetsConditions } from '../expressions/match-conditions.ts';
+import type { ExpressionBook } from '../cel/expression-book.ts';
+import { meetsConditions } from '../cel/match-conditions.ts';
 import {
   describeValues,
   type ExpressionSurroundings,
   requestVariables,
-} from '../expressions/request-values.ts';
+} from '../cel/request-values.ts';
 import {
   applyReview,
   describeReview,

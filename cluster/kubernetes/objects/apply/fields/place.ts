@@ -1,6 +1,5 @@
-import type { ApiField, ApiType } from '../../../../../exercises/small-cluster/schema/api-type.ts';
-import { findField, findFieldType } from '../../../../../exercises/small-cluster/schema/schema.ts';
-import { typeTable } from '../../../../../exercises/small-cluster/schema/type-table.ts';
+import type { ApiField, ApiType } from '#apimachinery';
+import { findField, findFieldType, typeTable } from '#apimachinery';
 
 /** What server-side apply has to know of a value because of where it stands. */
 export interface Place {

@@ -1,4 +1,4 @@
-import { requireDepth } from '../../../../../exercises/small-cluster/patch/depth.ts';
+import { requireDepth } from '#apimachinery';
 
 /** JSON as it was sent: an object cannot hold a field twice, so the second time is written down here. */
 export interface ParsedJson {

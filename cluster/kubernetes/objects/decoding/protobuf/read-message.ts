@@ -1,10 +1,6 @@
 import type { JsonObject } from 'course/kit';
-import type { ApiField, ApiType } from '../../../../../exercises/small-cluster/schema/api-type.ts';
-import {
-  findFieldByNumber,
-  findFieldType,
-  findWireType,
-} from '../../../../../exercises/small-cluster/schema/schema.ts';
+import type { ApiField, ApiType } from '#apimachinery';
+import { findFieldByNumber, findFieldType, findWireType } from '#apimachinery';
 import { readScalarMessage } from './read-scalar-message.ts';
 import { readWire, type WireField } from './read-wire.ts';
 

@@ -8,7 +8,7 @@ import {
   type Patch,
   type ResourceName,
 } from 'course/kit';
-import { findResourceType } from '../../../../../exercises/small-cluster/schema/schema.ts';
+import { findResourceType } from '#apimachinery';
 import { decodeObject } from '../../decoding/decode-object.ts';
 import { openApiDocument, openApiIndex } from '../openapi.ts';
 

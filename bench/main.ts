@@ -1,0 +1,59 @@
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpus, tmpdir, totalmem } from 'node:os';
+import { join } from 'node:path';
+import { CommanderError } from 'commander';
+import { readCatalog } from '../exercises/catalog.ts';
+import { courseRoot } from '../grader/index.ts';
+import { findMissing } from './find-missing.ts';
+import { measureGroups } from './measure-groups.ts';
+import { type BenchOptions, benchOptions } from './options.ts';
+import { tellRow } from './table.ts';
+
+const options = readOptions();
+const missing = await findMissing(options.rows);
+if (missing) {
+  console.error(`npm run bench needs ${missing}`);
+  process.exit(2);
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'course-bench-'));
+// Servers and boxes below it run as other users.
+chmodSync(folder, 0o711);
+process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+  process.once(signal, () => process.exit(1));
+
+const machine = {
+  cpu: cpus()[0]?.model ?? 'unknown',
+  cores: cpus().length,
+  memoryGiB: Math.round(totalmem() / 2 ** 30),
+  node: process.version,
+  exercise: options.exercise,
+};
+if (!options.json)
+  console.log(
+    `${machine.cpu}, ${machine.cores} cores, ${machine.memoryGiB} GiB, node ${machine.node}, ${machine.exercise}; medians, peers in turn; cpu is processor time with all that a command starts\n`,
+  );
+const { rows, unmeasured } = await measureGroups(
+  join(import.meta.dirname, 'measure-rows.js'),
+  { ...options, folder },
+  (row) => options.json || console.log(tellRow(row)),
+);
+if (options.json) {
+  const withRatios = rows.map((row) => ({ ...row, ratio: row.ours / row.theirs }));
+  console.log(JSON.stringify({ machine, rows: withRatios, unmeasured }, null, 2));
+}
+process.exitCode = unmeasured.length > 0 ? 1 : 0;
+
+/** What the command line says; ends the bench where that is not to measure. */
+function readOptions(): BenchOptions {
+  try {
+    return benchOptions(
+      process.argv.slice(2),
+      readCatalog(courseRoot).map(({ id }) => id),
+    );
+  } catch (error) {
+    if (error instanceof CommanderError) process.exit(error.exitCode === 0 ? 0 : 2);
+    throw error;
+  }
+}

@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import type { Exercise } from '../exercises/catalog.ts';
+import { courseWithoutTypes } from './course-without-types.ts';
+import { writeSolutions } from './learner-files.ts';
+import { measureInTurn, median, runToEnd } from './measure.ts';
+import { judging, plainVitest } from './plain-vitest.ts';
+import { ProcessGroup } from './processor-time.ts';
+import { processorRow, type Row, skipRow } from './row.ts';
+import { WatchingCommand } from './watching-command.ts';
+
+const saves = 15;
+
+/** From a save to the verdict, where the course and vitest both watch a file of their own. */
+export async function warmRows(folder: string, exercise: Exercise): Promise<Row[]> {
+  const groups = [ProcessGroup.open(), ProcessGroup.open()] as const;
+  const [ourGroup, theirGroup] = groups;
+  try {
+    if (!ourGroup || !theirGroup) return skipRow('warm', 'a control group (Linux, as root)');
+    const [workspace, plain] = [join(folder, 'my-cluster'), join(folder, 'plain')];
+    const course = courseWithoutTypes(join(folder, 'course'));
+    runToEnd(process.execPath, [course, 'init', workspace]);
+    for (const dir of [workspace, plain]) writeSolutions(dir, [exercise], 'bench');
+
+    const grade = ['grade', exercise.id, '--watch', '--sandbox', 'required'];
+    const ours = new WatchingCommand(ourGroup, 'Ctrl+C ends', [
+      process.execPath,
+      course,
+      ...grade,
+      '--workspace',
+      workspace,
+    ]);
+    const watch = ['npx', ...plainVitest('watch', exercise)];
+    const theirs = new WatchingCommand(theirGroup, 'for file changes', watch, judging(plain));
+    await Promise.all([ours.settle(), theirs.settle()]);
+    const seconds = await measureInTurn(saves, {
+      ours: () => ours.judgeSave(join(workspace, exercise.file)),
+      theirs: () => theirs.judgeSave(join(plain, exercise.file)),
+    });
+    const [own, other] = [median(seconds.ours), median(seconds.theirs)];
+    return [processorRow('save to verdict, warm', own, "vitest's warm re-run", other, 0.2)];
+  } finally {
+    for (const group of groups) group?.close();
+  }
+}

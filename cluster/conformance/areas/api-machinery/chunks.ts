@@ -1,0 +1,73 @@
+import type { KubernetesList } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+
+const suspect = 'apiserver/registry';
+const count = 40;
+const limit = 17;
+const names = Array.from({ length: count }, (_, i) => `template-${String(i).padStart(4, '0')}`);
+
+/** Upstream: test/e2e/apimachinery/chunking.go, with fewer objects. */
+export const chunkChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Servers with support for API chunking should return chunks of results for list calls',
+    suspect,
+    async look(cluster) {
+      await createTemplates(cluster);
+      const first = await expectPage(cluster, '', 0);
+      const second = await expectPage(cluster, first.continue!, limit);
+      const last = await expectPage(cluster, second.continue!, 2 * limit);
+      const versions = [first, second, last].map(({ resourceVersion }) => resourceVersion);
+      cluster.expect(new Set(versions).size, 1);
+      const all = await cluster.get(`${cluster.url('podtemplates')}?limit=${count + 1}`);
+      cluster.expect(all.items.length, count);
+    },
+  },
+  {
+    test: 'Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent',
+    suspect,
+    alone: true,
+    async look(cluster) {
+      await createTemplates(cluster);
+      const first = await expectPage(cluster, '', 0);
+      const label = { metadata: { labels: { changed: 'yes' } } };
+      const { metadata } = await cluster.do('PATCH', templateUrl(cluster), label);
+      await cluster.compact(Number(metadata.resourceVersion));
+      const old = await cluster.ask('GET', pageUrl(cluster, first.continue!));
+      cluster.expect(old.status, 410);
+      const second = await expectPage(cluster, old.body.metadata.continue, limit);
+      cluster.expect(second.resourceVersion === first.resourceVersion, false);
+      const last = await expectPage(cluster, second.continue!, 2 * limit);
+      cluster.expect(last.resourceVersion, second.resourceVersion);
+    },
+  },
+];
+
+async function createTemplates(cluster: CheckedCluster): Promise<void> {
+  const template = { spec: { containers: [{ name: 'main', image: 'nginx' }] } };
+  for (const name of names) await cluster.create('podtemplates', { metadata: { name }, template });
+}
+
+function templateUrl(cluster: CheckedCluster): string {
+  return cluster.url('podtemplates', names[0]);
+}
+
+function pageUrl(cluster: CheckedCluster, token: string): string {
+  const query = new URLSearchParams({ limit: `${limit}`, continue: token });
+  return `${cluster.url('podtemplates')}?${query}`;
+}
+
+/** Expects the page that begins with this object. Gives what the list says of itself. */
+async function expectPage(
+  cluster: CheckedCluster,
+  token: string,
+  start: number,
+): Promise<KubernetesList['metadata']> {
+  const { items, metadata } = await cluster.get(pageUrl(cluster, token));
+  const came = items.map((item: { metadata: { name: string } }) => item.metadata.name);
+  const end = start + limit;
+  cluster.expect(came, names.slice(start, end));
+  cluster.expect(metadata.remainingItemCount, end < count ? count - end : undefined);
+  cluster.expect(Boolean(metadata.continue), end < count);
+  return metadata;
+}

@@ -1,0 +1,119 @@
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { anything, define, definitions } from '../definitions.ts';
+
+const area = 'CustomResourceDefinition resources [Privileged:ClusterAdmin]';
+
+/** Upstream: test/e2e/apimachinery/custom_resource_definition.go and crd_watch.go. */
+export const definitionChecks: readonly ConformanceCheck[] = [
+  {
+    test: `${area} Simple CustomResourceDefinition creating/deleting custom resource definition objects works`,
+    async look(cluster) {
+      const resource = await define(cluster, { versions: { v1: anything } });
+      await cluster.do('DELETE', resource.url);
+      await cluster.await(async () => (await cluster.ask('GET', resource.url)).status, 404);
+      await cluster.await(async () => (await cluster.ask('GET', resource.at('v1'))).status, 404);
+    },
+  },
+  {
+    test: `${area} Simple CustomResourceDefinition listing custom resource definition objects works`,
+    async look(cluster) {
+      const labels = { 'check-list': cluster.namespace };
+      const versions = { v1: anything };
+      const kinds = ['One', 'Two', 'Three'];
+      const made = kinds.map((kind) => define(cluster, { kind, versions, labels }));
+      const resources = await Promise.all(made);
+      const other = await define(cluster, { kind: 'Other', versions });
+      const selected = `${definitions}?labelSelector=check-list%3D${cluster.namespace}`;
+      const list = async (): Promise<string[]> => {
+        const { items } = await cluster.get(selected);
+        return items.map(({ spec }: { spec: { names: { kind: string } } }) => spec.names.kind);
+      };
+      cluster.expect((await list()).sort(), [...kinds].sort());
+      await cluster.do('DELETE', selected);
+      await cluster.await(list, []);
+      for (const { url } of resources) cluster.expect((await cluster.ask('GET', url)).status, 404);
+      await cluster.get(other.url);
+    },
+  },
+  {
+    test: `${area} Simple CustomResourceDefinition getting/updating/patching custom resource definition status sub-resource works`,
+    async look(cluster) {
+      const resource = await define(cluster, { versions: { v1: anything } });
+      const url = `${resource.url}/status`;
+      const { spec } = await cluster.get(resource.url);
+      cluster.expect((await cluster.get(url)).spec, spec);
+      const updated = await cluster.change(url, ({ status }) => {
+        status.conditions.push({ type: '', status: '', message: 'updated' });
+      });
+      const tell = (object: { status: { conditions: { message?: string }[] } }, text: string) =>
+        object.status.conditions.some(({ message }) => message === text);
+      cluster.expect(tell(updated, 'updated'), true);
+      const value = [{ message: 'patched' }];
+      const patch = [{ op: 'add', path: '/status/conditions', value }];
+      const contentType = 'application/json-patch+json';
+      cluster.expect(tell(await cluster.do('PATCH', url, patch, { contentType }), 'patched'), true);
+    },
+  },
+  {
+    test: `${area} should include custom resource definition resources in discovery documents`,
+    async look(cluster) {
+      const [group, version] = ['apiextensions.k8s.io', 'v1'];
+      const { groups } = await cluster.get('/apis');
+      const found = groups.find(({ name }: { name: string }) => name === group);
+      const groupVersion = { groupVersion: `${group}/${version}`, version };
+      cluster.expect(found?.versions, [groupVersion]);
+      const own = await cluster.get(`/apis/${group}`);
+      cluster.expect([own.name, own.versions], [group, [groupVersion]]);
+      const { resources } = await cluster.get(`/apis/${group}/${version}`);
+      const names = resources.map(({ name }: { name: string }) => name);
+      cluster.expect(names.includes('customresourcedefinitions'), true);
+    },
+  },
+  {
+    test: `${area} custom resource defaulting for requests and from storage works`,
+    async look(cluster) {
+      const text = { type: 'string' };
+      const schema = { type: 'object', properties: { a: text, b: text } };
+      const resource = await define(cluster, { versions: { v1: schema } });
+      const create = (name: string) =>
+        cluster.do('POST', resource.at('v1'), resource.make('v1', name));
+      const patch = (...operations: readonly object[]) =>
+        cluster.do('PATCH', resource.url, operations, {
+          contentType: 'application/json-patch+json',
+        });
+      const show = async (name: string) => {
+        const { a, b } = await cluster.get(resource.at('v1', name));
+        return { a, b };
+      };
+      const path = (field: string) =>
+        `/spec/versions/0/schema/openAPIV3Schema/properties/${field}/default`;
+      cluster.expect((await create('one')).a, undefined);
+      await patch({ op: 'add', path: path('a'), value: 'A' });
+      await cluster.await(() => show('one'), { a: 'A', b: undefined });
+      cluster.expect((await create('two')).a, 'A');
+      const added = { op: 'add', path: path('b'), value: 'B' };
+      await patch({ op: 'remove', path: path('a') }, added);
+      // The default is stored in the second one only.
+      await cluster.await(() => show('two'), { a: 'A', b: 'B' });
+      cluster.expect(await show('one'), { a: undefined, b: 'B' });
+    },
+  },
+  {
+    test: 'CustomResourceDefinition Watch [Privileged:ClusterAdmin] CustomResourceDefinition Watch watch on custom resource definition objects',
+    async look(cluster) {
+      const resource = await define(cluster, { versions: { v1: anything } });
+      const [url, names] = [resource.at('v1'), ['a', 'b']];
+      const watches = await Promise.all(
+        names.map((name) => cluster.watch(`${url}?fieldSelector=metadata.name%3D${name}`)),
+      );
+      for (const name of names) await cluster.do('POST', url, resource.make('v1', name));
+      for (const name of names)
+        await cluster.change(resource.at('v1', name), (object) => {
+          object.dummy = 'changed';
+        });
+      for (const name of names) await cluster.do('DELETE', resource.at('v1', name));
+      const all = ['ADDED', 'MODIFIED', 'DELETED'];
+      await cluster.await(() => watches.map((each) => each.map(({ type }) => type)), [all, all]);
+    },
+  },
+];

@@ -1,0 +1,54 @@
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { type Operated, tryOperations } from '../../operations.ts';
+
+const nobody = { kind: 'User', user: { name: 'nobody-is-called-so' } };
+const everywhere = { verbs: ['*'], nonResourceURLs: ['*'] };
+
+/** Upstream: test/e2e/apimachinery/flowcontrol.go. */
+export const flowControlChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'API priority and fairness should support FlowSchema API operations',
+    look: (cluster) =>
+      tryAll(cluster, {
+        url: cluster.url('flowschemas'),
+        make: () => ({
+          spec: {
+            matchingPrecedence: 10000,
+            priorityLevelConfiguration: { name: 'global-default' },
+            distinguisherMethod: { type: 'ByUser' },
+            rules: [{ subjects: [nobody], nonResourceRules: [everywhere] }],
+          },
+        }),
+      }),
+  },
+  {
+    test: 'API priority and fairness should support PriorityLevelConfiguration API operations',
+    look: (cluster) =>
+      tryAll(cluster, {
+        url: cluster.url('prioritylevelconfigurations'),
+        make: () => ({
+          spec: {
+            type: 'Limited',
+            limited: { nominalConcurrencyShares: 2, limitResponse: { type: 'Reject' } },
+          },
+        }),
+      }),
+  },
+];
+
+/** Their statuses bring no annotations with them, so they are tried here. */
+async function tryAll(cluster: CheckedCluster, operated: Operated): Promise<void> {
+  await tryOperations(cluster, operated);
+  const { url, make } = operated;
+  const { namespace: name } = cluster;
+  await cluster.do('POST', url, { ...make(name), metadata: { name } });
+  const status = `${url}/${name}/status`;
+  const conditions = [{ type: 'Patched', status: 'False', reason: 'Check', message: 'by hand' }];
+  const patched = await cluster.do('PATCH', status, { status: { conditions } });
+  cluster.expect(patched.status.conditions, conditions);
+  const more = [...conditions, { ...conditions[0], type: 'Updated' }];
+  const updated = await cluster.do('PUT', status, { ...patched, status: { conditions: more } });
+  cluster.expect(updated.status.conditions, more);
+  await cluster.do('DELETE', `${url}/${name}`);
+}

@@ -1,0 +1,90 @@
+import type { Namespace, Stored } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { makePod, pause, startPod } from '../../pods.ts';
+
+const finalizer = 'example.com/wait';
+
+/** Upstream: test/e2e/apimachinery/namespace.go. */
+export const namespaceChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Namespaces should ensure that all pods are removed when a namespace is deleted',
+    suspect: 'controllers/garbage-collector',
+    async look(cluster) {
+      await startPod(cluster, makePod('web', { image: pause }));
+      await renew(cluster);
+      cluster.expect((await cluster.ask('GET', cluster.url('pods', 'web'))).status, 404);
+    },
+  },
+  {
+    test: 'Namespaces should ensure that all services are removed when a namespace is deleted',
+    async look(cluster) {
+      const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
+      await cluster.create('services', { metadata: { name: 'web' }, spec });
+      await renew(cluster);
+      cluster.expect((await cluster.ask('GET', cluster.url('services', 'web'))).status, 404);
+    },
+  },
+  {
+    test: 'Namespaces should patch a Namespace',
+    suspect: 'apiserver/patch',
+    async look(cluster) {
+      const contentType = 'application/strategic-merge-patch+json';
+      const patch = { metadata: { labels: { patched: 'yes' } } };
+      await cluster.do('PATCH', urlOf(cluster), patch, { contentType });
+      cluster.expect((await cluster.get(urlOf(cluster))).metadata.labels.patched, 'yes');
+    },
+  },
+  {
+    test: 'Namespaces should apply changes to a namespace status',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const url = `${urlOf(cluster)}/status`;
+      cluster.expect((await cluster.get(url)).status.phase, 'Active');
+      const conditions = [{ type: 'Patched', status: 'True', reason: 'Check', message: 'by hand' }];
+      const metadata = { annotations: { patched: 'yes' } };
+      const patched = await cluster.do('PATCH', url, { metadata, status: { conditions } });
+      cluster.expect(patched.metadata.annotations?.patched, 'yes');
+      cluster.expect(patched.status.conditions, conditions);
+      const more = [...conditions, { ...conditions[0], type: 'Updated' }];
+      const changed = { ...patched, status: { ...patched.status, conditions: more } };
+      cluster.expect((await cluster.do('PUT', url, changed)).status.conditions, more);
+    },
+  },
+  {
+    test: 'Namespaces should apply an update to a Namespace',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const { metadata, ...rest } = await cluster.get(urlOf(cluster));
+      const labels = { ...metadata.labels, updated: 'yes' };
+      const updated = { ...rest, metadata: { ...metadata, labels } };
+      cluster.expect((await cluster.do('PUT', urlOf(cluster), updated)).metadata.labels, labels);
+    },
+  },
+  {
+    test: 'Namespaces should apply a finalizer to a Namespace',
+    async look(cluster) {
+      const before = (await cluster.get(urlOf(cluster))).spec.finalizers;
+      cluster.expect(before, ['kubernetes']);
+      cluster.expect(await finalize(cluster, [...before, finalizer]), [...before, finalizer]);
+      cluster.expect(await finalize(cluster, before), before);
+    },
+  },
+];
+
+function urlOf(cluster: CheckedCluster): string {
+  return cluster.url('namespaces', cluster.namespace);
+}
+
+/** Deletes the namespace, waits until it is gone, and makes it again. */
+async function renew(cluster: CheckedCluster): Promise<void> {
+  await cluster.do('DELETE', urlOf(cluster));
+  await cluster.await(async () => (await cluster.ask('GET', urlOf(cluster))).status, 404, 90);
+  await cluster.create('namespaces', { metadata: { name: cluster.namespace } });
+}
+
+async function finalize(cluster: CheckedCluster, finalizers: string[]): Promise<string[]> {
+  const namespace: Stored<Namespace> = await cluster.get(urlOf(cluster));
+  const changed = { ...namespace, spec: { finalizers } };
+  return (await cluster.do('PUT', `${urlOf(cluster)}/finalize`, changed)).spec.finalizers;
+}

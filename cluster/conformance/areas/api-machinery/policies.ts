@@ -1,0 +1,129 @@
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+
+const prefix = 'ValidatingAdmissionPolicy [Privileged:ClusterAdmin]';
+const suspect = 'apiserver/admission';
+
+/** What a policy for Deployments says besides. */
+const ofDeployments = {
+  matchConstraints: {
+    resourceRules: [
+      {
+        apiGroups: ['apps'],
+        apiVersions: ['v1'],
+        operations: ['CREATE', 'UPDATE'],
+        resources: ['deployments'],
+      },
+    ],
+  },
+};
+
+/** Upstream: test/e2e/apimachinery/validatingadmissionpolicy.go. */
+export const policyChecks: readonly ConformanceCheck[] = [
+  {
+    test: `${prefix} should validate against a Deployment`,
+    suspect,
+    async look(cluster) {
+      await bindPolicy(cluster, {
+        validations: [
+          {
+            expression: 'object.spec.replicas > 1',
+            messageExpression: "'wants replicas > 1, got ' + string(object.spec.replicas)",
+          },
+          { expression: `namespaceObject.metadata.name == '${cluster.namespace}'` },
+        ],
+      });
+      await cluster.await(() => refusalOf(cluster, 1), 'wants replicas > 1, got 1');
+      cluster.expect(await refusalOf(cluster, 2), '');
+      await cluster.create('replicasets', makeWorkload(1));
+    },
+  },
+  {
+    test: `${prefix} should allow expressions to refer variables.`,
+    suspect,
+    async look(cluster) {
+      await bindPolicy(cluster, {
+        variables: [
+          { name: 'replicas', expression: 'object.spec.replicas' },
+          { name: 'oddReplicas', expression: 'variables.replicas % 2 == 1' },
+        ],
+        validations: [
+          { expression: 'variables.replicas > 1' },
+          { expression: 'variables.oddReplicas' },
+        ],
+      });
+      await cluster.await(() => refusalOf(cluster, 1), 'failed expression: variables.replicas > 1');
+      cluster.expect(await refusalOf(cluster, 2), 'failed expression: variables.oddReplicas');
+      cluster.expect(await refusalOf(cluster, 3), '');
+      await cluster.create('replicasets', makeWorkload(1));
+    },
+  },
+  {
+    test: `${prefix} should support ValidatingAdmissionPolicy API operations`,
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('validatingadmissionpolicies'),
+        make: () => ({
+          spec: { ...ofDeployments, validations: [{ expression: 'object.spec.replicas <= 100' }] },
+        }),
+        status: {
+          conditions: [
+            {
+              type: 'Patched',
+              status: 'False',
+              reason: 'Tried',
+              message: 'tried',
+              lastTransitionTime: '2024-01-01T00:00:00Z',
+            },
+          ],
+        },
+        isStatusAlone: true,
+      }),
+  },
+  {
+    test: `${prefix} should support ValidatingAdmissionPolicyBinding API operations`,
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('validatingadmissionpolicybindings'),
+        make: () => ({
+          spec: { policyName: 'replicalimit-policy.example.com', validationActions: ['Deny'] },
+        }),
+      }),
+  },
+];
+
+/** Binds a policy for the Deployments of the check's namespace. */
+async function bindPolicy(cluster: CheckedCluster, spec: object): Promise<void> {
+  const { namespace: name } = cluster;
+  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
+  const metadata = { name };
+  cluster.removeLater(cluster.url('validatingadmissionpolicies', name));
+  await cluster.create('validatingadmissionpolicies', {
+    metadata,
+    spec: { ...ofDeployments, ...spec },
+  });
+  cluster.removeLater(cluster.url('validatingadmissionpolicybindings', name));
+  await cluster.create('validatingadmissionpolicybindings', {
+    metadata,
+    spec: { policyName: name, validationActions: ['Deny'], matchResources: { namespaceSelector } },
+  });
+}
+
+/** What the policy has against a Deployment of this size; '' if nothing. */
+async function refusalOf(cluster: CheckedCluster, replicas: number): Promise<string> {
+  const url = `${cluster.url('deployments')}?dryRun=All`;
+  const { status, body } = await cluster.ask('POST', url, { body: makeWorkload(replicas) });
+  if (status === 201) return '';
+  return body.reason === 'Invalid' ? body.message.replace(/.* denied request: /, '') : body.message;
+}
+
+function makeWorkload(replicas: number): object {
+  const labels = { app: 'nginx' };
+  const containers = [{ name: 'nginx', image: 'nginx:latest' }];
+  const template = { metadata: { labels }, spec: { containers } };
+  return {
+    metadata: { name: 'checked' },
+    spec: { replicas, selector: { matchLabels: labels }, template },
+  };
+}

@@ -1,0 +1,160 @@
+import type { ResourceRequirements } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { makePod, pause } from '../../pods.ts';
+import { awaitUsed, createQuota } from './quotas.ts';
+
+const suspect = 'apiserver/admission';
+const dongles = 'example.com/dongle';
+const sized: ResourceRequirements = {
+  requests: { cpu: '500m', memory: '200Mi' },
+  limits: { cpu: '1', memory: '400Mi' },
+};
+const usedBySized = {
+  pods: '1',
+  'requests.cpu': '500m',
+  'requests.memory': '200Mi',
+  'limits.cpu': '1',
+  'limits.memory': '400Mi',
+};
+
+/** The other tests of test/e2e/apimachinery/resource_quota.go. */
+export const resourceQuotaChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'ResourceQuota should create a ResourceQuota and ensure its status is promptly calculated.',
+    async look(cluster) {
+      await createQuota(cluster, 'all', { resourcequotas: '1', pods: '5' });
+      await awaitUsed(cluster, 'all', { resourcequotas: '1', pods: '0' });
+    },
+  },
+  {
+    test: 'ResourceQuota should create a ResourceQuota and capture the life of a pod.',
+    suspect,
+    async look(cluster) {
+      const extended = `requests.${dongles}`;
+      const hard = { cpu: '1', memory: '500Mi', 'ephemeral-storage': '50Gi', [extended]: '3' };
+      await createQuota(cluster, 'all', { pods: '5', ...hard });
+      await awaitUsed(cluster, 'all', { pods: '0' });
+      const requests = { cpu: '500m', memory: '252Mi', 'ephemeral-storage': '30Gi' };
+      const limits = { [dongles]: '2' };
+      await createPod(cluster, 'web', { requests: { ...requests, ...limits }, limits });
+      const used = { pods: '1', ...requests, [extended]: '2' };
+      await awaitUsed(cluster, 'all', used);
+      await refusePod(cluster, { requests: { cpu: '600m', memory: '100Mi' } });
+      const small = { cpu: '500m', memory: '100Mi', 'ephemeral-storage': '10Gi' };
+      await refusePod(cluster, { requests: { ...small, ...limits }, limits });
+
+      const url = cluster.url('pods', 'web');
+      const changed = await cluster.get(url);
+      changed.spec.containers[0].resources.requests = small;
+      cluster.expect((await cluster.ask('PUT', url, { body: changed })).status >= 400, true);
+      await awaitUsed(cluster, 'all', used);
+      await cluster.do('DELETE', url, { gracePeriodSeconds: 0 });
+      const names = Object.keys(used).map((name) => [name, '0']);
+      await awaitUsed(cluster, 'all', Object.fromEntries(names));
+    },
+  },
+  {
+    test: 'ResourceQuota should verify ResourceQuota with terminating scopes.',
+    suspect,
+    async look(cluster) {
+      const hard = { pods: '5', 'requests.cpu': '1', 'requests.memory': '500Mi' };
+      const all = { ...hard, 'limits.cpu': '2', 'limits.memory': '1Gi' };
+      await createQuota(cluster, 'ending', all, ['Terminating']);
+      await createQuota(cluster, 'lasting', all, ['NotTerminating']);
+      await tryScopes(cluster, 'lasting', 'ending', sized, usedBySized);
+      await tryScopes(cluster, 'ending', 'lasting', sized, usedBySized, 3600);
+    },
+  },
+  {
+    test: 'ResourceQuota should verify ResourceQuota with best effort scope.',
+    suspect,
+    async look(cluster) {
+      await createQuota(cluster, 'modest', { pods: '5' }, ['BestEffort']);
+      await createQuota(cluster, 'sized', { pods: '5' }, ['NotBestEffort']);
+      await tryScopes(cluster, 'modest', 'sized', {}, { pods: '1' });
+      await tryScopes(cluster, 'sized', 'modest', sized, { pods: '1' });
+    },
+  },
+  {
+    test: 'ResourceQuota should be able to update and delete ResourceQuota.',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const made = await createQuota(cluster, 'all', { cpu: '1', memory: '500Mi' });
+      const url = cluster.url('resourcequotas', 'all');
+      cluster.expect((await cluster.get(url)).spec.hard, { cpu: '1', memory: '500Mi' });
+      const hard = { cpu: '2', memory: '1Gi' };
+      const { resourceVersion: _, ...metadata } = made.metadata;
+      await cluster.do('PUT', url, { ...made, metadata, spec: { hard } });
+      cluster.expect((await cluster.get(url)).spec.hard, hard);
+      await cluster.do('DELETE', url);
+      cluster.expect((await cluster.ask('GET', url)).status, 404);
+    },
+  },
+  {
+    test: 'ResourceQuota should manage the lifecycle of a ResourceQuota',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const labels = { mine: cluster.namespace };
+      const spec = { hard: { cpu: '1', memory: '500Mi' } };
+      await cluster.create('resourcequotas', { metadata: { name: 'all', labels }, spec });
+      const selector = `?labelSelector=mine%3D${cluster.namespace}`;
+      const everywhere = await cluster.get(`/api/v1/resourcequotas${selector}`);
+      cluster.expect(everywhere.items.length, 1);
+      const url = cluster.url('resourcequotas', 'all');
+      const patched = await cluster.do('PATCH', url, { spec: { hard: { memory: '750Mi' } } });
+      cluster.expect(patched.spec.hard, { cpu: '1', memory: '750Mi' });
+      await cluster.do('DELETE', `${cluster.url('resourcequotas')}${selector}`);
+      cluster.expect((await cluster.ask('GET', url)).status, 404);
+    },
+  },
+  {
+    test: 'ResourceQuota should apply changes to a resourcequota status',
+    async look(cluster) {
+      const hard = { cpu: '500m', memory: '500Mi' };
+      await createQuota(cluster, 'all', hard);
+      const url = cluster.url('resourcequotas', 'all');
+      const readHard = async () => (await cluster.get(`${url}/status`)).status?.hard;
+      await cluster.await(readHard, hard);
+      const more = { cpu: '2', memory: '2Gi' };
+      const patched = await cluster.do('PATCH', `${url}/status`, { status: { hard: more } });
+      cluster.expect(patched.status.hard, more);
+      cluster.expect(patched.spec.hard, hard);
+      await cluster.await(readHard, hard);
+      await cluster.do('PATCH', url, { spec: { hard: more } });
+      await cluster.await(readHard, more);
+    },
+  },
+];
+
+/** Makes a Pod that one quota counts and the other does not, and deletes it. */
+async function tryScopes(
+  cluster: CheckedCluster,
+  counting: string,
+  other: string,
+  resources: ResourceRequirements,
+  used: Readonly<Record<string, string>>,
+  activeDeadlineSeconds?: number,
+): Promise<void> {
+  const nothing = Object.fromEntries(Object.keys(used).map((name) => [name, '0']));
+  const more = activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds };
+  await createPod(cluster, 'web', resources, more);
+  await awaitUsed(cluster, counting, used);
+  await awaitUsed(cluster, other, nothing);
+  await cluster.do('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 0 });
+  await awaitUsed(cluster, counting, nothing);
+}
+
+async function createPod(
+  cluster: CheckedCluster,
+  name: string,
+  resources: ResourceRequirements,
+  spec: object = {},
+): Promise<void> {
+  await cluster.create('pods', makePod(name, { image: pause, resources }, spec));
+}
+
+async function refusePod(cluster: CheckedCluster, resources: ResourceRequirements) {
+  const body = makePod('more', { image: pause, resources });
+  cluster.expect((await cluster.ask('POST', cluster.url('pods'), { body })).status, 403);
+}

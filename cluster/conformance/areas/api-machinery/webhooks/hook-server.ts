@@ -1,0 +1,73 @@
+import { generateKeyPairSync, type KeyObject } from 'node:crypto';
+import { issueCertificate } from '../../../../servers/certificates/issue-certificate.ts';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import { agnhost, makePod, startPod } from '../../../pods.ts';
+
+/** A webhook that runs in a Pod behind a Service, with a certificate of its own. */
+export interface HookServer {
+  /** How a configuration names one of its paths. */
+  clientConfig(path: string): object;
+}
+
+const [name, port, containerPort] = ['hooks', 8443, 8444];
+const day = 86_400_000;
+
+/** Starts a program of agnhost that answers reviews: `webhook`, `crd-conversion-webhook`. */
+export async function startHookServer(
+  cluster: CheckedCluster,
+  program: string,
+): Promise<HookServer> {
+  const { authority, certificate, key } = makeCertificate(`${name}.${cluster.namespace}.svc`);
+  const stringData = { 'tls.crt': certificate, 'tls.key': key };
+  await cluster.create('secrets', { metadata: { name }, stringData });
+  const selector = { name };
+  const ports = [{ port, targetPort: containerPort }];
+  await cluster.create('services', { metadata: { name }, spec: { selector, ports } });
+  await startPod(cluster, makeServer(program));
+  const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3D${name}`;
+  await cluster.await(async () => {
+    const { items } = await cluster.get(slices);
+    return items.some((slice: { endpoints?: unknown[] }) => (slice.endpoints ?? []).length > 0);
+  }, true);
+  const caBundle = Buffer.from(authority).toString('base64');
+  const service = { namespace: cluster.namespace, name, port };
+  return { clientConfig: (path) => ({ caBundle, service: { ...service, path } }) };
+}
+
+function makeServer(program: string) {
+  const folder = '/webhook.local.config/certificates';
+  const httpGet = { scheme: 'HTTPS', port: containerPort, path: '/readyz' };
+  const container = {
+    image: agnhost,
+    args: [
+      program,
+      `--tls-cert-file=${folder}/tls.crt`,
+      `--tls-private-key-file=${folder}/tls.key`,
+      '-v=4',
+      `--port=${containerPort}`,
+    ],
+    ports: [{ containerPort }],
+    volumeMounts: [{ name: 'certificates', mountPath: folder, readOnly: true }],
+    readinessProbe: { httpGet, periodSeconds: 1, failureThreshold: 30 },
+  };
+  const volumes = [{ name: 'certificates', secret: { secretName: name } }];
+  return makePod(name, container, { volumes });
+}
+
+function makeCertificate(host: string) {
+  const issuer = { commonName: 'hooks-ca', key: makeKey() };
+  const key = makeKey();
+  const valid = { notBefore: Date.now() - day, notAfter: Date.now() + day };
+  return {
+    authority: issueCertificate({ ...issuer, ...valid, use: 'authority' }, issuer),
+    certificate: issueCertificate(
+      { ...valid, key, commonName: host, hosts: [host], use: 'server' },
+      issuer,
+    ),
+    key: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
+  };
+}
+
+function makeKey(): KeyObject {
+  return generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
+}

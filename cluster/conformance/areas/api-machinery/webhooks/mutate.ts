@@ -1,0 +1,111 @@
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { makePod } from '../../../pods.ts';
+import { anything, type DefinedResource, define } from '../definitions.ts';
+import { configure } from './configure.ts';
+import { startHookServer } from './hook-server.ts';
+
+const prefix = 'AdmissionWebhook [Privileged:ClusterAdmin]';
+const suspect = 'apiserver/admission';
+const kind = 'mutatingwebhookconfigurations';
+const started = { 'mutation-start': 'yes' };
+const stages = { ...started, 'mutation-stage-1': 'yes', 'mutation-stage-2': 'yes' };
+
+/** Upstream: test/e2e/apimachinery/webhook.go. Those that change what is written. */
+export const mutatingChecks: readonly ConformanceCheck[] = [
+  {
+    test: `${prefix} should mutate configmap`,
+    suspect,
+    async look(cluster) {
+      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const hook = {
+        clientConfig: clientConfig('/mutating-configmaps'),
+        resources: ['configmaps'],
+      };
+      await configure(cluster, kind, [hook, hook]);
+      const made = { metadata: { generateName: 'any-' }, data: started };
+      await cluster.await(async () => (await cluster.create('configmaps', made)).data, stages);
+    },
+  },
+  {
+    test: `${prefix} should mutate pod and apply defaults after mutation`,
+    suspect,
+    async look(cluster) {
+      const { clientConfig } = await startHookServer(cluster, 'webhook');
+      const hook = { clientConfig: clientConfig('/mutating-pods'), resources: ['pods'] };
+      await configure(cluster, kind, [hook]);
+      const name = 'webhook-to-be-mutated';
+      const url = `${cluster.url('pods')}?dryRun=All`;
+      const create = () => cluster.do('POST', url, makePod(name, { name: 'example' }));
+      await cluster.await(async () => (await create()).spec.initContainers?.length, 1);
+      const [added] = (await create()).spec.initContainers;
+      cluster.expect(added.name, 'webhook-added-init-container');
+      cluster.expect(added.terminationMessagePolicy, 'File');
+    },
+  },
+  {
+    test: `${prefix} should mutate custom resource`,
+    suspect,
+    async look(cluster) {
+      const resource = await define(cluster, { versions: { v1: anything } });
+      await mutate(cluster, resource);
+      await cluster.await(() => create(cluster, resource), stages);
+    },
+  },
+  {
+    test: `${prefix} should mutate custom resource with pruning`,
+    suspect,
+    async look(cluster) {
+      const text = { type: 'string' };
+      const { 'mutation-stage-2': _, ...kept } = stages;
+      const properties = Object.fromEntries(Object.keys(kept).map((name) => [name, text]));
+      const schema = { type: 'object', properties: { data: { type: 'object', properties } } };
+      const resource = await define(cluster, { versions: { v1: schema, v2: schema } });
+      await mutate(cluster, resource);
+      await cluster.await(() => create(cluster, resource), kept);
+    },
+  },
+  {
+    test: `${prefix} should mutate custom resource with different stored version`,
+    suspect,
+    async look(cluster) {
+      const resource = await define(cluster, { versions: { v1: anything, v2: anything } });
+      await mutate(cluster, resource);
+      await cluster.await(() => create(cluster, resource), stages);
+      const { at, url, make } = resource;
+      await cluster.do('POST', at('v1'), make('v1', 'one', { data: started }));
+      const { spec } = await cluster.get(url);
+      const versions = spec.versions.map((each: { name: string }) => ({
+        ...each,
+        storage: each.name === 'v2',
+      }));
+      const strategic = 'application/strategic-merge-patch+json';
+      await cluster.do('PATCH', url, { spec: { versions } }, { contentType: strategic });
+      const patch = [{ op: 'add', path: '/dummy', value: 'test' }];
+      const contentType = 'application/json-patch+json';
+      const patched = await cluster.do('PATCH', at('v2', 'one'), patch, { contentType });
+      cluster.expect(patched.data, stages);
+      cluster.expect(patched.dummy, 'test');
+    },
+  },
+];
+
+/** Two webhooks, and the second one needs what the first one adds. */
+async function mutate(cluster: CheckedCluster, { group, plural }: DefinedResource): Promise<void> {
+  const { clientConfig } = await startHookServer(cluster, 'webhook');
+  const hook = {
+    clientConfig: clientConfig('/mutating-custom-resource'),
+    apiGroups: [group],
+    resources: [plural],
+    operations: ['CREATE', 'UPDATE'],
+  };
+  await configure(cluster, kind, [hook, { ...hook, operations: ['CREATE'] }]);
+}
+
+let made = 0;
+
+/** Gives the data of a new object, as the webhooks want it. */
+async function create(cluster: CheckedCluster, { at, make }: DefinedResource): Promise<object> {
+  const object = make('v1', `any-${++made}`, { data: started });
+  return (await cluster.do('POST', at('v1'), object)).data;
+}

@@ -1,0 +1,105 @@
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+import { makeTemplate } from './workloads.ts';
+
+const minuteMs = 60_000;
+
+/** Starts a Job each minute that does not end. */
+function makeCronJob(spec: object = {}) {
+  const template = makeTemplate('long', undefined, { restartPolicy: 'OnFailure' });
+  return {
+    metadata: { name: 'each-minute' },
+    spec: { schedule: '*/1 * * * ?', jobTemplate: { spec: { template } }, ...spec },
+  };
+}
+
+/** Makes a CronJob, and lets it believe that it has missed the last minute. So nothing needs to wait for the next one. */
+async function startCronJob(cluster: CheckedCluster, spec: object = {}): Promise<void> {
+  await cluster.create('cronjobs', makeCronJob(spec));
+  const lastScheduleTime = new Date(Date.now() - 2 * minuteMs).toISOString().replace(/\.\d+/, '');
+  await cluster.do('PATCH', `${cluster.url('cronjobs', 'each-minute')}/status`, {
+    status: { lastScheduleTime },
+  });
+}
+
+/** The names of the Jobs that have not been deleted. */
+async function listJobs(cluster: CheckedCluster): Promise<string[]> {
+  const { items } = await cluster.get(cluster.url('jobs'));
+  return items
+    .filter(
+      ({ metadata }: { metadata: { deletionTimestamp?: string } }) => !metadata.deletionTimestamp,
+    )
+    .map(({ metadata }: { metadata: { name: string } }) => metadata.name);
+}
+
+/** Upstream: test/e2e/apps/cronjob.go. */
+export const cronJobChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'CronJob should schedule multiple jobs concurrently',
+    async look(cluster) {
+      await startCronJob(cluster, { concurrencyPolicy: 'Allow' });
+      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      const active = async () =>
+        (await cluster.get(cluster.url('cronjobs', 'each-minute'))).status.active?.length;
+      await cluster.await(active, 2, 90);
+    },
+  },
+  {
+    test: 'CronJob should replace jobs when ReplaceConcurrent',
+    async look(cluster) {
+      await startCronJob(cluster, { concurrencyPolicy: 'Replace' });
+      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      const [first] = await listJobs(cluster);
+      const isReplaced = async () => {
+        const names = await listJobs(cluster);
+        return names.length === 1 && names[0] !== first;
+      };
+      await cluster.await(isReplaced, true, 90);
+    },
+  },
+  {
+    test: 'CronJob should not schedule new jobs when ForbidConcurrent',
+    async look(cluster) {
+      await startCronJob(cluster, { concurrencyPolicy: 'Forbid' });
+      await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
+      const events = `${cluster.url('events')}?fieldSelector=reason%3DJobAlreadyActive`;
+      await cluster.await(async () => (await cluster.get(events)).items.length > 0, true, 90);
+      cluster.expect((await listJobs(cluster)).length, 1);
+    },
+  },
+  {
+    test: 'CronJob should not schedule jobs when suspended',
+    async look(cluster) {
+      await startCronJob(cluster, { suspend: true });
+      const { metadata } = await cluster.get(cluster.url('jobs'));
+      const changes = await cluster.watch(
+        `${cluster.url('jobs')}?resourceVersion=${metadata.resourceVersion}`,
+      );
+      // What is due would begin at once, as it does when the CronJob goes on.
+      await cluster.create('jobs', {
+        metadata: { name: 'other' },
+        spec: { template: makeTemplate('other', undefined, { restartPolicy: 'Never' }) },
+      });
+      await cluster.await(
+        async () => (await cluster.get(cluster.url('jobs', 'other'))).status?.active,
+        1,
+      );
+      cluster.expect(await listJobs(cluster), ['other']);
+      await cluster.do('PATCH', cluster.url('cronjobs', 'each-minute'), {
+        spec: { suspend: false },
+      });
+      await cluster.await(() => changes.filter(({ type }) => type === 'ADDED').length, 2, 10);
+    },
+  },
+  {
+    test: 'CronJob should support CronJob API operations',
+    suspect: 'apiserver/registry',
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('cronjobs'),
+        make: () => makeCronJob({ suspend: true }),
+        status: { lastScheduleTime: '2026-12-21T12:00:00Z' },
+      }),
+  },
+];

@@ -1,0 +1,88 @@
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryAdoption, tryRelease, tryServing } from './replicas.ts';
+import {
+  awaitPods,
+  change,
+  httpd,
+  listPods,
+  makeWorkload,
+  tryCollection,
+  tryConditions,
+  tryScale,
+} from './workloads.ts';
+
+const suspect = 'controllers/replicaset';
+
+/** Upstream: test/e2e/apps/replica_set.go. */
+export const replicaSetChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'ReplicaSet should serve a basic image on each replica with a public image',
+    suspect,
+    look: (cluster) => tryServing(cluster, 'replicasets'),
+  },
+  {
+    test: 'ReplicaSet should adopt matching pods on creation and release no longer matching pods',
+    suspect,
+    async look(cluster) {
+      await tryAdoption(cluster, 'replicasets');
+      await tryRelease(cluster);
+    },
+  },
+  {
+    test: 'ReplicaSet Replicaset should have a working scale subresource',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
+      await awaitPods(cluster, 'web', 1);
+      await tryScale(cluster, cluster.url('replicasets', 'web'));
+      await awaitPods(cluster, 'web', 3);
+    },
+  },
+  {
+    test: 'ReplicaSet Replace and Patch tests',
+    suspect,
+    async look(cluster) {
+      const url = cluster.url('replicasets', 'web');
+      await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
+      await awaitPods(cluster, 'web', 1);
+      await change(cluster, url, ({ spec }) => {
+        spec.replicas = 2;
+      });
+      await awaitPods(cluster, 'web', 2);
+      const spec = {
+        terminationGracePeriodSeconds: 0,
+        containers: [{ name: 'main', image: httpd }],
+      };
+      const metadata = { labels: { 'test-rs': 'patched' } };
+      const patched = await cluster.do(
+        'PATCH',
+        url,
+        { metadata, spec: { replicas: 3, template: { spec } } },
+        { contentType: 'application/strategic-merge-patch+json' },
+      );
+      cluster.expect(patched.metadata.labels['test-rs'], 'patched');
+      cluster.expect(patched.spec.template.spec.terminationGracePeriodSeconds, 0);
+      const ready = async () => (await cluster.get(url)).status.readyReplicas;
+      await cluster.await(ready, 3);
+      const images = (await listPods(cluster, 'web')).map((pod) => pod.spec!.containers[0]!.image);
+      cluster.expect(images.filter((image) => image === httpd).length, 1);
+    },
+  },
+  {
+    test: 'ReplicaSet should list and delete a collection of ReplicaSets',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await tryCollection(cluster, 'replicasets', [makeWorkload('web', { replicas: 3 })]);
+      await cluster.await(async () => (await listPods(cluster, 'web')).length, 0);
+    },
+  },
+  {
+    test: 'ReplicaSet should validate Replicaset Status endpoints',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
+      await awaitPods(cluster, 'web', 1);
+      await tryConditions(cluster, cluster.url('replicasets', 'web'));
+    },
+  },
+];

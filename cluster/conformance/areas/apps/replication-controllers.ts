@@ -1,0 +1,80 @@
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { makeReplicas, tryAdoption, tryRelease, tryServing } from './replicas.ts';
+import { awaitPods, tryScale } from './workloads.ts';
+
+const resource = 'replicationcontrollers';
+
+/** Upstream: test/e2e/apps/rc.go. */
+export const replicationControllerChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'ReplicationController should serve a basic image on each replica with a public image',
+    look: (cluster) => tryServing(cluster, resource),
+  },
+  {
+    test: 'ReplicationController should adopt matching pods on creation',
+    look: (cluster) => tryAdoption(cluster, resource),
+  },
+  {
+    test: 'ReplicationController should release no longer matching pods',
+    async look(cluster) {
+      await cluster.create(resource, makeReplicas(resource, 1));
+      await awaitPods(cluster, 'web', 1);
+      await tryRelease(cluster);
+    },
+  },
+  {
+    test: 'ReplicationController should get and update a ReplicationController scale',
+    async look(cluster) {
+      await cluster.create(resource, makeReplicas(resource, 1));
+      await awaitPods(cluster, 'web', 1);
+      await tryScale(cluster, cluster.url(resource, 'web'));
+      await awaitPods(cluster, 'web', 3);
+    },
+  },
+  {
+    test: 'ReplicationController should surface a failure condition on a common issue like exceeded quota',
+    async look(cluster) {
+      await cluster.create('resourcequotas', {
+        metadata: { name: 'two' },
+        spec: { hard: { pods: '2' } },
+      });
+      const quota = cluster.url('resourcequotas', 'two');
+      await cluster.await(async () => (await cluster.get(quota)).status?.hard?.pods, '2');
+      await cluster.create(resource, makeReplicas(resource, 3));
+      const url = cluster.url(resource, 'web');
+      const failures = async () => {
+        const { conditions = [] } = (await cluster.get(url)).status ?? {};
+        return conditions.filter(({ type }: { type: string }) => type === 'ReplicaFailure').length;
+      };
+      await cluster.await(failures, 1);
+      await cluster.change(url, ({ spec }) => {
+        spec.replicas = 2;
+      });
+      await cluster.await(failures, 0);
+    },
+  },
+  {
+    test: 'ReplicationController should test the lifecycle of a ReplicationController',
+    async look(cluster) {
+      const url = cluster.url(resource, 'web');
+      const changes = await cluster.watch(cluster.url(resource));
+      const { metadata, spec } = makeReplicas(resource, 1);
+      const labels = { life: cluster.namespace };
+      await cluster.create(resource, { metadata: { ...metadata, labels }, spec });
+      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 1);
+      const patched = await cluster.do('PATCH', url, { metadata: { labels: { rc: 'patched' } } });
+      cluster.expect(patched.metadata.labels, { ...labels, rc: 'patched' });
+      const none = { status: { readyReplicas: 0, availableReplicas: 0 } };
+      const { status } = await cluster.do('PATCH', `${url}/status`, none);
+      cluster.expect(status.readyReplicas ?? 0, 0);
+      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 1);
+      await cluster.do('PATCH', `${url}/scale`, { spec: { replicas: 2 } });
+      await cluster.await(async () => (await cluster.get(url)).status.readyReplicas, 2);
+      const selector = `labelSelector=life%3D${cluster.namespace}`;
+      cluster.expect((await cluster.get(`/api/v1/${resource}?${selector}`)).items.length, 1);
+      await cluster.do('DELETE', `${cluster.url(resource)}?${selector}`);
+      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      cluster.expect(changes[0]?.type, 'ADDED');
+    },
+  },
+];

@@ -1,0 +1,154 @@
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+import { agnhost, busybox, makePod, pause, runPod, startPod } from '../../pods.ts';
+
+const suspect = 'apiserver/authentication';
+const accountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
+const rootCertificate = 'kube-root-ca.crt';
+
+/** Whether a Pod gets a token: what it says itself, what its account says, and what follows. */
+const wishes: readonly (readonly [pod: boolean | undefined, account: string, has: boolean])[] = [
+  [undefined, 'default', true],
+  [undefined, 'mounted', true],
+  [undefined, 'unmounted', false],
+  [true, 'default', true],
+  [true, 'mounted', true],
+  [true, 'unmounted', true],
+  [false, 'default', false],
+  [false, 'mounted', false],
+  [false, 'unmounted', false],
+];
+
+/** Upstream: test/e2e/auth/service_accounts.go. */
+export const serviceAccountChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'ServiceAccounts should mount an API token into pods',
+    needs: ['walls'],
+    suspect,
+    async look(cluster) {
+      await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
+      const container = { image: busybox, command: ['sleep', '1000'] };
+      const spec = { serviceAccountName: 'shop', terminationGracePeriodSeconds: 0 };
+      const pod = await startPod(cluster, makePod('web', container, spec));
+      const read = async (file: string) =>
+        (await cluster.exec('web', ['cat', `${accountFolder}/${file}`])).stdout;
+      const { data } = await cluster.get(cluster.url('configmaps', rootCertificate));
+      cluster.expect(await read('ca.crt'), data['ca.crt']);
+      cluster.expect(await read('namespace'), cluster.namespace);
+      const { user } = await reviewToken(cluster, await read('token'));
+      cluster.expect(user.username, `system:serviceaccount:${cluster.namespace}:shop`);
+      const groups = ['system:serviceaccounts', `system:serviceaccounts:${cluster.namespace}`];
+      cluster.expect([...user.groups].sort(), ['system:authenticated', ...groups]);
+      const extra = (name: string) => user.extra[`authentication.kubernetes.io/${name}`];
+      cluster.expect(extra('pod-name'), ['web']);
+      cluster.expect(extra('pod-uid'), [pod.metadata!.uid]);
+      cluster.expect(extra('node-name'), [pod.spec!.nodeName]);
+      const node = await cluster.get(cluster.url('nodes', pod.spec!.nodeName));
+      cluster.expect(extra('node-uid'), [node.metadata.uid]);
+      cluster.expect(extra('credential-id').join().startsWith('JTI='), true);
+    },
+  },
+  {
+    test: 'ServiceAccounts should allow opting out of API token automount',
+    async look(cluster) {
+      for (const [name, automountServiceAccountToken] of [
+        ['mounted', true],
+        ['unmounted', false],
+      ] as const)
+        await cluster.create('serviceaccounts', {
+          metadata: { name },
+          automountServiceAccountToken,
+        });
+      for (const [i, [automountServiceAccountToken, serviceAccountName, has]] of wishes.entries()) {
+        const wish = { automountServiceAccountToken, serviceAccountName };
+        const made = await cluster.create('pods', makePod(`pod-${i}`, { image: pause }, wish));
+        const { volumeMounts = [] } = made.spec.containers[0];
+        const paths = volumeMounts.map(({ mountPath }: { mountPath: string }) => mountPath);
+        cluster.expect(paths, has ? [accountFolder] : []);
+      }
+    },
+  },
+  {
+    test: 'ServiceAccounts should mount projected service account token',
+    needs: ['walls'],
+    suspect: 'kubelet/compute-pod-actions',
+    async look(cluster) {
+      const sources = [{ serviceAccountToken: { path: 'token', expirationSeconds: 3600 } }];
+      const volumes = [{ name: 'own', projected: { sources } }];
+      const volumeMounts = [{ name: 'own', mountPath: '/own', readOnly: true }];
+      const args = ['mounttest', '--file_content=/own/token'];
+      const pod = makePod('reader', { image: agnhost, args, volumeMounts }, { volumes });
+      const log = await runPod(cluster, pod);
+      cluster.expect(/^content of file "\/own\/token": [\w-]+\.[\w-]+\.[\w-]+$/m.test(log), true);
+    },
+  },
+  {
+    test: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
+    needs: ['walls'],
+    suspect,
+    async look(cluster) {
+      const audience = 'checked';
+      const serviceAccountToken = { path: 'token', expirationSeconds: 600, audience };
+      const volumes = [{ name: 'own', projected: { sources: [{ serviceAccountToken }] } }];
+      const volumeMounts = [{ name: 'own', mountPath: '/own' }];
+      const flags = ['--token-path', '/own/token', '--audience', audience];
+      const args = ['test-service-account-issuer-discovery', ...flags];
+      await runPod(cluster, makePod('reader', { image: agnhost, args, volumeMounts }, { volumes }));
+    },
+  },
+  {
+    test: 'ServiceAccounts should run through the lifecycle of a ServiceAccount',
+    suspect: 'apiserver/registry',
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('serviceaccounts'),
+        make: () => ({ automountServiceAccountToken: false }),
+      }),
+  },
+  {
+    test: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
+    async look(cluster) {
+      const url = cluster.url('configmaps', rootCertificate);
+      const read = async () => (await cluster.ask('GET', url)).body.data?.['ca.crt'];
+      const isThere = async () => Boolean(await read());
+      await cluster.await(isThere, true);
+      const certificate = await read();
+      await cluster.do('DELETE', url, { gracePeriodSeconds: 0 });
+      await cluster.await(read, certificate);
+      await cluster.do('PUT', url, { metadata: { name: rootCertificate }, data: { 'ca.crt': '' } });
+      await cluster.await(read, certificate);
+    },
+  },
+  {
+    test: 'ServiceAccounts should update a ServiceAccount',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const metadata = { name: 'shop' };
+      const made = await cluster.create('serviceaccounts', {
+        metadata,
+        automountServiceAccountToken: false,
+      });
+      cluster.expect(made.automountServiceAccountToken, false);
+      const changed = { ...made, automountServiceAccountToken: true };
+      const url = cluster.url('serviceaccounts', 'shop');
+      cluster.expect((await cluster.do('PUT', url, changed)).automountServiceAccountToken, true);
+    },
+  },
+  {
+    test: 'ServiceAccounts should create a serviceAccountToken and ensure a successful TokenReview',
+    suspect,
+    async look(cluster) {
+      await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
+      const url = `${cluster.url('serviceaccounts', 'shop')}/token`;
+      const { status } = await cluster.do('POST', url, {});
+      const { authenticated, error } = await reviewToken(cluster, status.token);
+      cluster.expect([authenticated, error], [true, undefined]);
+    },
+  },
+];
+
+async function reviewToken(cluster: CheckedCluster, token: string) {
+  const url = '/apis/authentication.k8s.io/v1/tokenreviews';
+  return (await cluster.do('POST', url, { spec: { token } })).status;
+}

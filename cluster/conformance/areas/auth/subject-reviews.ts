@@ -1,0 +1,33 @@
+import type { ConformanceCheck } from '../../conformance-check.ts';
+
+/** Upstream: test/e2e/auth/subjectreviews.go. */
+export const subjectReviewChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'SubjectReview should support SubjectReview API operations',
+    suspect: 'apiserver/rbac-authorizer',
+    async look(cluster) {
+      const { namespace } = cluster;
+      await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });
+      const user = `system:serviceaccount:${namespace}:shop`;
+      const resourceAttributes = { verb: 'list', resource: 'configmaps', namespace, version: 'v1' };
+      const spec = { resourceAttributes, user };
+      const root = '/apis/authorization.k8s.io/v1';
+      const review = async (url: string, body: object) =>
+        (await cluster.do('POST', `${root}/${url}`, body)).status.allowed;
+      const expectAnswer = async (allowed: boolean) => {
+        const inside = `namespaces/${namespace}/localsubjectaccessreviews`;
+        cluster.expect(await review('subjectaccessreviews', { spec }), allowed);
+        cluster.expect(await review(inside, { metadata: { namespace }, spec }), allowed);
+        const { status } = await cluster.ask('GET', cluster.url('configmaps'), { as: user });
+        cluster.expect(status, allowed ? 200 : 403);
+      };
+      await expectAnswer(false);
+      const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' };
+      const subjects = [{ kind: 'ServiceAccount', name: 'shop', namespace }];
+      await cluster.create('rolebindings', { metadata: { name: 'shop' }, roleRef, subjects });
+      // The apiserver hears of the binding a moment later.
+      await cluster.await(() => review('subjectaccessreviews', { spec }), true);
+      await expectAnswer(true);
+    },
+  },
+];

@@ -1,0 +1,180 @@
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../pods.ts';
+import { makeController, startController } from '../../replication-controllers.ts';
+
+const strategic = { contentType: 'application/strategic-merge-patch+json' };
+const idle = { containers: [{ name: 'main', image: pause }] };
+
+/** The tests of test/e2e/kubectl/kubectl.go and logs.go about single commands, by the requests that kubectl sends for them. */
+export const commandChecks: readonly ConformanceCheck[] = [
+  ...[
+    'Kubectl api-versions should check if v1 is in available api versions',
+    // It hands on what the apiserver answers.
+    'Proxy server should support --unix-socket=/path',
+    'Proxy server should support proxy with --port 0',
+  ].map(
+    (test): ConformanceCheck => ({
+      test: `Kubectl client ${test}`,
+      async look(cluster) {
+        cluster.expect((await cluster.get('/api/')).versions.includes('v1'), true);
+      },
+    }),
+  ),
+  {
+    test: 'Kubectl client Kubectl version should check is all data is printed',
+    async look(cluster) {
+      const { gitVersion = '' } = await cluster.get('/version');
+      cluster.expect(/^v\d+\.\d+\.\d+/.test(gitVersion), true);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl cluster-info should check if Kubernetes control plane services is included in cluster-info',
+    async look(cluster) {
+      const selector = 'labelSelector=kubernetes.io%2Fcluster-service%3Dtrue';
+      const { items } = await cluster.get(`/api/v1/namespaces/kube-system/services?${selector}`);
+      cluster.expect(items.length > 0, true);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
+    suspect: 'controllers/replicaset',
+    async look(cluster) {
+      const { metadata } = await startController(cluster, makeController('web', 1, idle));
+      const [pod] = (await cluster.get(cluster.url('pods'))).items;
+      cluster.expect(pod.metadata.ownerReferences[0].uid, metadata!.uid);
+      const fields = `involvedObject.name=web,involvedObject.uid=${metadata!.uid}`;
+      const events = `${cluster.url('events')}?fieldSelector=${encodeURIComponent(fields)}`;
+      const readReasons = async () =>
+        (await cluster.get(events)).items.map((event: { reason: string }) => event.reason);
+      await cluster.await(readReasons, ['SuccessfulCreate']);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
+    suspect: 'apiserver/patch',
+    async look(cluster) {
+      const { metadata, spec } = makeController('web', 1, idle);
+      const selector = { matchLabels: spec!.selector };
+      await cluster.create('deployments', { metadata, spec: { ...spec, selector } });
+      const containers = [{ name: 'main', image: busybox }];
+      const patch = { spec: { template: { spec: { containers } } } };
+      const url = cluster.url('deployments', 'web');
+      const imageOf = (deployment: { spec: { template: { spec: typeof idle } } }) =>
+        deployment.spec.template.spec.containers[0]!.image;
+      const planned = await cluster.do('PATCH', `${url}?dryRun=All`, patch, strategic);
+      cluster.expect([imageOf(planned), imageOf(await cluster.get(url))], [busybox, pause]);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl expose should create services for rc',
+    suspect: 'proxy/endpointslice-controller',
+    async look(cluster) {
+      const args = ['guestbook', '--http-port', '6379'];
+      const containers = [{ name: 'main', image: agnhost, args, ports: [{ containerPort: 6379 }] }];
+      await startController(cluster, makeController('web', 1, { containers }));
+      const { spec } = await cluster.get(cluster.url('replicationcontrollers', 'web'));
+      for (const [name, port] of [
+        ['rm2', 1234],
+        ['rm3', 2345],
+      ] as const) {
+        const ports = [{ port, targetPort: 6379, protocol: 'TCP' }];
+        await cluster.create('services', {
+          metadata: { name },
+          spec: { selector: spec.selector, ports },
+        });
+        const readPorts = async () => {
+          const { subsets = [] } = (await cluster.ask('GET', cluster.url('endpoints', name))).body;
+          const ready = subsets.filter(({ addresses }: { addresses?: unknown }) => addresses);
+          return ready.map((each: { ports: { port: number }[] }) => each.ports[0]!.port);
+        };
+        await cluster.await(readPorts, [6379]);
+      }
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl label should update the label on a resource',
+    suspect: 'apiserver/patch',
+    async look(cluster) {
+      await cluster.create('pods', makePod('web', { image: pause }));
+      const url = cluster.url('pods', 'web');
+      const write = (value: string | null) =>
+        cluster.do('PATCH', url, { metadata: { labels: { 'testing-label': value } } });
+      await write('testing-label-value');
+      const readSelected = async () => {
+        const selector = 'labelSelector=testing-label%3Dtesting-label-value';
+        return (await cluster.get(`${cluster.url('pods')}?${selector}`)).items.length;
+      };
+      cluster.expect(await readSelected(), 1);
+      await write(null);
+      cluster.expect(await readSelected(), 0);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl patch should add annotations for pods in rc',
+    suspect: 'apiserver/patch',
+    async look(cluster) {
+      await startController(cluster, makeController('web', 2, idle));
+      const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=name%3Dweb`);
+      for (const { metadata } of items) {
+        const url = cluster.url('pods', metadata.name);
+        await cluster.do('PATCH', url, { metadata: { annotations: { x: 'y' } } }, strategic);
+        cluster.expect((await cluster.get(url)).metadata.annotations?.x, 'y');
+      }
+      cluster.expect(items.length, 2);
+    },
+  },
+  {
+    test: "Kubectl client Kubectl replace should update a single-container pod's image",
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await startPod(cluster, makePod('web', { image: 'httpd:2.4' }));
+      const url = cluster.url('pods', 'web');
+      const replace = async () => {
+        const pod = await cluster.get(url);
+        pod.spec.containers[0].image = busybox;
+        return (await cluster.ask('PUT', url, { body: pod })).status;
+      };
+      // Its kubelet can write in between.
+      await cluster.await(replace, 200);
+      cluster.expect((await cluster.get(url)).spec.containers[0].image, busybox);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl run pod should create a pod from an image when restart is Never',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
+      const { spec } = await cluster.get(cluster.url('pods', 'web'));
+      cluster.expect([spec.containers[0].image, spec.restartPolicy], ['httpd:2.4', 'Never']);
+    },
+  },
+  {
+    test: 'Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods',
+    suspect: 'apiserver/patch',
+    async look(cluster) {
+      await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
+      const patch = { spec: { containers: [{ name: 'main', image: busybox }] } };
+      const url = cluster.url('pods', 'web');
+      const planned = await cluster.do('PATCH', `${url}?dryRun=All`, patch, strategic);
+      cluster.expect(planned.spec.containers[0].image, busybox);
+      cluster.expect((await cluster.get(url)).spec.containers[0].image, 'httpd:2.4');
+    },
+  },
+  {
+    test: 'Kubectl logs logs should be able to retrieve and filter logs',
+    async look(cluster) {
+      const args = ['logs-generator', '--log-lines-total', '40', '--run-duration', '4s'];
+      await cluster.create('pods', makePod('logs', { image: agnhost, args }));
+      const read = (query: string) => readLog(cluster, 'logs', `main&${query}`);
+      const countLines = async (query: string) => (await read(query)).split('\n').length - 1;
+      await cluster.await(async () => (await countLines('')) >= 20, true);
+      cluster.expect((await read('')).includes('/api/v1/namespaces/kube-system'), true);
+      cluster.expect(await countLines('tailLines=1'), 1);
+      cluster.expect((await read('limitBytes=1')).length, 1);
+      const [time = ''] = (await read('tailLines=1&timestamps=true')).split(' ');
+      cluster.expect(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(time), true);
+      const recent = await countLines('sinceSeconds=1');
+      cluster.expect(recent < (await countLines('sinceSeconds=86400')), true);
+    },
+  },
+];

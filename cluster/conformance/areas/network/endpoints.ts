@@ -1,0 +1,125 @@
+import type { EndpointSlice, Endpoints, Stored } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+import { startPod } from '../../pods.ts';
+import { createService, makeServer } from './services.ts';
+
+const suspect = 'proxy/endpointslice-controller';
+
+/** The places behind a Service, as its EndpointSlices tell them: `127.244.1.2:80`. */
+async function listSlices(cluster: CheckedCluster, name = 'web'): Promise<string[]> {
+  const label = `kubernetes.io/service-name%3D${name}`;
+  const { items } = await cluster.get(`${cluster.url('endpointslices')}?labelSelector=${label}`);
+  return (items as Stored<EndpointSlice>[])
+    .flatMap(({ endpoints, ports = [] }) =>
+      endpoints.flatMap(({ addresses }) =>
+        addresses.flatMap((address) => ports.map(({ port }) => `${address}:${port}`)),
+      ),
+    )
+    .sort();
+}
+
+/** The same as the Endpoints object tells it. */
+async function listEndpoints(cluster: CheckedCluster, name = 'web'): Promise<string[]> {
+  const { subsets = [] }: Endpoints = await cluster.get(cluster.url('endpoints', name));
+  return subsets
+    .flatMap(({ addresses = [], ports = [] }) =>
+      addresses.flatMap(({ ip }) => ports.map(({ port }) => `${ip}:${port}`)),
+    )
+    .sort();
+}
+
+const isThere = async (cluster: CheckedCluster, url: string) =>
+  (await cluster.ask('GET', url)).status === 200;
+
+/** Upstream: test/e2e/network/endpointslice.go, endpointslicemirroring.go, endpoints.go. */
+export const endpointChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'EndpointSlice should create and delete Endpoints and EndpointSlices for a Service with a selector specified',
+    suspect,
+    async look(cluster) {
+      await createService(cluster);
+      const slices = `${cluster.url('endpointslices')}?labelSelector=kubernetes.io/service-name%3Dweb`;
+      const count = async () => (await cluster.get(slices)).items.length;
+      await cluster.await(() => isThere(cluster, cluster.url('endpoints', 'web')), true);
+      await cluster.await(count, 1);
+      await cluster.do('DELETE', cluster.url('services', 'web'));
+      await cluster.await(() => isThere(cluster, cluster.url('endpoints', 'web')), false);
+      await cluster.await(count, 0);
+    },
+  },
+  {
+    test: 'EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service',
+    suspect,
+    async look(cluster) {
+      await createService(cluster, { ports: [{ port: 80, targetPort: 'main' }] });
+      const ports = [8080, 8081].map((containerPort) => [{ name: 'main', containerPort }]);
+      const pods = await Promise.all(
+        ports.map((own, i) => startPod(cluster, makeServer(`web-${i}`, 'web', own))),
+      );
+      const wanted = pods.map(({ status }, i) => `${status?.podIP}:${ports[i]![0]!.containerPort}`);
+      await cluster.await(() => listSlices(cluster), wanted.sort());
+      await cluster.await(() => listEndpoints(cluster), wanted);
+    },
+  },
+  {
+    test: 'EndpointSlice should support creating EndpointSlice API operations',
+    suspect: 'apiserver/registry',
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('endpointslices'),
+        make: () => ({
+          addressType: 'IPv4',
+          endpoints: [{ addresses: ['1.2.3.4', '5.6.7.8'] }],
+          ports: [{ name: 'main', port: 80 }],
+        }),
+      }),
+  },
+  {
+    test: 'EndpointSliceMirroring should mirror a custom Endpoints resource through create update and delete',
+    async look(cluster) {
+      const ports = [{ name: 'example', port: 80, protocol: 'TCP' }];
+      await cluster.create('services', { metadata: { name: 'web' }, spec: { ports } });
+      const behind = (ip: string) => [{ addresses: [{ ip }], ports: [{ port: 80 }] }];
+      await cluster.create('endpoints', { metadata: { name: 'web' }, subsets: behind('10.1.2.3') });
+      await cluster.await(() => listSlices(cluster), ['10.1.2.3:80'], 12);
+      const url = cluster.url('endpoints', 'web');
+      await cluster.do('PUT', url, { metadata: { name: 'web' }, subsets: behind('10.2.3.4') });
+      await cluster.await(() => listSlices(cluster), ['10.2.3.4:80'], 12);
+      await cluster.do('DELETE', url);
+      await cluster.await(() => listSlices(cluster), [], 12);
+    },
+  },
+  {
+    test: 'Endpoints should test the lifecycle of an Endpoint',
+    suspect: 'apiserver/registry',
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('endpoints'),
+        make: () => ({
+          subsets: [{ addresses: [{ ip: '10.0.0.24' }], ports: [{ name: 'http', port: 80 }] }],
+        }),
+      }),
+  },
+  {
+    test: 'API Server should provide secure master service',
+    async look(cluster) {
+      const { spec } = await cluster.get('/api/v1/namespaces/default/services/kubernetes');
+      const [port] = spec.ports;
+      cluster.expect([port.name, port.port], ['https', 443]);
+    },
+  },
+  {
+    test: 'API Server should have Endpoints and EndpointSlices pointing to API Server',
+    async look(cluster) {
+      const { subsets } = await cluster.get('/api/v1/namespaces/default/endpoints/kubernetes');
+      const [{ addresses, ports }] = subsets;
+      const { items } = await cluster.get(
+        '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices?labelSelector=kubernetes.io/service-name%3Dkubernetes',
+      );
+      cluster.expect(items[0]?.endpoints[0].addresses, [addresses[0].ip]);
+      cluster.expect(items[0]?.ports[0].port, ports[0].port);
+    },
+  },
+];

@@ -1,0 +1,29 @@
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+
+const suspect = 'apiserver/registry';
+
+/** Upstream: test/e2e/network/ingress.go, ingressclass.go. */
+export const ingressChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Ingress API should support creating Ingress API operations',
+    suspect,
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('ingresses'),
+        make: () => ({
+          spec: { defaultBackend: { service: { name: 'default-backend', port: { number: 80 } } } },
+        }),
+        status: { loadBalancer: { ingress: [{ ip: '169.1.1.1' }] } },
+      }),
+  },
+  {
+    test: 'IngressClass API should support creating IngressClass API operations',
+    suspect,
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('ingressclasses'),
+        make: () => ({ spec: { controller: 'example.com/controller' } }),
+      }),
+  },
+];

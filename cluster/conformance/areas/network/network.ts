@@ -1,0 +1,22 @@
+import type { ConformanceArea } from '../../conformance-check.ts';
+import { endpointChecks } from './endpoints.ts';
+import { ingressChecks } from './ingresses.ts';
+import { nameChecks } from './names.ts';
+import { proxyChecks } from './proxies.ts';
+import { serviceChecks } from './service-checks.ts';
+import { serviceObjectChecks } from './service-objects.ts';
+import { trafficChecks } from './traffic.ts';
+
+export const network: ConformanceArea = {
+  name: 'sig-network',
+  checks: [
+    ...endpointChecks,
+    ...ingressChecks,
+    ...nameChecks,
+    ...proxyChecks,
+    ...serviceChecks,
+    ...serviceObjectChecks,
+    ...trafficChecks,
+  ],
+  leftOut: [],
+};

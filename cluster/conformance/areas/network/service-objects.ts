@@ -1,0 +1,124 @@
+import type { Endpoints } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { startPod } from '../../pods.ts';
+import { createService, makeServer } from './services.ts';
+
+const suspect = 'proxy/endpointslice-controller';
+
+/** Which Pods the Service `web` has behind which of its ports: `one 100`. */
+async function listPlaces(cluster: CheckedCluster): Promise<string[]> {
+  const { status, body } = await cluster.ask('GET', cluster.url('endpoints', 'web'));
+  if (status !== 200) return ['no endpoints'];
+  return ((body as Endpoints).subsets ?? [])
+    .flatMap(({ addresses = [], ports = [] }) =>
+      addresses.flatMap(({ targetRef }) => ports.map(({ port }) => `${targetRef?.name} ${port}`)),
+    )
+    .sort();
+}
+
+/** Upstream: test/e2e/network/service.go, service_latency.go. */
+export const serviceObjectChecks: readonly ConformanceCheck[] = [
+  ...[
+    { test: 'Services should serve a basic endpoint from pods', ports: [80] },
+    { test: 'Services should serve multiport endpoints from pods', ports: [80, 81] },
+  ].map(({ test, ports }) => ({
+    test,
+    suspect: 'proxy/endpointslice-controller' as const,
+    async look(cluster: CheckedCluster) {
+      const last = ports.at(-1)!;
+      await createService(cluster, {
+        ports: ports.map((port) => ({ name: `port-${port}`, port, targetPort: `main-${port}` })),
+      });
+      await cluster.await(() => listPlaces(cluster), []);
+      const start = (name: string, port: number) => {
+        const own = { name: `main-${port}`, containerPort: 20 + port };
+        return startPod(cluster, makeServer(name, 'web', [own]));
+      };
+      await start('one', 80);
+      await cluster.await(() => listPlaces(cluster), ['one 100']);
+      await start('two', last);
+      await cluster.await(() => listPlaces(cluster), ['one 100', `two ${20 + last}`]);
+      const remove = (name: string) =>
+        cluster.do('DELETE', cluster.url('pods', name), { gracePeriodSeconds: 0 });
+      await remove('one');
+      await cluster.await(() => listPlaces(cluster), [`two ${20 + last}`]);
+      await remove('two');
+      await cluster.await(() => listPlaces(cluster), []);
+    },
+  })),
+  {
+    test: 'Service endpoints latency should not be very high',
+    suspect,
+    async look(cluster) {
+      await startPod(cluster, makeServer('one'));
+      const changes = await cluster.watch(cluster.url('endpoints'));
+      const names = Array.from({ length: 20 }, (_, i) => `web-${i}`);
+      const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
+      for (const name of names) await cluster.create('services', { metadata: { name }, spec });
+      const isServed = (name: string) =>
+        changes.some(({ object }) => object.metadata.name === name && object.subsets?.length > 0);
+      await cluster.await(() => names.filter((name) => !isServed(name)), [], 20);
+    },
+  },
+  {
+    test: 'Services should find a service from listing all namespaces',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const { items } = await cluster.get('/api/v1/services');
+      const isKnown = ({ metadata }: { metadata: { name: string; namespace: string } }) =>
+        metadata.name === 'kubernetes' && metadata.namespace === 'default';
+      cluster.expect(items.some(isKnown), true);
+    },
+  },
+  {
+    test: 'Services should delete a collection of services',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const url = cluster.url('services');
+      for (const [name, kind] of [
+        ['a', 'some'],
+        ['b', 'some'],
+        ['c', 'other'],
+      ])
+        await cluster.create('services', {
+          metadata: { name, labels: { kind } },
+          spec: { ports: [{ port: 80 }] },
+        });
+      await cluster.do('DELETE', `${url}?labelSelector=kind%3Dsome`);
+      const names = async () =>
+        (await cluster.get(url)).items.map(
+          (each: { metadata: { name: string } }) => each.metadata.name,
+        );
+      await cluster.await(names, ['c']);
+    },
+  },
+  {
+    test: 'Services should complete a service status lifecycle',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const url = cluster.url('services', 'web');
+      const changes = await cluster.watch(cluster.url('services'));
+      await createService(cluster, { type: 'LoadBalancer' });
+      const status = { loadBalancer: { ingress: [{ ip: '203.0.113.1' }] } };
+      const patched = await cluster.do('PATCH', `${url}/status`, {
+        metadata: { annotations: { patchedstatus: 'true' } },
+        status,
+      });
+      cluster.expect(patched.metadata.annotations?.patchedstatus, 'true');
+      cluster.expect(patched.status.loadBalancer, status.loadBalancer);
+      const condition = { type: 'StatusUpdate', status: 'True', reason: 'E2E', message: 'a test' };
+      const lastTransitionTime = '2026-12-24T12:00:00Z';
+      const conditions = [{ ...condition, lastTransitionTime }];
+      const updated = await cluster.do('PATCH', `${url}/status`, { status: { conditions } });
+      cluster.expect(updated.status.conditions, conditions);
+      const labels = { service: 'patched' };
+      cluster.expect(
+        (await cluster.do('PATCH', url, { metadata: { labels } })).metadata.labels,
+        labels,
+      );
+      await cluster.do('DELETE', url);
+      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+    },
+  },
+];

@@ -1,0 +1,45 @@
+import type { Container } from 'course/kit';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { agnhost, makePod, readLog, runPod, startPod } from '../../../pods.ts';
+
+/** What a container says instead of what its image would run, and what it prints then. */
+const replaced: readonly (readonly [test: string, own: Partial<Container>, printed: string])[] = [
+  [
+    "the image's default arguments (container cmd)",
+    { args: ['entrypoint-tester', 'override', 'arguments'] },
+    '[/agnhost entrypoint-tester override arguments]\n',
+  ],
+  [
+    "the image's default command (container entrypoint)",
+    { command: ['/agnhost-2'], args: ['entrypoint-tester'] },
+    '[/agnhost-2 entrypoint-tester]\n',
+  ],
+  [
+    "the image's default command and arguments",
+    { command: ['/agnhost-2'], args: ['entrypoint-tester', 'override', 'arguments'] },
+    '[/agnhost-2 entrypoint-tester override arguments]\n',
+  ],
+];
+
+/** Upstream: test/e2e/common/node/containers.go. */
+export const commandChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Containers should use the image defaults if command and args are blank',
+    suspect: 'kubelet/compute-pod-actions',
+    async look(cluster) {
+      await startPod(cluster, makePod('teller', { image: agnhost }));
+      await cluster.await(() => readLog(cluster, 'teller'), 'Paused\n', 10);
+    },
+  },
+  ...replaced.map(
+    ([what, own, printed]): ConformanceCheck => ({
+      test: `Containers should be able to override ${what}`,
+      needs: own.command ? ['walls'] : [],
+      suspect: 'kubelet/compute-pod-actions',
+      async look(cluster) {
+        const log = await runPod(cluster, makePod('teller', { image: agnhost, ...own }));
+        cluster.expect(log, printed);
+      },
+    }),
+  ),
+];

@@ -1,0 +1,68 @@
+import type { Lifecycle, LifecycleHandler } from 'course/kit';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { agnhost, busybox, makePod, pause, readLog, startPod } from '../../../pods.ts';
+
+/** The ways in which a hook can tell another Pod of itself, and the image that can do it. */
+const ways = {
+  exec: {
+    image: agnhost,
+    handler: (address: string, name: string): LifecycleHandler => ({
+      exec: { command: ['sh', '-c', `curl http://${address}:8080/echo?msg=${name}`] },
+    }),
+  },
+  http: {
+    image: pause,
+    handler: (host: string, name: string): LifecycleHandler => ({
+      httpGet: { path: `/echo?msg=${name}`, host, port: 8080 },
+    }),
+  },
+};
+
+/** Upstream: test/e2e/common/node/lifecycle_hook.go and test/e2e/node/pre_stop.go. */
+export const hookChecks: readonly ConformanceCheck[] = [
+  ...(['postStart', 'preStop'] as const).flatMap((type) =>
+    Object.entries(ways).map(([way, { image, handler }]): ConformanceCheck => {
+      const name = type.toLowerCase();
+      return {
+        test: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${way} hook properly`,
+        async look(cluster) {
+          const server = makePod('server', { image: agnhost, args: ['netexec'] });
+          const { status } = await startPod(cluster, server);
+          const lifecycle = { [type]: handler(status!.podIP!, name) };
+          await liveWithHook(cluster, image, lifecycle);
+          const log = async () =>
+            (await readLog(cluster, 'server')).includes(`GET /echo?msg=${name}`);
+          await cluster.await(log, true, 30);
+        },
+      };
+    }),
+  ),
+  {
+    test: 'PreStop should call prestop when killing a pod',
+    async look(cluster) {
+      const ports = [{ containerPort: 8080 }];
+      const server = makePod('server', { image: agnhost, args: ['nettest'], ports });
+      const { status } = await startPod(cluster, server);
+      const told = '--post-data={"Source": "prestop"}';
+      const command = ['wget', '-O-', told, `http://${status!.podIP}:8080/write`];
+      await liveWithHook(cluster, busybox, { preStop: { exec: { command } } });
+      const received = async () =>
+        (await cluster.get(`${cluster.url('pods', 'server')}/proxy/read`)).Received?.prestop;
+      await cluster.await(received, 1);
+    },
+  },
+];
+
+/** Starts a Pod with a hook, and deletes it. */
+async function liveWithHook(
+  cluster: CheckedCluster,
+  image: string,
+  lifecycle: Lifecycle,
+): Promise<void> {
+  const command = image === busybox ? { command: ['sleep', '600'] } : {};
+  await startPod(cluster, makePod('hooked', { image, lifecycle, ...command }));
+  const url = cluster.url('pods', 'hooked');
+  await cluster.do('DELETE', url, { gracePeriodSeconds: 15 });
+  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+}

@@ -1,0 +1,75 @@
+import type { PodSecurityContext, SecurityContext } from 'course/kit';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { makePod, runPod, script } from '../../../pods.ts';
+
+const ofPod: PodSecurityContext = { runAsUser: 1001, runAsGroup: 2001 };
+const ofContainer: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
+
+/** Upstream: test/e2e/common/node/security_context.go and test/e2e/node/security_context.go. */
+export const securityContextChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
+    needs: ['walls'],
+    async look(cluster) {
+      const securityContext = { runAsUser: 65534 };
+      const log = await runPod(
+        cluster,
+        makePod('who', { command: script('id -u'), securityContext }),
+      );
+      cluster.expect(log, '65534\n');
+    },
+  },
+  {
+    test: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
+    needs: ['walls'],
+    async look(cluster) {
+      const pod = makePod('who', { command: script('id') }, { securityContext: ofPod });
+      cluster.expect(readIds(await runPod(cluster, pod)), ['1001', '2001']);
+    },
+  },
+  {
+    test: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
+    needs: ['walls'],
+    async look(cluster) {
+      const container = { command: script('id'), securityContext: ofContainer };
+      const pod = makePod('who', container, { securityContext: ofPod });
+      cluster.expect(readIds(await runPod(cluster, pod)), ['1002', '2002']);
+    },
+  },
+  {
+    test: 'Security Context When creating a pod with readOnlyRootFilesystem should run the container with writable rootfs when readOnlyRootFilesystem=false',
+    async look(cluster) {
+      const securityContext = { readOnlyRootFilesystem: false };
+      await runPod(
+        cluster,
+        makePod('writer', { command: script('echo > checkfile'), securityContext }),
+      );
+    },
+  },
+  {
+    test: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
+    needs: ['walls', 'ip'],
+    async look(cluster) {
+      const command = script('ip link add dummy0 type dummy || true');
+      const pod = makePod('maker', { command, securityContext: { privileged: false } });
+      const log = await runPod(cluster, pod);
+      if (!log.includes('Operation not permitted'))
+        throw cluster.fail('Operation not permitted', log);
+    },
+  },
+  {
+    test: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
+    needs: ['walls'],
+    async look(cluster) {
+      const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';
+      const securityContext = { allowPrivilegeEscalation: false, runAsUser: 1000 };
+      const log = await runPod(cluster, makePod('climber', { image, securityContext }));
+      if (!log.includes('Effective uid: 1000')) throw cluster.fail('Effective uid: 1000', log);
+    },
+  },
+];
+
+/** The user and the group of `uid=1001 gid=2001 groups=2001`. */
+function readIds(text: string): (string | undefined)[] {
+  return ['uid', 'gid'].map((name) => new RegExp(`\\b${name}=(\\d+)`).exec(text)?.[1]);
+}

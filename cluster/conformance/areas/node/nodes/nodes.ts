@@ -1,0 +1,53 @@
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { tryOperations } from '../../../operations.ts';
+
+/** Upstream: test/e2e/node/node_lifecycle.go and test/e2e/common/node/lease.go. */
+export const nodeChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Node Lifecycle should run through the lifecycle of a node',
+    suspect: 'apiserver/registry',
+    // A new node would get Pods of DaemonSets.
+    alone: true,
+    async look(cluster) {
+      const name = cluster.namespace;
+      const ready = { type: 'Ready', status: 'True', reason: 'Check', message: 'Set by a check' };
+      const node = { spec: { unschedulable: true }, status: { conditions: [ready] } };
+      const made = await cluster.create('nodes', { metadata: { name }, ...node });
+      cluster.expect(made.metadata.name, name);
+      const url = cluster.url('nodes', name);
+      await cluster.do('PATCH', url, { metadata: { labels: { [name]: 'patched' } } });
+      const { items } = await cluster.get(
+        `${cluster.url('nodes')}?labelSelector=${name}%3Dpatched`,
+      );
+      cluster.expect(items.length, 1);
+      const updated = await cluster.change(url, ({ metadata }) => {
+        metadata.labels[name] = 'updated';
+      });
+      cluster.expect(updated.metadata.labels[name], 'updated');
+      await cluster.do('DELETE', url);
+      await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+    },
+  },
+  {
+    test: 'Lease lease API should be available',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const spec = {
+        holderIdentity: 'holder',
+        leaseDurationSeconds: 30,
+        acquireTime: '2026-01-01T00:00:00.000000Z',
+        renewTime: '2026-01-01T00:00:05.000000Z',
+        leaseTransitions: 0,
+      };
+      const made = await cluster.create('leases', { metadata: { name: 'lock' }, spec });
+      const url = cluster.url('leases', 'lock');
+      cluster.expect((await cluster.get(url)).spec, spec);
+      const next = { ...spec, holderIdentity: 'next', leaseTransitions: 1 };
+      await cluster.do('PUT', url, { ...made, spec: next });
+      cluster.expect((await cluster.get(url)).spec, next);
+      await cluster.do('PATCH', url, { spec: { leaseDurationSeconds: 60 } });
+      cluster.expect((await cluster.get(url)).spec, { ...next, leaseDurationSeconds: 60 });
+      await tryOperations(cluster, { url: cluster.url('leases'), make: () => ({ spec }) });
+    },
+  },
+];

@@ -1,0 +1,66 @@
+import type { Pod } from 'course/kit';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { makePod, pause, startPod } from '../../../pods.ts';
+
+const taint = {
+  key: 'kubernetes.io/e2e-evict-taint-key',
+  value: 'evictTaintVal',
+  effect: 'NoExecute',
+};
+
+/** Upstream: test/e2e/node/taints.go. */
+export const taintChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds',
+    suspect: 'controllers/node-lifecycle',
+    alone: true,
+    async look(cluster) {
+      const { spec } = await startPod(cluster, tolerantPod('short', 1));
+      await startPod(cluster, tolerantPod('long', 4, spec!.nodeName));
+      await withTaint(cluster, spec!.nodeName!, async () => {
+        await cluster.await(() => isLeaving(cluster, 'short'), true, 10);
+        cluster.expect(await isLeaving(cluster, 'long'), false);
+        await cluster.await(() => isLeaving(cluster, 'long'), true, 15);
+      });
+    },
+  },
+  {
+    test: 'NoExecuteTaintManager Single Pod removing taint cancels eviction',
+    suspect: 'controllers/node-lifecycle',
+    alone: true,
+    async look(cluster) {
+      const { spec } = await startPod(cluster, tolerantPod('patient', 4));
+      await withTaint(cluster, spec!.nodeName!, () =>
+        cluster.stay(() => isLeaving(cluster, 'patient'), false, 1),
+      );
+      await cluster.stay(() => isLeaving(cluster, 'patient'), false, 5);
+    },
+  },
+];
+
+function tolerantPod(name: string, tolerationSeconds: number, nodeName?: string): Pod {
+  const tolerations = [{ ...taint, tolerationSeconds }];
+  return makePod(name, { image: pause }, { tolerations, ...(nodeName && { nodeName }) });
+}
+
+async function isLeaving(cluster: CheckedCluster, pod: string): Promise<boolean> {
+  const { status, body } = await cluster.ask('GET', cluster.url('pods', pod));
+  return status === 404 || body.metadata.deletionTimestamp !== undefined;
+}
+
+/** Does something while a node has the taint. */
+async function withTaint(
+  cluster: CheckedCluster,
+  node: string,
+  work: () => Promise<void>,
+): Promise<void> {
+  const url = cluster.url('nodes', node);
+  const { taints = [] } = (await cluster.get(url)).spec;
+  await cluster.do('PATCH', url, { spec: { taints: [...taints, taint] } });
+  try {
+    await work();
+  } finally {
+    await cluster.do('PATCH', url, { spec: { taints } });
+  }
+}

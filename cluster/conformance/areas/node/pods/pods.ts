@@ -1,0 +1,170 @@
+import type { Pod, PodCondition } from 'course/kit';
+import { isReady } from '../../../../diagnosis/objects.ts';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { agnhost, makePod, pause, runPod, script, startPod } from '../../../pods.ts';
+
+const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
+const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
+
+/** Upstream: test/e2e/common/node/pods.go and test/e2e/node/pods.go. */
+export const podChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'Pods Extended Pods Set QOS Class should be set on Pods with matching resource requests and limits for memory and cpu',
+    async look(cluster) {
+      const amount = { cpu: '100m', memory: '100Mi' };
+      const resources = { requests: amount, limits: amount };
+      const made = await cluster.create('pods', makePod('sure', { image: pause, resources }));
+      cluster.expect(made.status.qosClass, 'Guaranteed');
+    },
+  },
+  {
+    test: 'Pods should get a host IP',
+    suspect: 'kubelet/pod-phase-and-conditions',
+    async look(cluster) {
+      await cluster.create('pods', makePod('placed', { image: pause }));
+      const url = cluster.url('pods', 'placed');
+      const hasAddress = async () =>
+        /^\d+\.\d+\.\d+\.\d+$/.test((await cluster.get(url)).status.hostIP ?? '');
+      await cluster.await(hasAddress, true);
+    },
+  },
+  {
+    test: 'Pods should be submitted and removed',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const mine = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
+      const { items, metadata } = await cluster.get(mine);
+      cluster.expect(items, []);
+      const changes = await cluster.watch(`${mine}&resourceVersion=${metadata.resourceVersion}`);
+      await startPod(cluster, makePod('web', { image: nginx }));
+      cluster.expect(changes[0]?.type, 'ADDED');
+      await cluster.do('DELETE', cluster.url('pods', 'web'), { gracePeriodSeconds: 30 });
+      await cluster.await(() => changes.at(-1)?.type, 'DELETED');
+      const { object } = changes.at(-1)!;
+      cluster.expect(typeof object.metadata.deletionTimestamp, 'string');
+      cluster.expect(object.spec.terminationGracePeriodSeconds > 0, true);
+      cluster.expect((await cluster.get(mine)).items, []);
+    },
+  },
+  {
+    test: 'Pods should be updated',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const pod = await startPod(cluster, makePod('web', { image: nginx }));
+      const url = cluster.url('pods', 'web');
+      await cluster.do('PATCH', url, { metadata: { labels: { time: 'later' } } });
+      const { items } = await cluster.get(`${cluster.url('pods')}?labelSelector=time%3Dlater`);
+      cluster.expect(items.map(uidOf), [uidOf(pod)]);
+      cluster.expect(items[0].status.phase, 'Running');
+    },
+  },
+  {
+    test: 'Pods should allow activeDeadlineSeconds to be updated',
+    suspect: 'kubelet/pod-phase-and-conditions',
+    async look(cluster) {
+      await startPod(cluster, makePod('web', { image: nginx }));
+      const url = cluster.url('pods', 'web');
+      await cluster.change(url, ({ spec }) => {
+        spec.activeDeadlineSeconds = 3;
+      });
+      const end = async () => {
+        const { phase, reason } = (await cluster.get(url)).status;
+        return { phase, reason };
+      };
+      await cluster.await(end, { phase: 'Failed', reason: 'DeadlineExceeded' });
+    },
+  },
+  {
+    test: 'Pods should contain environment variables for services',
+    suspect: 'kubelet/compute-pod-actions',
+    async look(cluster) {
+      const port = { port: 8765, targetPort: 8080 };
+      const spec = { ports: [port], selector: { name: 'server' } };
+      const made = await cluster.create('services', { metadata: { name: 'fooservice' }, spec });
+      const log = await runPod(cluster, makePod('client', { command: script('env') }));
+      const address = made.spec.clusterIP;
+      for (const line of [
+        `FOOSERVICE_SERVICE_HOST=${address}`,
+        'FOOSERVICE_SERVICE_PORT=8765',
+        `FOOSERVICE_PORT=tcp://${address}:8765`,
+        'FOOSERVICE_PORT_8765_TCP_PORT=8765',
+        'FOOSERVICE_PORT_8765_TCP_PROTO=tcp',
+        `FOOSERVICE_PORT_8765_TCP=tcp://${address}:8765`,
+        `FOOSERVICE_PORT_8765_TCP_ADDR=${address}`,
+      ])
+        if (!log.split('\n').includes(line)) throw cluster.fail(line, log);
+    },
+  },
+  {
+    test: 'Pods should delete a collection of pods',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const labels = { type: 'Testing' };
+      const spec = { terminationGracePeriodSeconds: 1 };
+      await Promise.all(
+        ['one', 'two', 'three'].map((name) => {
+          const pod = makePod(name, { image: agnhost }, spec);
+          return startPod(cluster, { ...pod, metadata: { name, labels } });
+        }),
+      );
+      const all = `${cluster.url('pods')}?labelSelector=type%3DTesting`;
+      await cluster.do('DELETE', all, { gracePeriodSeconds: 1 });
+      await cluster.await(async () => (await cluster.get(all)).items.length, 0);
+    },
+  },
+  {
+    test: 'Pods should patch a pod status',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await startPod(cluster, makePod('web', { image: agnhost }));
+      const status = { message: 'Patched by a check', reason: 'Check' };
+      const patched = await cluster.do('PATCH', `${cluster.url('pods', 'web')}/status`, { status });
+      cluster.expect([patched.status.message, patched.status.reason], Object.values(status));
+    },
+  },
+  {
+    test: 'Pods should run through the lifecycle of Pods and PodStatus',
+    suspect: 'apiserver/registry',
+    look: live,
+  },
+];
+
+/** The image and a label are patched, the status is replaced, and the Pod is deleted with all others that have its label. */
+async function live(cluster: CheckedCluster): Promise<void> {
+  const [url, all] = [
+    cluster.url('pods', 'web'),
+    `${cluster.url('pods')}?labelSelector=name%3Dweb`,
+  ];
+  const spec = { restartPolicy: 'Always', terminationGracePeriodSeconds: 1 };
+  await startPod(cluster, makePod('web', { image: agnhost }, spec));
+  const change = {
+    metadata: { labels: { 'test-pod': 'patched' } },
+    spec: { terminationGracePeriodSeconds: 1, containers: [{ name: 'main', image: httpd }] },
+  };
+  const contentType = 'application/strategic-merge-patch+json';
+  await cluster.do('PATCH', url, change, { contentType });
+  const patched = await cluster.get(url);
+  cluster.expect(patched.metadata.labels, { name: 'web', 'test-pod': 'patched' });
+  cluster.expect(patched.spec.containers[0].image, httpd);
+
+  await cluster.await(async () => isReady(await cluster.get(url)), true);
+  const replaced = await cluster.change(`${url}/status`, (pod) => {
+    for (const condition of readiness(pod)) condition.status = 'False';
+  });
+  cluster.expect(
+    readiness(replaced).map(({ status }) => status),
+    ['False', 'False'],
+  );
+
+  await cluster.do('DELETE', all, { gracePeriodSeconds: 1 });
+  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+}
+
+function readiness({ status }: Pod): PodCondition[] {
+  return status!.conditions!.filter(({ type }) => ['Ready', 'ContainersReady'].includes(type));
+}
+
+function uidOf({ metadata }: Pod): string | undefined {
+  return metadata?.uid;
+}

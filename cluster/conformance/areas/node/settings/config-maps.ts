@@ -1,0 +1,64 @@
+import type { Container } from 'course/kit';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { tryOperations } from '../../../operations.ts';
+import { makePod, runPod } from '../../../pods.ts';
+
+const printAll: Partial<Container> = { command: ['env'] };
+
+/** Upstream: test/e2e/common/node/configmap.go. */
+export const configMapChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'ConfigMap should be consumable via environment variable',
+    suspect: 'kubelet/compute-pod-actions',
+    async look(cluster) {
+      await cluster.create('configmaps', {
+        metadata: { name: 'words' },
+        data: { 'data-1': 'one' },
+      });
+      const valueFrom = { configMapKeyRef: { name: 'words', key: 'data-1' } };
+      const env = [{ name: 'CONFIG_DATA_1', valueFrom }];
+      const log = await runPod(cluster, makePod('reader', { ...printAll, env }));
+      cluster.expect(log.includes('CONFIG_DATA_1=one\n'), true);
+    },
+  },
+  {
+    test: 'ConfigMap should be consumable via the environment',
+    suspect: 'kubelet/compute-pod-actions',
+    async look(cluster) {
+      const data = { data_1: 'one', data_2: 'two' };
+      await cluster.create('configmaps', { metadata: { name: 'words' }, data });
+      const configMapRef = { name: 'words' };
+      const envFrom = [{ configMapRef }, { prefix: 'p-', configMapRef }];
+      const log = await runPod(cluster, makePod('reader', { ...printAll, envFrom }));
+      for (const line of ['data_1=one', 'data_2=two', 'p-data_1=one', 'p-data_2=two'])
+        cluster.expect(log.split('\n').includes(line), true);
+    },
+  },
+  {
+    test: 'ConfigMap should fail to create ConfigMap with empty key',
+    async look(cluster) {
+      const options = { body: { metadata: { name: 'empty' }, data: { '': 'one' } } };
+      const { status } = await cluster.ask('POST', cluster.url('configmaps'), options);
+      cluster.expect(status, 422);
+    },
+  },
+  {
+    test: 'ConfigMap should run through a ConfigMap lifecycle',
+    suspect: 'apiserver/registry',
+    look: (cluster) =>
+      tryOperations(cluster, {
+        url: cluster.url('configmaps'),
+        make: () => ({ data: { words: 'some' } }),
+      }),
+  },
+  {
+    test: 'ConfigMap should update ConfigMap successfully',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const made = await cluster.create('configmaps', { metadata: { name: 'words' } });
+      const url = cluster.url('configmaps', 'words');
+      await cluster.do('PUT', url, { ...made, data: { one: '1' } });
+      cluster.expect((await cluster.get(url)).data, { one: '1' });
+    },
+  },
+];

@@ -1,0 +1,89 @@
+import type { ResourceRequirements } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { makePod, pause } from '../../pods.ts';
+import { withSecondNamespace } from '../../second-namespace.ts';
+
+const min = { cpu: '50m', memory: '100Mi', 'ephemeral-storage': '100Gi' };
+const max = { cpu: '500m', memory: '500Mi', 'ephemeral-storage': '500Gi' };
+const usual = { cpu: '100m', memory: '200Mi', 'ephemeral-storage': '200Gi' };
+const lower = { cpu: '9m', memory: '49Mi', 'ephemeral-storage': '49Gi' };
+const limit = { type: 'Container', min, max, default: max, defaultRequest: usual };
+
+const little = { cpu: '10m', memory: '50Mi', 'ephemeral-storage': '50Gi' };
+const much = { cpu: '600m', memory: '600Mi', 'ephemeral-storage': '600Gi' };
+
+type Requests = NonNullable<ResourceRequirements['requests']>;
+
+async function limitPods(cluster: CheckedCluster): Promise<void> {
+  const url = cluster.url('limitranges', 'limits');
+  const changes = await cluster.watch(cluster.url('limitranges'));
+  const metadata = { name: 'limits' };
+  await cluster.create('limitranges', { metadata, spec: { limits: [limit] } });
+  await cluster.await(() => changes.some(({ type }) => type === 'ADDED'), true, 10);
+  const give = async (name: string, resources: ResourceRequirements) => {
+    const body = makePod(name, { image: pause, resources });
+    return cluster.ask('POST', cluster.url('pods'), { body });
+  };
+  const isRefused = async (requests: Requests) =>
+    (await give('extreme', { requests })).status >= 400;
+  const plain = await give('plain', {});
+  cluster.expect(plain.body.spec?.containers[0].resources, { limits: max, requests: usual });
+  // What a container may use at most is what it asks for, if it does not say anything else.
+  const partly = await give('partly', {
+    requests: { memory: '150Mi', 'ephemeral-storage': '150Gi' },
+    limits: { cpu: '300m' },
+  });
+  cluster.expect(partly.body.spec?.containers[0].resources, {
+    requests: { cpu: '300m', memory: '150Mi', 'ephemeral-storage': '150Gi' },
+    limits: { ...max, cpu: '300m' },
+  });
+  cluster.expect(await isRefused(little), true);
+  cluster.expect(await isRefused(much), true);
+
+  const changed = await cluster.get(url);
+  changed.spec.limits[0].min = lower;
+  await cluster.do('PUT', url, changed);
+  await cluster.await(() => isRefused(little), false, 20);
+  await cluster.do('DELETE', cluster.url('pods', 'extreme'), { gracePeriodSeconds: 0 });
+  cluster.expect(await isRefused(much), true);
+  await cluster.do('DELETE', url);
+  await cluster.await(() => isRefused(much), false, 30);
+}
+
+async function selectLimits(cluster: CheckedCluster): Promise<void> {
+  const { namespace } = cluster;
+  await withSecondNamespace(cluster, async (second) => {
+    const url = cluster.url('limitranges');
+    const object = {
+      metadata: { name: 'limits', labels: { limits: namespace } },
+      spec: { limits: [limit] },
+    };
+    await cluster.do('POST', url, object);
+    await cluster.do('POST', url.replace(namespace, second), object);
+    const countAll = async () =>
+      (await cluster.get(`/api/v1/limitranges?labelSelector=limits%3D${namespace}`)).items.length;
+    cluster.expect(await countAll(), 2);
+    const patch = {
+      metadata: { labels: { patched: namespace } },
+      spec: { limits: [{ ...limit, min: lower }] },
+    };
+    const contentType = 'application/strategic-merge-patch+json';
+    const patched = await cluster.do('PATCH', `${url}/limits`, patch, { contentType });
+    cluster.expect(patched.spec.limits[0].min, lower);
+    await cluster.do('DELETE', `${url}?labelSelector=patched%3D${namespace}`);
+    await cluster.await(countAll, 1, 10);
+  });
+}
+
+/** Upstream: test/e2e/scheduling/limit_range.go. */
+export const limitRangeChecks: readonly ConformanceCheck[] = [
+  {
+    test: 'LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied.',
+    look: limitPods,
+  },
+  {
+    test: 'LimitRange should list, patch and delete a LimitRange by collection',
+    look: selectLimits,
+  },
+];

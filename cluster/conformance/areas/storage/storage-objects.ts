@@ -1,0 +1,89 @@
+import type { ResourceName } from 'course/kit';
+import type { CheckedCluster } from '../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../conformance-check.ts';
+import { tryOperations } from '../../operations.ts';
+import { busybox, makePod } from '../../pods.ts';
+
+/** What only is stored, with an object of it, by the official test. */
+const stored: Readonly<Record<string, readonly [ResourceName, object]>> = {
+  'CSIInlineVolumes should run through the lifecycle of a CSIDriver': [
+    'csidrivers',
+    { spec: { volumeLifecycleModes: ['Ephemeral'], fsGroupPolicy: 'ReadWriteOnceWithFSType' } },
+  ],
+  'CSINodes CSI Conformance should run through the lifecycle of a csinode': [
+    'csinodes',
+    { spec: { drivers: [] } },
+  ],
+  'CSIStorageCapacity should support CSIStorageCapacities API operations': [
+    'csistoragecapacities',
+    { storageClassName: 'e2e.example.com' },
+  ],
+  'StorageClasses CSI Conformance should run through the lifecycle of a StorageClass': [
+    'storageclasses',
+    { provisioner: 'e2e-fake-provisioner' },
+  ],
+  'VolumeAttachment Conformance should run through the lifecycle of a VolumeAttachment': [
+    'volumeattachments',
+    makeAttachment(),
+  ],
+};
+
+function makeAttachment() {
+  const source = { persistentVolumeName: 'none' };
+  return { spec: { attacher: 'e2e-test.storage.k8s.io', nodeName: 'node-1', source } };
+}
+
+async function changeAttachment(cluster: CheckedCluster): Promise<void> {
+  const url = cluster.url('volumeattachments', cluster.namespace);
+  const metadata = { name: cluster.namespace };
+  await cluster.create('volumeattachments', { metadata, ...makeAttachment() });
+  cluster.expect((await cluster.get(`${url}/status`)).status.attached, false);
+  const patched = await cluster.do('PATCH', `${url}/status`, { status: { attached: true } });
+  cluster.expect(patched.status.attached, true);
+  const status = { attached: false };
+  const updated = await cluster.do('PUT', `${url}/status`, { ...patched, status });
+  cluster.expect(updated.status.attached, false);
+  await cluster.do('DELETE', url);
+  await cluster.await(async () => (await cluster.ask('GET', url)).status, 404);
+}
+
+/** The driver does not exist, so the Pod waits. */
+async function nameDriver(cluster: CheckedCluster): Promise<void> {
+  const driver = 'e2e.example.com';
+  const volumes = [
+    { name: 'one', csi: { driver } },
+    { name: 'two', csi: { driver, fsType: 'ext4', readOnly: true } },
+  ];
+  const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/mnt/${name}` }));
+  const pod = makePod('inline', { image: busybox, volumeMounts }, { volumes });
+  const made = await cluster.create('pods', pod);
+  cluster.expect((await cluster.ask('POST', cluster.url('pods'), { body: pod })).status, 409);
+  const url = cluster.url('pods', 'inline');
+  const found = await cluster.get(url);
+  cluster.expect(found.metadata.uid, made.metadata.uid);
+  cluster.expect(found.spec.volumes.slice(0, 2), volumes);
+  const patched = await cluster.do('PATCH', url, {
+    metadata: { annotations: { patched: 'true' } },
+  });
+  cluster.expect(patched.metadata.annotations.patched, 'true');
+  await cluster.do('DELETE', url);
+  const isLeaving = async () => {
+    const { status, body } = await cluster.ask('GET', url);
+    return status === 404 || body.metadata.deletionTimestamp !== undefined;
+  };
+  cluster.expect(await isLeaving(), true);
+}
+
+/** Upstream: test/e2e/storage/csi_inline.go, csi_node.go, csistoragecapacity.go, storageclass.go, volume_attachment.go. */
+export const storageObjectChecks: readonly ConformanceCheck[] = [
+  ...Object.entries(stored).map(([test, [resource, object]]) => ({
+    test,
+    look: (cluster: CheckedCluster) =>
+      tryOperations(cluster, { url: cluster.url(resource), make: () => object }),
+  })),
+  {
+    test: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',
+    look: changeAttachment,
+  },
+  { test: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', look: nameDriver },
+];

@@ -1,0 +1,111 @@
+import type { Container, Pod } from 'course/kit';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { agnhost, busybox, makePod, readLog, script, startPod } from '../../../pods.ts';
+import {
+  configMapVolume,
+  encode,
+  type KeyedVolume,
+  keep,
+  keyedVolumes,
+  projectedConfigMap,
+} from './keyed-volumes.ts';
+
+/** A container that tells what a file says, again and again. */
+export function makeFollower(name: string, file: string): Container {
+  const args = [
+    'mounttest',
+    '--break_on_expected_content=false',
+    '--retry_time=120',
+    `--file_content_in_loop=/etc/${name}/${file}`,
+  ];
+  return { name, image: agnhost, args, volumeMounts: [{ name, mountPath: `/etc/${name}` }] };
+}
+
+/** Waits until a container has told this. */
+export function awaitLog(
+  cluster: CheckedCluster,
+  container: string,
+  text: string,
+  seconds = 60,
+): Promise<void> {
+  const isTold = async () => (await readLog(cluster, 'follower', container)).includes(text);
+  return cluster.await(isTold, true, seconds);
+}
+
+async function followUpdate(cluster: CheckedCluster, volume: KeyedVolume): Promise<void> {
+  await keep(cluster, volume, 'texts', { 'data-1': 'value-1' });
+  const volumes = [{ name: 'texts', ...volume.of('texts') }];
+  await startPod(cluster, makePod('follower', makeFollower('texts', 'data-1'), { volumes }));
+  await awaitLog(cluster, 'texts', 'value-1');
+  await replace(cluster, volume, 'texts', { 'data-1': 'value-2' });
+  await awaitLog(cluster, 'texts', 'value-2');
+}
+
+/** One object goes, one changes its keys, and one comes later. The Pod can do without all of them. */
+async function followOptional(cluster: CheckedCluster, volume: KeyedVolume): Promise<void> {
+  const files = { deleted: 'data-1', updated: 'data-3', created: 'data-1' };
+  const names = Object.keys(files);
+  const volumes = names.map((name) => ({ name, ...volume.of(name, { optional: true }) }));
+  const containers = Object.entries(files).map(([name, file]) => makeFollower(name, file));
+  await keep(cluster, volume, 'deleted', { 'data-1': 'value-1' });
+  await keep(cluster, volume, 'updated', { 'data-1': 'value-1' });
+  await startPod(cluster, makePod('follower', {}, { volumes, containers }));
+  await awaitLog(cluster, 'created', 'Error reading file /etc/created/data-1');
+  await awaitLog(cluster, 'updated', 'Error reading file /etc/updated/data-3');
+  await awaitLog(cluster, 'deleted', 'value-1');
+
+  await cluster.do('DELETE', cluster.url(volume.resource, 'deleted'));
+  await replace(cluster, volume, 'updated', { 'data-3': 'value-3' });
+  await keep(cluster, volume, 'created', { 'data-1': 'value-1' });
+  await awaitLog(cluster, 'created', 'value-1');
+  await awaitLog(cluster, 'updated', 'value-3');
+  await awaitLog(cluster, 'deleted', 'Error reading file /etc/deleted/data-1');
+}
+
+async function replace(
+  cluster: CheckedCluster,
+  { resource }: KeyedVolume,
+  name: string,
+  texts: Readonly<Record<string, string>>,
+): Promise<void> {
+  const url = cluster.url(resource, name);
+  await cluster.do('PUT', url, { ...(await cluster.get(url)), data: encode(resource, texts) });
+}
+
+async function readBinary(cluster: CheckedCluster): Promise<void> {
+  await cluster.create('configmaps', {
+    metadata: { name: 'bytes' },
+    data: { 'data-1': 'value-1' },
+    binaryData: { 'dump.bin': '3sr+utD+/w==' },
+  });
+  const volumeMounts = [{ name: 'text', mountPath: '/etc/text' }];
+  const command = script('od -An -tx1 /etc/text/dump.bin; sleep 60');
+  const pod: Pod = makePod(
+    'follower',
+    {},
+    {
+      containers: [
+        makeFollower('text', 'data-1'),
+        { name: 'bytes', image: busybox, command, volumeMounts },
+      ],
+      volumes: [{ name: 'text', ...configMapVolume.of('bytes') }],
+    },
+  );
+  await startPod(cluster, pod);
+  await awaitLog(cluster, 'text', 'value-1');
+  await awaitLog(cluster, 'bytes', 'de ca fe ba d0 fe ff');
+}
+
+/** The same four files as for volumes that only are read. */
+export const followChecks: readonly ConformanceCheck[] = [
+  ...[configMapVolume, projectedConfigMap].map((volume) => ({
+    test: `${volume.called} updates should be reflected in volume`,
+    look: (cluster: CheckedCluster) => followUpdate(cluster, volume),
+  })),
+  ...keyedVolumes.map((volume) => ({
+    test: `${volume.called} optional updates should be reflected in volume`,
+    look: (cluster: CheckedCluster) => followOptional(cluster, volume),
+  })),
+  { test: 'ConfigMap binary data should be reflected in volume', look: readBinary },
+];

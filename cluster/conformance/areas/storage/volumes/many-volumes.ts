@@ -1,0 +1,48 @@
+import type { Pod, Volume } from 'course/kit';
+import { isReady } from '../../../../diagnosis/objects.ts';
+import type { CheckedCluster } from '../../../checked-cluster.ts';
+import type { ConformanceCheck } from '../../../conformance-check.ts';
+import { agnhost, makePod, pause, startPod } from '../../../pods.ts';
+import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
+
+async function mountBoth(cluster: CheckedCluster): Promise<void> {
+  const kinds = [configMapVolume, secretVolume];
+  for (const kind of kinds) await keep(cluster, kind, 'same-name', { 'data-1': 'value-1\n' });
+  const volumes = kinds.map((kind) => ({ name: kind.resource, ...kind.of('same-name') }));
+  const volumeMounts = kinds.map(({ resource: name }) => ({ name, mountPath: `/etc/${name}` }));
+  const container = { image: agnhost, args: ['test-webserver'], volumeMounts };
+  await startPod(cluster, makePod('both', container, { volumes }));
+}
+
+/** 50 volumes in each of 5 Pods that start together on one node. */
+async function mountMany(cluster: CheckedCluster): Promise<void> {
+  const names = Array.from({ length: 50 }, (_, i) => `map-${i}`);
+  await Promise.all(
+    names.map((name) => keep(cluster, configMapVolume, name, { 'data-1': 'value-1' })),
+  );
+  const items = [{ key: 'data-1', path: 'data-1' }];
+  const volumes = names.map((name): Volume => ({ name, ...configMapVolume.of(name, { items }) }));
+  const volumeMounts = names.map((name) => ({ name, mountPath: `/etc/${name}` }));
+  const [node] = (await cluster.get(cluster.url('nodes'))).items;
+  const { metadata, spec } = makePod('many', { image: pause, volumeMounts }, { volumes });
+  const nodeSelector = { 'kubernetes.io/hostname': node.metadata.labels['kubernetes.io/hostname'] };
+  const template = { metadata, spec: { ...spec, nodeSelector, restartPolicy: 'Always' } };
+  await cluster.create('replicationcontrollers', {
+    metadata: { name: 'many' },
+    spec: { replicas: 5, selector: metadata!.labels, template },
+  });
+  const countReady = async () => {
+    const { items: pods } = await cluster.get(cluster.url('pods'));
+    return pods.filter((pod: Pod) => isReady(pod)).length;
+  };
+  await cluster.await(countReady, 5, 120);
+}
+
+/** Upstream: test/e2e/storage/empty_dir_wrapper.go. */
+export const manyVolumeChecks: readonly ConformanceCheck[] = [
+  { test: 'EmptyDir wrapper volumes should not conflict', look: mountBoth },
+  {
+    test: 'EmptyDir wrapper volumes should not cause race condition when used for configmaps',
+    look: mountMany,
+  },
+];

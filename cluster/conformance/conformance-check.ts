@@ -1,0 +1,36 @@
+import type { PartName } from '#cluster';
+import type { CheckedCluster } from './checked-cluster.ts';
+import type { Need } from './needs.ts';
+
+/** Something that an official conformance test of Kubernetes asks for. */
+export interface ConformanceCheck {
+  /** The name of the test, without the area in front and without the tags behind: `ConfigMap should be consumable via the environment`. */
+  readonly test: string;
+  /** The exercise that is to blame most of the time; absent where no exercise builds what the test needs. */
+  readonly suspect?: PartName;
+  /** It changes what all namespaces share, such as the nodes. So no other check runs beside it. */
+  readonly alone?: true;
+  /** What it needs of the computer. Where that is missing, it is not tried. */
+  readonly needs?: readonly Need[];
+  /** Uses the cluster as a client does, in a namespace that is made for it. Throws Surprise. */
+  readonly look: (cluster: CheckedCluster) => Promise<void>;
+}
+
+/** A test that nobody checks here. */
+export interface LeftOut {
+  readonly test: string;
+  /** For people who wonder: `It needs a kernel parameter of the whole computer.` */
+  readonly why: string;
+  /** It can never apply to a cluster whose Pods are processes, so it does not count. */
+  readonly never?: true;
+  /** It has a check, but this computer lacks what that needs. So it does not count here. */
+  readonly notHere?: true;
+}
+
+/** The official tests of one special interest group. */
+export interface ConformanceArea {
+  /** As the official names write it: `sig-node`. */
+  readonly name: string;
+  readonly checks: readonly ConformanceCheck[];
+  readonly leftOut: readonly LeftOut[];
+}

@@ -1,0 +1,26 @@
+import { generateKeyPairSync } from 'node:crypto';
+import type { PrivateJwk } from 'course/kit';
+import { describeComputer } from '../daemon/describe-computer.ts';
+import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+
+/** The token of the tour's client, who can do anything. The cluster has no door through which others could use it. */
+export const diagnosisToken = 'tourist';
+
+/** A new cluster of three nodes. */
+export function beginDiagnosis(now: number): Beginning {
+  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  return {
+    now,
+    nodes: 3,
+    seed: 1,
+    saved: { snapshot: [], log: [] },
+    books: {},
+    rebooted: false,
+    machine: describeComputer(),
+    access: {
+      tokens: { [diagnosisToken]: { name: 'tourist', groups: ['system:masters'] } },
+      authorities: [],
+      tokenKey: privateKey.export({ format: 'jwk' }) as unknown as PrivateJwk,
+    },
+  };
+}

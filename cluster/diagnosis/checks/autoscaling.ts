@@ -1,0 +1,55 @@
+import type { Deployment } from 'course/kit';
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import { deploymentsUrl, makeDeployment, scale } from '../objects.ts';
+
+const scalersUrl = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
+
+/** How many replicas an autoscaler wants. */
+export const autoscalingChecks: readonly Check[] = [
+  {
+    name: 'An autoscaler doubles a Deployment whose Pods use twice as much as they should.',
+    suspect: 'addons/horizontal-pod-autoscaler',
+    async look(cluster) {
+      const machines = Object.values(cluster.machines);
+      for (const machine of machines) machine.memoryBytes = 100 * 2 ** 20;
+      await startScaler(cluster, 'busy', 2, {
+        minReplicas: 1,
+        maxReplicas: 4,
+        metrics: [{ type: 'Resource', resource: { name: 'memory', target: half } }],
+      });
+      await cluster.await(() => countReplicas(cluster, 'busy'), 4, 60);
+      for (const machine of machines) machine.memoryBytes = 0;
+    },
+  },
+  {
+    name: 'An autoscaler keeps a Deployment between its bounds, and leaves one alone that is scaled to 0.',
+    suspect: 'addons/horizontal-pod-autoscaler',
+    async look(cluster) {
+      await startScaler(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });
+      await cluster.await(() => countReplicas(cluster, 'elastic'), 2);
+      await scale(cluster, 'elastic', 5);
+      await cluster.await(() => countReplicas(cluster, 'elastic'), 3);
+      await scale(cluster, 'elastic', 0);
+      await cluster.pass(20);
+      cluster.expect(await countReplicas(cluster, 'elastic'), 0);
+    },
+  },
+];
+
+const half = { type: 'AverageValue', averageValue: '50Mi' };
+
+async function startScaler(
+  cluster: DiagnosisCluster,
+  name: string,
+  replicas: number,
+  spec: object,
+): Promise<void> {
+  await cluster.do('POST', deploymentsUrl, makeDeployment(name, { replicas }));
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
+  await cluster.do('POST', scalersUrl, { metadata: { name }, spec: { scaleTargetRef, ...spec } });
+}
+
+async function countReplicas(cluster: DiagnosisCluster, name: string): Promise<number | undefined> {
+  return (await cluster.get<Deployment>(`${deploymentsUrl}/${name}`)).spec?.replicas;
+}

@@ -1,0 +1,64 @@
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+
+/** What the members of etcd do when some of them crash. */
+export const memberChecks: readonly Check[] = [
+  {
+    name: 'If the leader of etcd crashes, another member becomes the leader.',
+    suspect: 'etcd/raft-leader-election',
+    async look(cluster) {
+      for (const round of [1, 2, 3]) {
+        const { leader } = await onlyView(cluster);
+        await cluster.interfere({ do: 'stop-member', member: leader });
+        await cluster.pass(5);
+        const next = await onlyView(cluster);
+        cluster.expect(next.leader === leader ? 'the crashed member leads' : 'another', 'another');
+        await cluster.etcd({ call: 'put', key: '/members/round', value: String(round) });
+        await cluster.interfere({ do: 'start-member', member: leader });
+        await cluster.pass(2);
+      }
+    },
+  },
+  {
+    name: 'Every member of etcd has the same keys, also after a crash of all of them.',
+    suspect: 'etcd/raft-log-replication',
+    async look(cluster) {
+      const { leader } = await onlyView(cluster);
+      const follower = (leader % 3) + 1;
+      await cluster.interfere({ do: 'stop-member', member: follower });
+      for (const value of ['a', 'b', 'c'])
+        await cluster.etcd({ call: 'put', key: '/members/letter', value });
+      await cluster.interfere({ do: 'start-member', member: follower });
+      await cluster.await(() => revisionsOf(cluster), 'the same revision three times');
+      for (const member of [1, 2, 3]) await cluster.interfere({ do: 'stop-member', member });
+      for (const member of [1, 2, 3]) await cluster.interfere({ do: 'start-member', member });
+      await cluster.pass(5);
+      const { kvs } = await cluster.etcd({ call: 'range', key: '/members/letter' });
+      cluster.expect(
+        kvs.map(({ value }) => value),
+        ['c'],
+      );
+      await cluster.await(() => revisionsOf(cluster), 'the same revision three times');
+    },
+  },
+];
+
+/** What all members that run say of the leader. */
+async function onlyView(cluster: DiagnosisCluster): Promise<{ readonly leader: number }> {
+  const look = async () => {
+    const status = await cluster.etcd({ call: 'status' });
+    const views = new Set(status.map(({ leader, term }) => `${leader} in term ${term}`));
+    return views.size === 1 && status[0]!.leader !== 0
+      ? 'all members know the same leader'
+      : [...views].join('; ');
+  };
+  await cluster.await(look, 'all members know the same leader');
+  return (await cluster.etcd({ call: 'status' }))[0]!;
+}
+
+async function revisionsOf(cluster: DiagnosisCluster): Promise<string> {
+  const status = await cluster.etcd({ call: 'status' });
+  const revisions = status.map(({ revision }) => revision);
+  const areSame = revisions.length === 3 && new Set(revisions).size === 1;
+  return areSame ? 'the same revision three times' : revisions.join(', ');
+}

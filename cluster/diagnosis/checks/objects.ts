@@ -1,0 +1,102 @@
+import type { ConfigMap } from 'course/kit';
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import { type List, nameOf } from '../objects.ts';
+
+const url = '/api/v1/namespaces/default/configmaps';
+const labelled = `${url}?labelSelector=${encodeURIComponent('tour')}`;
+
+/** How the apiserver keeps objects. */
+export const objectChecks: readonly Check[] = [
+  {
+    name: 'The apiserver refuses a write if the client has not seen the latest version.',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const first = await create(cluster, 'one', { tour: '1', color: 'red' });
+      const again = await cluster.ask('POST', url, { body: { metadata: { name: 'one' } } });
+      cluster.expect(again.status, 409);
+      const same = await cluster.do<ConfigMap>('PUT', `${url}/one`, first);
+      cluster.expect(
+        versionOf(same) === versionOf(first) ? 'no new version' : 'a new version',
+        'no new version',
+      );
+      await cluster.do('PUT', `${url}/one`, { ...first, data: { x: '1' } });
+      const late = await cluster.ask('PUT', `${url}/one`, { body: { ...first, data: { x: '2' } } });
+      cluster.expect(late.status, 409);
+      cluster.expect((await cluster.get<ConfigMap>(`${url}/one`)).data, { x: '1' });
+    },
+  },
+  {
+    name: 'The apiserver lists objects page by page, and then sends each change.',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      await create(cluster, 'two', { tour: '22', color: 'blue' });
+      await create(cluster, 'three', { tour: '3' });
+      const first = await cluster.get<List<ConfigMap>>(`${labelled}&limit=2`);
+      cluster.expect(first.items.map(nameOf), ['one', 'three']);
+      const { continue: token = '', resourceVersion } = first.metadata;
+      const rest = await cluster.get<List<ConfigMap>>(
+        `${labelled}&limit=2&continue=${encodeURIComponent(token)}`,
+      );
+      cluster.expect(rest.items.map(nameOf), ['two']);
+      const news = await cluster.watch(`${labelled}&watch=true&resourceVersion=${resourceVersion}`);
+      const made = await create(cluster, 'four', { tour: '4' });
+      await cluster.do('PUT', `${url}/four`, { ...made, data: { x: '1' } });
+      await cluster.do('DELETE', `${url}/four`);
+      await cluster.pass(1);
+      const events = news() as { type: string; object: List<ConfigMap>['items'][number] }[];
+      cluster.expect(
+        events.map(({ type, object }) => `${type} ${nameOf(object)}`),
+        ['ADDED four', 'MODIFIED four', 'DELETED four'],
+      );
+    },
+  },
+  {
+    name: 'An object with a finalizer stays until the finalizer is gone.',
+    suspect: 'apiserver/registry',
+    async look(cluster) {
+      const metadata = { name: 'held', finalizers: ['tour/hold'] };
+      await cluster.do('POST', url, { metadata });
+      await cluster.do('DELETE', `${url}/held`);
+      const held = await cluster.get<ConfigMap>(`${url}/held`);
+      cluster.expect(
+        held.metadata?.deletionTimestamp ? 'being deleted' : 'as before',
+        'being deleted',
+      );
+      await cluster.do('PUT', `${url}/held`, {
+        ...held,
+        metadata: { ...held.metadata, finalizers: [] },
+      });
+      cluster.expect((await cluster.ask('GET', `${url}/held`)).status, 404);
+    },
+  },
+  {
+    name: 'A label selector finds the objects that it describes.',
+    suspect: 'apiserver/label-selectors',
+    async look(cluster) {
+      await create(cluster, 'blank', { tour: '0', color: '' });
+      const found: Record<string, readonly string[]> = {
+        'tour,color=red': ['one'],
+        'tour,color!=red': ['blank', 'three', 'two'],
+        color: ['blank', 'one', 'two'],
+        'tour,!color': ['three'],
+        'color in (red, blue)': ['one', 'two'],
+        'tour,color notin (red)': ['blank', 'three', 'two'],
+        'tour>3': ['two'],
+      };
+      for (const [selector, names] of Object.entries(found)) {
+        const query = `labelSelector=${encodeURIComponent(selector)}`;
+        const { items } = await cluster.get<List<ConfigMap>>(`${url}?${query}`);
+        cluster.expect(items.map(nameOf), names);
+      }
+    },
+  },
+];
+
+function create(cluster: DiagnosisCluster, name: string, labels: Record<string, string>) {
+  return cluster.do<ConfigMap>('POST', url, { metadata: { name, labels } });
+}
+
+function versionOf({ metadata }: ConfigMap): string | undefined {
+  return metadata?.resourceVersion;
+}

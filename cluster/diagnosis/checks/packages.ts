@@ -1,0 +1,44 @@
+import type { HelmAnswers, HelmQuestion } from '../../kubernetes/components/helm/question.ts';
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+
+const ask = <Q extends HelmQuestion>(cluster: DiagnosisCluster, question: Q) =>
+  cluster.question<HelmAnswers[Q['about']]>('helm', question);
+
+/** What `cluster install` wants to know. */
+export const packageChecks: readonly Check[] = [
+  {
+    name: "A chart is installed with the user's values over its own.",
+    suspect: 'addons/helm-values',
+    async look(cluster) {
+      const values = { image: { name: 'web', tag: 1 }, color: 'red' };
+      const answer = await ask(cluster, {
+        about: 'values',
+        chart: { name: 'shop', values, subcharts: [] },
+        files: [{ color: null }],
+        settings: [{ text: 'image.tag=2', asText: false }],
+      });
+      cluster.expect('all' in answer ? answer.all : answer, { image: { name: 'web', tag: 2 } });
+    },
+  },
+  {
+    name: 'An upgrade deletes only what the new release does not have.',
+    suspect: 'addons/helm-values',
+    async look(cluster) {
+      const [web, job, cache] = ['web', 'job', 'cache'].map((name) => ({
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name },
+      }));
+      const plan = await ask(cluster, {
+        about: 'upgrade',
+        installed: [web!, job!],
+        wanted: [web!, cache!],
+      });
+      const names = [plan.created, plan.changed.map(({ to }) => to), plan.deleted].map((objects) =>
+        objects.map(({ metadata }) => metadata.name),
+      );
+      cluster.expect(names, [['cache'], ['web'], ['job']]);
+    },
+  },
+];

@@ -1,0 +1,146 @@
+import type { PodSpec } from 'course/kit';
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import { makePod, podsUrl } from '../objects.ts';
+import {
+  awaitPlaces,
+  awaitSpread,
+  createPods,
+  hostname,
+  nodes,
+  placesOf,
+  removePods,
+  taint,
+} from '../placing.ts';
+
+/** How the scheduler chooses a node for a Pod. */
+export const schedulingChecks: readonly Check[] = [
+  {
+    name: 'A Pod goes only to a node that its node affinity allows.',
+    suspect: 'scheduler/node-affinity',
+    async look(cluster) {
+      const wish = { weight: 100, preference: termFor('In', ['node-3']) };
+      const preferred = { preferredDuringSchedulingIgnoredDuringExecution: [wish] };
+      await createPods(cluster, {
+        near: requireTerm(termFor('In', ['node-2'])),
+        far: requireTerm(termFor('NotIn', ['node-1', 'node-3'])),
+        wish: { affinity: { nodeAffinity: preferred } },
+      });
+      await awaitPlaces(cluster, { near: 'node-2', far: 'node-2', wish: 'node-3' });
+    },
+  },
+  {
+    name: 'A Pod goes only to a node whose taints it tolerates.',
+    suspect: 'scheduler/taints-tolerations',
+    async look(cluster) {
+      const closed = { key: 'tour', value: 'closed', effect: 'NoSchedule' };
+      await taint(cluster, 'node-1', [closed]);
+      await taint(cluster, 'node-2', [closed, { key: 'other', effect: 'NoSchedule' }]);
+      await cluster.pass(1);
+      const tolerations = [{ ...closed, operator: 'Equal' }];
+      const strange = [{ ...closed, key: 'strange', operator: 'Equal' }];
+      await createPods(cluster, {
+        plain: {},
+        guest: { nodeSelector: { [hostname]: 'node-1' }, tolerations },
+        stranger: { nodeSelector: { [hostname]: 'node-1' }, tolerations: strange },
+        half: { nodeSelector: { [hostname]: 'node-2' }, tolerations },
+      });
+      const places = { plain: 'node-3', guest: 'node-1', stranger: 'none', half: 'none' };
+      await awaitPlaces(cluster, places);
+      for (const node of ['node-1', 'node-2']) await taint(cluster, node, []);
+      await awaitPlaces(cluster, { stranger: 'node-1', half: 'node-2' }, 60);
+    },
+  },
+  {
+    name: 'A node gets only as many Pods as its resources allow.',
+    suspect: 'scheduler/node-resources-fit',
+    async look(cluster) {
+      const big = ['big-1', 'big-2', 'big-3'];
+      for (const name of [...big, 'too-much']) {
+        await createBig(cluster, name);
+        await cluster.pass(1);
+      }
+      await awaitSpread(cluster, big, nodes);
+      await awaitPlaces(cluster, { 'too-much': 'none' });
+      const requests = { cpu: '1500m' };
+      const onFirst = { nodeSelector: { [hostname]: 'node-1' } };
+      const exact = makePod('exact', onFirst, { resources: { requests } });
+      await cluster.do('POST', podsUrl, exact);
+      await awaitPlaces(cluster, { exact: 'node-1' });
+      const { 'big-2': place = '' } = await placesOf(cluster, big);
+      await cluster.do('DELETE', `${podsUrl}/big-2`);
+      await awaitPlaces(cluster, { 'too-much': place }, 60);
+      await removePods(cluster);
+    },
+  },
+  {
+    name: 'The most important Pod gets the free place first.',
+    suspect: 'scheduler/scheduling-cycle',
+    async look(cluster) {
+      // It pushes nobody out, or it would get the place in any case.
+      await createClass(cluster, 'patient', 1000, 'Never');
+      const nodeSelector = { [hostname]: 'node-1' };
+      await createBig(cluster, 'holder', { nodeSelector });
+      await awaitPlaces(cluster, { holder: 'node-1' });
+      await createBig(cluster, 'usual', { nodeSelector });
+      await createBig(cluster, 'patient', { nodeSelector, priorityClassName: 'patient' });
+      await cluster.pass(60);
+      cluster.expect(await placesOf(cluster, ['usual', 'patient']), {
+        usual: 'none',
+        patient: 'none',
+      });
+      await cluster.do('DELETE', `${podsUrl}/holder`);
+      await awaitPlaces(cluster, { usual: 'none', patient: 'node-1' }, 60);
+      await removePods(cluster);
+    },
+  },
+  {
+    name: 'A Pod goes for a more important one only if it must.',
+    suspect: 'scheduler/preemption',
+    async look(cluster) {
+      await createClass(cluster, 'useful', 500);
+      await createClass(cluster, 'urgent', 1000);
+      const nodeSelector = { [hostname]: 'node-1' };
+      const resources = { requests: { cpu: '1250m' } };
+      const useful = { nodeSelector, priorityClassName: 'useful' };
+      await cluster.do('POST', podsUrl, makePod('useful', useful, { resources }));
+      await cluster.do('POST', podsUrl, makePod('spare', { nodeSelector }, { resources }));
+      await awaitPlaces(cluster, { useful: 'node-1', spare: 'node-1' });
+      await createBig(cluster, 'urgent', { nodeSelector, priorityClassName: 'urgent' });
+      await awaitPlaces(cluster, { useful: 'node-1', spare: 'none', urgent: 'node-1' }, 60);
+      await removePods(cluster);
+    },
+  },
+];
+
+async function createClass(
+  cluster: DiagnosisCluster,
+  name: string,
+  value: number,
+  preemptionPolicy = 'PreemptLowerPriority',
+): Promise<void> {
+  const body = { metadata: { name }, value, preemptionPolicy };
+  await cluster.do('POST', '/apis/scheduling.k8s.io/v1/priorityclasses', body);
+}
+
+function termFor(operator: string, values: string[]) {
+  const hasNoLabel = { key: 'tour/closed', operator: 'NotIn', values: ['yes'] };
+  return { matchExpressions: [{ key: hostname, operator, values }, hasNoLabel] };
+}
+
+function requireTerm(term: ReturnType<typeof termFor>): Partial<PodSpec> {
+  const required = { nodeSelectorTerms: [term] };
+  return {
+    affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
+  };
+}
+
+/** Only one such Pod fits on a node. */
+async function createBig(
+  cluster: DiagnosisCluster,
+  name: string,
+  spec: Partial<PodSpec> = {},
+): Promise<void> {
+  const resources = { requests: { cpu: '2500m', memory: '1Gi' } };
+  await cluster.do('POST', podsUrl, makePod(name, spec, { resources }));
+}

@@ -1,0 +1,169 @@
+import type { Deployment, Pod, ReplicaSet } from 'course/kit';
+import type { Check } from '../check.ts';
+import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import {
+  deploymentsUrl,
+  isReady,
+  type List,
+  listPods,
+  makeDeployment,
+  makePod,
+  nameOf,
+  podsUrl,
+  scale,
+} from '../objects.ts';
+
+const replicaSetsUrl = '/apis/apps/v1/namespaces/default/replicasets';
+const statefulSetsUrl = '/apis/apps/v1/namespaces/default/statefulsets';
+const merge = { contentType: 'application/merge-patch+json' };
+
+/** What controllers make of Deployments. */
+export const workloadChecks: readonly Check[] = [
+  {
+    name: 'A Deployment gets as many Pods as it wants, and a new Pod for each one that is deleted.',
+    suspect: 'controllers/replicaset',
+    async look(cluster) {
+      await cluster.do('POST', podsUrl, makePod('store'));
+      await cluster.do('POST', deploymentsUrl, makeDeployment('store', { replicas: 3 }));
+      await cluster.await(() => countReady(cluster, 'store'), '4 Pods, 4 ready');
+      await cluster.do('DELETE', `${podsUrl}/store`);
+      await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
+      // The new one does not wait until the old one has ended.
+      const machines = Object.values(cluster.machines);
+      for (const machine of machines) machine.isSlow = true;
+      const [first] = await listPods(cluster, 'store');
+      await cluster.do('DELETE', `${podsUrl}/${nameOf(first!)}`);
+      await cluster.await(async () => (await listPods(cluster, 'store')).length, 4);
+      for (const machine of machines) machine.isSlow = false;
+      await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
+      await cluster.pass(5);
+      cluster.expect(await countReady(cluster, 'store'), '3 Pods, 3 ready');
+      await scale(cluster, 'store', 1);
+      await cluster.await(() => countReady(cluster, 'store'), '1 Pods, 1 ready');
+    },
+  },
+  {
+    name: 'A ReplicaSet adopts Pods that match its selector and have no owner.',
+    suspect: 'controllers/replicaset',
+    async look(cluster) {
+      await cluster.do('POST', podsUrl, makePod('flock'));
+      const { spec } = makeDeployment('flock', { replicas: 2 });
+      await cluster.do('POST', replicaSetsUrl, { metadata: { name: 'flock' }, spec });
+      await cluster.await(() => countReady(cluster, 'flock'), '2 Pods, 2 ready');
+      const { metadata } = await cluster.get<Pod>(`${podsUrl}/flock`);
+      cluster.expect(
+        (metadata?.ownerReferences ?? []).map(({ name }) => name),
+        ['flock'],
+      );
+    },
+  },
+  {
+    name: 'After a break, controllers find out what they have missed.',
+    suspect: 'controllers/informer-workqueue',
+    async look(cluster) {
+      await cluster.do('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
+      const { revision } = await cluster.etcd({ call: 'put', key: '/tour/last', value: '' });
+      await cluster.etcd({ call: 'compact', revision });
+      await cluster.await(() => countReady(cluster, 'flock'), '2 Pods, 2 ready');
+    },
+  },
+  {
+    name: 'A rolling update never has fewer or more Pods than allowed.',
+    suspect: 'controllers/deployment-rollout',
+    async look(cluster) {
+      const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
+      await cluster.do('POST', deploymentsUrl, makeDeployment('roll', { replicas: 4, strategy }));
+      await cluster.await(() => countReady(cluster, 'roll'), '4 Pods, 4 ready');
+      const { spec } = makeDeployment('roll', {}, { image: 'web:2' });
+      await cluster.do(
+        'PATCH',
+        `${deploymentsUrl}/roll`,
+        { spec: { template: spec!.template } },
+        merge,
+      );
+      let [fewest, most] = [4, 4];
+      const look = async () => {
+        const pods = await listPods(cluster, 'roll');
+        fewest = Math.min(fewest, pods.filter(isReady).length);
+        most = Math.max(most, pods.filter(({ metadata }) => !metadata.deletionTimestamp).length);
+        return pods.map(({ spec: pod }) => pod!.containers[0]!.image);
+      };
+      await cluster.await(look, ['web:2', 'web:2', 'web:2', 'web:2'], 60);
+      cluster.expect({ fewest, most }, { fewest: 4, most: 5 });
+      await cluster.await(() => statusOf(cluster, 'roll'), {
+        replicas: 4,
+        updatedReplicas: 4,
+        readyReplicas: 4,
+        availableReplicas: 4,
+      });
+      await scale(cluster, 'roll', 0);
+    },
+  },
+  {
+    name: 'If a Deployment is deleted, its ReplicaSet and its Pods go, too, unless they are left as orphans.',
+    suspect: 'controllers/garbage-collector',
+    async look(cluster) {
+      const count = async (app: string) => {
+        const sets = await cluster.get<List<ReplicaSet>>(
+          `${replicaSetsUrl}?labelSelector=app%3D${app}`,
+        );
+        return `${sets.items.length} ReplicaSets, ${(await listPods(cluster, app)).length} Pods`;
+      };
+      for (const name of ['family', 'orphans']) {
+        await cluster.do('POST', deploymentsUrl, makeDeployment(name, { replicas: 2 }));
+        await cluster.await(() => count(name), '1 ReplicaSets, 2 Pods');
+      }
+      await cluster.do('DELETE', `${deploymentsUrl}/family`, { propagationPolicy: 'Background' });
+      await cluster.await(() => count('family'), '0 ReplicaSets, 0 Pods', 60);
+      await cluster.do('DELETE', `${deploymentsUrl}/orphans`, { propagationPolicy: 'Orphan' });
+      await cluster.await(async () => {
+        const { items } = await cluster.get<List<Deployment>>(deploymentsUrl);
+        return items.some((each) => nameOf(each) === 'orphans');
+      }, false);
+      await cluster.pass(5);
+      cluster.expect(await count('orphans'), '1 ReplicaSets, 2 Pods');
+      await cluster.do('DELETE', `${replicaSetsUrl}?labelSelector=app%3Dorphans`);
+      await cluster.await(() => count('orphans'), '0 ReplicaSets, 0 Pods', 60);
+    },
+  },
+  {
+    name: 'A StatefulSet gives its Pods numbers, and each number keeps its template.',
+    suspect: 'controllers/statefulset',
+    async look(cluster) {
+      const { spec } = makeDeployment('tale', { replicas: 3 });
+      const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
+      const change = (wish: object) =>
+        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: wish }, merge);
+      let isInOrder = true;
+      const look = async () => {
+        const pods = await listPods(cluster, 'tale');
+        const [first, ...others] = pods;
+        isInOrder &&= others.length === 0 || isReady(first!);
+        const ready = pods.filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp);
+        return ready.map((pod) => `${nameOf(pod)} ${pod.spec!.containers[0]!.image}`);
+      };
+      await cluster.do('POST', statefulSetsUrl, set);
+      await cluster.await(look, ['tale-0 web', 'tale-1 web', 'tale-2 web']);
+      cluster.expect({ isInOrder }, { isInOrder: true });
+      const { spec: next } = makeDeployment('tale', {}, { image: 'web:2' });
+      const updateStrategy = { rollingUpdate: { partition: 1 } };
+      await change({ template: next!.template, updateStrategy });
+      await cluster.await(look, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2'], 60);
+      await cluster.do('DELETE', `${podsUrl}/tale-0`);
+      await cluster.await(look, ['tale-0 web', 'tale-1 web:2', 'tale-2 web:2']);
+      await change({ replicas: 1 });
+      await cluster.await(look, ['tale-0 web']);
+    },
+  },
+];
+
+async function countReady(cluster: DiagnosisCluster, app: string): Promise<string> {
+  const pods = await listPods(cluster, app);
+  return `${pods.length} Pods, ${pods.filter(isReady).length} ready`;
+}
+
+async function statusOf(cluster: DiagnosisCluster, name: string) {
+  const { status = {} } = await cluster.get<Deployment>(`${deploymentsUrl}/${name}`);
+  const { replicas, updatedReplicas, readyReplicas, availableReplicas } = status;
+  return { replicas, updatedReplicas, readyReplicas, availableReplicas };
+}

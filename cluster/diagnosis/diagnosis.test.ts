@@ -1,0 +1,87 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { type PartName, partNames } from '#cluster';
+import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
+import { nightly, splitCases } from '../../test/support/nightly.ts';
+import type { ClusterParts } from '../kubernetes/parts.ts';
+import { loadReferences } from '../kubernetes/testing/references.ts';
+import { stages } from './diagnosis.ts';
+import { diagnosisTexts } from './testing/diagnosis-texts.ts';
+
+/** For each part of the cluster a mistake that its clients can see. */
+const mistakes: Readonly<Record<string, string>> = {
+  'addons/cluster-dns': 'a-missing-name-is-an-empty-answer',
+  'addons/helm-values': 'replaces-tables',
+  'addons/horizontal-pod-autoscaler': 'turns-on-what-is-switched-off',
+  'addons/ingress-router': 'the-first-rule-that-fits-wins',
+  'addons/log-collector': 'saves-before-it-sends',
+  'apiserver/admission': 'the-first-plugin-decides',
+  'apiserver/authentication': 'an-unknown-token-is-anonymous',
+  'apiserver/label-selectors': 'exists-needs-a-value',
+  'apiserver/patch': 'replaces-the-entry',
+  'apiserver/rbac-authorizer': 'roles-of-all-namespaces-count',
+  'apiserver/registry': 'last-write-wins',
+  'apiserver/request-info': 'status-is-a-resource-of-the-namespace',
+  'controllers/daemonset': 'ends-pods-where-no-new-one-would-come',
+  'controllers/deployment-rollout': 'surge-rounds-down',
+  'controllers/garbage-collector': 'wakes-only-owners',
+  'controllers/informer-workqueue': 'misses-deletions',
+  'controllers/job': 'starts-more-pods-than-are-missing',
+  'controllers/node-lifecycle': 'never-removes-a-taint',
+  'controllers/pv-binder': 'knows-claims-by-name',
+  'controllers/replicaset': 'a-terminating-pod-counts',
+  'controllers/statefulset': 'partition-says-how-many-are-new',
+  'etcd/lease': 'keeps-nothing-alive',
+  'etcd/mvcc-store': 'shows-what-was-deleted',
+  'etcd/raft-leader-election': 'keeps-its-vote-in-a-new-term',
+  'etcd/raft-log-replication': 'forgets-the-log-in-a-restart',
+  'etcd/txn-cas-cad': 'makes-a-revision-for-each-operation',
+  'etcd/watch': 'tells-the-last-revision-twice',
+  'kubelet/compute-pod-actions': 'starts-containers-before-their-init-containers',
+  'kubelet/node-registration-heartbeat': 'every-heartbeat-is-a-transition',
+  'kubelet/pod-phase-and-conditions': 'never-fails',
+  'kubelet/probe-worker': 'believes-every-answer',
+  'proxy/endpointslice-controller': 'any-true-condition-is-ready',
+  'proxy/service-proxy': 'gives-every-endpoint-the-same-dice',
+  'scheduler/node-affinity': 'not-in-needs-the-label',
+  'scheduler/node-resources-fit': 'does-not-look-at-what-is-used',
+  'scheduler/pod-affinity-and-spread': 'anti-affinity-is-one-sided',
+  'scheduler/preemption': 'evicts-all-that-may-go',
+  'scheduler/scheduling-cycle': 'low-priority-first',
+  'scheduler/taints-tolerations': 'one-tolerated-taint-is-enough',
+};
+
+const exercises = readCatalog(courseRoot).filter(({ id }) => partNames.includes(id as PartName));
+let references: ClusterParts;
+beforeAll(async () => {
+  references = await loadReferences();
+});
+
+describe('a mistake in a part shows, and this part is suspected first', () => {
+  for (const [exercise, tier] of splitCases(exercises, 3))
+    it(exercise.id, tier, async () => {
+      const mutant = (await mutantsOf(exercise)).find(({ name }) => name === mistakes[exercise.id]);
+      if (!mutant) throw new Error(`choose a mistake of ${exercise.id} that clients can see`);
+      const text = applyMutant(exercise, mutant);
+      // The stages before it would find nothing: the part is suspected for none of their checks.
+      const stage = stages.find((checks) => checks.some(({ suspect }) => suspect === exercise.id));
+      const found = await diagnosisTexts(references, [[exercise, text]], stage);
+      expect(found?.suspect).toBe(exercise.id);
+    });
+});
+
+describe('a cluster of other correct solutions does all that it must', () => {
+  it.each([0, 1])('number %i of each exercise', nightly, async (number) => {
+    const accepted = exercises.flatMap((exercise) => {
+      const folder = join(exercise.answerKey, secretFiles.accepted);
+      const files = existsSync(folder) ? readdirSync(folder).sort() : [];
+      const file = files[number];
+      return file ? [[exercise, readFileSync(join(folder, file), 'utf8')] as const] : [];
+    });
+    expect(accepted.length).toBeGreaterThan(20);
+    expect(await diagnosisTexts(references, accepted)).toBeUndefined();
+  });
+});

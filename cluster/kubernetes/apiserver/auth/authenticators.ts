@@ -1,0 +1,45 @@
+import type { Authenticator, Client, PrivateJwk, PublicJwk, User } from 'course/kit';
+import { findObject } from '#small-cluster';
+import type { ClusterParts } from '../../parts.ts';
+import type { Access } from '../access.ts';
+import { tokenIssuer } from './service-account-tokens.ts';
+
+type Authentication = ClusterParts['apiserver/authentication'];
+
+/**
+ * Whose tokens are taken, each kind judged by the part. `client` looks things up, without guards; `audiences` says for whom the
+ * token of a ServiceAccount must be meant. Settled by kubernetes pkg/kubeapiserver/authenticator/config.go.
+ */
+export function listTokenAuthenticators(
+  part: Authentication,
+  { tokens, tokenKey }: Access,
+  client: Client,
+  audiences: readonly string[] = [tokenIssuer],
+): Authenticator<string>[] {
+  const keys = tokenKey ? [publicPartOf(tokenKey)] : [];
+  const accounts: Parameters<Authentication['authenticateServiceAccount']>[0] = {
+    issuers: [tokenIssuer],
+    audiences,
+    keys,
+    lookup: (...place) => findObject(client, ...place),
+  };
+  return [
+    (token) => findPerson(tokens, token),
+    (token, now) => part.authenticateServiceAccount(accounts, token, now),
+    (token, now) =>
+      part.authenticateBootstrapToken(
+        (...place) => findObject(client, 'secrets', ...place),
+        token,
+        now,
+      ),
+  ];
+}
+
+function publicPartOf({ d: _, ...key }: PrivateJwk): PublicJwk {
+  return key;
+}
+
+function findPerson(tokens: Access['tokens'], token: string): User | undefined {
+  const known = Object.hasOwn(tokens, token) ? tokens[token] : undefined;
+  return known && { uid: '', extra: {}, ...known };
+}

@@ -1,0 +1,136 @@
+import { describe, expect, it } from 'vitest';
+import { findKindType } from '#apimachinery';
+import { findMatches } from '../crd/validation/pattern.ts';
+import type { Authorize, Values } from './cel.ts';
+import { expressions } from './compile.ts';
+
+const object = {
+  metadata: { name: 'web-1', namespace: 'default', labels: { app: 'web', environment: 'prod' } },
+  spec: {
+    replicas: 3,
+    ratio: 0.5,
+    containers: [
+      { name: 'a', image: 'prod.example.com/a:1', resources: { limits: { memory: '1Gi' } } },
+      { name: 'b', image: 'busybox' },
+    ],
+    ports: [80, 443],
+  },
+};
+const authorize: Authorize = ({ verb, resource, namespace }) => ({
+  allowed: `${verb} ${resource} ${namespace}` === 'get pods default',
+  reason: 'a role',
+});
+
+function evaluate(text: string, more: Partial<Values> = {}): unknown {
+  const names = { object: 'dyn', oldObject: 'dyn', authorizer: 'dyn', variables: ['odd'] } as const;
+  const variables = {
+    object,
+    oldObject: null,
+    authorizer: { group: '', resource: 'pods', namespace: 'default' },
+    variables: { odd: () => true },
+  };
+  const values = { variables, authorize, findMatches, budget: { left: 100_000 }, ...more };
+  return expressions.compile(text, names, ['dyn']).evaluate(values);
+}
+
+describe('an expression', () => {
+  // Most are examples of Kubernetes' documentation.
+  it.each([
+    ['object.spec.replicas <= 5', true],
+    ['object.spec.replicas % 2 == 1 && variables.odd', true],
+    ["'wants 3, got ' + string(object.spec.replicas)", 'wants 3, got 3'],
+    ["!has(object.spec.paused) || object.spec.paused == 'x'", true],
+    ['has(object.spec.containers[0].resources.limits)', true],
+    [
+      "'environment' in object.metadata.labels ? object.metadata.labels['environment'] : 'none'",
+      'prod',
+    ],
+    ["object.spec.containers.filter(c, c.image.contains('example.com/')).size()", 1],
+    ["object.spec.containers.all(c, c.image.startsWith('prod.'))", false],
+    ["object.spec.containers.exists_one(c, c.name == 'a')", true],
+    ['object.spec.containers.map(c, c.name)', ['a', 'b']],
+    ['type(object.spec.replicas) == int && type(object.spec.ratio) == double', true],
+    ["object.metadata.name.matches('^[a-z]+-[0-9]+$')", true],
+    ["object.metadata.name.find('[0-9]+')", '1'],
+    ['object.spec.ports.sum() == 523 && object.spec.ports.isSorted()', true],
+    ['oldObject == null', true],
+    ["oldObject == null || oldObject.spec.replicas < 'a'", true],
+    [
+      "quantity(object.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('500Mi'))",
+      true,
+    ],
+    ["quantity('1Gi').add(quantity('1Gi')).compareTo(quantity('2Gi'))", 0],
+    ["url('https://example.com:80/a?b=1').getHostname()", 'example.com'],
+    ["authorizer.group('').resource('pods').namespace('default').check('get').allowed()", true],
+    ["authorizer.requestResource.check('delete').allowed()", false],
+    ["'%s has %d'.format(['web', object.spec.replicas])", 'web has 3'],
+    ["duration('1h') > duration('59m')", true],
+  ])('%s', (text, result) => {
+    expect(evaluate(text)).toEqual(result);
+  });
+
+  it.each([
+    ['object.spec.nothing == 1', 'no such key: nothing'],
+    [
+      "'got ' + object.spec.replicas",
+      "found no matching overload for '_+_' applied to '(string, int)'",
+    ],
+    ['object.spec.ports[7] == 1', 'index out of bounds: 7'],
+  ])('%s fails: %s', (text, message) => {
+    expect(() => evaluate(text)).toThrow(message);
+  });
+
+  it.each([
+    ['... [] bad', 'compilation failed: ERROR: <input>:1:2: Syntax error: '],
+    ['object.?spec', 'optional fields'],
+    [
+      'nothing > 1',
+      "<input>:1:1: undeclared reference to 'nothing' (in container '')\n | nothing > 1\n | ^",
+    ],
+    ['variables.even', "<input>:1:10: undefined field 'even'"],
+    ['nothing(object)', "undeclared reference to 'nothing'"],
+    ['object.spec.ports.all(p, q > 1)', "undeclared reference to 'q'"],
+    ["1 > 'a'", "found no matching overload for '_>_' applied to '(int, string)'"],
+  ])('%s is refused: %s', (text, message) => {
+    expect(() => evaluate(text)).toThrow(message);
+  });
+
+  it('must have a result of the right type', () => {
+    expect(() => expressions.compile('1 + 1', {}, ['bool'])).toThrow(
+      'must evaluate to bool but got int',
+    );
+  });
+
+  it('is compared with the types of the API', () => {
+    const variables = { object: findKindType('apps/v1', 'Deployment')! };
+    const find = (text: string) => expressions.findTypeMistakes(text, variables).join('\n');
+    expect(
+      find('object.spec.replicas > 1 && object.spec.template.spec.containers.all(c, c.name != "")'),
+    ).toBe('');
+    expect(find('object.replicas > 1')).toBe(
+      "ERROR: <input>:1:7: undefined field 'replicas'\n | object.replicas > 1\n | ......^",
+    );
+    expect(find("object.spec.replicas > '1'")).toContain("'_>_' applied to '(int, string)'");
+  });
+});
+
+describe('an expression that makes too much work', () => {
+  const ten = '[0,1,2,3,4,5,6,7,8,9]';
+  const nest = (macro: string, end: string) =>
+    `${`${ten}.${macro}(x, `.repeat(9)}${end}${')'.repeat(9)}`;
+  const long = `${"['aaaaaaaaaa']"}${'.map(x, x + x)'.repeat(60)}`;
+  it.each([
+    ['loops in loops', nest('all', 'true')],
+    ['loops without a function', nest('exists_one', 'false')],
+    ['texts that double', `${long}.size() > 0`],
+    ['lists that double', `[[1]]${'.map(x, x + x)'.repeat(60)}.size() > 0`],
+    [
+      'hidden by a logical operator',
+      `false && ${nest('all', 'true')} || ${nest('all', 'true')} || true`,
+    ],
+    ['comparing', `${ten}.all(a, ${ten}.all(b, ${ten}.all(c, ${ten}.all(d, object == object))))`],
+    ['patterns', `[${long.replace('60', '10')}].all(x, 'a'.matches('a'))`],
+  ])('%s', (_, text) => {
+    expect(() => evaluate(text)).toThrow('operation cancelled: actual cost limit exceeded');
+  });
+});

@@ -1,0 +1,29 @@
+import type { FieldError } from 'course/kit';
+import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import type { Definition } from '../definition.ts';
+
+const known = ['v1', 'v1beta1'];
+
+/** Settled by apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceConversion. */
+export function checkConversion(conversion: Definition['spec']['conversion']): FieldError[] {
+  if (!conversion) return [];
+  const { strategy, webhook } = conversion;
+  const wrong = checkChoice('spec.conversion.strategy', strategy, ['None', 'Webhook']);
+  if (wrong.length > 0 || strategy === 'None') return wrong;
+  const { clientConfig, conversionReviewVersions: versions = [] } = webhook ?? {};
+  const [config, reviews] = [
+    'spec.conversion.webhookClientConfig',
+    'spec.conversion.conversionReviewVersions',
+  ];
+  const isUsable = versions.some((version) => known.includes(version));
+  return [
+    ...(clientConfig ? [] : [requiredValue(config, 'required when strategy is set to Webhook')]),
+    ...(clientConfig && Boolean(clientConfig.url) === Boolean(clientConfig.service)
+      ? [requiredValue(config, 'exactly one of url or service is required')]
+      : []),
+    ...(versions.length === 0 ? [requiredValue(reviews)] : []),
+    ...(versions.length > 0 && !isUsable
+      ? [invalidValue(reviews, versions, `must include at least one of ${known.join(', ')}`)]
+      : []),
+  ];
+}

@@ -1,0 +1,126 @@
+import {
+  type CertificateSigningRequest,
+  type FieldError,
+  fromBase64,
+  parseCertificate,
+  type ResourceStrategy,
+  utf8,
+} from 'course/kit';
+import {
+  checkChoice,
+  forbiddenValue,
+  invalidValue,
+  repeatedValue,
+  requiredValue,
+} from '#apimachinery';
+import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
+import { checkVerdicts } from './certificate-verdicts.ts';
+import { dnsSubdomain } from './fields/text-formats.ts';
+
+const usages = [
+  'any',
+  'cert sign',
+  'client auth',
+  'code signing',
+  'content commitment',
+  'crl sign',
+  'data encipherment',
+  'decipher only',
+  'digital signature',
+  'email protection',
+  'encipher only',
+  'ipsec end system',
+  'ipsec tunnel',
+  'ipsec user',
+  'key agreement',
+  'key encipherment',
+  'microsoft sgc',
+  'netscape sgc',
+  'ocsp signing',
+  's/mime',
+  'server auth',
+  'signing',
+  'timestamping',
+];
+
+/**
+ * What is asked for stays as it was asked.
+ * Settled by kubernetes pkg/registry/certificates/certificates/strategy.go, and pkg/apis/certificates/validation/validation.go.
+ */
+export const certificateRequestStrategy: Partial<ResourceStrategy> = {
+  admit: (object, old) => (old ? { ...object, spec: old.spec } : object),
+  validate(object, old) {
+    const { spec, status = {} } = object as unknown as CertificateSigningRequest;
+    const before = (old as unknown as CertificateSigningRequest | undefined)?.status ?? {};
+    return [
+      ...(old ? [] : checkWishes(spec)),
+      ...checkVerdicts(status.conditions, before.conditions),
+      ...checkCertificate(status.certificate),
+      ...(before.certificate && before.certificate !== status.certificate
+        ? [
+            forbiddenValue(
+              'status.certificate',
+              'updates may not modify existing certificate content',
+            ),
+          ]
+        : []),
+    ];
+  },
+};
+
+function checkWishes(spec: CertificateSigningRequest['spec']): FieldError[] {
+  const { request, usages: wanted = [], signerName = '', expirationSeconds = 600 } = spec;
+  return [
+    ...checkRequest(request),
+    ...(wanted.length > 0 ? [] : [requiredValue('spec.usages')]),
+    ...wanted.flatMap((usage, i) => [
+      ...checkChoice(`spec.usages[${i}]`, usage, usages),
+      ...(wanted.indexOf(usage) < i ? [repeatedValue(`spec.usages[${i}]`, usage)] : []),
+    ]),
+    ...checkSigner(signerName),
+    ...(expirationSeconds < 600
+      ? [
+          invalidValue(
+            'spec.expirationSeconds',
+            expirationSeconds,
+            'may not specify a duration less than 600 seconds (10 minutes)',
+          ),
+        ]
+      : []),
+  ];
+}
+
+function checkRequest(request = ''): FieldError[] {
+  try {
+    readSigningRequest(request);
+    return [];
+  } catch (error) {
+    return [invalidValue('spec.request', request, (error as Error).message)];
+  }
+}
+
+function checkCertificate(certificate: string | undefined): FieldError[] {
+  try {
+    if (certificate) parseCertificate(utf8(fromBase64(certificate)));
+    return [];
+  } catch (error) {
+    return [invalidValue('status.certificate', '<certificate data>', (error as Error).message)];
+  }
+}
+
+function checkSigner(name: string): FieldError[] {
+  const field = 'spec.signerName';
+  if (name === '') return [requiredValue(field)];
+  const [domain = '', path, ...more] = name.split('/');
+  const form = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
+  if (path === undefined || more.length > 0) return [invalidValue(field, name, form)];
+  if (name === 'kubernetes.io/legacy-unknown')
+    return [invalidValue(field, name, 'the legacy signerName is not allowed via this API version')];
+  const dots = 'should be a domain with at least two segments separated by dots';
+  return [
+    ...[domain, path].flatMap((text) =>
+      dnsSubdomain(text).map((why) => invalidValue(field, text, why)),
+    ),
+    ...(domain.includes('.') ? [] : [invalidValue(field, domain, dots)]),
+  ];
+}

@@ -1,0 +1,147 @@
+import type { Container, Pod, PodSpec } from 'course/kit';
+import { describe, expect, it } from 'vitest';
+import { podGracePeriod } from '../../../../../exercises/small-cluster/store/pod-grace-period.ts';
+import { refusalOf, writeObject } from '../../../testing/written.ts';
+import { isLatest } from './default-container.ts';
+
+const nginx: Container = { name: 'nginx', image: 'nginx:1.27' };
+
+function podOf(container: Partial<Container> = {}, spec: Partial<PodSpec> = {}): Pod {
+  const containers = [{ ...nginx, ...container }];
+  return { metadata: { name: 'web' }, spec: { containers, ...spec } };
+}
+
+describe('a new Pod', () => {
+  it('gets what its author left out', () => {
+    expect(writeObject('pods', podOf({ ports: [{ containerPort: 80 }] }))).toMatchObject({
+      spec: {
+        restartPolicy: 'Always',
+        dnsPolicy: 'ClusterFirst',
+        terminationGracePeriodSeconds: 30,
+        schedulerName: 'default-scheduler',
+        enableServiceLinks: true,
+        priority: 0,
+        serviceAccountName: 'default',
+        securityContext: {},
+        containers: [
+          {
+            imagePullPolicy: 'IfNotPresent',
+            terminationMessagePath: '/dev/termination-log',
+            ports: [{ containerPort: 80, protocol: 'TCP' }],
+          },
+        ],
+      },
+      status: { phase: 'Pending', qosClass: 'BestEffort' },
+    });
+  });
+
+  it('stays as it is when it is written again', () => {
+    const readinessProbe = { httpGet: { port: 80 } };
+    const limits = { cpu: '1', memory: '1Gi' };
+    const volumes = [{ name: 'data' }, { name: 'settings', configMap: { name: 'web' } }];
+    const pod = podOf({ readinessProbe, resources: { limits } }, { volumes, hostNetwork: true });
+    const once = writeObject('pods', pod);
+    expect(writeObject('pods', once, once)).toEqual(once);
+    expect(once.spec!.containers[0]).toMatchObject({
+      readinessProbe: { httpGet: { path: '/', scheme: 'HTTP' }, periodSeconds: 10 },
+      resources: { requests: limits },
+    });
+    expect(once.spec!.volumes![0]).toEqual({ name: 'data', emptyDir: {} });
+  });
+
+  it('has a second to end if its author wants less than none', () => {
+    const { spec } = writeObject('pods', podOf({}, { terminationGracePeriodSeconds: -1 }));
+    expect(spec?.terminationGracePeriodSeconds).toBe(1);
+    expect(podGracePeriod({ spec: { ...spec!, nodeName: 'node-1' } }, -5)).toBe(1);
+  });
+
+  it.each([
+    ['nginx', true],
+    ['nginx:latest', true],
+    ['localhost:5000/nginx', true],
+    ['nginx:1.27', false],
+    ['nginx@sha256:0123', false],
+  ])('is pulled again each time when its image may have changed: %s', (image, latest) => {
+    expect(isLatest(image)).toBe(latest);
+  });
+
+  // The texts are those of kubernetes pkg/apis/core/validation/validation.go.
+  it.each<[string, Pod]>([
+    ['spec.containers: Required value', { metadata: { name: 'web' } }],
+    ['spec.containers[0].image: Required value', podOf({ image: '' })],
+    [
+      'spec.containers[0].ports[0].containerPort: Invalid value: 70000: must be between 1 and 65535, inclusive',
+      podOf({ ports: [{ containerPort: 70000 }] }),
+    ],
+    [
+      'spec.containers[0].volumeMounts[0].name: Not found: "data"',
+      podOf({ volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
+    ],
+    [
+      'spec.containers[1].name: Duplicate value: "nginx"',
+      podOf({}, { containers: [nginx, nginx] }),
+    ],
+    [
+      'spec.restartPolicy: Unsupported value: "Sometimes": supported values: "Always", "OnFailure", "Never"',
+      podOf({}, { restartPolicy: 'Sometimes' }),
+    ],
+    [
+      'spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1',
+      podOf({ resources: { limits: { cpu: '1' }, requests: { cpu: '2' } } }),
+    ],
+    [
+      'spec.containers[0].livenessProbe: Required value: must specify a handler type',
+      podOf({ livenessProbe: {} }),
+    ],
+    [
+      "metadata.labels: Invalid value: \"a b\": a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
+      { ...podOf(), metadata: { name: 'web', labels: { app: 'a b' } } },
+    ],
+    [
+      'pods "web" is forbidden: no PriorityClass with name high was found',
+      podOf({}, { priorityClassName: 'high' }),
+    ],
+    [
+      'pods "web" is forbidden: pod rejected: RuntimeClass "fast" not found',
+      podOf({}, { runtimeClassName: 'fast' }),
+    ],
+    [
+      'pods "web" is forbidden: pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
+      podOf({}, { overhead: { cpu: '10m' } }),
+    ],
+    [
+      'spec.securityContext.sysctls[0].name: Invalid value: "foo-": must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$',
+      podOf({}, { securityContext: { sysctls: [{ name: 'foo-', value: '1' }] } }),
+    ],
+  ])('is refused: %s', (why, pod) => {
+    expect(refusalOf('pods', pod)).toBe(why);
+  });
+
+  it('is refused for a name that no host could have', () => {
+    expect(refusalOf('pods', { ...podOf(), metadata: { name: 'Web_1' } })).toMatch(
+      /^metadata.name: Invalid value: "Web_1": a lowercase RFC 1123 subdomain must consist of/,
+    );
+  });
+});
+
+describe('a Pod that is there', () => {
+  const old = writeObject('pods', podOf());
+
+  it('can get another image, more tolerations, and its node', () => {
+    const [container] = old.spec!.containers;
+    const tolerations = [{ key: 'disk', operator: 'Exists' }];
+    const containers = [{ ...container!, image: 'nginx:1.28' }];
+    const spec = { ...old.spec!, containers, tolerations, nodeName: 'node-1' };
+    expect(refusalOf('pods', { ...old, spec }, old)).toBe('taken');
+  });
+
+  it('cannot change otherwise', () => {
+    const spec = { ...old.spec!, hostname: 'other' };
+    expect(refusalOf('pods', { ...old, spec }, old)).toBe(
+      'spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
+    );
+    const moved = { ...old, spec: { ...old.spec!, nodeName: 'node-1' } };
+    const again = { ...old, spec: { ...old.spec!, nodeName: 'node-2' } };
+    expect(refusalOf('pods', again, moved)).toMatch(/^spec: Forbidden/);
+  });
+});

@@ -1,0 +1,67 @@
+import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicyBinding } from 'course/kit';
+import {
+  checkChoice,
+  forbiddenValue,
+  invalidValue,
+  repeatedValue,
+  requiredValue,
+} from '#apimachinery';
+import { checkSelector } from '../fields/selectors.ts';
+import { checkMatchResources, fillMatchResources } from './match-resources.ts';
+
+type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;
+
+/** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+export const policyBindingStrategy: Partial<ResourceStrategy> = {
+  default(object) {
+    const { spec, ...binding } = object as ValidatingAdmissionPolicyBinding;
+    const { matchResources } = spec ?? {};
+    if (!matchResources) return object;
+    const filled = { ...spec, matchResources: fillMatchResources(matchResources) };
+    return { ...binding, spec: filled } as typeof object;
+  },
+  validate(object) {
+    const { spec = {} } = object as ValidatingAdmissionPolicyBinding;
+    return [
+      ...(spec.policyName ? [] : [requiredValue('spec.policyName')]),
+      ...checkParamRef('spec.paramRef', spec.paramRef),
+      ...checkMatchResources('spec.matchResources', spec.matchResources),
+      ...checkActions('spec.validationActions', spec.validationActions ?? []),
+    ];
+  },
+};
+
+function checkParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
+  if (!ref) return [];
+  const { name, selector, parameterNotFoundAction: action } = ref;
+  const exclusive = 'name and selector are mutually exclusive';
+  return [
+    ...(name && selector
+      ? [forbiddenValue(`${field}.name`, exclusive), forbiddenValue(`${field}.selector`, exclusive)]
+      : []),
+    ...checkSelector(`${field}.selector`, selector),
+    ...(name || selector
+      ? []
+      : [requiredValue(field, 'one of name or selector must be specified')]),
+    ...(action
+      ? checkChoice(`${field}.parameterNotFoundAction`, action, ['Deny', 'Allow'])
+      : [requiredValue(`${field}.parameterNotFoundAction`)]),
+  ];
+}
+
+function checkActions(field: string, actions: readonly string[]): FieldError[] {
+  const both =
+    'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
+  return [
+    ...actions.flatMap((action, i) => [
+      ...checkChoice(`${field}[${i}]`, action, ['Audit', 'Deny', 'Warn']),
+      ...(actions.indexOf(action) < i ? [repeatedValue(`${field}[${i}]`, action)] : []),
+    ]),
+    ...(actions.includes('Deny') && actions.includes('Warn')
+      ? [invalidValue(field, actions, both)]
+      : []),
+    ...(actions.length > 0
+      ? []
+      : [requiredValue(field, 'at least one validation action is required')]),
+  ];
+}

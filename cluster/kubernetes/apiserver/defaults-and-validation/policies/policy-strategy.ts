@@ -1,0 +1,110 @@
+import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicy } from 'course/kit';
+import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
+import { listVariables } from '../../admission/policies/evaluate-policy.ts';
+import { checkMatchResources, fillMatchResources } from './match-resources.ts';
+import { checkTypes } from './type-checking.ts';
+import { checkConditions, checkExpression } from './validate-expression.ts';
+
+type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
+type Validation = NonNullable<Spec['validations']>[number];
+
+/** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+export function policyStrategy(book: ExpressionBook): Partial<ResourceStrategy> {
+  return {
+    default(object) {
+      const { spec = {}, ...policy } = object as ValidatingAdmissionPolicy;
+      const { matchConstraints } = spec;
+      const filled = {
+        failurePolicy: 'Fail',
+        ...spec,
+        ...(matchConstraints && { matchConstraints: fillMatchResources(matchConstraints) }),
+      };
+      return { ...policy, spec: filled } as typeof object;
+    },
+    // In a real cluster, a controller does it a moment later.
+    admit(object) {
+      const { spec = {}, status, metadata } = object as ValidatingAdmissionPolicy;
+      const observedGeneration = metadata?.generation;
+      const typeChecking = checkTypes(book, spec);
+      return {
+        ...object,
+        status: { ...status, observedGeneration, typeChecking },
+      } as typeof object;
+    },
+    validate: (object) => checkSpec(book, (object as ValidatingAdmissionPolicy).spec ?? {}),
+  };
+}
+
+function checkSpec(book: ExpressionBook, spec: Spec): FieldError[] {
+  const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
+  const { matchConditions, variables = [] } = spec;
+  const names = variables.map(({ name }) => name);
+  const known = listVariables(spec, names);
+  const nothing = 'validations or auditAnnotations must contain at least one item';
+  return [
+    ...checkChoice('spec.failurePolicy', spec.failurePolicy, ['Fail', 'Ignore']),
+    ...(['apiVersion', 'kind'] as const).flatMap((name) =>
+      paramKind && !paramKind[name] ? [requiredValue(`spec.paramKind.${name}`)] : [],
+    ),
+    ...checkConstraints(matchConstraints),
+    ...checkConditions(book, 'spec.matchConditions', matchConditions, listVariables(spec, [])),
+    ...variables.flatMap(({ name, expression }, i) => [
+      ...checkName(`spec.variables[${i}].name`, name),
+      ...checkExpression(book, `spec.variables[${i}].expression`, expression, {
+        variables: listVariables(spec, names.slice(0, i)),
+        results: ['dyn'],
+      }),
+    ]),
+    ...(validations.length + auditAnnotations.length === 0
+      ? [
+          requiredValue('spec.validations', nothing),
+          requiredValue('spec.auditAnnotations', nothing),
+        ]
+      : []),
+    ...validations.flatMap((each, i) =>
+      checkValidation(`spec.validations[${i}]`, each, (field, text, result) =>
+        checkExpression(book, field, text, { variables: known, results: [result] }),
+      ),
+    ),
+    ...auditAnnotations.flatMap(({ valueExpression }, i) =>
+      checkExpression(book, `spec.auditAnnotations[${i}].valueExpression`, valueExpression, {
+        variables: known,
+        results: ['string', 'null_type'],
+      }),
+    ),
+  ];
+}
+
+function checkConstraints(constraints: Spec['matchConstraints']): FieldError[] {
+  const field = 'spec.matchConstraints';
+  if (!constraints) return [requiredValue(field)];
+  const isEmpty = !constraints.resourceRules?.length;
+  return [
+    ...checkMatchResources(field, constraints),
+    ...(isEmpty ? [requiredValue(`${field}.resourceRules`)] : []),
+  ];
+}
+
+function checkName(field: string, name: string | undefined): FieldError[] {
+  if (!name) return [requiredValue(field, 'name is not specified')];
+  return /^[A-Za-z_]\w*$/.test(name)
+    ? []
+    : [invalidValue(field, name, 'must be a valid CEL identifier')];
+}
+
+function checkValidation(
+  field: string,
+  { expression, message = '', messageExpression, reason }: Validation,
+  check: (field: string, text: string, result: string) => FieldError[],
+): FieldError[] {
+  const reasons = ['Forbidden', 'Invalid', 'RequestEntityTooLarge', 'Unauthorized'];
+  return [
+    ...check(`${field}.expression`, expression, 'bool'),
+    ...(messageExpression ? check(`${field}.messageExpression`, messageExpression, 'string') : []),
+    ...(/[\r\n]/.test(message.trim())
+      ? [invalidValue(`${field}.message`, message, 'must not contain line breaks')]
+      : []),
+    ...checkChoice(`${field}.reason`, reason, reasons),
+  ];
+}

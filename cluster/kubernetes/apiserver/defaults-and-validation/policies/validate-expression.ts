@@ -1,0 +1,40 @@
+import type { FieldError } from 'course/kit';
+import { checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import type { ExpressionBook, Reading } from '../../admission/cel/expression-book.ts';
+import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
+import type { VariableTypes } from '../../cel/cel.ts';
+import { qualifiedName } from '../fields/text-formats.ts';
+
+/** What is wrong with an expression: it is missing, or makes no sense. */
+export function checkExpression(
+  book: ExpressionBook,
+  field: string,
+  text: string | undefined,
+  reading: Reading,
+): FieldError[] {
+  if (!text?.trim()) return [requiredValue(field, 'expression is not specified')];
+  try {
+    book.read(text, reading);
+    return [];
+  } catch (error) {
+    return [invalidValue(field, text, (error as Error).message)];
+  }
+}
+
+/** The same for the match conditions of a policy or webhook, with their names. */
+export function checkConditions(
+  book: ExpressionBook,
+  field: string,
+  conditions: readonly MatchCondition[] = [],
+  variables: VariableTypes,
+): FieldError[] {
+  const names = conditions.map(({ name }) => name);
+  return conditions.flatMap(({ name = '', expression }, i) => {
+    const at = `${field}[${i}]`;
+    return [
+      ...checkExpression(book, `${at}.expression`, expression, { variables, results: ['bool'] }),
+      ...(name ? checkText(`${at}.name`, name, qualifiedName) : [requiredValue(`${at}.name`)]),
+      ...(name && names.indexOf(name) < i ? [repeatedValue(`${at}.name`, name)] : []),
+    ];
+  });
+}

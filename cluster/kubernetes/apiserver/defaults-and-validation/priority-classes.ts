@@ -1,0 +1,68 @@
+import type { FieldError, PriorityClass, ResourceStrategy } from 'course/kit';
+import { checkChoice, forbiddenValue, immutable, invalidValue } from '#apimachinery';
+
+/** The classes that every cluster has. */
+export const systemClasses: readonly PriorityClass[] = [
+  {
+    metadata: { name: 'system-cluster-critical' },
+    value: 2_000_000_000,
+    description:
+      'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
+  },
+  {
+    metadata: { name: 'system-node-critical' },
+    value: 2_000_001_000,
+    description: 'Used for system critical pods that must not be moved from their current node.',
+  },
+];
+
+/** The highest value of a class that people make. */
+const mostImportant = 1_000_000_000;
+
+const usualPolicy = 'PreemptLowerPriority';
+
+/** Settled by kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
+export const priorityClassStrategy: Partial<ResourceStrategy> = {
+  default: (object) => ({ preemptionPolicy: usualPolicy, ...object }),
+  validate(object, old) {
+    const given = object as unknown as PriorityClass;
+    const { preemptionPolicy = usualPolicy } = given;
+    return [
+      ...checkValue(given),
+      ...checkChoice('preemptionPolicy', preemptionPolicy, ['Never', usualPolicy]),
+      ...(old ? checkUpdate(given, old as unknown as PriorityClass) : []),
+    ];
+  },
+};
+
+function checkValue({ metadata, value }: PriorityClass): FieldError[] {
+  const { name = '' } = metadata ?? {};
+  if (!name.startsWith('system-'))
+    return value > mostImportant
+      ? [
+          forbiddenValue(
+            'value',
+            `maximum allowed value of a user defined priority is ${mostImportant}`,
+          ),
+        ]
+      : [];
+  const known = systemClasses.find((each) => each.metadata?.name === name);
+  if (known?.value === value) return [];
+  const why = known
+    ? `value of ${name} PriorityClass must be ${known.value}`
+    : `${name} is not a known system priority class`;
+  const reserved = "priority class names with 'system-' prefix are reserved for system use only";
+  return [forbiddenValue('metadata.name', `${reserved}. error: ${why}`)];
+}
+
+function checkUpdate(now: PriorityClass, before: PriorityClass): FieldError[] {
+  const { preemptionPolicy = usualPolicy } = now;
+  return [
+    ...(now.value === before.value
+      ? []
+      : [forbiddenValue('value', 'may not be changed in an update.')]),
+    ...(preemptionPolicy === (before.preemptionPolicy ?? usualPolicy)
+      ? []
+      : [invalidValue('preemptionPolicy', preemptionPolicy, immutable)]),
+  ];
+}

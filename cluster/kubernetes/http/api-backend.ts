@@ -1,0 +1,37 @@
+import type { ApiResource, Clock, ObjectSelection, ResourceRegistry, User } from 'course/kit';
+import type { MergePatches } from '#apimachinery';
+import type { Access } from '../apiserver/access.ts';
+import type { Connection } from '../apiserver/admission/admission.ts';
+import type { Auth } from '../apiserver/auth/auth.ts';
+import type { Catalog } from '../apiserver/catalog/catalog.ts';
+import type { Loaders } from '../loaders.ts';
+import type { RequestReader } from './read-request.ts';
+
+/** What HTTP requests need of the apiserver: its guards, and the registries behind them. */
+export interface ApiBackend {
+  readonly clock: Clock;
+  readonly access: Access;
+  /** Says what requests mean. */
+  readonly requests: RequestReader;
+  /** Which resources there are. */
+  readonly catalog: Catalog;
+  readonly guards: Pick<Auth, 'authenticate' | 'authorize' | 'rulesFor' | 'identifyToken'>;
+  /** Merges objects with patches. */
+  readonly merges: MergePatches;
+  /** Gives a uid that nothing ever had. */
+  readonly newUid: () => string;
+  /** Absent: nobody can send YAML. */
+  readonly loadYaml?: Loaders['loadYaml'] | undefined;
+  /** The registry of a resource, for somebody whom the guards have let in. What is written is noted under that name. */
+  admit(
+    user: User,
+    resource: ApiResource,
+    options?: { readonly dryRun?: boolean },
+  ): ResourceRegistry;
+  /** Throws ApiError if a rule of the cluster does not want this user to speak with a container. */
+  checkConnection(user: User, connection: Connection): void;
+  /** What whoever sent the last request should know. */
+  takeWarnings(): string[];
+  /** Throws ApiError 400 for selectors that make no sense. */
+  checkSelection(resource: ApiResource, selection: ObjectSelection): void;
+}

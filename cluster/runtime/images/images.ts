@@ -1,0 +1,204 @@
+import type { Pages } from '../shim/web/pages-site.ts';
+import type { SiteName } from '../shim/web/serve-web.ts';
+import { databases } from './databases.ts';
+import { demoImages } from './demo-images.ts';
+import { exerciseImages } from './exercise-images.ts';
+import { longPi } from './long-pi.ts';
+import { type HasTag, versions } from './tags.ts';
+import { webServers } from './web-servers.ts';
+
+/** An image: the name of a supplied program. */
+export interface Image {
+  readonly names: readonly string[];
+  /** One line for the docs and for `status`. */
+  readonly says: string;
+  readonly runs: ImageProgram;
+  /** Absent: it has every tag, which is only its version. */
+  readonly hasTag?: HasTag;
+  /** What it brings along, by path. A container can change it. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** Other names of this computer's programs, which may lack them: `python` is `python3`. */
+  readonly programs?: Readonly<Record<string, string>>;
+  /** Scripts that keep programs of this computer in the Pod's folder and on loopback, where Pods have no walls. By program. */
+  readonly shims?: Readonly<Record<string, string>>;
+  /** As whom it runs if the Pod does not say it. Absent: root. */
+  readonly user?: number;
+}
+
+/** What an image runs: a supplied web server, another program of ours, or a command of this computer. */
+export type ImageProgram =
+  | {
+      readonly site: SiteName;
+      /** Absent: those that the container names, else 80 and 8080. */
+      readonly ports?: readonly number[];
+      /** The argument that names another port: `-listen=:8080`. */
+      readonly portFlag?: string;
+      /** The first line of its log. */
+      readonly greeting?: string;
+      /** What the site `pages` says. */
+      readonly pages?: Pages;
+      /** Where it finds the certificate with which it speaks HTTPS on port 443. */
+      readonly identity?: string;
+    }
+  | SuppliedTool
+  | {
+      readonly entrypoint: readonly string[];
+      readonly args: readonly string[];
+      /** The program that this computer needs for it, and the package that brings it: Debian's, and Homebrew's if it differs. */
+      readonly needs?: {
+        readonly program: string;
+        readonly package: string;
+        readonly brew?: string;
+      };
+      readonly ports?: readonly number[];
+    };
+
+/** A program of ours that does what its arguments say. */
+export type SuppliedTool = 'agnhost' | 'stress';
+
+/** The supplied images. */
+export const images: readonly Image[] = [
+  {
+    names: ['web', 'hello'],
+    says: 'A web server that tells the name of its Pod, on the ports 80 and 8080.',
+    runs: { site: 'course' },
+  },
+  ...webServers,
+  {
+    names: ['echoserver', 'echo-server', 'goproxy'],
+    says: 'Tells what was asked, on port 8080.',
+    runs: { site: 'echo', ports: [8080] },
+  },
+  {
+    names: ['hello-app'],
+    says: 'Says hello with its version, on port 8080.',
+    runs: { site: 'hello', ports: [8080] },
+  },
+  {
+    names: ['node-hello'],
+    says: 'Says "Hello Kubernetes!", on port 8080.',
+    runs: { site: 'pages', pages: 'Hello Kubernetes!', ports: [8080] },
+  },
+  {
+    names: ['hello-go-gke'],
+    says: 'The back of the tutorial about a front and a back, on port 80.',
+    runs: { site: 'pages', pages: '{"message":"Hello"}\n', ports: [80] },
+  },
+  {
+    names: ['hello-frontend'],
+    says: 'The front of the same tutorial, on port 80.',
+    runs: { site: 'front', ports: [80] },
+  },
+  {
+    names: ['serve_hostname'],
+    says: 'Tells the name of its Pod and nothing else, on port 9376.',
+    runs: { site: 'hostname', ports: [9376] },
+  },
+  {
+    names: ['kubernetes-bootcamp'],
+    says: 'Tells on which Pod it runs, on port 8080.',
+    runs: { site: 'bootcamp', ports: [8080] },
+    hasTag: (tag) => ['v1', 'v2', 'latest'].includes(tag),
+  },
+  {
+    names: ['hpa-example'],
+    says: 'Works 20 ms for each answer, on port 80.',
+    runs: { site: 'working', ports: [80] },
+  },
+  {
+    names: ['gb-frontend'],
+    says: 'The page of the guestbook tutorial, on port 80. It needs redis.',
+    runs: { site: 'guestbook', ports: [80] },
+  },
+  {
+    names: ['agnhost'],
+    says: 'The helper of the Kubernetes documentation: netexec, liveness, serve-hostname and others.',
+    runs: 'agnhost',
+    hasTag: versions([2, 99]),
+  },
+  {
+    names: ['stress'],
+    says: 'Uses as much processor and memory as its arguments say.',
+    runs: 'stress',
+  },
+  {
+    names: [
+      ...['busybox', 'busyboxplus', 'alpine', 'debian', 'ubuntu', 'bash'],
+      ...['fedora', 'centos', 'rockylinux', 'amazonlinux'],
+    ],
+    says: 'A shell and the tools of this computer, read-only.',
+    runs: { entrypoint: [], args: ['sh'] },
+    // That of busybox asks once, and GNU's twenty times.
+    files: { '/etc/wgetrc': 'tries = 1\n' },
+  },
+  ...exerciseImages,
+  ...demoImages,
+  {
+    names: ['curl'],
+    says: 'The program curl; other programs can be named, too.',
+    runs: {
+      // As the real one does it: what is no program is for curl.
+      entrypoint: [
+        'sh',
+        '-c',
+        'command -v -- "$1" >/dev/null || set -- curl "$@"; exec "$@"',
+        'sh',
+      ],
+      args: ['curl', '--help'],
+    },
+  },
+  {
+    names: ['perl'],
+    says: 'The program perl of this computer.',
+    runs: {
+      entrypoint: [],
+      args: ['perl', '-de0'],
+      needs: { program: 'perl', package: 'perl' },
+    },
+    files: { '/etc/perl/bignum.pm': longPi },
+  },
+  {
+    names: ['python'],
+    says: 'The program python3 of this computer.',
+    runs: {
+      entrypoint: [],
+      args: ['python3'],
+      needs: { program: 'python3', package: 'python3' },
+    },
+    programs: { python: 'python3' },
+  },
+  ...databases,
+  {
+    names: ['nonewprivs'],
+    says: 'Tells as which user it runs.',
+    runs: shell('echo "Effective uid: $(id -u)"'),
+  },
+  {
+    names: ['pause'],
+    says: 'Does nothing until it is stopped.',
+    runs: shell('trap "exit 0" TERM INT; while :; do sleep 3600 & wait; done'),
+  },
+  {
+    names: ['fluentd'],
+    says: 'Reads the logs of its node in /var/log/pods, and sends them nowhere.',
+    runs: shell(
+      'trap "exit 0" TERM INT; echo "I read the logs in /var/log/pods."; while :; do cat "$POD_FILES"/var/log/pods/*/*/*.log > /dev/null 2>&1; sleep 30 & wait; done',
+    ),
+  },
+  {
+    names: ['crash'],
+    says: 'Ends with exit code 1 after a second.',
+    runs: shell('echo "I will crash in a second."; sleep 1; echo "I crash." >&2; exit 1'),
+  },
+  {
+    names: ['hang'],
+    says: 'Ignores SIGTERM, so it ends only when it is killed.',
+    runs: shell(
+      'trap "echo I ignore SIGTERM." TERM; echo "I hang."; while :; do sleep 3600 & wait; done',
+    ),
+  },
+];
+
+function shell(script: string): ImageProgram {
+  return { entrypoint: ['sh', '-c', script], args: [] };
+}

@@ -1,0 +1,38 @@
+import { PassThrough } from 'node:stream';
+import { expect, it } from 'vitest';
+import type { MachineNews } from '../../../exercises/small-cluster/node/machine.ts';
+import type { LogWriter } from '../log/log-writer.ts';
+import type { Command } from '../shim/messages.ts';
+import { ContainerRun } from './container-run.ts';
+import type { PodProcess } from './pod-process.ts';
+
+const log = { take: async () => {}, close: () => {} } as unknown as LogWriter;
+
+/** Runs a container whose command ends when `exitCode` settles, and gives what is told, a list for each moment. */
+async function live(stdin: boolean, exitCode: Promise<number>): Promise<MachineNews['news'][][]> {
+  const moments: MachineNews['news'][][] = [];
+  let isSameMoment = false;
+  const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
+  const running = { ...streams, exitCode, lastWords: () => undefined };
+  const pod = { ready: Promise.resolve(), run: async () => running } as unknown as PodProcess;
+  const run = new ContainerRun('one', { name: 'app', stdin }, log, ({ news }) => {
+    if (!isSameMoment) moments.push([]);
+    isSameMoment = true;
+    queueMicrotask(() => {
+      isSameMoment = false;
+    });
+    moments.at(-1)!.push(news);
+  });
+  await run.live(pod, {} as Command);
+  return moments;
+}
+
+it('a container that people want to join tells its start together with its end, if that is near', async () => {
+  expect(await live(true, Promise.resolve(0))).toEqual([['started', 'ended']]);
+  expect(await live(false, Promise.resolve(0))).toEqual([['started'], ['ended']]);
+});
+
+it('a container that waits for people tells its start before its end', async () => {
+  const late = new Promise<number>((resolve) => setTimeout(resolve, 800, 0));
+  expect(await live(true, late)).toEqual([['started'], ['ended']]);
+});

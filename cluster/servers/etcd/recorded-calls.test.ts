@@ -1,0 +1,109 @@
+import { tmpdir } from 'node:os';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { makeEtcdCertificates } from '../certificates/etcd-certificates.ts';
+import { type EtcdServer, openEtcdServer } from './etcd-server.ts';
+import type { MessageName } from './protobuf/message-types.ts';
+import { readMessage } from './protobuf/read-message.ts';
+import { LivingEtcd } from './testing/living-etcd.ts';
+import { RawClient } from './testing/raw-client.ts';
+import { RealEtcd } from './testing/real-etcd.ts';
+import { openRecorder, readCalls, writeCalls } from './testing/recorded-calls.ts';
+import { runLine } from './testing/run-line.ts';
+
+const responses: Readonly<Record<string, MessageName>> = {
+  '/etcdserverpb.KV/Put': 'PutResponse',
+  '/etcdserverpb.KV/Range': 'RangeResponse',
+  '/etcdserverpb.KV/DeleteRange': 'DeleteRangeResponse',
+  '/etcdserverpb.KV/Txn': 'TxnResponse',
+  '/etcdserverpb.KV/Compact': 'Done',
+  '/etcdserverpb.Lease/LeaseTimeToLive': 'LeaseTimeToLiveResponse',
+  '/etcdserverpb.Lease/LeaseRevoke': 'Done',
+  '/etcdserverpb.Maintenance/Alarm': 'Done',
+};
+
+/** What etcdctl does for the recording. No line may need an id that etcd has chosen. */
+const lines = `
+put a 1
+put a 2 --prev-kv
+put dir/1 x
+put dir/2 y
+put dir/3 x
+get a
+get a --rev 2
+get a --rev 99
+get dir/ --prefix --sort-by value --order descend --limit 2
+get dir/2 --from-key --keys-only
+put a --ignore-value
+put nothing --ignore-value
+put a x --lease 1234
+put 💿/1 round
+get 💿 --prefix
+put $(printf 'key\\377') $(printf 'a\\377\\200b')
+get $(printf 'key\\377')
+del dir/2 --prev-kv
+del dir/ --prefix
+txn -i <<< $'value("a") = "2"\\nver("a") > "1"\\n\\nput a txn\\nget a\\ndel dir/\\n\\nget b\\n'
+txn -i <<< $'mod("a") < "2"\\n\\nput a never\\n\\nget a\\nput b else\\n'
+txn -i <<< $'\\nput a 1\\nput a 2\\n\\n\\n'
+compaction 5
+compaction 5
+compaction 999
+get a --rev 3
+lease timetolive 1234 --keys
+lease revoke 1234
+alarm list
+`;
+
+// To record again: RECORD=1 npx vitest run cluster/servers/etcd/recorded-calls
+if (process.env.RECORD)
+  it('records what etcdctl and a real etcd say to each other', async () => {
+    const real = await RealEtcd.start();
+    await runLine('until etcdctl get ready; do sleep 0.2; done', real.endpoints, tmpdir());
+    const recorder = await openRecorder(real.endpoints[0]!, Object.keys(responses));
+    for (const line of lines.trim().split('\n'))
+      await runLine(`etcdctl ${line}`, [recorder.address], tmpdir());
+    writeCalls(recorder.calls);
+    recorder.close();
+    await real.close();
+  });
+
+describe('the bytes of etcdctl', () => {
+  let living: LivingEtcd;
+  let door: EtcdServer;
+  let client: RawClient;
+  beforeAll(async () => {
+    living = new LivingEtcd();
+    const certificates = makeEtcdCertificates(Date.now());
+    door = await openEtcdServer({
+      certificates,
+      call: (...given) => living.call(...given),
+      watch: (...given) => living.watch(...given),
+    });
+    client = new RawClient(door.endpoints[0]!, certificates);
+  });
+  afterAll(() => {
+    client.close();
+    door.close();
+    living.close();
+  });
+
+  /** A response without the ids of members and the term of Raft, or a refusal. */
+  function read(path: string, response: string | object): unknown {
+    if (typeof response !== 'string') return response;
+    const message = readMessage(responses[path]!, Buffer.from(response, 'hex'));
+    return {
+      ...message,
+      header: (message as { header?: { revision: number } }).header?.revision ?? 0,
+    };
+  }
+
+  it('get the same answers as from a real etcd', async () => {
+    const calls = readCalls();
+    expect(calls.length).toBeGreaterThan(25);
+    for (const { path, request, response } of calls) {
+      const outcome = await client.call(path, Buffer.from(request, 'hex'));
+      const actual = 'bytes' in outcome ? outcome.bytes.toString('hex') : outcome;
+      expect(read(path, actual), `${path} ${request}`).toEqual(read(path, response));
+    }
+  });
+});

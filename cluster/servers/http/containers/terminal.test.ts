@@ -1,0 +1,232 @@
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { type HttpsServer, openHttpsServer } from '../https-server.ts';
+import { ask, askFully, certificates } from '../testing/ask.ts';
+import { FakeMachine } from '../testing/fake-machine.ts';
+import { SpdyClient } from '../testing/spdy-client.ts';
+import { answerKubectl } from '../testing/tiny-apiserver.ts';
+import { upgradeToSpdy, upgradeToWebSocket } from '../testing/upgrade.ts';
+
+let door: HttpsServer;
+let machine: FakeMachine;
+beforeEach(async () => {
+  machine = new FakeMachine();
+  const dial = () => Promise.reject(new Error('there is no Pod'));
+  const machineOf = () => machine;
+  door = await openHttpsServer({ certificates, answer: answerKubectl, machineOf, dial });
+});
+afterEach(() => door.close());
+
+const pod = '/api/v1/namespaces/default/pods/web';
+const execPath = (script: string, options: string) =>
+  `${pod}/exec?command=sh&command=-c&command=${encodeURIComponent(script)}&stdout=true&stderr=true${options}`;
+const protocol = 'v5.channel.k8s.io';
+
+/** Opens a WebSocket and notes what comes on each channel. */
+async function openSocket(path: string, protocols = [protocol]) {
+  const ca = certificates.authority;
+  const socket = new WebSocket(`wss://127.0.0.1:${door.port}${path}`, protocols, { ca });
+  const received: Record<number, string> = {};
+  socket.on('message', (data: Buffer) => {
+    received[data[0]!] = (received[data[0]!] ?? '') + data.subarray(1);
+  });
+  const closed = once(socket, 'close').then(([code]) => code);
+  await once(socket, 'open');
+  const send = (channel: number, content = '') =>
+    socket.send(Buffer.concat([Buffer.from([channel]), Buffer.from(content, 'latin1')]));
+  return { socket, received, closed, send };
+}
+
+describe('a command over a WebSocket', () => {
+  it('gets input until its end, and says how it ended', async () => {
+    const { received, closed, send } = await openSocket(
+      execPath('cat; echo oh >&2; exit 7', '&stdin=true'),
+    );
+    send(0, 'hello ');
+    send(0, 'you');
+    send(255, '\0');
+    expect(await closed).toBe(1000);
+    expect(received).toMatchObject({ 1: 'hello you', 2: 'oh\n' });
+    expect(machine.killed).toEqual([]);
+    expect(JSON.parse(received[3]!)).toEqual({
+      apiVersion: 'v1',
+      kind: 'Status',
+      metadata: {},
+      status: 'Failure',
+      reason: 'NonZeroExitCode',
+      message: 'command terminated with non-zero exit code: exit status 7',
+      details: { causes: [{ reason: 'ExitCode', message: '7' }] },
+    });
+  });
+
+  it('without input is not kept waiting for it', async () => {
+    const { received, closed } = await openSocket(execPath('cat; echo done', ''), [
+      'v9.channel.k8s.io',
+      'v4.channel.k8s.io',
+    ]);
+    await closed;
+    expect(received[1]).toBe('done\n');
+    expect(JSON.parse(received[3]!).status).toBe('Success');
+  });
+
+  it('tells a client of the oldest protocol only what went wrong, as plain text', async () => {
+    const oldest = ['channel.k8s.io'];
+    const good = await openSocket(execPath('echo done', ''), oldest);
+    await good.closed;
+    expect(good.received).toEqual({ 1: 'done\n' });
+    const bad = await openSocket(execPath('exit 7', ''), oldest);
+    await bad.closed;
+    expect(bad.received[3]).toBe('command terminated with non-zero exit code: exit status 7');
+  });
+
+  it('is told the size of the window', async () => {
+    const { closed, send } = await openSocket(execPath('exec cat', '&stdin=true&tty=true'));
+    send(4, '{"Width":99,"Height":33}\n');
+    await vi.waitFor(() => expect(machine.sizes).toEqual(['99x33']));
+    send(0, '\x04');
+    await closed;
+  });
+
+  it('ends when its client goes', async () => {
+    const { socket } = await openSocket(execPath('exec sleep 60', ''));
+    socket.terminate();
+    await vi.waitFor(() => expect(machine.killed).toHaveLength(1));
+  });
+
+  it('that only joined a container leaves it alone when it goes', async () => {
+    const open = vi.spyOn(machine, 'openTerminal');
+    const { socket } = await openSocket(`${pod}/attach?stdout=true&command=sleep&command=60`);
+    await vi.waitFor(() => expect(open).toHaveBeenCalled());
+    const command = await open.mock.results[0]!.value;
+    socket.terminate();
+    await once(command.stdout, 'close');
+    expect(machine.killed).toEqual([]);
+    command.kill();
+  });
+
+  it('that does not exist is told as such', async () => {
+    const { received, closed } = await openSocket(`${pod}/exec?command=nonsense&stdout=true`);
+    await closed;
+    expect(JSON.parse(received[3]!)).toMatchObject({
+      reason: 'InternalError',
+      message:
+        'Internal error occurred: error executing command in container: spawn nonsense ENOENT',
+    });
+  });
+});
+
+describe('a command over SPDY', () => {
+  it('has a stream for each purpose', async () => {
+    const path = execPath('cat; echo oh >&2; exit 7', '&stdin=true');
+    const { answer, socket } = await upgradeToSpdy(door.port, path, [
+      protocol,
+      'v4.channel.k8s.io',
+    ]);
+    expect(answer.headers['x-stream-protocol-version']).toBe('v4.channel.k8s.io');
+    const client = new SpdyClient(socket!);
+    const [error, stdin, stdout, stderr] = [
+      client.open({ streamtype: 'error' }),
+      client.open({ streamtype: 'stdin' }),
+      client.open({ streamtype: 'stdout' }),
+      client.open({ streamtype: 'stderr' }),
+    ];
+    stdin.end('x'.repeat(3_000_000));
+    const [out, err, status] = await Promise.all([text(stdout), text(stderr), text(error)]);
+    expect([out.length, err]).toEqual([3_000_000, 'oh\n']);
+    expect(JSON.parse(status).details.causes[0].message).toBe('7');
+    socket?.destroy();
+  });
+});
+
+describe('a client is told why it cannot speak with a container', () => {
+  it('when both know no common protocol', async () => {
+    const { answer } = await upgradeToSpdy(door.port, execPath('true', ''), ['channel.k8s.io']);
+    expect(answer.statusCode).toBe(400);
+    expect(JSON.parse(await text(answer)).message).toContain(
+      'client supports [channel.k8s.io], server accepts [v4.channel.k8s.io]',
+    );
+  });
+
+  it('when it asks in plain HTTP', async () => {
+    const { status, body } = await askFully(door.port, execPath('true', ''));
+    expect([status, JSON.parse(body).message]).toEqual([400, 'Upgrade request required']);
+  });
+
+  it('when the guards refuse it', async () => {
+    const { answer } = await upgradeToSpdy(door.port, '/nowhere', ['v4.channel.k8s.io']);
+    expect(answer.statusCode).toBe(404);
+    expect(JSON.parse(await text(answer)).reason).toBe('NotFound');
+  });
+
+  it('when the node cannot be reached', async () => {
+    const alone = await openHttpsServer({
+      certificates,
+      answer: answerKubectl,
+      dial: () => Promise.reject(new Error('there is no Pod')),
+      machineOf: () => undefined,
+    });
+    const { status, body } = await askFully(alone.port, `${pod}/log`);
+    expect([status, JSON.parse(body).message]).toEqual([
+      500,
+      'error dialing backend: dial tcp node-1:10250: connect: no route to host',
+    ]);
+    await alone.close();
+  });
+});
+
+describe('nonsense', () => {
+  it.each(['GET', 'POST'])(
+    'after an upgrade by %s ends only its own connection',
+    async (method) => {
+      const path = execPath('exec cat', '&stdin=true');
+      const { socket } =
+        method === 'POST'
+          ? await upgradeToSpdy(door.port, path, ['v4.channel.k8s.io'])
+          : await upgradeToWebSocket(door.port, path, protocol);
+      socket!.on('error', () => {}).resume();
+      socket!.write(Buffer.alloc(1000, 0xff));
+      await once(socket!, 'close');
+      expect((await askFully(door.port, pod)).status).toBe(200);
+    },
+  );
+
+  it('on a channel that was closed is ignored', async () => {
+    const { received, closed, send } = await openSocket(execPath('cat; sleep 0.2', '&stdin=true'));
+    for (const [channel, text] of [
+      [0, 'a'],
+      [255, '\0'],
+      [0, 'b'],
+      [9, 'c'],
+      [255, '\x09'],
+    ] as const)
+      send(channel, text);
+    expect(await closed).toBe(1000);
+    expect(received[1]).toBe('a');
+  });
+
+  it('of a command that does not read does not hold up its client', async () => {
+    const { closed, send } = await openSocket(execPath('exec <&-; sleep 0.2', '&stdin=true'));
+    for (let at = 0; at < 50; at++) send(0, 'x'.repeat(100_000));
+    expect(await closed).toBe(1000);
+  });
+});
+
+describe('a log', () => {
+  it('is followed line by line until the client goes', async () => {
+    const answer = await ask(door.port, `${pod}/log?follow=true`);
+    expect(machine.logRequests).toMatchObject([{ to: 'log', follow: true }]);
+    for (const line of ['one\n', 'two\n']) {
+      machine.log.write(line);
+      expect(String((await once(answer, 'data'))[0])).toBe(line);
+    }
+    answer.destroy();
+    await once(machine.log, 'close');
+  });
+
+  it('ends where it ends', async () => {
+    machine.log.end('all\n');
+    expect((await askFully(door.port, `${pod}/log`)).body).toBe('all\n');
+  });
+});

@@ -1,0 +1,52 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { type Duplex, PassThrough, type Readable } from 'node:stream';
+import type { LogConnection, TerminalConnection } from '../../../kubernetes/http/pod-connection.ts';
+import type { Machine, TerminalProcess } from '../../../runtime/machine.ts';
+
+/** A machine with one container, which runs `cat`: commands are plain processes of this computer, ports are its ports. */
+export class FakeMachine implements Machine {
+  onNews = () => {};
+  /** What is written here is the container's log. */
+  readonly log = new PassThrough();
+  readonly logRequests: LogConnection[] = [];
+  readonly sizes: string[] = [];
+  /** The processes of commands that clients have left. */
+  readonly killed: number[] = [];
+
+  carryOut(): void {}
+  takeNews = () => [];
+  usage = async () => new Map();
+  close = async () => {};
+
+  async readLog(connection: LogConnection): Promise<Readable> {
+    this.logRequests.push(connection);
+    return this.log;
+  }
+
+  async openTerminal({ command, tty }: TerminalConnection): Promise<TerminalProcess> {
+    const [program = 'cat', ...args] = tty
+      ? ['script', '-qefc', command.join(' '), '/dev/null']
+      : command;
+    const child = spawn(program, args);
+    await once(child, 'spawn');
+    return {
+      stdin: child.stdin,
+      stdout: child.stdout,
+      stderr: child.stderr,
+      resize: (columns, rows) => this.sizes.push(`${columns}x${rows}`),
+      exitCode: once(child, 'exit').then(([code]) => code ?? 137),
+      kill: () => {
+        this.killed.push(child.pid ?? 0);
+        child.kill('SIGKILL');
+      },
+    };
+  }
+
+  async dialPort(_: string, port: number): Promise<Duplex> {
+    const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
+    await once(socket, 'connect');
+    return socket;
+  }
+}

@@ -1,0 +1,27 @@
+// The entry point for a program that runs learners' code in a box of its own, as the living cluster does.
+// It is apart from index.ts, which each command loads.
+
+export type { ModuleAnswer, Question } from './boundary/protocol.ts';
+export type { EntryFile } from './boundary/session.ts';
+export { builtFile, readBuilt } from './bundle/built-file.ts';
+export { type Bundle, bundleSource } from './bundle/bundle-source.ts';
+export { loadEsbuild } from './bundle/esbuild.ts';
+export { isUpToDate } from './bundle/up-to-date.ts';
+export { DebugPort } from './debugging/debug-port.ts';
+export { Grader } from './engine/grader.ts';
+export { Submission } from './engine/submission/submission.ts';
+export { SubmissionProblem } from './engine/submission/submission-problem.ts';
+export {
+  asOtherUser,
+  boxCommand,
+  boxEnvironment,
+  boxStreams,
+  channelFds,
+  doorFd,
+} from './sandbox/command.ts';
+export { boxUser, isRoot, lastingUser } from './sandbox/host.ts';
+export { killGroup } from './sandbox/kill-group.ts';
+export { ProcessTree } from './sandbox/process-tree.ts';
+export { adviseOnNamespaces, sandboxReport } from './sandbox/strength.ts';
+export { referenceCode } from './simulation/reference-code.ts';
+export type { Place } from './verdict/record.ts';

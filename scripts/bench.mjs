@@ -1,0 +1,37 @@
+// `npm run bench`: bundles bench/ and runs it with a clean environment (certificates named there slow node's start).
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { delimiter } from 'node:path';
+
+const { dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+const packages = Object.keys({ ...dependencies, ...devDependencies });
+const missing = packages.filter((name) => !existsSync(`node_modules/${name}`));
+if (missing.length > 0) {
+  console.error(
+    `npm run bench needs packages that are not installed: ${missing.join(', ')}. Run npm ci.`,
+  );
+  process.exit(2);
+}
+
+const { build } = await import('esbuild');
+await build({
+  entryPoints: ['bench/main.ts', 'bench/measure-rows.ts'],
+  outdir: 'bench/bundle',
+  bundle: true,
+  platform: 'node',
+  format: 'esm',
+  target: 'node20',
+  packages: 'external',
+  alias: { 'course/kit': './exercises/kit/index.ts' },
+  logLevel: 'warning',
+});
+const { HOME } = process.env;
+// npm puts the packages' programs on the PATH. The course would find tsc there, as it does not where it is installed.
+const PATH = process.env.PATH.split(delimiter)
+  .filter((folder) => !folder.endsWith('node_modules/.bin'))
+  .join(delimiter);
+const { status } = spawnSync(process.execPath, ['bench/bundle/main.js', ...process.argv.slice(2)], {
+  stdio: 'inherit',
+  env: { PATH, HOME },
+});
+process.exitCode = status ?? 1;

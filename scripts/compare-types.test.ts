@@ -1,0 +1,40 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+
+const root = join(import.meta.dirname, '..');
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'course-protos-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function compare(...fields: string[]): string[] {
+  const file = ['package k8s.io.api.core.v1;', 'message KeyToPath {', ...fields, '}'];
+  mkdirSync(join(folder, 'core'));
+  writeFileSync(join(folder, 'core', 'generated.proto'), `${file.join('\n')}\n`);
+  const args = ['scripts/compare-types.mjs', folder];
+  const { stdout } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
+  return stdout.split('\n').filter((line) => line.startsWith('v1.KeyToPath'));
+}
+
+const [key, path, mode] = [
+  '  optional string key = 1;',
+  '  optional string path = 2;',
+  '  optional int32 mode = 3;',
+];
+
+it('says nothing of a type that is the same in the .proto file', () => {
+  expect(compare(key, path, mode)).toEqual([]);
+});
+
+it('says which field of which type differs', () => {
+  const differences = compare(key, '  repeated string path = 2;', mode, '  optional bool x = 4;');
+  expect(differences).toEqual([
+    expect.stringMatching(/^v1.KeyToPath 2: here path one string .*, there path list string /),
+    expect.stringMatching(/^v1.KeyToPath 4: here nothing, there x one bool /),
+  ]);
+});

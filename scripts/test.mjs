@@ -1,0 +1,93 @@
+// The tiers of tests: `npm test`, `npm run test:e2e` and `npm run test:all`. Goes on after a failure, and ends with one counted line.
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+
+const { values, positionals: named } = parseArgs({
+  options: {
+    tier: { type: 'string', default: 'quick' },
+    shard: { type: 'string', default: '1/1' },
+    testNamePattern: { type: 'string', short: 't' },
+  },
+  allowPositionals: true,
+});
+const [shard, shards] = values.shard.split('/').map(Number);
+if (!(shard >= 1 && shard <= shards)) {
+  console.error(`There is no shard "${values.shard}". The second of four is --shard=2/4.`);
+  process.exit(2);
+}
+
+const folder = mkdtempSync(join(tmpdir(), 'course-test-'));
+const report = join(folder, 'report.json');
+const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+const vitest = (...args) => ['vitest', 'run', ...args, ...reporters];
+const authorCheck = (...args) => ['node', 'dist/course.js', 'author', 'check', ...args];
+const notNightly = '--tags-filter=!nightly';
+
+const build = { build: ['node', 'scripts/build-when-old.mjs'] };
+const checks = {
+  lint: ['biome', 'check', '--error-on-warnings', '.'],
+  types: ['tsc', '-p', '.'],
+  'unused code': ['knip'],
+  'suites under plain vitest': vitest('--config', 'vitest.suites.config.ts'),
+};
+const tiers = {
+  quick: {
+    ...build,
+    ...checks,
+    'unit tests': vitest('--project=unit*', notNightly),
+    'author check': authorCheck('lessons', 'etcd/mvcc-store'),
+  },
+  e2e: {
+    ...build,
+    'end-to-end tests': vitest('--project=e2e', notNightly),
+    'author check': authorCheck('--no-mutants'),
+  },
+  all: {
+    ...build,
+    ...(shard === 1 && checks),
+    'all tests': vitest(`--shard=${values.shard}`),
+    'author check': authorCheck('lessons', ...listExercisesOfShard()),
+  },
+};
+
+const counts = Object.entries(chooseSteps(tiers[values.tier])).map(runStep);
+rmSync(folder, { recursive: true, force: true });
+const [passed, failed] = [0, 1].map((at) => counts.reduce((sum, each) => sum + each[at], 0));
+console.log(`\n${passed} passed, ${failed} failed`);
+process.exitCode = failed > 0 ? 1 : 0;
+
+/** What is named runs, whatever its tier: steps, or else files and tests. */
+function chooseSteps(steps) {
+  const pattern = values.testNamePattern === undefined ? [] : ['-t', values.testNamePattern];
+  if (named.length + pattern.length === 0) return steps;
+  const files = named.filter((name) => !Object.hasOwn(steps, name));
+  return {
+    ...Object.fromEntries(Object.entries(steps).filter(([name]) => named.includes(name))),
+    ...(files.length + pattern.length > 0 && { 'named tests': vitest(...files, ...pattern) }),
+  };
+}
+
+/** Gives how many tests passed and failed. A step without a report counts as one test. */
+function runStep([name, [program, ...args]]) {
+  console.log(`\n== ${name}`);
+  rmSync(report, { force: true });
+  const started = performance.now();
+  const { status, error } = spawnSync(program, args, { stdio: ['ignore', 'inherit', 'inherit'] });
+  const seconds = ((performance.now() - started) / 1000).toFixed(1);
+  console.log(
+    `== ${name}: ${status === 0 ? 'ok' : `FAILED (${error ?? status})`} after ${seconds} s`,
+  );
+  if (!existsSync(report)) return status === 0 ? [1, 0] : [0, 1];
+  const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(report, 'utf8'));
+  return [numPassedTests, status === 0 ? numFailedTests : Math.max(1, numFailedTests)];
+}
+
+function listExercisesOfShard() {
+  return readdirSync('exercises', { recursive: true })
+    .flatMap((path) => /^([^/]+\/[^/]+)\/exercise\.json$/.exec(path)?.[1] ?? [])
+    .sort()
+    .filter((_, index) => index % shards === shard - 1);
+}

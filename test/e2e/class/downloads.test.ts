@@ -1,0 +1,64 @@
+// A few learners of each download shape are graded for real, by the command and with nothing but the download and a roster.
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, describe, expect, it } from 'vitest';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
+import {
+  type DownloadShape,
+  type Person,
+  shapes,
+} from '../../../grader/classroom/testing/made-downloads.ts';
+import { courseRoot } from '../../../grader/course-root.ts';
+import { sandboxReport } from '../../../grader/index.ts';
+
+const id = 'scheduler/taints-tolerations';
+const right = readFileSync(join(courseRoot, 'grader', 'answer-keys', id, 'reference.ts'), 'utf8');
+const stub = readFileSync(join(courseRoot, 'exercises', id, 'stub.ts'), 'utf8');
+const boxed = (await sandboxReport()).strength === 'bubblewrap';
+
+const people: readonly Person[] = [
+  ['Ann', 'Example', { [`${id}.ts`]: right }],
+  ['Ben', 'Muster', { 'taints-tolerations (1).ts': right }],
+  ['Cy', 'Doe', { [`${id}.ts`]: stub }],
+  ['Dan', 'Roe', null],
+].map(([first, last, files], i) => {
+  const login = String(first).toLowerCase();
+  const numbers = { number: `00${i + 1}`, canvas: 41_000 + i, participant: 900 + i };
+  return { first, last, login, github: login, files, ...numbers } as Person;
+});
+
+describe.skipIf(!boxed)('a download, a roster and one command', () => {
+  const root = mkdtempSync(join(tmpdir(), 'downloads '));
+  afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+  it.each(Object.keys(shapes) as DownloadShape[])('give the grades (%s)', async (shape) => {
+    const dir = join(root, shape);
+    const [download, out] = [join(dir, 'in'), join(dir, 'in', 'results')];
+    mkdirSync(download, { recursive: true });
+    await shapes[shape](download, people);
+    const rows = people.map((one) => `${Number(one.number)},${one.first} ${one.last},${one.login}`);
+    writeFileSync(join(download, 'roster.csv'), `id,name,login\n${rows.join('\n')}\n`);
+    const due = { due: '2026-11-03T00:00:00Z', late: { percentPerDay: 10 } };
+    const assignment = { exercises: { [id]: 10 }, ...due };
+    writeFileSync(join(download, 'assignment.json'), JSON.stringify(assignment));
+    await runClass('grade', download, '--out', out, '--roster', join(download, 'roster.csv'));
+    const { learners } = JSON.parse(await runClass('export', '--out', out, '--format', 'json'));
+    const totals = learners.map((row: { id: string; total: number }) => [row.id, row.total]);
+    expect(totals).toEqual([
+      ['1', 10],
+      ['2', 10],
+      ['3', 0],
+      ['4', 0],
+    ]);
+  });
+});
+
+async function runClass(...args: string[]): Promise<string> {
+  const program = builtFile('course.js');
+  const { PATH, HOME } = process.env;
+  const options = { env: { PATH, HOME } };
+  return (await promisify(execFile)(process.execPath, [program, 'class', ...args], options)).stdout;
+}

@@ -1,0 +1,129 @@
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { writeKubeconfig } from '../../../cluster/servers/certificates/kubeconfig.ts';
+import { type HttpsServer, openHttpsServer } from '../../../cluster/servers/http/https-server.ts';
+import { certificates } from '../../../cluster/servers/http/testing/ask.ts';
+import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
+import { FakeMachine } from '../../../cluster/servers/http/testing/fake-machine.ts';
+import { answerKubectl } from '../../../cluster/servers/http/testing/tiny-apiserver.ts';
+import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
+
+// The newest speaks through WebSockets, the oldest through SPDY.
+describe.each([
+  { release: newest, carrier: 'websocket' },
+  { release: oldest, carrier: 'SPDY/3.1' },
+])('kubectl $release', async ({ release, carrier }) => {
+  const program = (await findClients(release))?.kubectl;
+
+  let door: HttpsServer;
+  let machine: FakeMachine;
+  let kubectl: ClientProgram;
+  let echo: Server;
+  const carriers = new Set<string>();
+  beforeAll(async () => {
+    machine = new FakeMachine();
+    const answer = (request: Parameters<typeof answerKubectl>[0]) => {
+      for (const each of request.headers.upgrade ?? []) carriers.add(each);
+      return answerKubectl(request);
+    };
+    door = await openHttpsServer({
+      certificates,
+      answer,
+      dial: () => Promise.reject(new Error('there is no Pod')),
+      machineOf: () => machine,
+    });
+    const user = { name: 'ada', token: 'secret' };
+    kubectl = new ClientProgram(
+      program ?? '',
+      writeKubeconfig({ port: door.port, certificates, user }),
+    );
+    echo = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
+    await once(echo.listen(0, '127.0.0.1'), 'listening');
+  });
+  afterAll(async () => {
+    echo.close();
+    await door.close();
+    rmSync(kubectl.home, { recursive: true });
+    // One that has fallen back to another carrier would hide that this one fails.
+    if (program) expect([...carriers]).toEqual([carrier]);
+  });
+
+  it.skipIf(!program)('watches until the server ends it', async () => {
+    const { out } = await kubectl.run(['get', 'pods', '-w', '--no-headers', '-o=name']);
+    expect(out).toBe('pod/web\npod/web-2\npod/web-3\n');
+  });
+
+  it.skipIf(!program)('follows a log', async () => {
+    const logs = kubectl.start(['logs', '-f', 'web']);
+    machine.log.write('one\n');
+    expect(String((await once(logs.stdout!, 'data'))[0])).toBe('one\n');
+    machine.log.end();
+    expect(await once(logs, 'exit')).toEqual([0, null]);
+  });
+
+  it.skipIf(!program)('runs commands, and ends as they do', async () => {
+    const script = 'cat; echo oh >&2; exit 7';
+    const input = 'x'.repeat(1_000_000);
+    const { code, out, err } = await kubectl.run(
+      ['exec', '-i', 'web', '--', 'sh', '-c', script],
+      input,
+    );
+    expect([code, out === input]).toEqual([7, true]);
+    expect(err).toBe('oh\ncommand terminated with exit code 7\n');
+  });
+
+  it.skipIf(!program)('joins the command that a container runs', async () => {
+    const { code, out } = await kubectl.run(['attach', '-i', 'web'], 'hello');
+    expect([code, out]).toEqual([0, 'hello']);
+  });
+
+  it.skipIf(!program)('says what the server says', async () => {
+    const { code, err } = await kubectl.run(['exec', 'nobody', '--', 'true']);
+    expect([code, err]).toEqual([1, 'Error from server (NotFound): pods "nobody" not found\n']);
+  });
+
+  it.skipIf(!program)('gives a command a terminal of the same size', async () => {
+    const exec = `stty cols 99 rows 33; ${program} exec -it web -- 'sleep 1; tty; exit 5'`;
+    const terminal = new ClientProgram(
+      'script',
+      readFileSync(join(kubectl.home, 'kubeconfig'), 'utf8'),
+    );
+    const { code, out } = await terminal.run(['-qefc', exec, '/dev/null']);
+    expect(out).toMatch(/\/dev\/pts\/\d+/);
+    expect(code).toBe(5);
+    expect(machine.sizes).toContain('99x33');
+    rmSync(terminal.home, { recursive: true });
+  });
+
+  it.skipIf(!program)('copies there and back', async () => {
+    const [here, there, back] = ['here', 'there', 'back'].map((name) => join(kubectl.home, name));
+    const content = randomBytes(1_000_000);
+    mkdirSync(there!);
+    writeFileSync(here!, content);
+    expect(await kubectl.run(['cp', here!, `web:${there}/file`])).toMatchObject({ code: 0 });
+    expect(await kubectl.run(['cp', `web:${there}/file`, back!])).toMatchObject({ code: 0 });
+    expect(readFileSync(back!).equals(content)).toBe(true);
+  });
+
+  it.skipIf(!program)('forwards ports, 3 MB both ways, several at a time', async () => {
+    const { port } = echo.address() as AddressInfo;
+    const forward = kubectl.start(['port-forward', 'web', `:${port}`, '--address=127.0.0.1']);
+    const [line] = await once(forward.stdout!, 'data');
+    const [, local] = /127\.0\.0\.1:(\d+)/.exec(line) ?? [];
+    await Promise.all(
+      [1, 2, 3].map(async () => {
+        const sent = randomBytes(3_000_000);
+        const socket = connect({ port: Number(local), host: '127.0.0.1', allowHalfOpen: true });
+        socket.end(sent);
+        expect((await buffer(socket)).equals(sent)).toBe(true);
+      }),
+    );
+    forward.kill();
+    await once(forward, 'exit');
+  });
+});

@@ -1,0 +1,81 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { openMeasuredFront } from '../../../cluster/kubernetes/http/testing/measured-front.ts';
+import { readsProtobuf } from '../../../cluster/kubernetes/http/testing/reads-protobuf.ts';
+import {
+  type RecordedCommand,
+  type RecordedRequest,
+  readCommand,
+  readRecord,
+  tidyRequests,
+  writeRecord,
+} from '../../../cluster/kubernetes/http/testing/recorded.ts';
+import { loadReferences } from '../../../cluster/kubernetes/testing/references.ts';
+import { testAccess } from '../../../cluster/kubernetes/testing/test-access.ts';
+import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
+import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
+import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';
+
+// RECORD=1 writes down anew what the newest kubectl asks. Read the changes before you keep them.
+
+const folder = join(import.meta.dirname, '../../../cluster/kubernetes/http/testing');
+const file = join(folder, 'kubectl-requests.txt');
+const needsDecoder = ({ requests }: RecordedCommand) =>
+  requests.some(({ type }) => type === 'application/vnd.kubernetes.protobuf');
+const commands = readRecord(readFileSync(file, 'utf8'))
+  .filter((each) => readsProtobuf() || !needsDecoder(each))
+  .map(({ command }) => command);
+
+const releases = process.env.RECORD ? ([newest] as const) : [newest, oldest];
+
+describe.each(releases)('kubectl %s', async (release) => {
+  const kubectl = (await findClients(release))?.kubectl;
+  const home = mkdtempSync(join(tmpdir(), 'course-kubectl-'));
+  const record = new Map<string, RecordedRequest[]>();
+  let server: TestServer;
+  let requests: RecordedRequest[] = [];
+
+  beforeAll(async () => {
+    const test = new TestCluster(await loadReferences(), testAccess);
+    test.deploy('web', 2);
+    test.pass(10);
+    const front = openMeasuredFront(test);
+    server = await TestServer.open(test, front, ({ method, url, headers, body }, status) => {
+      const [[accept = ''] = [], [type = ''] = []] = [headers.accept, headers['content-type']];
+      requests.push({ status, method, url, accept, type, body });
+    });
+  });
+
+  afterAll(() => {
+    server.close();
+    rmSync(home, { recursive: true });
+    const all = [...record].map(([command, made]) => ({ command, requests: tidyRequests(made) }));
+    if (process.env.RECORD) writeFileSync(file, writeRecord(all));
+  });
+
+  it.skipIf(!kubectl).each(commands)('%s', async (command) => {
+    requests = [];
+    record.set(command, requests);
+    const { line, refusal } = readCommand(command);
+    const words = (line.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
+    const options = {
+      cwd: join(folder, 'manifests'),
+      env: {
+        HOME: home,
+        KUBECACHEDIR: join(home, 'cache'),
+        PATH: process.env.PATH,
+        KUBE_EDITOR: 'sed -i s/Limit:.10/&0/',
+      },
+      timeout: 120_000,
+    };
+    const run = promisify(execFile)(kubectl!, [`--server=${server.url}`, ...words], options);
+    run.child.stdin?.end();
+    if (refusal) return expect(run).rejects.toThrow(refusal);
+    const { stderr } = await run;
+    expect(stderr).not.toMatch(/^(error|Error)/m);
+  });
+});

@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { course } from '../../../bin/testing/course-process.ts';
+import { readCatalog } from '../../../exercises/catalog.ts';
+import { applyMutant, mutantsOf } from '../../../grader/engine/testing/exercises.ts';
+import { courseRoot } from '../../../grader/index.ts';
+
+let folder: string;
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'course-check-test-'));
+  course(folder, ['init']);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+it('a cluster of references does right what an area asks for', () => {
+  const { code, out } = course(folder, ['cluster', 'check', '--only', 'architecture']);
+  expect(out).toBe(`Your cluster does what 1 of 1 official conformance tests of Kubernetes ask for.
+
+  sig-architecture    1 of 1
+`);
+  expect(code).toBe(0);
+});
+
+it('the file with a mistake is named, with what it does wrong', async () => {
+  const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
+  const mutant = (await mutantsOf(exercise)).find(({ name }) => name === 'shows-what-was-deleted')!;
+  writeFileSync(join(folder, 'my-cluster', exercise.file), applyMutant(exercise, mutant));
+  const words = ['cluster', 'check', '--with', exercise.id, '--only', 'instrumentation'];
+  const { code, out } = course(folder, words);
+  expect(out).toContain('Your etcd/mvcc-store is to blame.');
+  expect(code).toBe(1);
+});
+
+it('an area that does not exist is told with those that do', () => {
+  const { code, err } = course(folder, ['cluster', 'check', '--only', 'nodes']);
+  expect(err).toContain('There is no area "nodes".\nChoose one of these: api-machinery, apps, ');
+  expect(code).toBe(2);
+});

@@ -1,0 +1,31 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { course } from '../../../bin/testing/course-process.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'course-down-'));
+const workspace = join(folder, 'my-cluster');
+const cluster = (...args: string[]) => course(workspace, ['cluster', ...args]);
+
+beforeAll(() => void course(folder, ['init']));
+afterAll(() => {
+  cluster('down');
+  rmSync(folder, { recursive: true, force: true });
+});
+
+it('the commands that are shown reach the cluster that was named', () => {
+  const inFolder = (...args: string[]) =>
+    course(folder, ['cluster', ...args, '--workspace', 'asia']).out;
+  course(folder, ['init', 'asia']);
+  expect(inFolder('up')).toContain('`npx course cluster down --workspace asia` stops it');
+  expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` brings it back');
+});
+
+it('a cluster keeps its nodes until it is deleted', () => {
+  expect(cluster('up', '--nodes', '1')).toMatchObject({ code: 0, err: '' });
+  cluster('down');
+  expect(cluster('up', '--nodes', '2').err).toContain('keeps its 1 node.');
+  expect(cluster('down', '--delete').out).toContain('Your cluster is deleted');
+  expect(cluster('up', '--nodes', '2')).toMatchObject({ code: 0, err: '' });
+});

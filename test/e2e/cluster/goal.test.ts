@@ -1,0 +1,59 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { course } from '../../../bin/testing/course-process.ts';
+import { ClientProgram } from '../../../cluster/servers/http/testing/client-program.ts';
+import { findClients, newest } from '../../support/clients/find-clients.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'course-goal-'));
+const workspace = join(folder, 'my-cluster');
+const goal = (...args: string[]) => course(workspace, ['cluster', 'goal', ...args]);
+
+beforeAll(() => {
+  course(folder, ['init']);
+  const { code, err } = course(workspace, ['cluster', 'up']);
+  expect(err).toBe('');
+  expect(code).toBe(0);
+});
+afterAll(() => {
+  course(workspace, ['cluster', 'down']);
+  rmSync(folder, { recursive: true, force: true });
+});
+
+it('a goal that does not exist, or is not set up, is a wrong usage', () => {
+  expect(goal('harbour')).toMatchObject({ code: 2, err: expect.stringContaining('harbor') });
+  expect(goal('harbor', '--check')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('npx course cluster goal harbor'),
+  });
+});
+
+it('hints come one after the other, and begin anew with the goal', () => {
+  expect(goal('harbor', '--hint').out).toContain('hint 1 of 3');
+  expect(goal('harbor', '--hint').out).toContain('hint 2 of 3');
+  expect(goal('harbor', '--no-wait')).toMatchObject({ code: 0, err: '' });
+  expect(goal('harbor', '--hint').out).toContain('hint 1 of 3');
+});
+
+const program = (await findClients(newest))?.kubectl;
+
+it.runIf(program)('a goal is reached with kubectl, and then it counts', async () => {
+  goal('harbor', '--no-wait');
+  expect(goal('harbor', '--check')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('Not yet'),
+  });
+  const kubeconfig = readFileSync(join(workspace, '.course', 'cluster', 'kubeconfig'), 'utf8');
+  const patch = ['-p', '{"metadata":{"finalizers":null}}', '--type=merge'];
+  const kubectl = new ClientProgram(program!, kubeconfig);
+  const patched = await kubectl.run(['-n', 'harbor', 'patch', 'configmap', 'aurora', ...patch]);
+  rmSync(kubectl.home, { recursive: true });
+  expect(patched).toMatchObject({ code: 0, err: '' });
+  expect(goal('harbor', '--check')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('What happened'),
+  });
+  expect(goal().out).toContain('✓ harbor');
+  expect(goal().out).toMatch(/\b1 of \d+ reached/);
+});

@@ -1,0 +1,28 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { conformanceAreas } from '../../cluster/conformance/areas.ts';
+import { fitArea, thisComputer } from '../../cluster/conformance/needs.ts';
+import { takeChecks } from '../../cluster/conformance/take-checks.ts';
+import { findIsolation } from '../../cluster/runtime/isolation/find-isolation.ts';
+import { LivingWorkspace } from '../support/living-workspace.ts';
+
+let workspace: LivingWorkspace;
+beforeAll(async () => {
+  workspace = new LivingWorkspace();
+  await workspace.up();
+});
+afterAll(() => workspace.remove());
+
+it('a cluster of references does what the official tests ask for', async () => {
+  const { certificates, cluster } = workspace;
+  const { apiserver: port, ask } = cluster;
+  const compact = (revision: number) => ask({ etcd: { call: 'compact', revision } });
+  const areas = conformanceAreas.map((area) => fitArea(area, thisComputer(findIsolation().found)));
+  const lacks = areas.flatMap(({ leftOut }) => leftOut.filter(({ notHere }) => notHere));
+  for (const why of new Set(lacks.map((each) => each.why))) console.warn(`SKIPPED: ${why}`);
+  const checks = areas.flatMap((area) => area.checks);
+  const failed: object[] = [];
+  await takeChecks({ port, certificates, compact }, checks, ({ check, seen }) => {
+    if (seen) failed.push({ test: check.test, ...seen });
+  });
+  expect(failed).toEqual([]);
+}, 1_800_000);

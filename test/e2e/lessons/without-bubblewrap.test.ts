@@ -1,0 +1,86 @@
+// One cluster of an ordinary user whose bubblewrap is forbidden: the manual's first example, the warnings, and each goal.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { findCluster, loadRules, readGoals, setUpGoal } from '../../../cluster/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
+import { onPath } from '../../../grader/sandbox/host.ts';
+import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { TrialCluster } from './trial-cluster.ts';
+
+const kubectl = (await findClients(newest))?.kubectl ?? '';
+const hasTools = kubectl !== '' && Boolean(onPath('curl'));
+if (!hasTools)
+  console.warn('SKIPPED: a cluster without bubblewrap, because kubectl or curl is missing');
+
+describe.skipIf(!hasTools)('without bubblewrap', () => {
+  let trial: TrialCluster;
+  beforeAll(() => {
+    trial = new TrialCluster(kubectl, false);
+  });
+  afterAll(() => trial.close());
+
+  async function see(command: string, ...shows: string[]): Promise<void> {
+    expect(await trial.type([{ command, shows }])).toBeNull();
+  }
+
+  it('the first example of the manual works', async () => {
+    const manual = readFileSync(join(courseRoot, 'docs/cluster.md'), 'utf8');
+    const [, example = ''] = manual.split('```');
+    for (const [command] of example.matchAll(/^kubectl [^#\n]*/gm)) await see(command.trim());
+    await see(
+      "curl $(kubectl get service web -o 'jsonpath={.spec.clusterIP}')",
+      'web-… answers GET /',
+    );
+  });
+
+  it('doctor starts a Pod, and has a command for Ubuntu', async () => {
+    await see(
+      'npx course doctor',
+      '- pods a Pod started and answered. Pods are not confined…',
+      'To do: … sudo …',
+    );
+  });
+
+  it('kubectl warns of what is not confined, and of what is not at its place', async () => {
+    await see(
+      'kubectl run own --image=busybox -- sleep 600',
+      'Warning: the commands of container "own" are not confined…',
+    );
+    await see(
+      'kubectl exec deployment/web -- echo hello',
+      'Warning: this command is not confined…',
+      'hello',
+    );
+    const container = {
+      name: 'c',
+      image: 'nginx',
+      workingDir: '/data',
+      volumeMounts: [{ name: 'v', mountPath: '/data' }],
+    };
+    const spec = { containers: [container], volumes: [{ name: 'v', emptyDir: {} }] };
+    await see(
+      `kubectl run files --image=nginx --overrides='${JSON.stringify({ spec })}'`,
+      'Warning: …/data at $POD_FILES/data',
+      'Warning: …does not act on spec.containers.workingDir',
+    );
+    await see(
+      'kubectl run plain --image=http-echo -- -text=hi 2>&1 | head -1',
+      'pod/plain created',
+    );
+    await see('kubectl delete deployments,pods --all --now');
+  });
+
+  it.each(readGoals(courseRoot))('the goal $name is reached by its solution', async (goal) => {
+    const { ask } = (await findCluster(trial.workspace))!;
+    const player = { meanwhile: async () => {} };
+    const pause = () => sleep(250).then(() => player.meanwhile());
+    const rules = await loadRules(goal.name);
+    const cluster = await setUpGoal(goal, rules, { ask, pause });
+    const { solution } = await import(`../../cluster/goals/${goal.name}/plays.ts`);
+    await solution(cluster, player);
+    const isReached = async () => (await rules.check(cluster)) === undefined;
+    expect(await cluster.waitFor(isReached, 600), await rules.check(cluster)).toBe(true);
+  });
+});

@@ -1,0 +1,66 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readCatalog } from '../../../exercises/catalog.ts';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
+import { courseRoot } from '../../../grader/course-root.ts';
+
+const exercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
+let root: string;
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'autograder '));
+  for (const folder of ['submission', 'source']) mkdirSync(join(root, folder));
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+/** Runs the example as Gradescope does and gives what Gradescope reads. */
+function runAutograder(assignment: object) {
+  writeFileSync(join(root, 'source/assignment.json'), JSON.stringify(assignment));
+  const course = join(root, 'course');
+  const program = builtFile('course.js');
+  writeFileSync(course, `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`, {
+    mode: 0o755,
+  });
+  const { PATH, HOME } = process.env;
+  execFileSync(
+    join(import.meta.dirname, '../../../grader/classroom/pipelines/gradescope/run_autograder'),
+    {
+      env: {
+        HOME,
+        AUTOGRADER_ROOT: root,
+        COURSE: course,
+        PATH: `${dirname(process.execPath)}:${PATH}`,
+      },
+      stdio: 'pipe',
+    },
+  );
+  return JSON.parse(readFileSync(join(root, 'results/results.json'), 'utf8'));
+}
+
+it('run_autograder grades a single uploaded file by the time that Gradescope noted', () => {
+  cpSync(join(exercise.answerKey, 'reference.ts'), join(root, 'submission/node-affinity.ts'));
+  writeFileSync(
+    join(root, 'submission_metadata.json'),
+    JSON.stringify({ created_at: '2018-07-01T14:22:32.365935-07:00' }),
+  );
+  const { score, output, tests } = runAutograder({
+    exercises: { [exercise.id]: 10 },
+    due: '2018-07-01T00:00:00-07:00',
+    late: { percentPerDay: 20 },
+  });
+  expect(score).toBe(8);
+  expect(output).toContain('Handed in 14.4 hours late: 20 % of the points are taken off.');
+  const shares = (tests as { score: number; max_score: number }[]).map(
+    (test) => test.score / test.max_score,
+  );
+  expect(shares).toEqual(Object.keys(exercise.points).map(() => 1));
+});
+
+it('run_autograder gives 0 with the reason where no file was uploaded', () => {
+  const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
+  expect(score).toBe(0);
+  expect(output).toContain('Nothing was handed in for this exercise.');
+});

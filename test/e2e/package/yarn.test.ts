@@ -1,0 +1,55 @@
+// Yarn's Plug'n'Play has no node_modules: the packed course, installed and used as there.
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+// For a fresh build.
+import '../../../grader/bundle/built-file.ts';
+import { installFromNpm } from '../../support/install-from-npm.ts';
+import { readPacked } from '../../support/packed.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const answer = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
+let folder: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'course-yarn-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function run(cwd: string, program: string, ...args: string[]): string {
+  const { status, stdout, stderr } = spawnSync(program, args, {
+    cwd,
+    encoding: 'utf8',
+  });
+  expect(status, `${program} ${args.join(' ')}\n${stdout}${stderr}`).toBe(0);
+  return stdout;
+}
+
+it("with Yarn's Plug'n'Play the course grades, from its workspace too, and a class", ({ skip }) => {
+  const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist');
+  if (!modules) return skip();
+  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
+  const [{ filename }] = readPacked(run(root, 'npm', ...pack));
+  const home = join(folder, 'home');
+  mkdirSync(home);
+  writeFileSync(join(home, 'package.json'), '{ "private": true }');
+  writeFileSync(join(home, 'yarn.lock'), '');
+  const yarn = (...args: string[]) =>
+    run(home, process.execPath, join(modules, '@yarnpkg/cli-dist/bin/yarn.js'), ...args);
+  yarn('add', join(folder, filename));
+  yarn('course', 'init');
+
+  const workspace = join(home, 'my-cluster');
+  copyFileSync(answer, join(workspace, 'start', 'warm-up.ts'));
+  expect(yarn('course', 'grade', 'start/warm-up')).toContain('100 of 100 points');
+  const launcher = join(workspace, '.course', 'run.mjs');
+  const graded = run(workspace, process.execPath, launcher, 'grade', 'start/warm-up');
+  expect(graded).toContain('100 of 100 points');
+
+  mkdirSync(join(home, 'class', 'ada', 'start'), { recursive: true });
+  copyFileSync(answer, join(home, 'class', 'ada', 'start', 'warm-up.ts'));
+  const classGrade = ['class', 'grade', 'class', '--out', 'results', '--sandbox', 'auto'];
+  expect(yarn('course', ...classGrade)).toContain('passed 1,');
+});

@@ -1,0 +1,57 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { hasTmux, openTerminal } from '../../support/tmux.ts';
+import { drawSvg } from './draw-svg.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const program = join(root, 'dist', 'course.js');
+const folder = mkdtempSync(join(tmpdir(), 'course-picture-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** A learner who is in the middle: two steps work, the third one has a mistake, two are not written. */
+function writeHalfOfTheStore(file: string): void {
+  const key = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store', 'reference.ts');
+  const whole = readFileSync(key, 'utf8');
+  const half = whole
+    .replace('if (kvs.length > 0) {', '{')
+    .replace(
+      /(compact\(revision: number\): CompactionResponse \{\n).*?\n {2}\}\n/s,
+      "$1    throw new NotImplemented('step 4: compact');\n  }\n",
+    )
+    .replace(
+      /(changes\(fromRevision: number\): KeyValueEvent\[\] \{\n).*?\n {2}\}\n/s,
+      "$1    throw new NotImplemented('step 5: changes');\n  }\n",
+    )
+    .replace('  type PutOptions,', '  NotImplemented,\n  type PutOptions,');
+  writeFileSync(file, half);
+}
+
+it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it anew)', async () => {
+  const launch = `EDITOR=vi '${process.execPath}' '${program}' launch`;
+  const terminal = openTerminal(80, 25, folder, launch);
+  try {
+    await terminal.waitFor('Enter create it');
+    terminal.send('Enter');
+    await terminal.waitFor('A node for each Pod');
+    terminal.send('Escape');
+    await terminal.waitFor(/0 of \d+ exercises/);
+    terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
+    await terminal.waitFor('40 minutes');
+    writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
+    await terminal.waitFor('deleting what does not exist');
+    const path = join(root, '.github', 'screen.svg');
+    const picture = drawSvg(
+      terminal.colors(),
+      80,
+      'The terminal UI of course, with the verdict on a store that is half written',
+    );
+    if (process.env.RECORD) writeFileSync(path, picture);
+    expect(picture).toBe(readFileSync(path, 'utf8'));
+    terminal.send('q');
+    await terminal.waitFor('ended with 0');
+  } finally {
+    terminal.close();
+  }
+});

@@ -1,0 +1,44 @@
+import { afterAll, beforeAll, describe } from 'vitest';
+import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
+import { Connection } from '../../../grader/classroom/store/postgres/connection.ts';
+import {
+  findPostgres,
+  TestPostgres,
+} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+import {
+  type TestedClass,
+  testClassStore,
+} from '../../../grader/classroom/store/testing/store-tests.ts';
+
+const hasPostgres = findPostgres() !== undefined;
+if (!hasPostgres)
+  console.warn('SKIPPED: classes in a database, because PostgreSQL is not installed');
+
+let server: TestPostgres;
+beforeAll(async () => {
+  if (hasPostgres) server = await TestPostgres.start();
+});
+afterAll(() => server?.end());
+
+async function beginInDatabase(): Promise<TestedClass> {
+  const database = await ClassDatabase.open(server.address);
+  const id = await database.add('Week 1');
+  return {
+    open: () => database.open(id),
+    openCopy: () => database.openCopy(id),
+    async pass(ms) {
+      const connection = await Connection.open(server.address);
+      const sql = `update "class_${id}".jobs set lease_ms = lease_ms - $1`;
+      await connection.lend((client) => client.query(sql, [ms]));
+      await connection.close();
+    },
+    async end() {
+      await database.remove(id);
+      await database.close();
+    },
+  };
+}
+
+describe.skipIf(!hasPostgres)('the store in a database', () => {
+  testClassStore(beginInDatabase);
+});

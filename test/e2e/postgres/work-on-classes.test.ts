@@ -1,0 +1,49 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
+import {
+  findPostgres,
+  TestPostgres,
+} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+import { workOnClasses } from '../../../grader/classroom/workers/work-on-classes.ts';
+import { courseVersion } from '../../../grader/course-version.ts';
+
+const hasPostgres = findPostgres() !== undefined;
+if (!hasPostgres) console.warn('SKIPPED: a worker, because PostgreSQL is not installed');
+
+describe.skipIf(!hasPostgres)('a worker', () => {
+  let server: TestPostgres;
+  beforeAll(async () => {
+    server = await TestPostgres.start();
+  });
+  afterAll(() => server?.end());
+
+  it('ends well when the class that it waits for is deleted, as a preview is', async () => {
+    const database = await ClassDatabase.open(server.address);
+    const id = await database.add('Week 1');
+    const { book, queue, close } = await database.open(id);
+    const [exercise, tree] = ['etcd/watch', 't'];
+    await queue.put([{ id: 'a', exercise, tree, file: 'f.ts', suite: 's' }]);
+    await book.enroll([], [{ learner: 'ada', exercise, job: 'a', missing: null }]);
+    await book.setFact('demand', JSON.stringify({ course: courseVersion, sandbox: 'none' }));
+    await queue.begin(() => true);
+    await queue.claim('somebody else', 1e9);
+    await close();
+
+    const told: string[] = [];
+    const end = workOnClasses({
+      database: server.address,
+      exercises: [],
+      lanes: 2,
+      sandbox: 'none',
+      signal: AbortSignal.timeout(20_000),
+      tell: (line) => void told.push(line),
+      progress: () => {},
+    });
+    while (told.length === 0) await sleep(20);
+    await sleep(100);
+    await database.remove(id);
+    expect(await end).toEqual({ graded: 0, isDone: true, refused: [] });
+    await database.close();
+  });
+});

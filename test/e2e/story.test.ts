@@ -1,0 +1,58 @@
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { course } from '../../bin/testing/course-process.ts';
+import { storyOf } from '../../cluster/index.ts';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
+import { courseRoot, simulationParts } from '../../grader/index.ts';
+import { splitCases } from '../support/nightly.ts';
+
+const catalog = readCatalog(courseRoot);
+const parts = simulationParts(storyOf(courseRoot).id);
+
+/**
+ * A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. The story's transactions have one
+ * condition and one operation, so only the cluster's tour shows the finer mistakes with those.
+ */
+const mistakes: [exercise: string, mutant: string][] = [
+  ['etcd/mvcc-store', 'shows-what-was-deleted'],
+  ['etcd/txn-cas-cad', 'never-ends-the-write'],
+  ['etcd/raft-leader-election', 'keeps-its-vote-in-a-new-term'],
+  ['etcd/raft-log-replication', 'waits-for-all-voters'],
+  ['scheduler/scheduling-cycle', 'does-not-assume'],
+  ['controllers/replicaset', 'a-terminating-pod-counts'],
+  ['controllers/deployment-rollout', 'surge-rounds-down'],
+  ['kubelet/pod-phase-and-conditions', 'appends-to-the-old-conditions'],
+  ['proxy/endpointslice-controller', 'any-true-condition-is-ready'],
+  ['proxy/service-proxy', 'gives-every-endpoint-the-same-dice'],
+];
+
+let folder: string;
+const mine = (id: string) => join(folder, 'my-cluster', exercise(id).file);
+const exercise = (id: string) => catalog.find((each) => each.id === id)!;
+const putRight = (id: string) =>
+  copyFileSync(join(exercise(id).answerKey, 'reference.ts'), mine(id));
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'course-story-'));
+  course(folder, ['init']);
+  for (const id of parts) putRight(id);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe('a mistake in one of the learner’s files is blamed on that file', () => {
+  for (const [[id, name], tier] of splitCases(mistakes, 2))
+    it(`${id} ${name}`, tier, async () => {
+      const mutant = (await mutantsOf(exercise(id))).find((each) => each.name === name)!;
+      writeFileSync(mine(id), applyMutant(exercise(id), mutant));
+      const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
+      putRight(id);
+      expect(code).toBe(1);
+      expect(err).toContain(`Your ${id} breaks the story.`);
+      expect(err.match(/breaks the story\./g)).toHaveLength(1);
+      expect(err).not.toContain('--bisect finds it');
+      expect(out).not.toMatch(/\b1 Pods\b/);
+    });
+});

@@ -1,0 +1,83 @@
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
+import { hasTmux, openTerminal, type Terminal } from '../../support/tmux.ts';
+
+const root = join(import.meta.dirname, '../../..');
+// COURSE_PROGRAM names another build of the command, such as an installed package's.
+const program = process.env.COURSE_PROGRAM ?? builtFile('course.js');
+const launch = `'${process.execPath}' '${program}' launch`;
+const key = join(root, 'grader', 'answer-keys', 'etcd', 'mvcc-store');
+const warmUp = join(root, 'grader', 'answer-keys', 'start', 'warm-up');
+let folder: string;
+let terminal: Terminal | undefined;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'course walk 集群 '));
+});
+afterEach(() => {
+  terminal?.close();
+  terminal = undefined;
+  rmSync(folder, { recursive: true, force: true });
+});
+
+describe.runIf(hasTmux()).each([
+  [80, 24],
+  [120, 40],
+])('in a terminal of %ix%i', (columns, rows) => {
+  const open = () => {
+    terminal = openTerminal(columns, rows, folder, launch);
+    return terminal;
+  };
+
+  it('a learner creates the workspace, reads, answers, fails, passes, leaves and comes back to the same place', async () => {
+    let screen = open();
+    await screen.waitFor('Enter create it');
+    screen.send('Enter');
+    await screen.waitFor('A node for each Pod');
+    copyFileSync(join(warmUp, 'reference.ts'), join(folder, 'my-cluster', 'start', 'warm-up.ts'));
+    await screen.waitFor(/100 of 100|✓ .*passed/i);
+    screen.send(']');
+    await screen.waitFor('Three copies, day and night');
+    screen.send('Tab');
+    await screen.waitFor('Question 1 of');
+    screen.send('1', 'Enter');
+    await screen.waitFor(/[✓✗] 1\./);
+    screen.send('Escape', 'Escape');
+    await screen.waitFor(/0 of \d+ exercises/);
+    screen.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
+    await screen.waitFor(/40 minutes/);
+
+    const file = join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts');
+    const reference = readFileSync(join(key, 'reference.ts'), 'utf8');
+    writeFileSync(file, reference.replace('#revision = 1;', '#revision = 0;'));
+    await screen.waitFor('an empty store is at revision 1');
+    copyFileSync(join(key, 'reference.ts'), file);
+    await screen.waitFor(/✓ Passed/);
+    screen.send('q');
+    await screen.waitFor('ended with 0');
+    expect(screen.screen()).toContain('etcd/mvcc-store');
+    screen.close();
+
+    screen = open();
+    // What is done is done: the next item opens.
+    await screen.waitFor('Watch: every change, once');
+    screen.send('Escape');
+    await screen.waitFor(/1 of \d+ exercises/);
+    screen.send('q');
+    await screen.waitFor('ended with 0');
+  });
+
+  it('a resize at any moment is drawn anew, and a tiny terminal says what it needs', async () => {
+    const screen = open();
+    await screen.waitFor('Enter create it');
+    screen.resize(40, 10);
+    await screen.waitFor(/80|larger|enlarge/i);
+    screen.resize(columns, rows);
+    await screen.waitFor('Enter create it');
+    screen.send('q');
+    await screen.waitFor('ended with 0');
+  });
+});

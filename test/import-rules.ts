@@ -1,0 +1,162 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+
+/** An import that the architecture forbids. */
+export interface WrongImport {
+  readonly from: string;
+  readonly to: string;
+  readonly rule: string;
+}
+
+interface Rule {
+  readonly says: string;
+  /** True when this import breaks the rule. */
+  broken(from: string, to: string): boolean;
+}
+
+const rules: readonly Rule[] = [
+  {
+    says: 'exercises import neither grader, cluster nor bin',
+    broken: (from, to) => from.startsWith('exercises/') && /^(grader|cluster|bin)\//.test(to),
+  },
+  {
+    says: 'the grader imports neither cluster nor bin',
+    broken: (from, to) => from.startsWith('grader/') && /^(cluster|bin)\//.test(to),
+  },
+  {
+    says: 'the cluster does not import bin',
+    broken: (from, to) => from.startsWith('cluster/') && to.startsWith('bin/'),
+  },
+  {
+    says: 'bin enters the grader and the cluster only through their index.ts',
+    broken: (from, to) =>
+      from.startsWith('bin/') && /^(grader|cluster)\//.test(to) && !/^[a-z]+\/index\.ts$/.test(to),
+  },
+  {
+    says: 'the cluster enters the grader only through index.ts and hosting.ts',
+    broken: (from, to) =>
+      from.startsWith('cluster/') && /^grader\/(?!(index|hosting)\.ts$)/.test(to),
+  },
+  {
+    says: 'a folder of exercises is entered only through its index.ts',
+    broken: (from, to) =>
+      // A suite's seed comes from its compiled text, so what a suite imports stays as it is.
+      !/^(exercises|grader\/answer-keys)\//.test(from) &&
+      /^exercises\/[^/]+\/(?!index\.ts$)/.test(to),
+  },
+  {
+    says: 'apimachinery is entered only as #apimachinery, and imports only the kit and types of exercises',
+    broken: (from, to) =>
+      from.startsWith('exercises/apimachinery/')
+        ? !/^(course\/kit$|#exercise\/|exercises\/apimachinery\/)/.test(to)
+        : to.startsWith('exercises/apimachinery/'),
+  },
+  {
+    says: 'servers do not import the daemon',
+    broken: (from, to) => from.startsWith('cluster/servers/') && to.startsWith('cluster/daemon/'),
+  },
+  {
+    says: 'the product imports neither tests, bench nor scripts',
+    broken: (_, to) => /^(test|bench|scripts)\//.test(to),
+  },
+  {
+    says: 'only the answer keys, the author tools and the catalog know the answer keys',
+    broken: (from, to) =>
+      to.startsWith('grader/answer-keys/') && !from.startsWith('grader/answer-keys/'),
+  },
+  {
+    says: 'the terminal UI is reached only from bin/commands',
+    broken: (from, to) => to.startsWith('bin/tui/') && !/^bin\/(tui|commands)\//.test(from),
+  },
+  {
+    says: 'plain commands and what they use load no React and no Ink',
+    broken: (from, to) => /^(react|ink)(\/|$)/.test(to) && !from.startsWith('bin/tui/'),
+  },
+  {
+    says: 'state is data: no React, Ink or node in *-state.ts',
+    broken: (from, to) => /-state\.ts$/.test(from) && /^(react|ink)(\/|$)|^node:/.test(to),
+  },
+  {
+    says: 'the kit uses no part of node but node:crypto',
+    broken: (from, to) =>
+      from.startsWith('exercises/kit/') &&
+      !from.endsWith('/declarations.ts') &&
+      to.startsWith('node:') &&
+      to !== 'node:crypto',
+  },
+  {
+    says: 'a simulation imports only the kit, its contract, the small cluster, types of exercises and its own files',
+    broken: (from, to) => {
+      const [, own] = /^(exercises\/[^/]+\/[^/]+\/simulation)(?:\.ts$|\/)/.exec(from) ?? [];
+      return (
+        own !== undefined &&
+        !/^(course\/kit$|#simulation$|#small-cluster$|#exercise\/)/.test(to) &&
+        !to.startsWith(`${own}/`)
+      );
+    },
+  },
+  {
+    says: 'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',
+    broken: (from, to) =>
+      from.startsWith('exercises/small-cluster/') &&
+      !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/(small-cluster\/|words\.ts$))/.test(
+        to,
+      ),
+  },
+  {
+    says: 'the parts of the cluster import only the kit, types of exercises, words, apimachinery, the small cluster, each other, and libraries that need nothing of a computer',
+    broken: (from, to) =>
+      from.startsWith('cluster/kubernetes/') &&
+      !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|re2js$|yaml$|@bufbuild\/cel(\/ext)?$|exercises\/words\.ts$|cluster\/kubernetes\/)/.test(
+        to,
+      ),
+  },
+  {
+    says: 'the story imports only the kit, the contract of simulations, the cluster, types of exercises and its own files',
+    broken: (from, to) =>
+      from.startsWith('cluster/story/') &&
+      from !== 'cluster/story/story-home.ts' &&
+      !/^(course\/kit$|#simulation$|#(small-)?cluster$|#exercise\/|cluster\/story\/)/.test(to),
+  },
+  {
+    says: 'the contract of simulations uses no part of node',
+    broken: (from, to) => from.startsWith('exercises/simulation/') && to.startsWith('node:'),
+  },
+  {
+    says: 'what runs in the box imports only the boundary, the kit and node',
+    broken: (from, to) =>
+      /^grader\/boundary\/box/.test(from) && !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
+  },
+];
+
+/** Every import below `root` that breaks a rule. Tests may reach into the layer that they test. */
+export function findWrongImports(root: string): WrongImport[] {
+  return ['bin', 'cluster', 'exercises', 'grader']
+    .flatMap((layer) => sources(join(root, layer)))
+    .flatMap((path) => {
+      const from = relative(root, path);
+      return importsOf(path).flatMap((target) => {
+        const to = target.startsWith('.') ? relative(root, join(dirname(path), target)) : target;
+        return rules
+          .filter((rule) => rule.broken(from, to))
+          .map(({ says }) => ({ from, to, rule: says }));
+      });
+    });
+}
+
+function sources(dir: string): string[] {
+  return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(dir, entry.name);
+    if (entry.isDirectory())
+      return entry.name === 'fixture' || entry.name === 'testing' ? [] : sources(path);
+    return /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$/.test(entry.name) ? [path] : [];
+  });
+}
+
+function importsOf(path: string): string[] {
+  const text = readFileSync(path, 'utf8');
+  const found = text.matchAll(
+    /(?:^|\n)\s*(?:import|export)\s(?:[^'"`;]*?\sfrom\s)?['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/g,
+  );
+  return [...found].map(([, fixed, lazy]) => (fixed ?? lazy)!);
+}

@@ -1,0 +1,106 @@
+import type { Message } from '../../cluster/servers/etcd/protobuf/message-types.ts';
+import { readMessage } from '../../cluster/servers/etcd/protobuf/read-message.ts';
+import { writeMessage } from '../../cluster/servers/etcd/protobuf/write-message.ts';
+import { RawClient } from '../../cluster/servers/etcd/testing/raw-client.ts';
+import type { LivingWorkspace } from '../support/living-workspace.ts';
+
+/** Two clients that write without a break, and remember what was acknowledged: one through the apiserver, one through etcd. */
+export class Writers {
+  readonly #workspace: LivingWorkspace;
+  readonly #configMaps = new Map<string, string>();
+  readonly #keys = new Map<string, string>();
+  /** The newest revision that each client has heard of. */
+  #revisions = { api: 0, etcd: 0 };
+  readonly #wentBack: string[] = [];
+  #isOver = false;
+  #tried = 0;
+  #work: Promise<unknown> | undefined;
+
+  constructor(workspace: LivingWorkspace) {
+    this.#workspace = workspace;
+  }
+
+  /** How many writes were acknowledged. */
+  get acknowledged(): number {
+    return this.#configMaps.size + this.#keys.size;
+  }
+
+  start(): void {
+    this.#isOver = false;
+    this.#work = Promise.all([
+      this.#repeat((number) => this.#writeConfigMap(`c-${number}`)),
+      this.#repeat((number) => this.#writeKey(`/stamina/${number}`)),
+    ]);
+  }
+
+  async stop(): Promise<void> {
+    this.#isOver = true;
+    await this.#work;
+  }
+
+  /** Looks for all that was acknowledged: names what is missing or has another value, and each revision that went back. */
+  async findLosses(): Promise<string[]> {
+    const { api } = this.#workspace;
+    const { items } = await api.do('GET', '/api/v1/namespaces/default/configmaps');
+    const maps = new Map(items.map((item: ConfigMap) => [item.metadata.name, item.data?.value]));
+    const { kvs } = await this.#range('/stamina/', '/stamina0');
+    const keys = new Map(kvs.map(({ key, value }) => [key, value]));
+    return [
+      ...[...this.#configMaps].filter(([name, value]) => maps.get(name) !== value),
+      ...[...this.#keys].filter(([key, value]) => keys.get(key) !== value),
+      ...this.#wentBack,
+    ].map(String);
+  }
+
+  async #repeat(write: (number: number) => Promise<void>): Promise<void> {
+    while (!this.#isOver)
+      // Without an answer, nobody knows whether it was written, so no number comes twice.
+      await write(++this.#tried).catch(() => new Promise((resolve) => setTimeout(resolve, 20)));
+  }
+
+  async #writeConfigMap(name: string): Promise<void> {
+    const value = String(Math.random());
+    const path = '/api/v1/namespaces/default/configmaps';
+    const made = await this.#workspace.api.do('POST', path, {
+      metadata: { name },
+      data: { value },
+    });
+    this.#note('api', Number(made.metadata.resourceVersion));
+    this.#configMaps.set(name, value);
+  }
+
+  async #writeKey(key: string): Promise<void> {
+    const value = String(Math.random());
+    const bytes = await this.#call('Put', writeMessage('PutRequest', { key, value }));
+    this.#note('etcd', readMessage('PutResponse', bytes).header!.revision!);
+    this.#keys.set(key, value);
+  }
+
+  async #range(key: string, rangeEnd: string): Promise<Message<'RangeResponse'>> {
+    const bytes = await this.#call('Range', writeMessage('RangeRequest', { key, rangeEnd }));
+    return readMessage('RangeResponse', bytes);
+  }
+
+  async #call(method: string, request: Buffer): Promise<Buffer> {
+    const { cluster, etcdCertificates } = this.#workspace;
+    const client = new RawClient(cluster.etcd[0]!, etcdCertificates);
+    try {
+      const outcome = await client.call(`/etcdserverpb.KV/${method}`, request);
+      if ('bytes' in outcome) return outcome.bytes;
+      throw new Error(outcome.details);
+    } finally {
+      client.close();
+    }
+  }
+
+  #note(client: 'api' | 'etcd', revision: number): void {
+    const before = this.#revisions[client];
+    if (revision <= before) this.#wentBack.push(`${client}: revision ${revision} after ${before}`);
+    this.#revisions[client] = revision;
+  }
+}
+
+interface ConfigMap {
+  readonly metadata: { readonly name: string };
+  readonly data?: { readonly value: string };
+}

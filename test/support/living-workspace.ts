@@ -1,0 +1,114 @@
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ClusterFolder } from '../../cluster/daemon/cluster-folder.ts';
+import { findCluster, type RunningCluster } from '../../cluster/daemon/running-cluster.ts';
+import { startInBackground } from '../../cluster/daemon/start-cluster.ts';
+import { stopCluster } from '../../cluster/daemon/stop-cluster.ts';
+import type { Certificates } from '../../cluster/servers/certificates/certificates.ts';
+import type { EtcdCertificates } from '../../cluster/servers/certificates/etcd-certificates.ts';
+import { keepEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
+import { descendantsOf } from '../../grader/sandbox/process-tree.ts';
+import { ApiClient } from './api-client.ts';
+
+/** A workspace for tests whose cluster really runs in the background. All that the cluster makes lies below one folder. */
+export class LivingWorkspace {
+  readonly #home = mkdtempSync(join(tmpdir(), 'stamina-'));
+  /** The workspace's folder. */
+  readonly root = join(this.#home, 'w');
+  readonly #runFolders = join(this.#home, 'course');
+  #cluster: RunningCluster | undefined;
+  #api: ApiClient | undefined;
+  #started: number[] = [];
+
+  constructor() {
+    mkdirSync(this.root);
+  }
+
+  /** The cluster as its commands see it. */
+  get cluster(): RunningCluster {
+    return this.#cluster!;
+  }
+
+  get api(): ApiClient {
+    return this.#api!;
+  }
+
+  get certificates(): Certificates {
+    return new ClusterFolder(this.root).readSettings()!.certificates;
+  }
+
+  get etcdCertificates(): EtcdCertificates {
+    return keepEtcdCertificates(new ClusterFolder(this.root).etcd, Date.now());
+  }
+
+  /** `course cluster up`. */
+  async up(): Promise<void> {
+    const before = process.env.XDG_STATE_HOME;
+    process.env.XDG_STATE_HOME = this.#home;
+    try {
+      await startInBackground({ root: this.root, own: [] });
+    } finally {
+      if (before === undefined) delete process.env.XDG_STATE_HOME;
+      else process.env.XDG_STATE_HOME = before;
+    }
+    this.#cluster = (await findCluster(this.root))!;
+    this.#api?.close();
+    this.#api = new ApiClient(this.#cluster.apiserver, this.certificates);
+  }
+
+  /** `course cluster down`. */
+  async down(): Promise<void> {
+    this.#noteProcesses();
+    if (this.#cluster) await stopCluster(this.root);
+    this.#cluster = undefined;
+    this.#api?.close();
+  }
+
+  /** Its processes, the daemon first, each with its command line. */
+  get processes(): { readonly pid: number; readonly command: string }[] {
+    const { pid } = this.cluster;
+    return [pid, ...descendantsOf(pid)]
+      .map((each) => ({ pid: each, command: readCommand(each) }))
+      .filter(({ command }) => command !== '');
+  }
+
+  /** Ends a process as `kill -9` does. All that the cluster has started by then must be gone one day. */
+  async kill(pid: number): Promise<void> {
+    this.#noteProcesses();
+    process.kill(pid, 'SIGKILL');
+    // Its first thread can be gone while its sockets are still there. Its parent removes it when all is over.
+    while (existsSync(`/proc/${pid}`)) await new Promise((resolve) => setTimeout(resolve, 5));
+  }
+
+  /** Processes that were the cluster's, and still live although they should not. */
+  get survivors(): number[] {
+    const wanted = new Set(this.#cluster ? this.processes.map(({ pid }) => pid) : []);
+    return this.#started.filter((pid) => !wanted.has(pid) && readCommand(pid) !== '');
+  }
+
+  /** What lies in the folder for sockets and the files of Pods. */
+  get runFolders(): string[] {
+    return readdirSync(this.#runFolders).filter((name) => name.startsWith('course-'));
+  }
+
+  /** Stops the cluster if it runs, and removes all. */
+  async remove(): Promise<void> {
+    await this.down();
+    rmSync(this.#home, { recursive: true, force: true });
+  }
+
+  #noteProcesses(): void {
+    if (!this.#cluster) return;
+    this.#started = [...new Set([...this.#started, ...this.processes.map(({ pid }) => pid)])];
+  }
+}
+
+/** The command line; '' for a process that has ended, even if its parent has not noticed it yet. */
+function readCommand(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'latin1').replaceAll('\0', ' ');
+  } catch {
+    return '';
+  }
+}
