@@ -9,11 +9,12 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
-    with:
-      everything: true
+
+  all:
+    uses: ./.github/workflows/nightly.yml
 
   publish:
-    needs: test
+    needs: [test, all]
     runs-on: ubuntu-latest
     environment: npm
     permissions:

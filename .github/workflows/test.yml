@@ -4,20 +4,14 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
-    inputs:
-      everything:
-        description: also prove what has its turn on other days
-        type: boolean
 permissions:
   contents: read
 
 jobs:
-  # Everything, as `npm test` runs it, with the programs that the proofs need.
-  all:
+  # `npm test` and `npm run test:e2e`, with the programs that they need.
+  ci:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ inputs.everything && 300 || 60 }}
-    env:
-      PROVE_ALL: ${{ inputs.everything && '1' || '' }}
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -26,7 +20,7 @@ jobs:
           cache: npm
       # Ubuntu lets only programs with a profile make a box of their own.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
-      - run: sudo --preserve-env=PATH,CI,PROVE_ALL bash .ci/run
+      - run: sudo --preserve-env=CI env "PATH=$PATH" bash .ci/run
 
   # A learner's and a teacher's way with the installed package, on computers as they come.
   journey:
@@ -50,6 +44,6 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get install -y tmux
       - run: npm ci
-      - run: npx vitest run test/e2e/journey
+      - run: npm test test/e2e/journey
         env:
           JOURNEY: here
