@@ -11,7 +11,7 @@ export function addAuthorCommands(program: Command, endWith: EndWith): void {
     .description('make the two folders of a new exercise')
     .requiredOption('--lesson <id>', 'the lesson that teaches it')
     .option('--title <title>', 'its title')
-    .addHelpText('after', '\nExample:\n  npx course author new etcd/watch --lesson etcd/watch')
+    .addHelpText('after', '\nExample:\n  npx course author new etcd/counter --lesson etcd/watch')
     .action(async (exercise, options) =>
       (await import('../commands/author-new.ts')).authorNew(exercise, options),
     );

@@ -75,7 +75,7 @@ it('every reason is a sentence', () => {
 
 it('the docs are made from the same tables, and are current (RECORD=1 writes them)', () => {
   const path = join(import.meta.dirname, '../../docs/keys.md');
-  const docs = `# Keys\n\nMade from keys.ts; each screen shows its own with \`?\`.\n\n${keysAsMarkdown()}`;
+  const docs = `# Keys\n\nIn the terminal UI, \`?\` shows the keys of the screen. This page is generated from \`bin/tui/keys.ts\`.\n\n${keysAsMarkdown()}`;
   if (process.env.RECORD === '1') writeFileSync(path, docs);
   expect(docs).toBe(readFileSync(path, 'utf8'));
 });

@@ -46,9 +46,9 @@ const works = jobs.map(({ id: job, tree: learner, exercise }): StoredWork => {
   return { learner, exercise, job, missing: null };
 });
 
-/** As the grader's README gives them. */
+/** As the manual gives them. */
 const rightsOfWorkers = /```sql\n([^`]*)```/.exec(
-  readFileSync(join(courseRoot, 'grader/README.md'), 'utf8'),
+  readFileSync(join(courseRoot, 'docs/workers.md'), 'utf8'),
 )![1]!;
 
 describe.skipIf(!hasPostgres)('a class with many workers', () => {
