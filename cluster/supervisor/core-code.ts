@@ -17,7 +17,7 @@ export const corePrograms = {
     built: join('dist', 'cluster', 'core.json.gz'),
   },
   expressions: {
-    source: join('cluster', 'kubernetes', 'expressions', 'compile.ts'),
+    source: join('cluster', 'kubernetes', 'apiserver', 'cel', 'compile.ts'),
     built: join('dist', 'cluster', 'expressions.json.gz'),
   },
   yaml: {

@@ -33,7 +33,7 @@ export function buildSimulation({ id, dir }: SimulationHome): Promise<void> {
 }
 
 /** Compiles a source into a file of dist/, if the source is there. */
-export async function buildBundle(
+async function buildBundle(
   source: string,
   path: string,
   compile: (source: string) => Promise<object>,

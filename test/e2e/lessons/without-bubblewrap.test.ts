@@ -78,7 +78,7 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
     const pause = () => sleep(250).then(() => player.meanwhile());
     const rules = await loadRules(goal.name);
     const cluster = await setUpGoal(goal, rules, { ask, pause });
-    const { solution } = await import(`../../cluster/goals/${goal.name}/plays.ts`);
+    const { solution } = await import(`../../../cluster/goals/${goal.name}/plays.ts`);
     await solution(cluster, player);
     const isReached = async () => (await rules.check(cluster)) === undefined;
     expect(await cluster.waitFor(isReached, 600), await rules.check(cluster)).toBe(true);

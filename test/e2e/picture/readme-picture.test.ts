@@ -41,7 +41,7 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
     await terminal.waitFor('40 minutes');
     writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
     await terminal.waitFor('deleting what does not exist');
-    const path = join(root, '.github', 'screen.svg');
+    const path = join(root, 'docs', 'screen.svg');
     const picture = drawSvg(
       terminal.colors(),
       80,

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { builtFile } from '../../../grader/bundle/built-file.ts';
-import { sandboxReport } from '../../../grader/sandbox/strength.ts';
+import { builtFile } from '../../bundle/built-file.ts';
+import { sandboxReport } from '../../sandbox/strength.ts';
 
 /**
  * Starts a command as a container does: with a /proc of its own, as user 1000 without any capability, and without a way to new
