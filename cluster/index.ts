@@ -10,8 +10,8 @@ import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
-import type { Check } from './diagnosis/check.ts';
 import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
+import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
@@ -102,7 +102,9 @@ export async function diagnoseParts(
 }
 
 /** What a tour looks at: each check, and the part that is to blame most of the time if it fails. */
-export async function listDiagnosisChecks(): Promise<readonly Pick<Check, 'name' | 'suspect'>[]> {
+export async function listDiagnosisChecks(): Promise<
+  readonly Pick<DiagnosisCheck, 'name' | 'suspect'>[]
+> {
   return (await import('./diagnosis/diagnosis.ts')).tour;
 }
 

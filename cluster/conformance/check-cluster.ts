@@ -1,3 +1,4 @@
+import type { Seen } from '../client/surprise.ts';
 import { ClusterFolder } from '../daemon/cluster-folder.ts';
 import { findCluster } from '../daemon/running-cluster.ts';
 import { conformanceAreas } from './areas.ts';
@@ -17,13 +18,10 @@ export interface AreaReport {
 }
 
 /** An official test that the cluster does not do right. */
-export interface FailedTest {
+export interface FailedTest extends Seen {
   readonly test: string;
   /** The exercise that is to blame most of the time; null where none is. */
   readonly suspect: string | null;
-  readonly request: string;
-  readonly correct: string;
-  readonly came: string;
 }
 
 export interface CheckRequest {
@@ -59,7 +57,7 @@ function reportArea(
   done: readonly Checked[],
 ): AreaReport {
   const failed = done.flatMap(({ check, seen }) => {
-    const { test, suspect = null } = check;
+    const { name: test, suspect = null } = check;
     return seen && checks.includes(check) ? [{ test, suspect, ...seen }] : [];
   });
   return {

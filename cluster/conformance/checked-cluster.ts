@@ -1,16 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { apiResources, deepEqual, type ResourceName } from 'course/kit';
-import { Surprise, tellValue } from '../diagnosis/surprise.ts';
+import { apiResources, type ResourceName } from 'course/kit';
+import { ClusterClient, type Json } from '../client/cluster-client.ts';
+import { HttpsBackend } from '../client/https-backend.ts';
 import { resourceUrl } from '../kubernetes/objects/resource-url.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
 import { type Executed, execute, receiveAll } from './exec-client.ts';
-import { HttpsClient, type SendOptions } from './https-client.ts';
 
 /** One line of a watch. */
 export interface Change {
   readonly type: string;
-  // biome-ignore lint/suspicious/noExplicitAny: checks look into all kinds of objects.
-  readonly object: any;
+  readonly object: Json;
 }
 
 /** Where a cluster is, and who its admin is. */
@@ -21,49 +20,24 @@ export interface ClusterAddress {
   readonly compact: (revision: number) => Promise<unknown>;
 }
 
-const shortestMs = 50;
-const longestMs = 500;
-
 /** A running cluster as a client sees it who has a namespace for one check. */
-export class CheckedCluster {
+export class CheckedCluster extends ClusterClient<HttpsBackend> {
   readonly #address: ClusterAddress;
-  readonly #client: HttpsClient;
   readonly #open: (() => void)[] = [];
   readonly #left: string[] = [];
-  #request = 'nothing yet';
 
   constructor(
     address: ClusterAddress,
     /** Where the check's objects are. It is also a name for what has no namespace: no other check has it. */
     readonly namespace: string,
   ) {
+    super(new HttpsBackend(address.port, address.certificates));
     this.#address = address;
-    this.#client = new HttpsClient(address.port, address.certificates);
   }
 
   /** Where objects of the built-in API are: all of them, or the one of this name. */
   url(resource: ResourceName, name?: string): string {
     return resourceUrl(apiResources[resource], this.namespace, name);
-  }
-
-  /** Sends a request. `body` is what came as JSON, or an empty object. */
-  async ask(method: string, url: string, options: SendOptions = {}) {
-    this.#request = `${method} ${url}`;
-    const answer = await this.#client.send(method, url, options).catch((error: Error) => {
-      throw this.fail('an answer', error.message);
-    });
-    return { ...answer, body: readJson(answer.text) };
-  }
-
-  /** The same for a request that any correct cluster carries out. Gives the object that came. */
-  async do(method: string, url: string, body?: object | string, options: SendOptions = {}) {
-    const answer = await this.ask(method, url, { ...options, ...(body && { body }) });
-    if (answer.status < 300) return answer.body;
-    throw this.fail('success', `${answer.status} ${answer.body.message ?? answer.text}`.trim());
-  }
-
-  get(url: string) {
-    return this.do('GET', url);
   }
 
   /** Makes an object of the built-in API in the check's namespace. */
@@ -73,8 +47,7 @@ export class CheckedCluster {
   }
 
   /** Reads an object, changes it and writes it back, and begins again if somebody else was faster. Gives what is stored then. */
-  // biome-ignore lint/suspicious/noExplicitAny: checks look into all kinds of objects.
-  async change(url: string, edit: (object: any) => void, tries = 5): Promise<any> {
+  async change(url: string, edit: (object: Json) => void, tries = 5): Promise<Json> {
     const object = await this.get(url);
     edit(object);
     const answer = await this.ask('PUT', url, { body: object });
@@ -87,13 +60,9 @@ export class CheckedCluster {
   async watch(url: string): Promise<readonly Change[]> {
     const changes: Change[] = [];
     const path = `${url}${url.includes('?') ? '&' : '?'}watch=true`;
-    this.#request = `GET ${path}`;
-    const end = await this.#client
-      .follow(path, (line) => changes.push(JSON.parse(line)))
-      .catch((error: Error) => {
-        throw this.fail('a watch', error.message);
-      });
-    this.#open.push(end);
+    this.request = `GET ${path}`;
+    const following = this.backend.follow(path, (line) => changes.push(JSON.parse(line)));
+    this.#open.push(await this.awaitAnswer(following, 'a watch'));
     return changes;
   }
 
@@ -107,48 +76,27 @@ export class CheckedCluster {
     const query = new URLSearchParams(command.map((word) => ['command', word]));
     if (container !== undefined) query.set('container', container);
     const path = `${this.url('pods', pod)}/exec?${query}&stdout=true&stderr=true`;
-    this.#request = `GET ${path}`;
+    this.request = `GET ${path}`;
     const { port, certificates } = this.#address;
-    return execute(port, certificates, path).catch((error: Error) => {
-      throw this.fail('the output of a command', error.message);
-    });
+    return this.awaitAnswer(execute(port, certificates, path), 'the output of a command');
   }
 
   /** Gives all messages that come over a websocket with this protocol until the server closes it. */
   receive(path: string, protocol: string): Promise<readonly Buffer[]> {
-    this.#request = `GET ${path} (${protocol})`;
+    this.request = `GET ${path} (${protocol})`;
     const { port, certificates } = this.#address;
-    return receiveAll(port, certificates, path, protocol).catch((error: Error) => {
-      throw this.fail('a websocket', error.message);
-    });
+    return this.awaitAnswer(receiveAll(port, certificates, path, protocol), 'a websocket');
   }
 
-  /** Throws Surprise unless exactly this came of the last request. */
-  expect(came: unknown, correct: unknown): void {
-    if (!deepEqual(came, correct)) throw this.fail(tellValue(correct), tellValue(came));
-  }
-
-  /** The same for something that needs time: looks again and again, for so many seconds at most. */
-  async await<T>(look: () => T | Promise<T>, correct: T, seconds = 60): Promise<void> {
-    const end = Date.now() + seconds * 1000;
-    let came = await lookEarly(look);
-    for (let ms = shortestMs; !deepEqual(came, correct); ms = Math.min(2 * ms, longestMs)) {
-      if (Date.now() > end)
-        throw this.fail(tellValue(correct), `${tellValue(came)}, still after ${seconds} seconds`);
-      await sleep(ms);
-      came = await lookEarly(look);
-    }
+  /** Real containers need longer than simulated ones. */
+  override await<T>(look: () => T | Promise<T>, correct: T, seconds = 60): Promise<void> {
+    return super.await(() => lookEarly(look), correct, seconds);
   }
 
   /** For something that must not happen: what is correct now has to stay so, for a few seconds. */
   async stay<T>(look: () => T | Promise<T>, correct: T, seconds = 3): Promise<void> {
-    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(longestMs))
+    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(500))
       this.expect(await look(), correct);
-  }
-
-  /** To be thrown where something else is to be seen than what every correct cluster shows. */
-  fail(correct: string, came: string): Surprise {
-    return new Surprise({ request: this.#request, correct, came });
   }
 
   /** Has an object deleted when the check is over. Those in the check's namespace go with it. */
@@ -156,25 +104,25 @@ export class CheckedCluster {
     this.#left.push(url);
   }
 
+  /** Makes the namespace first. */
+  override async around(look: () => Promise<void>): Promise<void> {
+    await this.do('POST', this.url('namespaces'), { metadata: { name: this.namespace } });
+    // Pods need the account that each new namespace gets.
+    const account = this.url('serviceaccounts', 'default');
+    await this.await(async () => (await this.ask('GET', account)).status, 200);
+    await look();
+  }
+
   /** Deletes what has to go, the newest first. */
   async removeAll(): Promise<void> {
     for (const url of this.#left.splice(0).reverse())
-      await this.#client.send('DELETE', url).catch(() => {});
+      await this.backend.send('DELETE', url, {}).catch(() => {});
   }
 
   /** Ends what is still open. */
   close(): void {
     for (const end of this.#open) end();
-    this.#client.close();
-  }
-}
-
-// biome-ignore lint/suspicious/noExplicitAny: checks look into all kinds of objects.
-function readJson(text: string): any {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return {};
+    this.backend.close();
   }
 }
 

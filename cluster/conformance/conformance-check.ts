@@ -1,19 +1,13 @@
-import type { PartName } from '#cluster';
+import type { Check } from '../client/check.ts';
 import type { CheckedCluster } from './checked-cluster.ts';
 import type { Need } from './needs.ts';
 
 /** Something that an official conformance test of Kubernetes asks for. */
-export interface ConformanceCheck {
-  /** The name of the test, without the area in front and without the tags behind: `ConfigMap should be consumable via the environment`. */
-  readonly test: string;
-  /** The exercise that is to blame most of the time; absent where no exercise builds what the test needs. */
-  readonly suspect?: PartName;
+export interface ConformanceCheck extends Check<CheckedCluster> {
   /** It changes what all namespaces share, such as the nodes. So no other check runs beside it. */
   readonly alone?: true;
   /** What it needs of the computer. Where that is missing, it is not tried. */
   readonly needs?: readonly Need[];
-  /** Uses the cluster as a client does, in a namespace that is made for it. Throws Surprise. */
-  readonly look: (cluster: CheckedCluster) => Promise<void>;
 }
 
 /** A test that nobody checks here. */

@@ -32,7 +32,7 @@ export function fitArea(
 ): ConformanceArea {
   const notTried = checks.flatMap((check) => {
     const why = explainLack(check, computer);
-    return why ? [{ test: check.test, why, notHere: true as const }] : [];
+    return why ? [{ test: check.name, why, notHere: true as const }] : [];
   });
   const tried = checks.filter((check) => !explainLack(check, computer));
   return { name, checks: tried, leftOut: [...leftOut, ...notTried] };

@@ -1,11 +1,12 @@
-import { Surprise } from '../diagnosis/surprise.ts';
+import { runCheck } from '../client/check.ts';
+import type { Seen } from '../client/surprise.ts';
 import { CheckedCluster, type ClusterAddress } from './checked-cluster.ts';
 import type { ConformanceCheck } from './conformance-check.ts';
 
 /** What came of a check; `seen` is there if the cluster does not do it. */
 export interface Checked {
   readonly check: ConformanceCheck;
-  readonly seen?: Surprise['seen'];
+  readonly seen: Seen | undefined;
 }
 
 /** So many checks run at once. Most of them wait for a Pod. */
@@ -34,16 +35,7 @@ async function takeCheck(
 ): Promise<Checked> {
   const cluster = new CheckedCluster(address, namespace);
   try {
-    await cluster.do('POST', cluster.url('namespaces'), { metadata: { name: namespace } });
-    // Pods need the account that each new namespace gets.
-    const account = cluster.url('serviceaccounts', 'default');
-    await cluster.await(async () => (await cluster.ask('GET', account)).status, 200);
-    await check.look(cluster);
-    return { check };
-  } catch (error) {
-    if (error instanceof Surprise) return { check, seen: error.seen };
-    // An answer that nobody can read, such as an object without its status.
-    return { check, seen: cluster.fail('an answer that makes sense', String(error)).seen };
+    return { check, seen: await runCheck(check, cluster) };
   } finally {
     await cluster.removeAll();
     await removeNamespace(cluster);

@@ -1,10 +1,8 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
+import { adminToken } from '../client/simulated-backend.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
-
-/** The token of the tour's client, who can do anything. The cluster has no door through which others could use it. */
-export const diagnosisToken = 'tourist';
 
 /** A new cluster of three nodes. */
 export function beginDiagnosis(now: number): Beginning {
@@ -18,7 +16,7 @@ export function beginDiagnosis(now: number): Beginning {
     rebooted: false,
     machine: describeComputer(),
     access: {
-      tokens: { [diagnosisToken]: { name: 'tourist', groups: ['system:masters'] } },
+      tokens: { [adminToken]: { name: 'tourist', groups: ['system:masters'] } },
       authorities: [],
       tokenKey: privateKey.export({ format: 'jwk' }) as unknown as PrivateJwk,
     },

@@ -9,10 +9,9 @@ import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
 import { beginDiagnosis } from './begin-diagnosis.ts';
-import type { Check } from './check.ts';
 import { tour } from './diagnosis.ts';
-import { runDiagnosis } from './run-diagnosis.ts';
-import type { Finding } from './surprise.ts';
+import type { DiagnosisCheck } from './diagnosis-cluster.ts';
+import { type Finding, runDiagnosis } from './run-diagnosis.ts';
 
 /** Whose files a cluster is made of, for a tour. */
 export interface DiagnosisRequest {
@@ -72,7 +71,7 @@ export async function diagnoseParts({
   }
 }
 
-function endAt(last: string | undefined): readonly Check[] {
+function endAt(last: string | undefined): readonly DiagnosisCheck[] {
   return last === undefined ? tour : tour.slice(0, tour.findIndex(({ name }) => name === last) + 1);
 }
 

@@ -1,4 +1,3 @@
-import type { Check } from './check.ts';
 import { accessChecks } from './checks/access.ts';
 import { admissionChecks } from './checks/admission.ts';
 import { autoscalingChecks } from './checks/autoscaling.ts';
@@ -19,9 +18,10 @@ import { schedulingChecks } from './checks/scheduling.ts';
 import { serviceChecks } from './checks/services.ts';
 import { volumeChecks } from './checks/volumes.ts';
 import { workloadChecks } from './checks/workloads.ts';
+import type { DiagnosisCheck } from './diagnosis-cluster.ts';
 
 /** Checks that only need those of their own stage before them, and nodes. */
-export const stages: readonly (readonly Check[])[] = [
+export const stages: readonly (readonly DiagnosisCheck[])[] = [
   keyChecks,
   memberChecks,
   startChecks,
@@ -46,4 +46,4 @@ export const stages: readonly (readonly Check[])[] = [
 ];
 
 /** What every correct cluster does, from the ground up: what comes first is often to blame for what fails after it. */
-export const tour: readonly Check[] = stages.flat();
+export const tour: readonly DiagnosisCheck[] = stages.flat();

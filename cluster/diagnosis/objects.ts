@@ -67,6 +67,5 @@ export async function scale(
   name: string,
   replicas: number,
 ): Promise<void> {
-  const contentType = 'application/merge-patch+json';
-  await cluster.do('PATCH', `${deploymentsUrl}/${name}`, { spec: { replicas } }, { contentType });
+  await cluster.do('PATCH', `${deploymentsUrl}/${name}`, { spec: { replicas } });
 }

@@ -1,10 +1,16 @@
+import { runCheck } from '../client/check.ts';
+import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
+import type { Seen } from '../client/surprise.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
-import type { Check } from './check.ts';
 import { tour } from './diagnosis.ts';
-import { DiagnosisCluster } from './diagnosis-cluster.ts';
-import { type DiagnosisCore, DiagnosisWorld } from './diagnosis-world.ts';
-import type { Finding, Surprise } from './surprise.ts';
+import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';
+
+/** Something that no correct cluster does. */
+export interface Finding extends Seen {
+  /** What was to be seen: `a Deployment has as many Pods as it wants`. */
+  readonly check: string;
+}
 
 /** The first thing that no correct cluster does. */
 export interface DiagnosisFinding extends Finding {
@@ -15,28 +21,15 @@ export interface DiagnosisFinding extends Finding {
 
 /** Looks at a new cluster as clients do; undefined when everything is as it must be. */
 export async function runDiagnosis(
-  core: DiagnosisCore,
+  core: Core,
   { now, nodes }: Pick<Beginning, 'now' | 'nodes'>,
-  checks: readonly Check[] = tour,
+  checks: readonly DiagnosisCheck[] = tour,
 ): Promise<DiagnosisFinding | undefined> {
-  const world = new DiagnosisWorld(core, now, nodes);
-  const cluster = new DiagnosisCluster(world);
-  for (const { name: check, suspect, look } of checks) {
-    const seen = await findSurprise(look, cluster);
-    if (seen) return { check, suspect, ...seen, faults: world.faults };
+  const backend = new SimulatedBackend(core, now, nodes);
+  const cluster = new DiagnosisCluster(backend);
+  for (const check of checks) {
+    const seen = await runCheck(check, cluster);
+    if (seen) return { check: check.name, suspect: check.suspect, ...seen, faults: backend.faults };
   }
   return undefined;
-}
-
-async function findSurprise(
-  look: Check['look'],
-  cluster: DiagnosisCluster,
-): Promise<Surprise['seen'] | undefined> {
-  try {
-    await look(cluster);
-    cluster.expectNoFault();
-    return undefined;
-  } catch (error) {
-    return cluster.explain(error);
-  }
 }

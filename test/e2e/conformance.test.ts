@@ -22,7 +22,7 @@ it('a cluster of references does what the official tests ask for', async () => {
   const checks = areas.flatMap((area) => area.checks);
   const failed: object[] = [];
   await takeChecks({ port, certificates, compact }, checks, ({ check, seen }) => {
-    if (seen) failed.push({ test: check.test, ...seen });
+    if (seen) failed.push({ test: check.name, ...seen });
   });
   expect(failed).toEqual([]);
 }, 1_800_000);

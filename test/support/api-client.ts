@@ -1,4 +1,4 @@
-import { HttpsClient } from '../../cluster/conformance/https-client.ts';
+import { HttpsBackend } from '../../cluster/client/https-backend.ts';
 import type { Certificates } from '../../cluster/servers/certificates/certificates.ts';
 
 /** An answer of the apiserver. */
@@ -10,10 +10,10 @@ export interface ApiAnswer {
 
 /** The admin as a client of a cluster's apiserver, for whom every answer is an object. */
 export class ApiClient {
-  readonly #client: HttpsClient;
+  readonly #client: HttpsBackend;
 
   constructor(port: number, certificates: Certificates) {
-    this.#client = new HttpsClient(port, certificates);
+    this.#client = new HttpsBackend(port, certificates);
   }
 
   /** Rejects when the connection breaks before the answer is whole. */

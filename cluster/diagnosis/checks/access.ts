@@ -1,5 +1,4 @@
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { type List, podsUrl } from '../objects.ts';
 
 const maps = '/api/v1/namespaces/default/configmaps';
@@ -8,7 +7,7 @@ const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces';
 const everything = { apiGroups: ['*'], resources: ['*'], verbs: ['*'] };
 
 /** What is asked, who comes in, and what they can do. */
-export const accessChecks: readonly Check[] = [
+export const accessChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver understands each request.',
     suspect: 'apiserver/request-info',

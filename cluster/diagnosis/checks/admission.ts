@@ -1,11 +1,11 @@
 import type { Pod, Stored } from 'course/kit';
-import type { Check } from '../check.ts';
+import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { makePod, podsUrl } from '../objects.ts';
 
 const namespace = '/api/v1/namespaces/default';
 
 /** Which rules have a say in what is stored. */
-export const admissionChecks: readonly Check[] = [
+export const admissionChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The rules of a namespace change new Pods, and refuse some.',
     suspect: 'apiserver/admission',

@@ -1,12 +1,11 @@
 import type { Deployment } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { deploymentsUrl, makeDeployment, scale } from '../objects.ts';
 
 const scalersUrl = '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers';
 
 /** How many replicas an autoscaler wants. */
-export const autoscalingChecks: readonly Check[] = [
+export const autoscalingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'An autoscaler doubles a Deployment whose Pods use twice as much as they should.',
     suspect: 'addons/horizontal-pod-autoscaler',

@@ -1,12 +1,11 @@
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { isReady, listPods, makeDeployment, nameOf, podsUrl } from '../objects.ts';
 import { nodes, taint } from '../placing.ts';
 
 const daemonSetsUrl = '/apis/apps/v1/namespaces/default/daemonsets';
 
 /** What becomes of a DaemonSet. */
-export const daemonSetChecks: readonly Check[] = [
+export const daemonSetChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A DaemonSet has one Pod on each node. A taint NoSchedule keeps only new Pods away.',
     suspect: 'controllers/daemonset',

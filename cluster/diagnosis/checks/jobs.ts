@@ -1,6 +1,5 @@
 import type { Job } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { listPods, makePod, podsUrl } from '../objects.ts';
 
 const jobsUrl = '/apis/batch/v1/namespaces/default/jobs';
@@ -8,7 +7,7 @@ const name = 'count';
 const node = 'node-1';
 
 /** What becomes of work that ends. */
-export const jobChecks: readonly Check[] = [
+export const jobChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Job runs Pods until enough of them have succeeded, and counts each of them once.',
     suspect: 'controllers/job',

@@ -1,11 +1,10 @@
 import { type KeyValueEvent, prefixEnd, type WatchResponse } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const all = { rangeEnd: prefixEnd('/tour/') };
 
 /** What etcd does with keys. */
-export const keyChecks: readonly Check[] = [
+export const keyChecks: readonly DiagnosisCheck[] = [
   {
     name: 'etcd keeps each version of a key until you compact it.',
     suspect: 'etcd/mvcc-store',

@@ -1,12 +1,11 @@
 import type { LogAnswer } from '../../kubernetes/components/log-collector/question.ts';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const path = '/var/log/pods/default_bell_1/bell/0.log';
 const text = '2026-12-21T09:00:00Z stdout F ding\n2026-12-21T09:00:01Z stdout F do';
 
 /** What becomes of the lines that containers print. */
-export const logChecks: readonly Check[] = [
+export const logChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The lines of a log are delivered before the collector notes how far it has read.',
     suspect: 'addons/log-collector',

@@ -1,8 +1,7 @@
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 /** What the members of etcd do when some of them crash. */
-export const memberChecks: readonly Check[] = [
+export const memberChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If the leader of etcd crashes, another member becomes the leader.',
     suspect: 'etcd/raft-leader-election',

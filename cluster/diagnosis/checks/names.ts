@@ -1,13 +1,12 @@
 import type { Service } from 'course/kit';
 import type { NameReply } from '../../kubernetes/components/cluster-dns/question.ts';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { deploymentsUrl, listPods, makeDeployment } from '../objects.ts';
 
 const url = '/api/v1/namespaces/default/services';
 
 /** How programs find each other. */
-export const nameChecks: readonly Check[] = [
+export const nameChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The name of a Service leads to its address, or to its Pods if it has none.',
     suspect: 'addons/cluster-dns',

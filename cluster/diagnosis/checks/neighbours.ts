@@ -1,8 +1,8 @@
-import type { Check } from '../check.ts';
+import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { awaitPlaces, awaitSpread, createPods, hostname, nodes, removePods } from '../placing.ts';
 
 /** How the scheduler places Pods beside other Pods. */
-export const neighbourChecks: readonly Check[] = [
+export const neighbourChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Pods run on the same node or on different nodes, as their affinity says.',
     suspect: 'scheduler/pod-affinity-and-spread',

@@ -1,6 +1,5 @@
 import type { Lease, Node } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import {
   deploymentsUrl,
   isReady,
@@ -12,7 +11,7 @@ import {
 import { nodes } from '../placing.ts';
 
 /** Without nodes, there is nothing else to see. */
-export const startChecks: readonly Check[] = [
+export const startChecks: readonly DiagnosisCheck[] = [
   {
     name: 'Nodes register, and are ready.',
     suspect: 'kubelet/node-registration-heartbeat',
@@ -65,7 +64,7 @@ function hasNoTaint({ spec }: Node): boolean {
 }
 
 /** What becomes of the Pods of a node that is lost. */
-export const nodeChecks: readonly Check[] = [
+export const nodeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'If a node sends nothing, its Pods are replaced on other nodes.',
     suspect: 'controllers/node-lifecycle',

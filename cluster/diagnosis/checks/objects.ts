@@ -1,13 +1,12 @@
 import type { ConfigMap } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { type List, nameOf } from '../objects.ts';
 
 const url = '/api/v1/namespaces/default/configmaps';
 const labelled = `${url}?labelSelector=${encodeURIComponent('tour')}`;
 
 /** How the apiserver keeps objects. */
-export const objectChecks: readonly Check[] = [
+export const objectChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The apiserver refuses a write if the client has not seen the latest version.',
     suspect: 'apiserver/registry',

@@ -1,12 +1,11 @@
 import type { HelmAnswers, HelmQuestion } from '../../kubernetes/components/helm/question.ts';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const ask = <Q extends HelmQuestion>(cluster: DiagnosisCluster, question: Q) =>
   cluster.question<HelmAnswers[Q['about']]>('helm', question);
 
 /** What `cluster install` wants to know. */
-export const packageChecks: readonly Check[] = [
+export const packageChecks: readonly DiagnosisCheck[] = [
   {
     name: "A chart is installed with the user's values over its own.",
     suspect: 'addons/helm-values',

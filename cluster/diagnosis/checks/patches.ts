@@ -1,12 +1,11 @@
 import type { ConfigMap, Service } from 'course/kit';
-import type { Check } from '../check.ts';
+import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 
 const namespace = '/api/v1/namespaces/default';
-const simple = { contentType: 'application/merge-patch+json' };
 const strategic = { contentType: 'application/strategic-merge-patch+json' };
 
 /** How the apiserver changes parts of objects. */
-export const patchChecks: readonly Check[] = [
+export const patchChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A merge patch changes the fields that it names, and null removes one.',
     suspect: 'apiserver/patch',
@@ -15,7 +14,7 @@ export const patchChecks: readonly Check[] = [
       const data = { soup: '3', cake: '4', tea: '2' };
       await cluster.do('POST', url, { metadata: { name: 'menu' }, data });
       const patch = { data: { soup: '5', cake: null } };
-      const menu = await cluster.do<ConfigMap>('PATCH', `${url}/menu`, patch, simple);
+      const menu = await cluster.do<ConfigMap>('PATCH', `${url}/menu`, patch);
       cluster.expect(menu.data, { soup: '5', tea: '2' });
     },
   },

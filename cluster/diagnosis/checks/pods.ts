@@ -1,12 +1,11 @@
 import type { Container, Pod, PodSpec, Stored } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { isReady, makePod, podsUrl } from '../objects.ts';
 
 const node = 'node-1';
 
 /** What kubelets do with Pods. */
-export const podChecks: readonly Check[] = [
+export const podChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A container that ends starts again if its Pod wants that. Init containers run first.',
     suspect: 'kubelet/compute-pod-actions',

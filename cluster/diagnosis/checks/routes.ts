@@ -1,13 +1,12 @@
 import type { Ingress, Service } from 'course/kit';
 import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const services = '/api/v1/namespaces/default/services';
 const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';
 
 /** How requests from outside find Services. */
-export const routeChecks: readonly Check[] = [
+export const routeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The most specific rule of all Ingresses decides which Service gets a request.',
     suspect: 'addons/ingress-router',

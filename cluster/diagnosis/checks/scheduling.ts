@@ -1,6 +1,5 @@
 import type { PodSpec } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { makePod, podsUrl } from '../objects.ts';
 import {
   awaitPlaces,
@@ -14,7 +13,7 @@ import {
 } from '../placing.ts';
 
 /** How the scheduler chooses a node for a Pod. */
-export const schedulingChecks: readonly Check[] = [
+export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Pod goes only to a node that its node affinity allows.',
     suspect: 'scheduler/node-affinity',

@@ -1,13 +1,12 @@
 import type { EndpointSlice, Service } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import { deploymentsUrl, type List, listPods, makeDeployment, scale } from '../objects.ts';
 
 const url = '/api/v1/namespaces/default/services';
 const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices';
 
 /** How connections find Pods. */
-export const serviceChecks: readonly Check[] = [
+export const serviceChecks: readonly DiagnosisCheck[] = [
   {
     name: 'The EndpointSlices of a Service have the addresses of its ready Pods.',
     suspect: 'proxy/endpointslice-controller',

@@ -1,13 +1,12 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 
 const volumesUrl = '/api/v1/persistentvolumes';
 const claimsUrl = '/api/v1/namespaces/default/persistentvolumeclaims';
 const accessModes = ['ReadWriteOnce'];
 
 /** Which claim has which volume. */
-export const volumeChecks: readonly Check[] = [
+export const volumeChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A claim gets the smallest volume that is large enough.',
     suspect: 'controllers/pv-binder',

@@ -1,6 +1,5 @@
 import type { Deployment, Pod, ReplicaSet } from 'course/kit';
-import type { Check } from '../check.ts';
-import type { DiagnosisCluster } from '../diagnosis-cluster.ts';
+import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 import {
   deploymentsUrl,
   isReady,
@@ -15,10 +14,9 @@ import {
 
 const replicaSetsUrl = '/apis/apps/v1/namespaces/default/replicasets';
 const statefulSetsUrl = '/apis/apps/v1/namespaces/default/statefulsets';
-const merge = { contentType: 'application/merge-patch+json' };
 
 /** What controllers make of Deployments. */
-export const workloadChecks: readonly Check[] = [
+export const workloadChecks: readonly DiagnosisCheck[] = [
   {
     name: 'A Deployment gets as many Pods as it wants, and a new Pod for each one that is deleted.',
     suspect: 'controllers/replicaset',
@@ -75,12 +73,7 @@ export const workloadChecks: readonly Check[] = [
       await cluster.do('POST', deploymentsUrl, makeDeployment('roll', { replicas: 4, strategy }));
       await cluster.await(() => countReady(cluster, 'roll'), '4 Pods, 4 ready');
       const { spec } = makeDeployment('roll', {}, { image: 'web:2' });
-      await cluster.do(
-        'PATCH',
-        `${deploymentsUrl}/roll`,
-        { spec: { template: spec!.template } },
-        merge,
-      );
+      await cluster.do('PATCH', `${deploymentsUrl}/roll`, { spec: { template: spec!.template } });
       let [fewest, most] = [4, 4];
       const look = async () => {
         const pods = await listPods(cluster, 'roll');
@@ -133,7 +126,7 @@ export const workloadChecks: readonly Check[] = [
       const { spec } = makeDeployment('tale', { replicas: 3 });
       const set = { metadata: { name: 'tale' }, spec: { ...spec, serviceName: 'tale' } };
       const change = (wish: object) =>
-        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: wish }, merge);
+        cluster.do('PATCH', `${statefulSetsUrl}/tale`, { spec: wish });
       let isInOrder = true;
       const look = async () => {
         const pods = await listPods(cluster, 'tale');

@@ -5,20 +5,19 @@ import { transformLearnerFile } from '../../../grader/engine/submission/learner-
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
 import type { ClusterParts } from '../../kubernetes/parts.ts';
 import { beginDiagnosis } from '../begin-diagnosis.ts';
-import type { Check } from '../check.ts';
+import type { DiagnosisCheck } from '../diagnosis-cluster.ts';
 import { type DiagnosisFinding, runDiagnosis } from '../run-diagnosis.ts';
 
 /** Takes the tour through a cluster in this process, in which these texts play the parts of their exercises. */
 export async function diagnosisTexts(
   references: ClusterParts,
   texts: readonly (readonly [exercise: Exercise, text: string])[],
-  checks?: readonly Check[],
+  checks?: readonly DiagnosisCheck[],
 ): Promise<DiagnosisFinding | undefined> {
   const own = texts.map(async ([exercise, text]) => [exercise.id, await load(exercise, text)]);
   const parts = { ...references, ...Object.fromEntries(await Promise.all(own)) };
   const beginning = beginDiagnosis(Date.now());
-  const cluster = new LiveCluster(parts, beginning);
-  return runDiagnosis({ exchange: async (input) => cluster.exchange(input) }, beginning, checks);
+  return runDiagnosis(new LiveCluster(parts, beginning), beginning, checks);
 }
 
 async function load({ file }: Exercise, text: string): Promise<object> {

@@ -10,7 +10,7 @@ const names = Array.from({ length: count }, (_, i) => `template-${String(i).padS
 /** Upstream: test/e2e/apimachinery/chunking.go, with fewer objects. */
 export const chunkChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Servers with support for API chunking should return chunks of results for list calls',
+    name: 'Servers with support for API chunking should return chunks of results for list calls',
     suspect,
     async look(cluster) {
       await createTemplates(cluster);
@@ -24,7 +24,7 @@ export const chunkChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent',
+    name: 'Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent',
     suspect,
     alone: true,
     async look(cluster) {

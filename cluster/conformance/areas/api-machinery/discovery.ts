@@ -30,7 +30,7 @@ const expected = [
 /** Upstream: test/e2e/apimachinery/aggregated_discovery.go and discovery.go. */
 export const discoveryChecks: readonly ConformanceCheck[] = [
   {
-    test: `${aggregated} raw aggregated discovery endpoint Accept headers`,
+    name: `${aggregated} raw aggregated discovery endpoint Accept headers`,
     async look(cluster) {
       const found = await listResources(cluster, '/apis');
       cluster.expect(missingIn(found), []);
@@ -38,7 +38,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${aggregated} raw aggregated discovery request for CRDs`,
+    name: `${aggregated} raw aggregated discovery request for CRDs`,
     async look(cluster) {
       const { group, plural } = await define(cluster, { versions: { v1: anything } });
       const isThere = async () =>
@@ -47,7 +47,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${aggregated} aggregated discovery interface`,
+    name: `${aggregated} aggregated discovery interface`,
     async look(cluster) {
       // client-go names the forms that it knows, and takes the first that the server has.
       const found = await listResources(cluster, '/apis', clientAccept);
@@ -55,7 +55,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${aggregated} aggregated discovery interface for CRDs`,
+    name: `${aggregated} aggregated discovery interface for CRDs`,
     async look(cluster) {
       const { group, plural } = await define(cluster, { versions: { v1: anything } });
       const isThere = async () =>
@@ -64,7 +64,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Discovery should validate PreferredVersion for each APIGroup',
+    name: 'Discovery should validate PreferredVersion for each APIGroup',
     async look(cluster) {
       // Those of other checks come and go.
       const groups = (await listGroups(cluster)).filter(
@@ -79,7 +79,7 @@ export const discoveryChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Discovery should locate the groupVersion and a resource within each APIGroup',
+    name: 'Discovery should locate the groupVersion and a resource within each APIGroup',
     async look(cluster) {
       const groups = await listGroups(cluster);
       for (const each of expected) {

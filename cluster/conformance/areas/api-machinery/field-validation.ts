@@ -34,7 +34,7 @@ const ports = `  cronSpec: "* * * * */5"
 /** Upstream: test/e2e/apimachinery/field_validation.go. */
 export const fieldValidationChecks: readonly ConformanceCheck[] = [
   {
-    test: `${area} should detect unknown and duplicate fields of a typed object`,
+    name: `${area} should detect unknown and duplicate fields of a typed object`,
     async look(cluster) {
       const body = writeDeployment('', '"unknownField": "foo", "replicas": 2, "replicas": 3,');
       const why = 'unknown field "spec.unknownField", duplicate field "spec.replicas"';
@@ -42,7 +42,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should detect unknown metadata fields of a typed object`,
+    name: `${area} should detect unknown metadata fields of a typed object`,
     async look(cluster) {
       const body = writeDeployment('"unknownMeta": "foo",', '');
       const why = 'unknown field "metadata.unknownMeta"';
@@ -50,20 +50,20 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should create/apply a valid CR for CRD with validation schema`,
+    name: `${area} should create/apply a valid CR for CRD with validation schema`,
     async look(cluster) {
       const schema = { type: 'object', properties: { spec } };
       cluster.expect(await apply(cluster, schema, `spec:\n  foo: foo1\n${ports}`), '');
     },
   },
   {
-    test: `${area} should create/apply a CR with unknown fields for CRD with no validation schema`,
+    name: `${area} should create/apply a CR with unknown fields for CRD with no validation schema`,
     async look(cluster) {
       cluster.expect(await apply(cluster, anything, `spec:\n  unknown: uk1\n${ports}`), '');
     },
   },
   {
-    test: `${area} should create/apply an invalid CR with extra properties for CRD with validation schema`,
+    name: `${area} should create/apply an invalid CR with extra properties for CRD with validation schema`,
     async look(cluster) {
       const schema = { type: 'object', properties: { spec } };
       const came = await apply(cluster, schema, `unknownField: unknown\nspec:\n${ports}`);
@@ -71,7 +71,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should detect unknown metadata fields in both the root and embedded object of a CR`,
+    name: `${area} should detect unknown metadata fields in both the root and embedded object of a CR`,
     async look(cluster) {
       const metadata = { type: 'object', properties: { name: text } };
       const template = {
@@ -93,7 +93,7 @@ export const fieldValidationChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should detect duplicates in a CR when preserving unknown fields`,
+    name: `${area} should detect duplicates in a CR when preserving unknown fields`,
     async look(cluster) {
       const schema = { type: 'object', properties: { spec: { ...spec, ...anything } } };
       const came = await apply(cluster, schema, `spec:\n  foo: a\n  foo: b\n${ports}`);

@@ -8,7 +8,7 @@ const everywhere = { verbs: ['*'], nonResourceURLs: ['*'] };
 /** Upstream: test/e2e/apimachinery/flowcontrol.go. */
 export const flowControlChecks: readonly ConformanceCheck[] = [
   {
-    test: 'API priority and fairness should support FlowSchema API operations',
+    name: 'API priority and fairness should support FlowSchema API operations',
     look: (cluster) =>
       tryAll(cluster, {
         url: cluster.url('flowschemas'),
@@ -23,7 +23,7 @@ export const flowControlChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'API priority and fairness should support PriorityLevelConfiguration API operations',
+    name: 'API priority and fairness should support PriorityLevelConfiguration API operations',
     look: (cluster) =>
       tryAll(cluster, {
         url: cluster.url('prioritylevelconfigurations'),

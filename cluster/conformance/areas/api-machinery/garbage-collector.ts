@@ -21,7 +21,7 @@ const idle: PodSpec = {
 /** Upstream: test/e2e/apimachinery/garbage_collector.go. */
 export const garbageCollectorChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Garbage collector should delete pods created by rc when not orphaning',
+    name: 'Garbage collector should delete pods created by rc when not orphaning',
     suspect,
     async look(cluster) {
       await cluster.create('replicationcontrollers', makeController('web', 2, idle));
@@ -32,7 +32,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Garbage collector should orphan pods created by rc if delete options say so',
+    name: 'Garbage collector should orphan pods created by rc if delete options say so',
     suspect,
     async look(cluster) {
       await startController(cluster, makeController('web', replicas, idle));
@@ -42,7 +42,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Garbage collector should delete RS created by deployment when not orphaning',
+    name: 'Garbage collector should delete RS created by deployment when not orphaning',
     suspect,
     async look(cluster) {
       await startDeployment(cluster);
@@ -53,7 +53,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Garbage collector should orphan RS created by deployment when deleteOptions.PropagationPolicy is Orphan',
+    name: 'Garbage collector should orphan RS created by deployment when deleteOptions.PropagationPolicy is Orphan',
     suspect,
     async look(cluster) {
       await startDeployment(cluster);
@@ -65,7 +65,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
+    name: 'Garbage collector should keep the rc around until all its pods are deleted if the deleteOptions says so',
     suspect,
     async look(cluster) {
       await startController(cluster, makeController('web', replicas, idle));
@@ -75,7 +75,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
+    name: "Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted",
     suspect,
     async look(cluster) {
       const other = await startController(cluster, makeController('other', 0, idle));
@@ -90,7 +90,7 @@ export const garbageCollectorChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Garbage collector should not be blocked by dependency circle',
+    name: 'Garbage collector should not be blocked by dependency circle',
     suspect,
     async look(cluster) {
       const names = ['web', 'second', 'third'];

@@ -8,7 +8,7 @@ const finalizer = 'example.com/wait';
 /** Upstream: test/e2e/apimachinery/namespace.go. */
 export const namespaceChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Namespaces should ensure that all pods are removed when a namespace is deleted',
+    name: 'Namespaces should ensure that all pods are removed when a namespace is deleted',
     suspect: 'controllers/garbage-collector',
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: pause }));
@@ -17,7 +17,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Namespaces should ensure that all services are removed when a namespace is deleted',
+    name: 'Namespaces should ensure that all services are removed when a namespace is deleted',
     async look(cluster) {
       const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
       await cluster.create('services', { metadata: { name: 'web' }, spec });
@@ -26,7 +26,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Namespaces should patch a Namespace',
+    name: 'Namespaces should patch a Namespace',
     suspect: 'apiserver/patch',
     async look(cluster) {
       const contentType = 'application/strategic-merge-patch+json';
@@ -36,7 +36,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Namespaces should apply changes to a namespace status',
+    name: 'Namespaces should apply changes to a namespace status',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = `${urlOf(cluster)}/status`;
@@ -52,7 +52,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Namespaces should apply an update to a Namespace',
+    name: 'Namespaces should apply an update to a Namespace',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const { metadata, ...rest } = await cluster.get(urlOf(cluster));
@@ -62,7 +62,7 @@ export const namespaceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Namespaces should apply a finalizer to a Namespace',
+    name: 'Namespaces should apply a finalizer to a Namespace',
     async look(cluster) {
       const before = (await cluster.get(urlOf(cluster))).spec.finalizers;
       cluster.expect(before, ['kubernetes']);

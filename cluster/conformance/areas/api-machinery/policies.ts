@@ -22,7 +22,7 @@ const ofDeployments = {
 /** Upstream: test/e2e/apimachinery/validatingadmissionpolicy.go. */
 export const policyChecks: readonly ConformanceCheck[] = [
   {
-    test: `${prefix} should validate against a Deployment`,
+    name: `${prefix} should validate against a Deployment`,
     suspect,
     async look(cluster) {
       await bindPolicy(cluster, {
@@ -40,7 +40,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should allow expressions to refer variables.`,
+    name: `${prefix} should allow expressions to refer variables.`,
     suspect,
     async look(cluster) {
       await bindPolicy(cluster, {
@@ -60,7 +60,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should support ValidatingAdmissionPolicy API operations`,
+    name: `${prefix} should support ValidatingAdmissionPolicy API operations`,
     look: (cluster) =>
       tryOperations(cluster, {
         url: cluster.url('validatingadmissionpolicies'),
@@ -82,7 +82,7 @@ export const policyChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: `${prefix} should support ValidatingAdmissionPolicyBinding API operations`,
+    name: `${prefix} should support ValidatingAdmissionPolicyBinding API operations`,
     look: (cluster) =>
       tryOperations(cluster, {
         url: cluster.url('validatingadmissionpolicybindings'),

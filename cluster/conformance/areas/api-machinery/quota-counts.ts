@@ -29,7 +29,7 @@ const counted: readonly (readonly [
 export const quotaCountChecks: readonly ConformanceCheck[] = [
   ...counted.map(
     ([what, limit, resource, object]): ConformanceCheck => ({
-      test: `ResourceQuota should create a ResourceQuota and capture the life of a ${what}.`,
+      name: `ResourceQuota should create a ResourceQuota and capture the life of a ${what}.`,
       suspect,
       async look(cluster) {
         // A new namespace gets objects of its own.
@@ -51,7 +51,7 @@ export const quotaCountChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'ResourceQuota should create a ResourceQuota and capture the life of a service.',
+    name: 'ResourceQuota should create a ResourceQuota and capture the life of a service.',
     suspect,
     async look(cluster) {
       await createQuota(cluster, 'all', { services: '10', 'services.nodeports': '1' });

@@ -21,14 +21,14 @@ const usedBySized = {
 /** The other tests of test/e2e/apimachinery/resource_quota.go. */
 export const resourceQuotaChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ResourceQuota should create a ResourceQuota and ensure its status is promptly calculated.',
+    name: 'ResourceQuota should create a ResourceQuota and ensure its status is promptly calculated.',
     async look(cluster) {
       await createQuota(cluster, 'all', { resourcequotas: '1', pods: '5' });
       await awaitUsed(cluster, 'all', { resourcequotas: '1', pods: '0' });
     },
   },
   {
-    test: 'ResourceQuota should create a ResourceQuota and capture the life of a pod.',
+    name: 'ResourceQuota should create a ResourceQuota and capture the life of a pod.',
     suspect,
     async look(cluster) {
       const extended = `requests.${dongles}`;
@@ -55,7 +55,7 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ResourceQuota should verify ResourceQuota with terminating scopes.',
+    name: 'ResourceQuota should verify ResourceQuota with terminating scopes.',
     suspect,
     async look(cluster) {
       const hard = { pods: '5', 'requests.cpu': '1', 'requests.memory': '500Mi' };
@@ -67,7 +67,7 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ResourceQuota should verify ResourceQuota with best effort scope.',
+    name: 'ResourceQuota should verify ResourceQuota with best effort scope.',
     suspect,
     async look(cluster) {
       await createQuota(cluster, 'modest', { pods: '5' }, ['BestEffort']);
@@ -77,7 +77,7 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ResourceQuota should be able to update and delete ResourceQuota.',
+    name: 'ResourceQuota should be able to update and delete ResourceQuota.',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const made = await createQuota(cluster, 'all', { cpu: '1', memory: '500Mi' });
@@ -92,7 +92,7 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ResourceQuota should manage the lifecycle of a ResourceQuota',
+    name: 'ResourceQuota should manage the lifecycle of a ResourceQuota',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const labels = { mine: cluster.namespace };
@@ -109,7 +109,7 @@ export const resourceQuotaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ResourceQuota should apply changes to a resourcequota status',
+    name: 'ResourceQuota should apply changes to a resourcequota status',
     async look(cluster) {
       const hard = { cpu: '500m', memory: '500Mi' };
       await createQuota(cluster, 'all', hard);

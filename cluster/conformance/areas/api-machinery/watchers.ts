@@ -6,7 +6,7 @@ const suspect = 'apiserver/registry';
 /** Upstream: test/e2e/apimachinery/watch.go. */
 export const watcherChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Watchers should observe add, update, and delete watch notifications on configmaps',
+    name: 'Watchers should observe add, update, and delete watch notifications on configmaps',
     suspect,
     async look(cluster) {
       const [a, b, both] = await Promise.all(
@@ -26,7 +26,7 @@ export const watcherChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Watchers should be able to start watching from a specific resource version',
+    name: 'Watchers should be able to start watching from a specific resource version',
     suspect,
     async look(cluster) {
       await create(cluster, 'a');
@@ -38,7 +38,7 @@ export const watcherChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Watchers should be able to restart watching from the last resource version observed by the previous watch',
+    name: 'Watchers should be able to restart watching from the last resource version observed by the previous watch',
     suspect,
     async look(cluster) {
       const before = await watch(cluster, 'label=a');
@@ -53,7 +53,7 @@ export const watcherChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Watchers should observe an object deletion if it stops meeting the requirements of the selector',
+    name: 'Watchers should observe an object deletion if it stops meeting the requirements of the selector',
     suspect: 'apiserver/label-selectors',
     async look(cluster) {
       const changes = await watch(cluster, 'label=a');
@@ -71,7 +71,7 @@ export const watcherChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Watchers should receive events on concurrent watches in same order',
+    name: 'Watchers should receive events on concurrent watches in same order',
     suspect,
     async look(cluster) {
       const all = await watch(cluster, 'label');

@@ -5,7 +5,7 @@ import { change, makeWorkload } from './workloads.ts';
 /** Upstream: test/e2e/apps/controller_revision.go. */
 export const controllerRevisionChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ControllerRevision should manage the lifecycle of a ControllerRevision',
+    name: 'ControllerRevision should manage the lifecycle of a ControllerRevision',
     suspect: 'controllers/daemonset',
     async look(cluster) {
       const url = cluster.url('controllerrevisions');

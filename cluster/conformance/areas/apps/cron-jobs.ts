@@ -36,7 +36,7 @@ async function listJobs(cluster: CheckedCluster): Promise<string[]> {
 /** Upstream: test/e2e/apps/cronjob.go. */
 export const cronJobChecks: readonly ConformanceCheck[] = [
   {
-    test: 'CronJob should schedule multiple jobs concurrently',
+    name: 'CronJob should schedule multiple jobs concurrently',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Allow' });
       await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
@@ -46,7 +46,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'CronJob should replace jobs when ReplaceConcurrent',
+    name: 'CronJob should replace jobs when ReplaceConcurrent',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Replace' });
       await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
@@ -59,7 +59,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'CronJob should not schedule new jobs when ForbidConcurrent',
+    name: 'CronJob should not schedule new jobs when ForbidConcurrent',
     async look(cluster) {
       await startCronJob(cluster, { concurrencyPolicy: 'Forbid' });
       await cluster.await(async () => (await listJobs(cluster)).length > 0, true, 10);
@@ -69,7 +69,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'CronJob should not schedule jobs when suspended',
+    name: 'CronJob should not schedule jobs when suspended',
     async look(cluster) {
       await startCronJob(cluster, { suspend: true });
       const { metadata } = await cluster.get(cluster.url('jobs'));
@@ -93,7 +93,7 @@ export const cronJobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'CronJob should support CronJob API operations',
+    name: 'CronJob should support CronJob API operations',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {

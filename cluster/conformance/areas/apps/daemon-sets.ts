@@ -65,7 +65,7 @@ async function expectRevision(cluster: CheckedCluster, url: string, revision: nu
 /** Upstream: test/e2e/apps/daemon_set.go. */
 export const daemonSetChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Daemon set should run and stop simple daemon',
+    name: 'Daemon set should run and stop simple daemon',
     suspect,
     async look(cluster) {
       const { nodes, pods } = await startDaemons(cluster);
@@ -79,7 +79,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Daemon set should run and stop complex daemon',
+    name: 'Daemon set should run and stop complex daemon',
     suspect,
     async look(cluster) {
       const colour = `colour-${cluster.namespace}`;
@@ -108,7 +108,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Daemon set should retry creating failed daemon pods',
+    name: 'Daemon set should retry creating failed daemon pods',
     suspect,
     async look(cluster) {
       const { nodes, pods } = await startDaemons(cluster);
@@ -121,7 +121,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Daemon set should update pod when spec was updated and update strategy is RollingUpdate',
+    name: 'Daemon set should update pod when spec was updated and update strategy is RollingUpdate',
     suspect,
     async look(cluster) {
       const { url, nodes } = await startDaemons(cluster);
@@ -139,7 +139,7 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Daemon set should rollback without unnecessary restarts',
+    name: 'Daemon set should rollback without unnecessary restarts',
     suspect,
     async look(cluster) {
       const { url, nodes, pods } = await startDaemons(cluster);
@@ -158,12 +158,12 @@ export const daemonSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Daemon set should list and delete a collection of DaemonSets',
+    name: 'Daemon set should list and delete a collection of DaemonSets',
     suspect: 'apiserver/registry',
     look: (cluster) => tryCollection(cluster, 'daemonsets', [makeWorkload('daemon')]),
   },
   {
-    test: 'Daemon set should verify changes to a daemon set status',
+    name: 'Daemon set should verify changes to a daemon set status',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const { url } = await startDaemons(cluster);

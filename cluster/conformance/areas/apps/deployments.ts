@@ -58,7 +58,7 @@ async function startSet(cluster: CheckedCluster, annotations = {}): Promise<Stor
 /** Upstream: test/e2e/apps/deployment.go. */
 export const deploymentChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Deployment RollingUpdateDeployment should delete old pods and create new ones',
+    name: 'Deployment RollingUpdateDeployment should delete old pods and create new ones',
     suspect,
     async look(cluster) {
       const large = '3546343826724305832';
@@ -73,7 +73,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment RecreateDeployment should delete old pods and create new ones',
+    name: 'Deployment RecreateDeployment should delete old pods and create new ones',
     suspect,
     async look(cluster) {
       const url = await createDeployment(cluster, { strategy: { type: 'Recreate' } }, httpd);
@@ -90,7 +90,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment deployment should delete old replica sets',
+    name: 'Deployment deployment should delete old replica sets',
     suspect,
     async look(cluster) {
       await startSet(cluster);
@@ -101,7 +101,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment deployment should support rollover',
+    name: 'Deployment deployment should support rollover',
     suspect,
     async look(cluster) {
       await startSet(cluster);
@@ -117,7 +117,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment deployment should support proportional scaling',
+    name: 'Deployment deployment should support proportional scaling',
     suspect,
     async look(cluster) {
       const rollingUpdate = { maxSurge: 2, maxUnavailable: 1 };
@@ -140,7 +140,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment Deployment should have a working scale subresource',
+    name: 'Deployment Deployment should have a working scale subresource',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createDeployment(cluster);
@@ -150,7 +150,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment should run the lifecycle of a Deployment',
+    name: 'Deployment should run the lifecycle of a Deployment',
     suspect,
     async look(cluster) {
       const changes = await cluster.watch(cluster.url('deployments'));
@@ -182,7 +182,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Deployment should validate Deployment Status endpoints',
+    name: 'Deployment should validate Deployment Status endpoints',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createDeployment(cluster);

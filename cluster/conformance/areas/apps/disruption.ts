@@ -31,7 +31,7 @@ async function evict(cluster: CheckedCluster, pod: Stored<Pod>): Promise<string 
 /** Upstream: test/e2e/apps/disruption.go. */
 export const disruptionChecks: readonly ConformanceCheck[] = [
   {
-    test: 'DisruptionController should create a PodDisruptionBudget',
+    name: 'DisruptionController should create a PodDisruptionBudget',
     async look(cluster) {
       const url = await createBudget(cluster, '1%');
       await cluster.await(async () => (await cluster.get(url)).status?.observedGeneration, 1);
@@ -46,7 +46,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DisruptionController Listing PodDisruptionBudgets for all namespaces should list and delete a collection of PodDisruptionBudgets',
+    name: 'DisruptionController Listing PodDisruptionBudgets for all namespaces should list and delete a collection of PodDisruptionBudgets',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {
@@ -55,7 +55,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'DisruptionController should observe PodDisruptionBudget status updated',
+    name: 'DisruptionController should observe PodDisruptionBudget status updated',
     async look(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 1);
@@ -64,7 +64,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DisruptionController should update/patch PodDisruptionBudget status',
+    name: 'DisruptionController should update/patch PodDisruptionBudget status',
     async look(cluster) {
       await startPods(cluster, 1);
       const [pod] = await listPods(cluster, 'web');
@@ -83,7 +83,7 @@ export const disruptionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DisruptionController should block an eviction until the PDB is updated to allow it',
+    name: 'DisruptionController should block an eviction until the PDB is updated to allow it',
     async look(cluster) {
       await startPods(cluster, 3);
       const url = await createBudget(cluster, 3);

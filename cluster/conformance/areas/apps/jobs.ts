@@ -51,7 +51,7 @@ async function findNode(cluster: CheckedCluster): Promise<string> {
 /** Upstream: test/e2e/apps/job.go. */
 export const jobChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Job should run a job to completion when tasks sometimes fail and are locally restarted',
+    name: 'Job should run a job to completion when tasks sometimes fail and are locally restarted',
     needs: ['walls'],
     suspect,
     async look(cluster) {
@@ -64,7 +64,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should delete a job',
+    name: 'Job should delete a job',
     suspect,
     async look(cluster) {
       const url = await createJob(cluster);
@@ -75,7 +75,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should adopt matching orphans and release non-matching pods',
+    name: 'Job should adopt matching orphans and release non-matching pods',
     async look(cluster) {
       const job = await cluster.get(await createJob(cluster));
       const [pod] = (await awaitPods(cluster, 'work', 2)) as [Stored<Pod>];
@@ -92,7 +92,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
+    name: 'Job should create pods for an Indexed job with completion indexes and specified hostname',
     async look(cluster) {
       const command = script('echo "I am $JOB_COMPLETION_INDEX of $(hostname)"');
       const container = { image: busybox, command };
@@ -113,7 +113,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should allow to use the pod failure policy on exit code to fail the job early',
+    name: 'Job should allow to use the pod failure policy on exit code to fail the job early',
     async look(cluster) {
       const container = { image: busybox, command: script('exit 1') };
       const template = makeTemplate('work', container, { restartPolicy: 'Never' });
@@ -125,7 +125,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition',
+    name: 'Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition',
     needs: ['walls'],
     async look(cluster) {
       const marker = '/data/$JOB_COMPLETION_INDEX';
@@ -168,7 +168,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should apply changes to a job status',
+    name: 'Job should apply changes to a job status',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createJob(cluster);
@@ -189,7 +189,7 @@ export const jobChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Job should manage the lifecycle of a job',
+    name: 'Job should manage the lifecycle of a job',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createJob(cluster, { suspend: true });

@@ -16,12 +16,12 @@ const suspect = 'controllers/replicaset';
 /** Upstream: test/e2e/apps/replica_set.go. */
 export const replicaSetChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ReplicaSet should serve a basic image on each replica with a public image',
+    name: 'ReplicaSet should serve a basic image on each replica with a public image',
     suspect,
     look: (cluster) => tryServing(cluster, 'replicasets'),
   },
   {
-    test: 'ReplicaSet should adopt matching pods on creation and release no longer matching pods',
+    name: 'ReplicaSet should adopt matching pods on creation and release no longer matching pods',
     suspect,
     async look(cluster) {
       await tryAdoption(cluster, 'replicasets');
@@ -29,7 +29,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicaSet Replicaset should have a working scale subresource',
+    name: 'ReplicaSet Replicaset should have a working scale subresource',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));
@@ -39,7 +39,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicaSet Replace and Patch tests',
+    name: 'ReplicaSet Replace and Patch tests',
     suspect,
     async look(cluster) {
       const url = cluster.url('replicasets', 'web');
@@ -69,7 +69,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicaSet should list and delete a collection of ReplicaSets',
+    name: 'ReplicaSet should list and delete a collection of ReplicaSets',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await tryCollection(cluster, 'replicasets', [makeWorkload('web', { replicas: 3 })]);
@@ -77,7 +77,7 @@ export const replicaSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicaSet should validate Replicaset Status endpoints',
+    name: 'ReplicaSet should validate Replicaset Status endpoints',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await cluster.create('replicasets', makeWorkload('web', { replicas: 1 }));

@@ -7,15 +7,15 @@ const resource = 'replicationcontrollers';
 /** Upstream: test/e2e/apps/rc.go. */
 export const replicationControllerChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ReplicationController should serve a basic image on each replica with a public image',
+    name: 'ReplicationController should serve a basic image on each replica with a public image',
     look: (cluster) => tryServing(cluster, resource),
   },
   {
-    test: 'ReplicationController should adopt matching pods on creation',
+    name: 'ReplicationController should adopt matching pods on creation',
     look: (cluster) => tryAdoption(cluster, resource),
   },
   {
-    test: 'ReplicationController should release no longer matching pods',
+    name: 'ReplicationController should release no longer matching pods',
     async look(cluster) {
       await cluster.create(resource, makeReplicas(resource, 1));
       await awaitPods(cluster, 'web', 1);
@@ -23,7 +23,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicationController should get and update a ReplicationController scale',
+    name: 'ReplicationController should get and update a ReplicationController scale',
     async look(cluster) {
       await cluster.create(resource, makeReplicas(resource, 1));
       await awaitPods(cluster, 'web', 1);
@@ -32,7 +32,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicationController should surface a failure condition on a common issue like exceeded quota',
+    name: 'ReplicationController should surface a failure condition on a common issue like exceeded quota',
     async look(cluster) {
       await cluster.create('resourcequotas', {
         metadata: { name: 'two' },
@@ -54,7 +54,7 @@ export const replicationControllerChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ReplicationController should test the lifecycle of a ReplicationController',
+    name: 'ReplicationController should test the lifecycle of a ReplicationController',
     async look(cluster) {
       const url = cluster.url(resource, 'web');
       const changes = await cluster.watch(cluster.url(resource));

@@ -64,7 +64,7 @@ const names = (pods: readonly Stored<Pod>[]) => pods.map(({ metadata }) => metad
 /** Upstream: test/e2e/apps/statefulset.go. */
 export const statefulSetChecks: readonly ConformanceCheck[] = [
   {
-    test: `${basic} Scaling should happen in predictable order and halt if any stateful pod is unhealthy`,
+    name: `${basic} Scaling should happen in predictable order and halt if any stateful pod is unhealthy`,
     needs: ['walls'],
     suspect,
     async look(cluster) {
@@ -90,7 +90,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} Burst scaling should run to completion even with unhealthy pods`,
+    name: `${basic} Burst scaling should run to completion even with unhealthy pods`,
     needs: ['walls'],
     suspect,
     async look(cluster) {
@@ -109,7 +109,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} should perform rolling updates and roll backs of template modifications`,
+    name: `${basic} should perform rolling updates and roll backs of template modifications`,
     suspect,
     async look(cluster) {
       const url = await createSet(cluster, { replicas: 3 });
@@ -136,7 +136,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} should perform canary updates and phased rolling updates of template modifications`,
+    name: `${basic} should perform canary updates and phased rolling updates of template modifications`,
     suspect,
     async look(cluster) {
       const partition = (from: number) => ({
@@ -162,7 +162,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} Should recreate evicted statefulset`,
+    name: `${basic} Should recreate evicted statefulset`,
     suspect,
     async look(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));
@@ -183,7 +183,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} should have a working scale subresource`,
+    name: `${basic} should have a working scale subresource`,
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createSet(cluster, { replicas: 1 });
@@ -193,7 +193,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} should list, patch and delete a collection of StatefulSets`,
+    name: `${basic} should list, patch and delete a collection of StatefulSets`,
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createSet(cluster, { replicas: 1 });
@@ -213,7 +213,7 @@ export const statefulSetChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${basic} should validate Statefulset Status endpoints`,
+    name: `${basic} should validate Statefulset Status endpoints`,
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = await createSet(cluster, { replicas: 1 });

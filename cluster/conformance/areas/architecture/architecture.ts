@@ -6,7 +6,7 @@ export const architecture: ConformanceArea = {
   name: 'sig-architecture',
   checks: [
     {
-      test: 'Conformance Tests should have at least two untainted nodes',
+      name: 'Conformance Tests should have at least two untainted nodes',
       suspect: 'kubelet/node-registration-heartbeat',
       async look(cluster) {
         const hasTwo = async () => {

@@ -10,7 +10,7 @@ const conditionOf = (type: string) => ({ type, status: 'True', reason: 'Check', 
 /** Upstream: test/e2e/auth/certificates.go. */
 export const certificateChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Certificates API [Privileged:ClusterAdmin] should support CSR API operations',
+    name: 'Certificates API [Privileged:ClusterAdmin] should support CSR API operations',
     async look(cluster) {
       const { namespace: name } = cluster;
       const url = cluster.url('certificatesigningrequests');

@@ -23,7 +23,7 @@ const wishes: readonly (readonly [pod: boolean | undefined, account: string, has
 /** Upstream: test/e2e/auth/service_accounts.go. */
 export const serviceAccountChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ServiceAccounts should mount an API token into pods',
+    name: 'ServiceAccounts should mount an API token into pods',
     needs: ['walls'],
     suspect,
     async look(cluster) {
@@ -50,7 +50,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts should allow opting out of API token automount',
+    name: 'ServiceAccounts should allow opting out of API token automount',
     async look(cluster) {
       for (const [name, automountServiceAccountToken] of [
         ['mounted', true],
@@ -70,7 +70,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts should mount projected service account token',
+    name: 'ServiceAccounts should mount projected service account token',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
@@ -84,7 +84,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
+    name: 'ServiceAccounts ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer',
     needs: ['walls'],
     suspect,
     async look(cluster) {
@@ -98,7 +98,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts should run through the lifecycle of a ServiceAccount',
+    name: 'ServiceAccounts should run through the lifecycle of a ServiceAccount',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {
@@ -107,7 +107,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
+    name: 'ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace',
     async look(cluster) {
       const url = cluster.url('configmaps', rootCertificate);
       const read = async () => (await cluster.ask('GET', url)).body.data?.['ca.crt'];
@@ -121,7 +121,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts should update a ServiceAccount',
+    name: 'ServiceAccounts should update a ServiceAccount',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const metadata = { name: 'shop' };
@@ -136,7 +136,7 @@ export const serviceAccountChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ServiceAccounts should create a serviceAccountToken and ensure a successful TokenReview',
+    name: 'ServiceAccounts should create a serviceAccountToken and ensure a successful TokenReview',
     suspect,
     async look(cluster) {
       await cluster.create('serviceaccounts', { metadata: { name: 'shop' } });

@@ -3,7 +3,7 @@ import type { ConformanceCheck } from '../../conformance-check.ts';
 /** Upstream: test/e2e/auth/subjectreviews.go. */
 export const subjectReviewChecks: readonly ConformanceCheck[] = [
   {
-    test: 'SubjectReview should support SubjectReview API operations',
+    name: 'SubjectReview should support SubjectReview API operations',
     suspect: 'apiserver/rbac-authorizer',
     async look(cluster) {
       const { namespace } = cluster;

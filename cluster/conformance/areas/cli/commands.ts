@@ -14,21 +14,21 @@ export const commandChecks: readonly ConformanceCheck[] = [
     'Proxy server should support proxy with --port 0',
   ].map(
     (test): ConformanceCheck => ({
-      test: `Kubectl client ${test}`,
+      name: `Kubectl client ${test}`,
       async look(cluster) {
         cluster.expect((await cluster.get('/api/')).versions.includes('v1'), true);
       },
     }),
   ),
   {
-    test: 'Kubectl client Kubectl version should check is all data is printed',
+    name: 'Kubectl client Kubectl version should check is all data is printed',
     async look(cluster) {
       const { gitVersion = '' } = await cluster.get('/version');
       cluster.expect(/^v\d+\.\d+\.\d+/.test(gitVersion), true);
     },
   },
   {
-    test: 'Kubectl client Kubectl cluster-info should check if Kubernetes control plane services is included in cluster-info',
+    name: 'Kubectl client Kubectl cluster-info should check if Kubernetes control plane services is included in cluster-info',
     async look(cluster) {
       const selector = 'labelSelector=kubernetes.io%2Fcluster-service%3Dtrue';
       const { items } = await cluster.get(`/api/v1/namespaces/kube-system/services?${selector}`);
@@ -36,7 +36,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
+    name: 'Kubectl client Kubectl describe should check if kubectl describe prints relevant information for rc and pods',
     suspect: 'controllers/replicaset',
     async look(cluster) {
       const { metadata } = await startController(cluster, makeController('web', 1, idle));
@@ -50,7 +50,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
+    name: 'Kubectl client Kubectl diff should check if kubectl diff finds a difference for Deployments',
     suspect: 'apiserver/patch',
     async look(cluster) {
       const { metadata, spec } = makeController('web', 1, idle);
@@ -66,7 +66,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl expose should create services for rc',
+    name: 'Kubectl client Kubectl expose should create services for rc',
     suspect: 'proxy/endpointslice-controller',
     async look(cluster) {
       const args = ['guestbook', '--http-port', '6379'];
@@ -92,7 +92,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl label should update the label on a resource',
+    name: 'Kubectl client Kubectl label should update the label on a resource',
     suspect: 'apiserver/patch',
     async look(cluster) {
       await cluster.create('pods', makePod('web', { image: pause }));
@@ -110,7 +110,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl patch should add annotations for pods in rc',
+    name: 'Kubectl client Kubectl patch should add annotations for pods in rc',
     suspect: 'apiserver/patch',
     async look(cluster) {
       await startController(cluster, makeController('web', 2, idle));
@@ -124,7 +124,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: "Kubectl client Kubectl replace should update a single-container pod's image",
+    name: "Kubectl client Kubectl replace should update a single-container pod's image",
     suspect: 'apiserver/registry',
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: 'httpd:2.4' }));
@@ -140,7 +140,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl run pod should create a pod from an image when restart is Never',
+    name: 'Kubectl client Kubectl run pod should create a pod from an image when restart is Never',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
@@ -149,7 +149,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods',
+    name: 'Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods',
     suspect: 'apiserver/patch',
     async look(cluster) {
       await cluster.create('pods', makePod('web', { image: 'httpd:2.4' }));
@@ -161,7 +161,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl logs logs should be able to retrieve and filter logs',
+    name: 'Kubectl logs logs should be able to retrieve and filter logs',
     async look(cluster) {
       const args = ['logs-generator', '--log-lines-total', '40', '--run-duration', '4s'];
       await cluster.create('pods', makePod('logs', { image: agnhost, args }));

@@ -28,7 +28,7 @@ const guestbook: readonly (readonly [name: string, port: number, ...args: string
 /** The tests of test/e2e/kubectl/kubectl.go that start applications. */
 export const workloadChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Kubectl client Guestbook application should create and stop a working application',
+    name: 'Kubectl client Guestbook application should create and stop a working application',
     suspect: 'controllers/deployment-rollout',
     async look(cluster) {
       for (const [name, port, ...args] of guestbook) {
@@ -50,7 +50,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Update Demo should create and stop a replication controller',
+    name: 'Kubectl client Update Demo should create and stop a replication controller',
     suspect,
     async look(cluster) {
       await startController(cluster, makeController('update-demo', 2, nautilus));
@@ -61,7 +61,7 @@ export const workloadChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubectl client Update Demo should scale a replication controller',
+    name: 'Kubectl client Update Demo should scale a replication controller',
     suspect,
     async look(cluster) {
       await startController(cluster, makeController('update-demo', 2, nautilus));

@@ -95,14 +95,14 @@ async function selectReporter(cluster: CheckedCluster): Promise<void> {
 /** Upstream: test/e2e/instrumentation/core_events.go and events.go. */
 export const eventChecks: readonly ConformanceCheck[] = groups.flatMap((group) => [
   {
-    test: `${group.called} should ${group.life}`,
+    name: `${group.called} should ${group.life}`,
     async look(cluster) {
       await follow(cluster, group);
       if (group.text === 'note') await selectReporter(cluster);
     },
   },
   {
-    test: `${group.called} should delete a collection of events`,
+    name: `${group.called} should delete a collection of events`,
     look: (cluster) =>
       tryOperations(cluster, {
         url: `${group.root}/namespaces/${cluster.namespace}/events`,

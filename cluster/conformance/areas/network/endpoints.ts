@@ -36,7 +36,7 @@ const isThere = async (cluster: CheckedCluster, url: string) =>
 /** Upstream: test/e2e/network/endpointslice.go, endpointslicemirroring.go, endpoints.go. */
 export const endpointChecks: readonly ConformanceCheck[] = [
   {
-    test: 'EndpointSlice should create and delete Endpoints and EndpointSlices for a Service with a selector specified',
+    name: 'EndpointSlice should create and delete Endpoints and EndpointSlices for a Service with a selector specified',
     suspect,
     async look(cluster) {
       await createService(cluster);
@@ -50,7 +50,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service',
+    name: 'EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service',
     suspect,
     async look(cluster) {
       await createService(cluster, { ports: [{ port: 80, targetPort: 'main' }] });
@@ -64,7 +64,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'EndpointSlice should support creating EndpointSlice API operations',
+    name: 'EndpointSlice should support creating EndpointSlice API operations',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {
@@ -77,7 +77,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'EndpointSliceMirroring should mirror a custom Endpoints resource through create update and delete',
+    name: 'EndpointSliceMirroring should mirror a custom Endpoints resource through create update and delete',
     async look(cluster) {
       const ports = [{ name: 'example', port: 80, protocol: 'TCP' }];
       await cluster.create('services', { metadata: { name: 'web' }, spec: { ports } });
@@ -92,7 +92,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Endpoints should test the lifecycle of an Endpoint',
+    name: 'Endpoints should test the lifecycle of an Endpoint',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {
@@ -103,7 +103,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'API Server should provide secure master service',
+    name: 'API Server should provide secure master service',
     async look(cluster) {
       const { spec } = await cluster.get('/api/v1/namespaces/default/services/kubernetes');
       const [port] = spec.ports;
@@ -111,7 +111,7 @@ export const endpointChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'API Server should have Endpoints and EndpointSlices pointing to API Server',
+    name: 'API Server should have Endpoints and EndpointSlices pointing to API Server',
     async look(cluster) {
       const { subsets } = await cluster.get('/api/v1/namespaces/default/endpoints/kubernetes');
       const [{ addresses, ports }] = subsets;

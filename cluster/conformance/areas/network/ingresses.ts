@@ -6,7 +6,7 @@ const suspect = 'apiserver/registry';
 /** Upstream: test/e2e/network/ingress.go, ingressclass.go. */
 export const ingressChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Ingress API should support creating Ingress API operations',
+    name: 'Ingress API should support creating Ingress API operations',
     suspect,
     look: (cluster) =>
       tryOperations(cluster, {
@@ -18,7 +18,7 @@ export const ingressChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'IngressClass API should support creating IngressClass API operations',
+    name: 'IngressClass API should support creating IngressClass API operations',
     suspect,
     look: (cluster) =>
       tryOperations(cluster, {

@@ -43,7 +43,7 @@ async function awaitHosts(cluster: CheckedCluster, names: readonly string[]): Pr
 /** Upstream: test/e2e/network/dns.go. */
 export const nameChecks: readonly ConformanceCheck[] = [
   {
-    test: 'DNS should provide DNS for the cluster',
+    name: 'DNS should provide DNS for the cluster',
     suspect,
     async look(cluster) {
       await startPod(cluster, makePod('pod', { image: agnhost }));
@@ -51,7 +51,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should provide /etc/hosts entries for the cluster',
+    name: 'DNS should provide /etc/hosts entries for the cluster',
     async look(cluster) {
       const place = { hostname: 'querier', subdomain: 'nobody' };
       await startPod(cluster, makePod('pod', { image: agnhost }, place));
@@ -60,7 +60,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should provide DNS for services',
+    name: 'DNS should provide DNS for services',
     suspect,
     async look(cluster) {
       await startQuerier(cluster);
@@ -75,7 +75,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should resolve DNS of partial qualified names for services',
+    name: 'DNS should resolve DNS of partial qualified names for services',
     suspect,
     async look(cluster) {
       await startQuerier(cluster);
@@ -90,7 +90,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should provide DNS for pods for Hostname',
+    name: 'DNS should provide DNS for pods for Hostname',
     suspect,
     async look(cluster) {
       await startQuerier(cluster);
@@ -100,7 +100,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should provide DNS for pods for Subdomain',
+    name: 'DNS should provide DNS for pods for Subdomain',
     suspect,
     async look(cluster) {
       await startQuerier(cluster);
@@ -108,7 +108,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should provide DNS for ExternalName services',
+    name: 'DNS should provide DNS for ExternalName services',
     suspect,
     async look(cluster) {
       const url = cluster.url('services', 'outside');
@@ -129,7 +129,7 @@ export const nameChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'DNS should support configurable pod DNS nameservers',
+    name: 'DNS should support configurable pod DNS nameservers',
     needs: ['walls'],
     async look(cluster) {
       const dnsConfig = { nameservers: ['1.1.1.1'], searches: ['resolv.conf.local'] };

@@ -27,7 +27,7 @@ const link = (path: string) => `<a href="${path}">test</a>`;
 /** Upstream: test/e2e/network/proxy.go. */
 export const proxyChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath',
+    name: 'Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath',
     async look(cluster) {
       for (const place of await startPorter(cluster))
         for (const method of ['GET', 'HEAD', ...methods])
@@ -35,7 +35,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Proxy version v1 A set of valid responses are returned for both pod and service Proxy',
+    name: 'Proxy version v1 A set of valid responses are returned for both pod and service Proxy',
     async look(cluster) {
       for (const place of await startPorter(cluster)) {
         for (const method of methods)
@@ -49,7 +49,7 @@ export const proxyChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Proxy version v1 should proxy through a service and a pod',
+    name: 'Proxy version v1 should proxy through a service and a pod',
     async look(cluster) {
       const serve = {
         SERVE_PORT_80: link('/rewriteme'),

@@ -37,7 +37,7 @@ async function countAnswering(cluster: CheckedCluster, place: string): Promise<n
 /** With affinity, one Pod answers a client; without it, all do. `onNode`: the client calls a port of a node. */
 function checkAffinity(test: string, onNode: boolean, steps: readonly string[]): ConformanceCheck {
   return {
-    test,
+    name: test,
     suspect,
     async look(cluster) {
       const type = onNode ? 'NodePort' : 'ClusterIP';
@@ -79,7 +79,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     'ClientIP',
   ]),
   {
-    test: 'Services should be able to create a functioning NodePort service',
+    name: 'Services should be able to create a functioning NodePort service',
     suspect,
     async look(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
@@ -91,7 +91,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Services should be able to change the type from ExternalName to ClusterIP',
+    name: 'Services should be able to change the type from ExternalName to ClusterIP',
     suspect,
     async look(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
@@ -107,7 +107,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Services should be able to change the type from ExternalName to NodePort',
+    name: 'Services should be able to change the type from ExternalName to NodePort',
     suspect,
     async look(cluster) {
       await Promise.all([startServers(cluster, 1), startClient(cluster)]);
@@ -126,7 +126,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     },
   },
   ...['ClusterIP', 'NodePort'].map((type) => ({
-    test: `Services should be able to change the type from ${type} to ExternalName`,
+    name: `Services should be able to change the type from ${type} to ExternalName`,
     suspect: 'addons/cluster-dns' as const,
     async look(cluster: CheckedCluster) {
       await startClient(cluster);
@@ -150,7 +150,7 @@ export const serviceChecks: readonly ConformanceCheck[] = [
     },
   })),
   {
-    test: 'Services should serve endpoints on same port and different protocols',
+    name: 'Services should serve endpoints on same port and different protocols',
     needs: ['walls', 'bash'],
     suspect,
     async look(cluster) {

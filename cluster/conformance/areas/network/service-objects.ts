@@ -23,7 +23,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     { test: 'Services should serve a basic endpoint from pods', ports: [80] },
     { test: 'Services should serve multiport endpoints from pods', ports: [80, 81] },
   ].map(({ test, ports }) => ({
-    test,
+    name: test,
     suspect: 'proxy/endpointslice-controller' as const,
     async look(cluster: CheckedCluster) {
       const last = ports.at(-1)!;
@@ -48,7 +48,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     },
   })),
   {
-    test: 'Service endpoints latency should not be very high',
+    name: 'Service endpoints latency should not be very high',
     suspect,
     async look(cluster) {
       await startPod(cluster, makeServer('one'));
@@ -62,7 +62,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Services should find a service from listing all namespaces',
+    name: 'Services should find a service from listing all namespaces',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const { items } = await cluster.get('/api/v1/services');
@@ -72,7 +72,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Services should delete a collection of services',
+    name: 'Services should delete a collection of services',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = cluster.url('services');
@@ -94,7 +94,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Services should complete a service status lifecycle',
+    name: 'Services should complete a service status lifecycle',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const url = cluster.url('services', 'web');

@@ -31,7 +31,7 @@ const protocols = [
 /** Upstream: test/e2e/common/network/networking.go. */
 const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
   {
-    test: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
+    name: `Networking Granular Checks: Pods should function for intra-pod communication: ${protocol}`,
     needs,
     async look(cluster: CheckedCluster) {
       const servers = await startAll(cluster, false);
@@ -45,7 +45,7 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
     },
   },
   {
-    test: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
+    name: `Networking Granular Checks: Pods should function for node-pod communication: ${protocol}`,
     needs,
     async look(cluster: CheckedCluster) {
       for (const { status } of await startAll(cluster, true)) {
@@ -60,7 +60,7 @@ const networkingChecks = protocols.flatMap(({ protocol, needs, send }) => [
 export const trafficChecks: readonly ConformanceCheck[] = [
   ...networkingChecks,
   {
-    test: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
+    name: 'HostPort validates that there is no conflict between pods with same hostPort but different hostIP and protocol',
     needs: ['walls', 'bash'],
     async look(cluster) {
       const { items } = await cluster.get(cluster.url('nodes'));

@@ -79,11 +79,11 @@ async function selectLimits(cluster: CheckedCluster): Promise<void> {
 /** Upstream: test/e2e/scheduling/limit_range.go. */
 export const limitRangeChecks: readonly ConformanceCheck[] = [
   {
-    test: 'LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied.',
+    name: 'LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied.',
     look: limitPods,
   },
   {
-    test: 'LimitRange should list, patch and delete a LimitRange by collection',
+    name: 'LimitRange should list, patch and delete a LimitRange by collection',
     look: selectLimits,
   },
 ];

@@ -85,18 +85,18 @@ async function takePort(cluster: CheckedCluster): Promise<void> {
 /** Upstream: test/e2e/scheduling/predicates.go. */
 export const placingChecks: readonly ConformanceCheck[] = [
   {
-    test: 'SchedulerPredicates validates resource limits of pods that are allowed to run',
+    name: 'SchedulerPredicates validates resource limits of pods that are allowed to run',
     suspect: 'scheduler/node-resources-fit',
     alone: true,
     look: fillNodes,
   },
   {
-    test: 'SchedulerPredicates validates that NodeSelector is respected if matching',
+    name: 'SchedulerPredicates validates that NodeSelector is respected if matching',
     suspect: 'scheduler/node-affinity',
     look: selectNode,
   },
   {
-    test: 'SchedulerPredicates validates that NodeSelector is respected if not matching',
+    name: 'SchedulerPredicates validates that NodeSelector is respected if not matching',
     suspect: 'scheduler/node-affinity',
     look: (cluster) =>
       expectPlace(
@@ -106,7 +106,7 @@ export const placingChecks: readonly ConformanceCheck[] = [
       ),
   },
   {
-    test: 'SchedulerPredicates validates that there exists conflict between pods with same hostPort and protocol but one using 0.0.0.0 hostIP',
+    name: 'SchedulerPredicates validates that there exists conflict between pods with same hostPort and protocol but one using 0.0.0.0 hostIP',
     look: takePort,
   },
 ];

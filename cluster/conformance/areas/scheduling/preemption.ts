@@ -164,13 +164,13 @@ export const preemptionChecks: readonly ConformanceCheck[] = [
       ],
     ] satisfies [string, ConformanceCheck['look']][]
   ).map(([test, look]) => ({
-    test: `SchedulerPreemption ${test}`,
+    name: `SchedulerPreemption ${test}`,
     suspect: 'scheduler/preemption' as const,
     alone: true as const,
     look,
   })),
   {
-    test: 'SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods',
+    name: 'SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods',
     look: changeClasses,
   },
 ];

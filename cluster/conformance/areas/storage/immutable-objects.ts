@@ -12,7 +12,8 @@ async function freeze(cluster: CheckedCluster, kind: KeyedVolume): Promise<void>
   const { resource } = kind;
   const url = cluster.url(resource, 'frozen');
   const write = async (change: object) =>
-    (await cluster.ask('PUT', url, { body: { ...(await cluster.get(url)), ...change } })).status;
+    (await cluster.ask('PUT', url, { body: { ...(await cluster.get<object>(url)), ...change } }))
+      .status;
   await keep(cluster, kind, 'frozen', { 'data-1': 'value-1' });
   cluster.expect(await write({ data: encode(resource, { 'data-4': 'value-4' }) }), 200);
   cluster.expect(await write({ immutable: true }), 200);
@@ -25,7 +26,7 @@ async function freeze(cluster: CheckedCluster, kind: KeyedVolume): Promise<void>
 /** Upstream: test/e2e/common/storage/configmap_volume.go and secrets_volume.go. */
 export const immutableChecks: readonly ConformanceCheck[] = [configMapVolume, secretVolume].map(
   (kind) => ({
-    test: `${kind.called} should be immutable if \`immutable\` field is set`,
+    name: `${kind.called} should be immutable if \`immutable\` field is set`,
     look: (cluster) => freeze(cluster, kind),
   }),
 );

@@ -74,11 +74,11 @@ function expectCondition(
 /** Upstream: test/e2e/storage/persistent_volumes.go. */
 export const persistentVolumeChecks: readonly ConformanceCheck[] = [
   {
-    test: 'PersistentVolumes CSI Conformance should run through the lifecycle of a PV and a PVC',
+    name: 'PersistentVolumes CSI Conformance should run through the lifecycle of a PV and a PVC',
     look: runThrough,
   },
   {
-    test: 'PersistentVolumes CSI Conformance should apply changes to a pv/pvc status',
+    name: 'PersistentVolumes CSI Conformance should apply changes to a pv/pvc status',
     suspect: 'controllers/pv-binder',
     look: changeStatus,
   },

@@ -77,13 +77,13 @@ async function nameDriver(cluster: CheckedCluster): Promise<void> {
 /** Upstream: test/e2e/storage/csi_inline.go, csi_node.go, csistoragecapacity.go, storageclass.go, volume_attachment.go. */
 export const storageObjectChecks: readonly ConformanceCheck[] = [
   ...Object.entries(stored).map(([test, [resource, object]]) => ({
-    test,
+    name: test,
     look: (cluster: CheckedCluster) =>
       tryOperations(cluster, { url: cluster.url(resource), make: () => object }),
   })),
   {
-    test: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',
+    name: 'VolumeAttachment Conformance should apply changes to a volumeattachment status',
     look: changeAttachment,
   },
-  { test: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', look: nameDriver },
+  { name: 'CSIInlineVolumes should support CSIVolumeSource in Pod API', look: nameDriver },
 ];

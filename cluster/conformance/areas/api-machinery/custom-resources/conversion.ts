@@ -10,7 +10,7 @@ const text = { type: 'string' };
 /** Resources whose versions differ in their fields: a webhook makes one from the other. */
 export const conversionChecks: readonly ConformanceCheck[] = [
   {
-    test: `${area} should be able to convert from CR v1 to CR v2`,
+    name: `${area} should be able to convert from CR v1 to CR v2`,
     async look(cluster) {
       const resource = await defineConverted(cluster, 'Converted');
       await cluster.do('POST', resource.at('v1'), resource.make('v1', 'one', place));
@@ -18,7 +18,7 @@ export const conversionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should be able to convert a non homogeneous list of CRs`,
+    name: `${area} should be able to convert a non homogeneous list of CRs`,
     async look(cluster) {
       const resource = await defineConverted(cluster, 'Mixed');
       await cluster.do('POST', resource.at('v1'), resource.make('v1', 'one', place));
@@ -33,7 +33,7 @@ export const conversionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${selectors} CustomResourceFieldSelectors MUST list and watch custom resources matching the field selector`,
+    name: `${selectors} CustomResourceFieldSelectors MUST list and watch custom resources matching the field selector`,
     async look(cluster) {
       const resource = await defineConverted(cluster, 'Selected');
       const select = (version: string, selector: string) =>

@@ -6,7 +6,7 @@ const area = 'CustomResourceDefinition resources [Privileged:ClusterAdmin]';
 /** Upstream: test/e2e/apimachinery/custom_resource_definition.go and crd_watch.go. */
 export const definitionChecks: readonly ConformanceCheck[] = [
   {
-    test: `${area} Simple CustomResourceDefinition creating/deleting custom resource definition objects works`,
+    name: `${area} Simple CustomResourceDefinition creating/deleting custom resource definition objects works`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
       await cluster.do('DELETE', resource.url);
@@ -15,7 +15,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} Simple CustomResourceDefinition listing custom resource definition objects works`,
+    name: `${area} Simple CustomResourceDefinition listing custom resource definition objects works`,
     async look(cluster) {
       const labels = { 'check-list': cluster.namespace };
       const versions = { v1: anything };
@@ -36,7 +36,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} Simple CustomResourceDefinition getting/updating/patching custom resource definition status sub-resource works`,
+    name: `${area} Simple CustomResourceDefinition getting/updating/patching custom resource definition status sub-resource works`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
       const url = `${resource.url}/status`;
@@ -55,7 +55,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} should include custom resource definition resources in discovery documents`,
+    name: `${area} should include custom resource definition resources in discovery documents`,
     async look(cluster) {
       const [group, version] = ['apiextensions.k8s.io', 'v1'];
       const { groups } = await cluster.get('/apis');
@@ -70,7 +70,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} custom resource defaulting for requests and from storage works`,
+    name: `${area} custom resource defaulting for requests and from storage works`,
     async look(cluster) {
       const text = { type: 'string' };
       const schema = { type: 'object', properties: { a: text, b: text } };
@@ -99,7 +99,7 @@ export const definitionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'CustomResourceDefinition Watch [Privileged:ClusterAdmin] CustomResourceDefinition Watch watch on custom resource definition objects',
+    name: 'CustomResourceDefinition Watch [Privileged:ClusterAdmin] CustomResourceDefinition Watch watch on custom resource definition objects',
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
       const [url, names] = [resource.at('v1'), ['a', 'b']];

@@ -38,7 +38,7 @@ const waldo = {
 /** kubectl learns from these documents what `explain` says. Upstream: test/e2e/apimachinery/crd_publish_openapi.go. */
 export const publishedSchemaChecks: readonly ConformanceCheck[] = [
   {
-    test: `${area} works for CRD with validation schema`,
+    name: `${area} works for CRD with validation schema`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: foo } });
       await cluster.await(() => published(cluster, resource, 'v1'), foo);
@@ -62,7 +62,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for CRD without validation schema`,
+    name: `${area} works for CRD without validation schema`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
       await cluster.await(() => published(cluster, resource, 'v1'), { type: 'object' });
@@ -71,7 +71,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for CRD preserving unknown fields at the schema root`,
+    name: `${area} works for CRD preserving unknown fields at the schema root`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: { ...anything, ...waldo } } });
       await cluster.await(async () => Boolean(await published(cluster, resource, 'v1')), true);
@@ -82,7 +82,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for CRD preserving unknown fields in an embedded object`,
+    name: `${area} works for CRD preserving unknown fields in an embedded object`,
     async look(cluster) {
       const spec = { ...anything, ...waldo.properties.spec };
       const schema = { ...waldo, properties: { spec } };
@@ -93,7 +93,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for multiple CRDs of different groups`,
+    name: `${area} works for multiple CRDs of different groups`,
     async look(cluster) {
       const [one, other] = [`${cluster.namespace}-foo`, `${cluster.namespace}-waldo`];
       const first = await define(cluster, { group: one, kind: 'Foo', versions: { v1: foo } });
@@ -102,7 +102,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for multiple CRDs of same group but different versions`,
+    name: `${area} works for multiple CRDs of same group but different versions`,
     async look(cluster) {
       const many = await define(cluster, { kind: 'Many', versions: { v2: foo, v3: foo } });
       for (const version of ['v2', 'v3'])
@@ -113,7 +113,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} works for multiple CRDs of same group and version but different kinds`,
+    name: `${area} works for multiple CRDs of same group and version but different kinds`,
     async look(cluster) {
       const first = await define(cluster, { kind: 'Foo', versions: { v6: foo } });
       const second = await define(cluster, { kind: 'Waldo', versions: { v6: waldo } });
@@ -121,7 +121,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} updates the published spec when one version gets renamed`,
+    name: `${area} updates the published spec when one version gets renamed`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v2: foo, v3: foo } });
       await cluster.await(() => published(cluster, resource, 'v3'), foo);
@@ -134,7 +134,7 @@ export const publishedSchemaChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${area} removes definition from spec when one version gets changed to not be served`,
+    name: `${area} removes definition from spec when one version gets changed to not be served`,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v5: foo, v6alpha1: foo } });
       await cluster.await(() => published(cluster, resource, 'v6alpha1'), foo);

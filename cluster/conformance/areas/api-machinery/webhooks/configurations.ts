@@ -32,7 +32,7 @@ const sorts: readonly Sort[] = [
 /** Upstream: test/e2e/apimachinery/webhook.go. Those about the configurations themselves. */
 export const configurationChecks: readonly ConformanceCheck[] = [
   {
-    test: `${prefix} should include webhook resources in discovery documents`,
+    name: `${prefix} should include webhook resources in discovery documents`,
     async look(cluster) {
       const group = 'admissionregistration.k8s.io';
       const { groups } = await cluster.get('/apis');
@@ -45,7 +45,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should not be able to mutate or prevent deletion of webhook configuration objects`,
+    name: `${prefix} should not be able to mutate or prevent deletion of webhook configuration objects`,
     suspect,
     async look(cluster) {
       const clientConfig = { service: { namespace: cluster.namespace, name: 'nobody' } };
@@ -69,7 +69,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
   },
   ...sorts.map(
     (sort): ConformanceCheck => ({
-      test: `${prefix} listing ${sort.word} webhooks should work`,
+      name: `${prefix} listing ${sort.word} webhooks should work`,
       suspect,
       async look(cluster) {
         const hook = await startHook(cluster, sort);
@@ -85,7 +85,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
   ),
   ...sorts.map(
     (sort): ConformanceCheck => ({
-      test: `${prefix} patching/updating a ${sort.word} webhook should work`,
+      name: `${prefix} patching/updating a ${sort.word} webhook should work`,
       suspect,
       async look(cluster) {
         const url = await configure(cluster, sort.kind, [await startHook(cluster, sort)]);
@@ -103,7 +103,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
   ),
   ...sorts.map(
     ({ word, kind }): ConformanceCheck => ({
-      test: `${prefix} should be able to create and update ${word} webhook configurations with match conditions`,
+      name: `${prefix} should be able to create and update ${word} webhook configurations with match conditions`,
       async look(cluster) {
         const matchConditions = ['production', 'staging'].map((each) => ({
           name: `is-${each}`,
@@ -121,7 +121,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
   ),
   ...sorts.map(
     ({ word, kind }): ConformanceCheck => ({
-      test: `${prefix} should reject ${word} webhook configurations with invalid match conditions`,
+      name: `${prefix} should reject ${word} webhook configurations with invalid match conditions`,
       async look(cluster) {
         const matchConditions = [{ name: 'wrong', expression: '... [] bad expression' }];
         const webhooks = [makeHook(cluster, { ...nobody, matchConditions })];
@@ -133,7 +133,7 @@ export const configurationChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: `${prefix} should mutate everything except 'skip-me' configmaps`,
+    name: `${prefix} should mutate everything except 'skip-me' configmaps`,
     suspect,
     async look(cluster) {
       const sort = sorts[1]!;

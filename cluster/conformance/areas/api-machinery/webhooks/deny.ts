@@ -27,7 +27,7 @@ async function awaitRefusal(
 /** Upstream: test/e2e/apimachinery/webhook.go. Those that refuse. */
 export const denyingChecks: readonly ConformanceCheck[] = [
   {
-    test: `${prefix} should be able to deny pod and configmap creation`,
+    name: `${prefix} should be able to deny pod and configmap creation`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -87,7 +87,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should be able to deny attaching pod`,
+    name: `${prefix} should be able to deny attaching pod`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -107,7 +107,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should be able to deny custom resource creation, update and deletion`,
+    name: `${prefix} should be able to deny custom resource creation, update and deletion`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -133,7 +133,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should deny crd creation`,
+    name: `${prefix} should deny crd creation`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -157,7 +157,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should unconditionally reject operations on fail closed webhook`,
+    name: `${prefix} should unconditionally reject operations on fail closed webhook`,
     suspect,
     async look(cluster) {
       const { namespace } = cluster;
@@ -180,7 +180,7 @@ export const denyingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should honor timeout`,
+    name: `${prefix} should honor timeout`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');

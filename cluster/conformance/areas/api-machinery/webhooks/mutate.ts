@@ -14,7 +14,7 @@ const stages = { ...started, 'mutation-stage-1': 'yes', 'mutation-stage-2': 'yes
 /** Upstream: test/e2e/apimachinery/webhook.go. Those that change what is written. */
 export const mutatingChecks: readonly ConformanceCheck[] = [
   {
-    test: `${prefix} should mutate configmap`,
+    name: `${prefix} should mutate configmap`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -28,7 +28,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should mutate pod and apply defaults after mutation`,
+    name: `${prefix} should mutate pod and apply defaults after mutation`,
     suspect,
     async look(cluster) {
       const { clientConfig } = await startHookServer(cluster, 'webhook');
@@ -44,7 +44,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should mutate custom resource`,
+    name: `${prefix} should mutate custom resource`,
     suspect,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything } });
@@ -53,7 +53,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should mutate custom resource with pruning`,
+    name: `${prefix} should mutate custom resource with pruning`,
     suspect,
     async look(cluster) {
       const text = { type: 'string' };
@@ -66,7 +66,7 @@ export const mutatingChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: `${prefix} should mutate custom resource with different stored version`,
+    name: `${prefix} should mutate custom resource with different stored version`,
     suspect,
     async look(cluster) {
       const resource = await define(cluster, { versions: { v1: anything, v2: anything } });

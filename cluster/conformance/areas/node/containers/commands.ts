@@ -24,7 +24,7 @@ const replaced: readonly (readonly [test: string, own: Partial<Container>, print
 /** Upstream: test/e2e/common/node/containers.go. */
 export const commandChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Containers should use the image defaults if command and args are blank',
+    name: 'Containers should use the image defaults if command and args are blank',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await startPod(cluster, makePod('teller', { image: agnhost }));
@@ -33,7 +33,7 @@ export const commandChecks: readonly ConformanceCheck[] = [
   },
   ...replaced.map(
     ([what, own, printed]): ConformanceCheck => ({
-      test: `Containers should be able to override ${what}`,
+      name: `Containers should be able to override ${what}`,
       needs: own.command ? ['walls'] : [],
       suspect: 'kubelet/compute-pod-actions',
       async look(cluster) {

@@ -61,7 +61,7 @@ const lastWords: readonly (readonly [
 /** Upstream: test/e2e/common/node/runtime.go. */
 export const endingChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
+    name: 'Container Runtime blackbox test when starting a container that exits should run with the expected status',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
@@ -70,7 +70,7 @@ export const endingChecks: readonly ConformanceCheck[] = [
   },
   ...lastWords.map(
     ([what, container, words]): ConformanceCheck => ({
-      test: `Container Runtime blackbox test on terminated container should report termination message ${what}`,
+      name: `Container Runtime blackbox test on terminated container should report termination message ${what}`,
       needs: container.command!.join().includes('/dev/') ? ['walls'] : [],
       suspect: 'kubelet/pod-phase-and-conditions',
       async look(cluster) {

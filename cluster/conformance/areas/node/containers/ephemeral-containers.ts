@@ -14,12 +14,12 @@ const debuggerContainer: EphemeralContainer = {
 /** Upstream: test/e2e/common/node/ephemeral_containers.go. */
 export const ephemeralContainerChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Ephemeral Containers will start an ephemeral container in an existing pod',
+    name: 'Ephemeral Containers will start an ephemeral container in an existing pod',
     needs: ['script'],
     look: joinPod,
   },
   {
-    test: 'Ephemeral Containers should update the ephemeral containers in an existing pod',
+    name: 'Ephemeral Containers should update the ephemeral containers in an existing pod',
     needs: ['script'],
     async look(cluster) {
       await joinPod(cluster);

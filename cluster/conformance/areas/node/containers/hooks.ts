@@ -25,7 +25,7 @@ export const hookChecks: readonly ConformanceCheck[] = [
     Object.entries(ways).map(([way, { image, handler }]): ConformanceCheck => {
       const name = type.toLowerCase();
       return {
-        test: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${way} hook properly`,
+        name: `Container Lifecycle Hook when create a pod with lifecycle hook should execute ${name} ${way} hook properly`,
         async look(cluster) {
           const server = makePod('server', { image: agnhost, args: ['netexec'] });
           const { status } = await startPod(cluster, server);
@@ -39,7 +39,7 @@ export const hookChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'PreStop should call prestop when killing a pod',
+    name: 'PreStop should call prestop when killing a pod',
     async look(cluster) {
       const ports = [{ containerPort: 8080 }];
       const server = makePod('server', { image: agnhost, args: ['nettest'], ports });

@@ -10,7 +10,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     { restartPolicy: 'Always', own: { image: pause }, phase: 'Running' },
   ].map(
     ({ restartPolicy, own, phase }): ConformanceCheck => ({
-      test: `InitContainer should invoke init containers on a Restart${restartPolicy} pod`,
+      name: `InitContainer should invoke init containers on a Restart${restartPolicy} pod`,
       suspect: 'kubelet/compute-pod-actions',
       async look(cluster) {
         await cluster.create(
@@ -27,7 +27,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'InitContainer should not start app containers if init containers fail on a RestartAlways pod',
+    name: 'InitContainer should not start app containers if init containers fail on a RestartAlways pod',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const pod = makePod('p', { image: pause }, { restartPolicy: 'Always' });
@@ -40,7 +40,7 @@ export const initContainerChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'InitContainer should not start app containers and fail the pod if init containers fail on a RestartNever pod',
+    name: 'InitContainer should not start app containers and fail the pod if init containers fail on a RestartNever pod',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create(

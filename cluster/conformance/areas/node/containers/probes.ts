@@ -36,7 +36,7 @@ const ill: typeof well = [
 export const probeChecks: readonly ConformanceCheck[] = [
   ...well.map(
     ([what, container, probe]): ConformanceCheck => ({
-      test: `Probing container should *not* be restarted with a ${what} liveness probe`,
+      name: `Probing container should *not* be restarted with a ${what} liveness probe`,
       suspect: 'kubelet/probe-worker',
       async look(cluster) {
         const startupProbe = { ...probe, periodSeconds: 1, failureThreshold: 60 };
@@ -48,7 +48,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
   ),
   ...ill.map(
     ([what, container, probe]): ConformanceCheck => ({
-      test: `Probing container should be restarted with a ${what} liveness probe`,
+      name: `Probing container should be restarted with a ${what} liveness probe`,
       suspect: 'kubelet/probe-worker',
       async look(cluster) {
         const livenessProbe = { ...often, initialDelaySeconds: 1, ...probe };
@@ -58,7 +58,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'Probing container should have monotonically increasing restart count',
+    name: 'Probing container should have monotonically increasing restart count',
     suspect: 'kubelet/probe-worker',
     async look(cluster) {
       const httpGet = { path: '/echo?code=500&msg=ill', port: 8080 };
@@ -75,7 +75,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Probing container with readiness probe should not be ready before initial delay and never restart',
+    name: 'Probing container with readiness probe should not be ready before initial delay and never restart',
     suspect: 'kubelet/probe-worker',
     async look(cluster) {
       const delay = 5;
@@ -90,7 +90,7 @@ export const probeChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Probing container with readiness probe that fails should never be ready and never restart',
+    name: 'Probing container with readiness probe that fails should never be ready and never restart',
     suspect: 'kubelet/probe-worker',
     async look(cluster) {
       const readinessProbe = { ...often, exec: { command: ['false'] } };

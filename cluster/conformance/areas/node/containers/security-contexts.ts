@@ -8,7 +8,7 @@ const ofContainer: SecurityContext = { runAsUser: 1002, runAsGroup: 2002 };
 /** Upstream: test/e2e/common/node/security_context.go and test/e2e/node/security_context.go. */
 export const securityContextChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
+    name: 'Security Context When creating a container with runAsUser should run the container with uid 65534',
     needs: ['walls'],
     async look(cluster) {
       const securityContext = { runAsUser: 65534 };
@@ -20,7 +20,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
+    name: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async look(cluster) {
       const pod = makePod('who', { command: script('id') }, { securityContext: ofPod });
@@ -28,7 +28,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
+    name: 'Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup',
     needs: ['walls'],
     async look(cluster) {
       const container = { command: script('id'), securityContext: ofContainer };
@@ -37,7 +37,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Security Context When creating a pod with readOnlyRootFilesystem should run the container with writable rootfs when readOnlyRootFilesystem=false',
+    name: 'Security Context When creating a pod with readOnlyRootFilesystem should run the container with writable rootfs when readOnlyRootFilesystem=false',
     async look(cluster) {
       const securityContext = { readOnlyRootFilesystem: false };
       await runPod(
@@ -47,7 +47,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
+    name: 'Security Context When creating a pod with privileged should run the container as unprivileged when false',
     needs: ['walls', 'ip'],
     async look(cluster) {
       const command = script('ip link add dummy0 type dummy || true');
@@ -58,7 +58,7 @@ export const securityContextChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
+    name: 'Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false',
     needs: ['walls'],
     async look(cluster) {
       const image = 'registry.k8s.io/e2e-test-images/nonewprivs:1.3';

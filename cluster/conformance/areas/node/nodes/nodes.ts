@@ -4,7 +4,7 @@ import { tryOperations } from '../../../operations.ts';
 /** Upstream: test/e2e/node/node_lifecycle.go and test/e2e/common/node/lease.go. */
 export const nodeChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Node Lifecycle should run through the lifecycle of a node',
+    name: 'Node Lifecycle should run through the lifecycle of a node',
     suspect: 'apiserver/registry',
     // A new node would get Pods of DaemonSets.
     alone: true,
@@ -29,7 +29,7 @@ export const nodeChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Lease lease API should be available',
+    name: 'Lease lease API should be available',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const spec = {

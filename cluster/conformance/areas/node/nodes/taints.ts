@@ -12,7 +12,7 @@ const taint = {
 /** Upstream: test/e2e/node/taints.go. */
 export const taintChecks: readonly ConformanceCheck[] = [
   {
-    test: 'NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds',
+    name: 'NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds',
     suspect: 'controllers/node-lifecycle',
     alone: true,
     async look(cluster) {
@@ -26,7 +26,7 @@ export const taintChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'NoExecuteTaintManager Single Pod removing taint cancels eviction',
+    name: 'NoExecuteTaintManager Single Pod removing taint cancels eviction',
     suspect: 'controllers/node-lifecycle',
     alone: true,
     async look(cluster) {

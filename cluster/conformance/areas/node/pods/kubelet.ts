@@ -9,7 +9,7 @@ const [hosts, original] = ['/etc/hosts', '/etc/hosts-original'];
 /** Upstream: test/e2e/common/node/kubelet.go and test/e2e/common/node/kubelet_etc_hosts.go. */
 export const kubeletChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Kubelet when scheduling a busybox command in a pod should print the output to logs',
+    name: 'Kubelet when scheduling a busybox command in a pod should print the output to logs',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await startPod(cluster, makePod('p', { command: script("echo 'Hello World' ; sleep 240") }));
@@ -17,7 +17,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubelet when scheduling a busybox command that always fails in a pod should be possible to delete',
+    name: 'Kubelet when scheduling a busybox command that always fails in a pod should be possible to delete',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
@@ -27,7 +27,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubelet when scheduling a busybox command that always fails in a pod should have an terminated reason',
+    name: 'Kubelet when scheduling a busybox command that always fails in a pod should have an terminated reason',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('pods', makePod('p', { command: ['false'] }));
@@ -40,7 +40,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
+    name: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
     needs: ['walls'],
     async look(cluster) {
       const securityContext = { readOnlyRootFilesystem: true };
@@ -53,7 +53,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
+    name: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
     needs: ['walls'],
     async look(cluster) {
       const hostAliases = [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }];
@@ -63,7 +63,7 @@ export const kubeletChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'KubeletManagedEtcHosts should test kubelet managed /etc/hosts file',
+    name: 'KubeletManagedEtcHosts should test kubelet managed /etc/hosts file',
     needs: ['walls'],
     async look(cluster) {
       await startPod(

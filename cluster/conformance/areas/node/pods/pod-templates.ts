@@ -7,7 +7,7 @@ const template = { spec: { containers: [{ name: 'main', image: agnhost }] } };
 /** Upstream: test/e2e/common/node/podtemplates.go. */
 export const podTemplateChecks: readonly ConformanceCheck[] = [
   {
-    test: 'PodTemplates should run the lifecycle of PodTemplates',
+    name: 'PodTemplates should run the lifecycle of PodTemplates',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const everywhere = `/api/v1/podtemplates?labelSelector=mine%3D${cluster.namespace}`;
@@ -24,7 +24,7 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'PodTemplates should delete a collection of pod templates',
+    name: 'PodTemplates should delete a collection of pod templates',
     suspect: 'apiserver/registry',
     async look(cluster) {
       for (const name of ['one', 'two', 'three']) await make(cluster, name);
@@ -35,7 +35,7 @@ export const podTemplateChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'PodTemplates should replace a pod template',
+    name: 'PodTemplates should replace a pod template',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const made = await make(cluster, 'one');

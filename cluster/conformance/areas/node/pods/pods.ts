@@ -10,7 +10,7 @@ const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
 /** Upstream: test/e2e/common/node/pods.go and test/e2e/node/pods.go. */
 export const podChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Pods Extended Pods Set QOS Class should be set on Pods with matching resource requests and limits for memory and cpu',
+    name: 'Pods Extended Pods Set QOS Class should be set on Pods with matching resource requests and limits for memory and cpu',
     async look(cluster) {
       const amount = { cpu: '100m', memory: '100Mi' };
       const resources = { requests: amount, limits: amount };
@@ -19,7 +19,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should get a host IP',
+    name: 'Pods should get a host IP',
     suspect: 'kubelet/pod-phase-and-conditions',
     async look(cluster) {
       await cluster.create('pods', makePod('placed', { image: pause }));
@@ -30,7 +30,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should be submitted and removed',
+    name: 'Pods should be submitted and removed',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const mine = `${cluster.url('pods')}?labelSelector=name%3Dweb`;
@@ -48,7 +48,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should be updated',
+    name: 'Pods should be updated',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const pod = await startPod(cluster, makePod('web', { image: nginx }));
@@ -60,7 +60,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should allow activeDeadlineSeconds to be updated',
+    name: 'Pods should allow activeDeadlineSeconds to be updated',
     suspect: 'kubelet/pod-phase-and-conditions',
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: nginx }));
@@ -76,7 +76,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should contain environment variables for services',
+    name: 'Pods should contain environment variables for services',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const port = { port: 8765, targetPort: 8080 };
@@ -97,7 +97,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should delete a collection of pods',
+    name: 'Pods should delete a collection of pods',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const labels = { type: 'Testing' };
@@ -114,7 +114,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should patch a pod status',
+    name: 'Pods should patch a pod status',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await startPod(cluster, makePod('web', { image: agnhost }));
@@ -124,7 +124,7 @@ export const podChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should run through the lifecycle of Pods and PodStatus',
+    name: 'Pods should run through the lifecycle of Pods and PodStatus',
     suspect: 'apiserver/registry',
     look: live,
   },

@@ -9,16 +9,16 @@ const podFixed = { cpu: '10m', memory: '1Mi' };
 /** Upstream: test/e2e/common/node/runtimeclass.go. Which handlers a node has is its own matter. */
 export const runtimeClassChecks: readonly ConformanceCheck[] = [
   {
-    test: 'RuntimeClass should support RuntimeClasses API operations',
+    name: 'RuntimeClass should support RuntimeClasses API operations',
     look: (cluster) =>
       tryOperations(cluster, { url: classes, make: () => ({ ...runtimeClass, handler: 'any' }) }),
   },
   {
-    test: 'RuntimeClass should reject a Pod requesting a non-existent RuntimeClass',
+    name: 'RuntimeClass should reject a Pod requesting a non-existent RuntimeClass',
     look: (cluster) => expectRefusal(cluster),
   },
   {
-    test: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
+    name: 'RuntimeClass should reject a Pod requesting a deleted RuntimeClass',
     async look(cluster) {
       await makeClass(cluster, {});
       await cluster.do('DELETE', `${classes}/${cluster.namespace}`);
@@ -26,11 +26,11 @@ export const runtimeClassChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'RuntimeClass should schedule a Pod requesting a RuntimeClass without PodOverhead',
+    name: 'RuntimeClass should schedule a Pod requesting a RuntimeClass without PodOverhead',
     look: (cluster) => expectOverhead(cluster, {}, undefined),
   },
   {
-    test: 'RuntimeClass should schedule a Pod requesting a RuntimeClass and initialize its Overhead',
+    name: 'RuntimeClass should schedule a Pod requesting a RuntimeClass and initialize its Overhead',
     look: (cluster) => expectOverhead(cluster, { overhead: { podFixed } }, podFixed),
   },
 ];

@@ -8,7 +8,7 @@ const stdout = 1;
 /** Upstream: test/e2e/common/node/pods.go. These clients speak the oldest protocols. */
 export const streamChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Pods should support remote command execution over websockets',
+    name: 'Pods should support remote command execution over websockets',
     async look(cluster) {
       await startPod(cluster, alive);
       const query = 'stderr=1&stdout=1&container=main&command=echo&command=remote+execution+test';
@@ -23,7 +23,7 @@ export const streamChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Pods should support retrieving logs from the container over websockets',
+    name: 'Pods should support retrieving logs from the container over websockets',
     async look(cluster) {
       await startPod(cluster, alive);
       const path = `${cluster.url('pods', 'teller')}/log?container=main`;

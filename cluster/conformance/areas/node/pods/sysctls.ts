@@ -9,7 +9,7 @@ const [wrong, right] = [
 /** Upstream: test/e2e/common/node/sysctl.go. */
 export const sysctlChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Sysctls should reject invalid sysctls',
+    name: 'Sysctls should reject invalid sysctls',
     async look(cluster) {
       const sysctls = [...wrong, ...right].map((name) => ({ name, value: '100000000' }));
       const body = makePod('tuned', {}, { securityContext: { sysctls } });

@@ -8,7 +8,7 @@ const printAll: Partial<Container> = { command: ['env'] };
 /** Upstream: test/e2e/common/node/configmap.go. */
 export const configMapChecks: readonly ConformanceCheck[] = [
   {
-    test: 'ConfigMap should be consumable via environment variable',
+    name: 'ConfigMap should be consumable via environment variable',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('configmaps', {
@@ -22,7 +22,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ConfigMap should be consumable via the environment',
+    name: 'ConfigMap should be consumable via the environment',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const data = { data_1: 'one', data_2: 'two' };
@@ -35,7 +35,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ConfigMap should fail to create ConfigMap with empty key',
+    name: 'ConfigMap should fail to create ConfigMap with empty key',
     async look(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': 'one' } } };
       const { status } = await cluster.ask('POST', cluster.url('configmaps'), options);
@@ -43,7 +43,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'ConfigMap should run through a ConfigMap lifecycle',
+    name: 'ConfigMap should run through a ConfigMap lifecycle',
     suspect: 'apiserver/registry',
     look: (cluster) =>
       tryOperations(cluster, {
@@ -52,7 +52,7 @@ export const configMapChecks: readonly ConformanceCheck[] = [
       }),
   },
   {
-    test: 'ConfigMap should update ConfigMap successfully',
+    name: 'ConfigMap should update ConfigMap successfully',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const made = await cluster.create('configmaps', { metadata: { name: 'words' } });

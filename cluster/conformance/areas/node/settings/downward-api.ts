@@ -12,7 +12,7 @@ const resources: ResourceRequirements = {
 /** Upstream: test/e2e/common/node/downwardapi.go. */
 export const downwardApiChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Downward API should provide pod name, namespace and IP address as env vars',
+    name: 'Downward API should provide pod name, namespace and IP address as env vars',
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) =>
       expectVariables(cluster, [
@@ -22,17 +22,17 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
       ]),
   },
   {
-    test: 'Downward API should provide host IP as an env var',
+    name: 'Downward API should provide host IP as an env var',
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) => expectVariables(cluster, [[field('status.hostIP'), address]]),
   },
   {
-    test: 'Downward API should provide hostIPs as an env var',
+    name: 'Downward API should provide hostIPs as an env var',
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) => expectVariables(cluster, [[field('status.hostIPs'), address]]),
   },
   {
-    test: 'Downward API should provide pod UID as env vars',
+    name: 'Downward API should provide pod UID as env vars',
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) =>
       expectVariables(cluster, [
@@ -40,7 +40,7 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
       ]),
   },
   {
-    test: "Downward API should provide container's limits.cpu/memory and requests.cpu/memory as env vars",
+    name: "Downward API should provide container's limits.cpu/memory and requests.cpu/memory as env vars",
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) =>
       expectVariables(cluster, [
@@ -51,7 +51,7 @@ export const downwardApiChecks: readonly ConformanceCheck[] = [
       ]),
   },
   {
-    test: 'Downward API should provide default limits.cpu/memory from node allocatable',
+    name: 'Downward API should provide default limits.cpu/memory from node allocatable',
     suspect: 'kubelet/compute-pod-actions',
     look: (cluster) =>
       expectVariables(

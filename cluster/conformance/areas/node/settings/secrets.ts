@@ -6,7 +6,7 @@ const data = { 'data-1': btoa('value-1\n'), 'data-2': btoa('value-2\n') };
 /** Upstream: test/e2e/common/node/secrets.go. */
 export const secretChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Secrets should be consumable from pods in env vars',
+    name: 'Secrets should be consumable from pods in env vars',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
@@ -17,7 +17,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Secrets should be consumable via the environment',
+    name: 'Secrets should be consumable via the environment',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       await cluster.create('secrets', { metadata: { name: 'words' }, data });
@@ -32,7 +32,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Secrets should fail to create secret due to empty secret key',
+    name: 'Secrets should fail to create secret due to empty secret key',
     async look(cluster) {
       const options = { body: { metadata: { name: 'empty' }, data: { '': data['data-1'] } } };
       const { status } = await cluster.ask('POST', cluster.url('secrets'), options);
@@ -40,7 +40,7 @@ export const secretChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Secrets should patch a secret',
+    name: 'Secrets should patch a secret',
     suspect: 'apiserver/patch',
     async look(cluster) {
       const labels = { constant: cluster.namespace };

@@ -8,7 +8,7 @@ const print = 'TEST_VAR=wrong echo "$(TEST_VAR)"';
 /** Upstream: test/e2e/common/node/expansion.go. */
 export const variableExpansionChecks: readonly ConformanceCheck[] = [
   {
-    test: 'Variable Expansion should allow composing env vars into new env vars',
+    name: 'Variable Expansion should allow composing env vars into new env vars',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const env = [
@@ -26,7 +26,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     args: { command: ['sh', '-c'], args: [print] },
   }).map(
     ([where, words]): ConformanceCheck => ({
-      test: `Variable Expansion should allow substituting values in a container's ${where}`,
+      name: `Variable Expansion should allow substituting values in a container's ${where}`,
       suspect: 'kubelet/compute-pod-actions',
       async look(cluster) {
         const log = await runPod(cluster, makePod('reader', { ...testValue, ...words }));
@@ -35,7 +35,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'Variable Expansion should allow substituting values in a volume subpath',
+    name: 'Variable Expansion should allow substituting values in a volume subpath',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
@@ -47,7 +47,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
   },
   ...Object.entries({ backticks: '..', 'absolute path': '/tmp' }).map(
     ([what, value]): ConformanceCheck => ({
-      test: `Variable Expansion should fail substituting values in a volume subpath with ${what}`,
+      name: `Variable Expansion should fail substituting values in a volume subpath with ${what}`,
       suspect: 'kubelet/compute-pod-actions',
       async look(cluster) {
         const env = [{ name: 'POD_NAME', value }];
@@ -60,7 +60,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     }),
   ),
   {
-    test: 'Variable Expansion should verify that a failing subpath expansion can be modified during the lifecycle of a container',
+    name: 'Variable Expansion should verify that a failing subpath expansion can be modified during the lifecycle of a container',
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const { metadata, spec } = mountOfAnnotation();
@@ -73,7 +73,7 @@ export const variableExpansionChecks: readonly ConformanceCheck[] = [
     },
   },
   {
-    test: 'Variable Expansion should succeed in writing subpaths in container',
+    name: 'Variable Expansion should succeed in writing subpaths in container',
     needs: ['walls'],
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {

@@ -4,7 +4,7 @@ import { configMapVolume, keep, secretVolume } from './keyed-volumes.ts';
 
 /** Upstream: test/e2e/common/storage/projected_combined.go. */
 export const allSourcesCheck: ConformanceCheck = {
-  test: 'Projected combined should project all components that make up the projection API',
+  name: 'Projected combined should project all components that make up the projection API',
   async look(cluster) {
     await keep(cluster, configMapVolume, 'map', { 'map-data': 'map-value' });
     await keep(cluster, secretVolume, 'secret', { 'secret-data': 'secret-value' });

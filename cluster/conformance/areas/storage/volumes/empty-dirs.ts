@@ -31,7 +31,7 @@ async function look(
 const writing: readonly ConformanceCheck[] = Object.entries(users).flatMap(([who, user]) =>
   Object.entries(modes).flatMap(([mode, shown]) =>
     Object.entries(mediums).map(([where, medium]) => ({
-      test: `EmptyDir volumes should support (${who},${mode},${where})`,
+      name: `EmptyDir volumes should support (${who},${mode},${where})`,
       look: (cluster: CheckedCluster) =>
         look(
           cluster,
@@ -48,7 +48,7 @@ const beingThere: readonly ConformanceCheck[] = Object.entries({
   'default medium': '',
   tmpfs: 'Memory',
 }).map(([where, medium]) => ({
-  test: `EmptyDir volumes volume on ${where} should have the correct mode`,
+  name: `EmptyDir volumes volume on ${where} should have the correct mode`,
   look: (cluster) =>
     look(cluster, medium, [`file_perm=${place}`], [`perms of file "${place}": -rwxrwxrwx`]),
 }));
@@ -77,5 +77,5 @@ async function share(cluster: CheckedCluster): Promise<void> {
 export const emptyDirChecks: readonly ConformanceCheck[] = [
   ...writing,
   ...beingThere,
-  { test: 'EmptyDir volumes pod should support shared volumes between containers', look: share },
+  { name: 'EmptyDir volumes pod should support shared volumes between containers', look: share },
 ];

@@ -70,7 +70,10 @@ async function replace(
   texts: Readonly<Record<string, string>>,
 ): Promise<void> {
   const url = cluster.url(resource, name);
-  await cluster.do('PUT', url, { ...(await cluster.get(url)), data: encode(resource, texts) });
+  await cluster.do('PUT', url, {
+    ...(await cluster.get<object>(url)),
+    data: encode(resource, texts),
+  });
 }
 
 async function readBinary(cluster: CheckedCluster): Promise<void> {
@@ -100,12 +103,12 @@ async function readBinary(cluster: CheckedCluster): Promise<void> {
 /** The same four files as for volumes that only are read. */
 export const followChecks: readonly ConformanceCheck[] = [
   ...[configMapVolume, projectedConfigMap].map((volume) => ({
-    test: `${volume.called} updates should be reflected in volume`,
+    name: `${volume.called} updates should be reflected in volume`,
     look: (cluster: CheckedCluster) => followUpdate(cluster, volume),
   })),
   ...keyedVolumes.map((volume) => ({
-    test: `${volume.called} optional updates should be reflected in volume`,
+    name: `${volume.called} optional updates should be reflected in volume`,
     look: (cluster: CheckedCluster) => followOptional(cluster, volume),
   })),
-  { test: 'ConfigMap binary data should be reflected in volume', look: readBinary },
+  { name: 'ConfigMap binary data should be reflected in volume', look: readBinary },
 ];

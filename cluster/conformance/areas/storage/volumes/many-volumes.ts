@@ -40,9 +40,9 @@ async function mountMany(cluster: CheckedCluster): Promise<void> {
 
 /** Upstream: test/e2e/storage/empty_dir_wrapper.go. */
 export const manyVolumeChecks: readonly ConformanceCheck[] = [
-  { test: 'EmptyDir wrapper volumes should not conflict', look: mountBoth },
+  { name: 'EmptyDir wrapper volumes should not conflict', look: mountBoth },
   {
-    test: 'EmptyDir wrapper volumes should not cause race condition when used for configmaps',
+    name: 'EmptyDir wrapper volumes should not cause race condition when used for configmaps',
     look: mountMany,
   },
 ];

@@ -85,27 +85,27 @@ async function readMode(
 function checkKind(called: string, make: MakeVolume): ConformanceCheck[] {
   return [
     ...[...amounts, ...defaults].map(([test, resource, told]) => ({
-      test: `${called} should provide ${test}`,
+      name: `${called} should provide ${test}`,
       look: (cluster: CheckedCluster) =>
         readAmount(cluster, make, resource, told, test.startsWith('node') ? {} : { resources }),
     })),
     {
-      test: `${called} should provide podname only`,
+      name: `${called} should provide podname only`,
       async look(cluster) {
         const log = await lookInto(cluster, make({ items: [name] }), [`file_content=${file}`]);
         expectLines(cluster, log, [`content of file "${file}": reader`]);
       },
     },
     {
-      test: `${called} should set DefaultMode on files`,
+      name: `${called} should set DefaultMode on files`,
       look: (cluster) => readMode(cluster, make, { defaultMode: 0o400, items: [name] }),
     },
     {
-      test: `${called} should set mode on item file`,
+      name: `${called} should set mode on item file`,
       look: (cluster) => readMode(cluster, make, { items: [{ ...name, mode: 0o400 }] }),
     },
     ...(['labels', 'annotations'] as const).map((map) => ({
-      test: `${called} should update ${map} on modification`,
+      name: `${called} should update ${map} on modification`,
       look: (cluster: CheckedCluster) => followMap(cluster, make, map),
     })),
   ];

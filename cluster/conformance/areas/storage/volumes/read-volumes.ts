@@ -99,7 +99,7 @@ async function readTwice(cluster: CheckedCluster, volume: KeyedVolume): Promise<
 
 function checkReadings(volume: KeyedVolume, readings: readonly Reading[]): ConformanceCheck[] {
   return readings.map((reading) => ({
-    test: `${volume.called} ${reading.test}`,
+    name: `${volume.called} ${reading.test}`,
     look: (cluster) => readKey(cluster, volume, reading),
   }));
 }
@@ -109,11 +109,11 @@ export const readChecks: readonly ConformanceCheck[] = [
   ...[configMapVolume, projectedConfigMap].flatMap((each) => checkReadings(each, ofConfigMaps)),
   ...[secretVolume, projectedSecret].flatMap((each) => checkReadings(each, ofSecrets)),
   ...keyedVolumes.map((volume) => ({
-    test: `${volume.called} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
+    name: `${volume.called} should be consumable in multiple volumes in ${volume.resource === 'secrets' ? 'a' : 'the same'} pod`,
     look: (cluster: CheckedCluster) => readTwice(cluster, volume),
   })),
   {
-    test: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
+    name: 'Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace',
     look: (cluster) =>
       withSecondNamespace(cluster, async (second) => {
         const url = cluster.url('secrets').replace(cluster.namespace, second);

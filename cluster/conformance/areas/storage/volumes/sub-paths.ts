@@ -53,7 +53,7 @@ const subPaths: readonly SubPath[] = [
 /** Upstream: test/e2e/storage/subpath.go. */
 export const subPathChecks: readonly ConformanceCheck[] = subPaths.map(
   ({ test, volume, subPath, text, over: mountPath = '/test-volume' }) => ({
-    test: `Subpath Atomic writer volumes should support subpaths with ${test}`,
+    name: `Subpath Atomic writer volumes should support subpaths with ${test}`,
     async look(cluster) {
       await keep(cluster, secretVolume, 'secret', { key: 'secret-value' });
       await keep(cluster, configMapVolume, 'map', { key: 'map-value' });

@@ -1,7 +1,5 @@
-/** Something that no correct cluster does. */
-export interface Finding {
-  /** What was to be seen: `a Deployment has as many Pods as it wants`. */
-  readonly check: string;
+/** Something that no correct cluster shows. */
+export interface Seen {
   /** What was asked of the cluster last: `GET /api/v1/pods`. */
   readonly request: string;
   readonly correct: string;
@@ -11,7 +9,7 @@ export interface Finding {
 /** Thrown where a check sees something else than what any correct cluster shows. */
 export class Surprise extends Error {
   override readonly name = 'Surprise';
-  constructor(readonly seen: Omit<Finding, 'check'>) {
+  constructor(readonly seen: Seen) {
     super(`${seen.request}: correct is ${seen.correct}, and ${seen.came} came`);
   }
 }

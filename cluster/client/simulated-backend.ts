@@ -1,0 +1,127 @@
+import type { MachineNews } from '#small-cluster';
+import type { Answer, Fault, Input, Output, Request } from '../kubernetes/live/exchange.ts';
+import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import type { NewRequest } from '../supervisor/request-queue.ts';
+import { type Backend, type HttpAnswer, type SendOptions, writeRequest } from './backend.ts';
+
+/** The core of a cluster that has no other client. */
+export interface Core {
+  exchange(input: Input): Output | Promise<Output>;
+}
+
+/** The token of the admin. No server listens through which others could use it. */
+export const adminToken = 'tourist';
+
+type AnswerOf<K extends string> = Extract<Answer, Record<K, unknown>>;
+
+/** The next turn comes so soon while something is going on; each time it takes longer, up to the second number. */
+const [shortestMs, longestMs] = [20, 1000];
+
+/** What a cluster needs around it: made-up machines, and a time that passes as fast as the cluster can think. */
+export class SimulatedBackend implements Backend {
+  readonly machines: Readonly<Record<string, PaperMachine>>;
+  /** What parts threw so far. */
+  readonly faults: Fault[] = [];
+  readonly #core: Core;
+  readonly #streams = new Map<number, string>();
+  #now: number;
+  #requests = 0;
+  #paceMs = shortestMs;
+
+  constructor(core: Core, now: number, nodes: number) {
+    this.#core = core;
+    this.#now = now;
+    const names = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
+    const clock = { now: () => this.#now };
+    this.machines = Object.fromEntries(names.map((name) => [name, new PaperMachine(clock)]));
+    for (const { images } of Object.values(this.machines)) images.add('web:2');
+  }
+
+  get now(): number {
+    return this.#now;
+  }
+
+  async send(method: string, url: string, options: SendOptions): Promise<HttpAnswer> {
+    const web = writeRequest(method, url, { token: adminToken, ...options });
+    const { status, headers, body } = (await this.ask({ web }, 'web')).web;
+    return { status, headers, text: body };
+  }
+
+  /** Rejects unless the answer is of this kind. */
+  async ask<K extends string>(request: NewRequest, kind: K): Promise<AnswerOf<K>> {
+    return (await this.askAll([request], kind))[0]!;
+  }
+
+  /** The same for requests that arrive at once. */
+  async askAll<K extends string>(requests: readonly NewRequest[], kind: K): Promise<AnswerOf<K>[]> {
+    return (await this.exchange(requests, [])).answers.map((answer) => {
+      if (kind in answer) return answer as AnswerOf<K>;
+      throw new Error('failed' in answer ? answer.failed : 'none');
+    });
+  }
+
+  pause(): Promise<void> {
+    return this.#takeTurns(longestMs);
+  }
+
+  /** Lets time pass, and everybody do what they have to do. */
+  async pass(seconds: number): Promise<void> {
+    for (const end = this.#now + seconds * 1000; this.#now < end; )
+      await this.#takeTurns(end - this.#now);
+  }
+
+  /** A container ends by itself. */
+  async endContainer(node: string, id: string, exitCode: number): Promise<void> {
+    await this.exchange([], 'all', { [node]: [this.machines[node]!.end(id, exitCode)] });
+  }
+
+  /** `more` is what machines tell besides what they were ordered to do. */
+  async exchange(
+    requests: readonly NewRequest[],
+    turns: Input['turns'],
+    more: Record<string, readonly MachineNews[]> = {},
+  ): Promise<Output> {
+    const news = Object.entries(this.machines).map(([node, machine]) => {
+      return [node, [...machine.takeNews(), ...(more[node] ?? [])]] as const;
+    });
+    const heard = Object.fromEntries(news.filter(([, list]) => list.length > 0));
+    const usage = Object.entries(this.machines).flatMap(([node, machine]) =>
+      machine.memoryBytes > 0 ? [{ node, at: this.#now, containers: measure(machine) }] : [],
+    );
+    const output = await this.#core.exchange({
+      now: this.#now,
+      requests: requests.map((request) => ({ ...request, id: ++this.#requests }) as Request),
+      news: heard,
+      usage,
+      turns,
+    });
+    for (const [node, orders] of Object.entries(output.orders))
+      this.machines[node]!.carryOut(orders);
+    for (const { id, text } of output.pieces)
+      this.#streams.set(id, (this.#streams.get(id) ?? '') + text);
+    this.faults.push(...output.faults);
+    return output;
+  }
+
+  /** For the last request, whose answer goes on: gives a function that tells what has come since its last call. */
+  followLast(): () => object[] {
+    const id = this.#requests;
+    return () => {
+      const lines = (this.#streams.get(id) ?? '').split('\n').filter(Boolean);
+      this.#streams.delete(id);
+      return lines.map((line) => JSON.parse(line));
+    };
+  }
+
+  /** Everybody has a turn, and then some time passes. */
+  async #takeTurns(mostMs: number): Promise<void> {
+    const { busy, orders } = await this.exchange([], 'all');
+    const isBusy = busy || Object.keys(orders).length > 0;
+    this.#now += Math.min(isBusy ? this.#paceMs : longestMs, mostMs);
+    this.#paceMs = isBusy ? Math.min(2 * this.#paceMs, longestMs) : shortestMs;
+  }
+}
+
+function measure({ running, memoryBytes }: PaperMachine) {
+  return Object.fromEntries(running.map((id) => [id, { cpuSeconds: 0, memoryBytes }]));
+}
