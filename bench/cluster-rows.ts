@@ -1,8 +1,9 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { ClusterClient } from '../cluster/client/cluster-client.ts';
+import { HttpsBackend } from '../cluster/client/https-backend.ts';
 import { courseRoot } from '../grader/index.ts';
-import { ApiClient } from '../test/support/api-client.ts';
 import { LivingWorkspace } from '../test/support/living-workspace.ts';
 import { countPerSecond, median, runToEnd, timeInTurn, timeRuns } from './measure.ts';
 import type { Row } from './row.ts';
@@ -58,12 +59,12 @@ async function* listRows(workspace: LivingWorkspace): AsyncGenerator<Row> {
   const plain = fork(join(courseRoot, 'bench', 'plain-server.mjs'));
   plain.send({ certificates: workspace.certificates, body });
   const [port] = await once(plain, 'message');
-  const peer = new ApiClient(port, workspace.certificates);
+  const peer = new ClusterClient(new HttpsBackend(port, workspace.certificates));
   for (const [clients, target] of [
     [1, 0.15],
     [8, 0.15],
   ] as const) {
-    const rate = (api: ApiClient) => countPerSecond(lists, clients, () => api.do('GET', pods));
+    const rate = (api: ClusterClient) => countPerSecond(lists, clients, () => api.do('GET', pods));
     await countPerSecond(lists / 10, clients, () => peer.do('GET', pods));
     const [ours, theirs] = [await rate(workspace.api), await rate(peer)];
     yield {
@@ -76,7 +77,7 @@ async function* listRows(workspace: LivingWorkspace): AsyncGenerator<Row> {
       met: ours / theirs >= target,
     };
   }
-  peer.close();
+  peer.backend.close();
   plain.disconnect();
 }
 

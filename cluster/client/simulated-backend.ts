@@ -1,6 +1,7 @@
-import type { MachineNews } from '#small-cluster';
+import type { Clock } from 'course/kit';
+import type { MachineNews, MachineOrder } from '#small-cluster';
 import type { Answer, Fault, Input, Output, Request } from '../kubernetes/live/exchange.ts';
-import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { type Backend, type HttpAnswer, type SendOptions, writeRequest } from './backend.ts';
 
@@ -9,8 +10,21 @@ export interface Core {
   exchange(input: Input): Output | Promise<Output>;
 }
 
-/** The token of the admin. No server listens through which others could use it. */
-export const adminToken = 'tourist';
+/** The made-up machine of a node. */
+export interface Machine {
+  carryOut(orders: readonly MachineOrder[]): void;
+  takeNews(): MachineNews[];
+  /** The ids of the containers that run, and what each uses. Without them nobody measures anything. */
+  readonly running?: readonly string[];
+  readonly memoryBytes?: number;
+}
+
+export type MachineClass<M extends Machine> = new (clock: Clock) => M;
+
+interface SimulationOptions<M extends Machine> extends Pick<Beginning, 'now' | 'nodes'> {
+  readonly adminToken: string;
+  readonly Machine: MachineClass<M>;
+}
 
 type AnswerOf<K extends string> = Extract<Answer, Record<K, unknown>>;
 
@@ -18,23 +32,24 @@ type AnswerOf<K extends string> = Extract<Answer, Record<K, unknown>>;
 const [shortestMs, longestMs] = [20, 1000];
 
 /** What a cluster needs around it: made-up machines, and a time that passes as fast as the cluster can think. */
-export class SimulatedBackend implements Backend {
-  readonly machines: Readonly<Record<string, PaperMachine>>;
+export class SimulatedBackend<M extends Machine> implements Backend {
+  readonly machines: Readonly<Record<string, M>>;
   /** What parts threw so far. */
   readonly faults: Fault[] = [];
   readonly #core: Core;
+  readonly #adminToken: string;
   readonly #streams = new Map<number, string>();
   #now: number;
   #requests = 0;
   #paceMs = shortestMs;
 
-  constructor(core: Core, now: number, nodes: number) {
+  constructor(core: Core, { now, nodes, adminToken, Machine }: SimulationOptions<M>) {
+    this.#adminToken = adminToken;
     this.#core = core;
     this.#now = now;
     const names = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
     const clock = { now: () => this.#now };
-    this.machines = Object.fromEntries(names.map((name) => [name, new PaperMachine(clock)]));
-    for (const { images } of Object.values(this.machines)) images.add('web:2');
+    this.machines = Object.fromEntries(names.map((name) => [name, new Machine(clock)]));
   }
 
   get now(): number {
@@ -42,7 +57,7 @@ export class SimulatedBackend implements Backend {
   }
 
   async send(method: string, url: string, options: SendOptions): Promise<HttpAnswer> {
-    const web = writeRequest(method, url, { token: adminToken, ...options });
+    const web = writeRequest(method, url, { token: this.#adminToken, ...options });
     const { status, headers, body } = (await this.ask({ web }, 'web')).web;
     return { status, headers, text: body };
   }
@@ -70,9 +85,9 @@ export class SimulatedBackend implements Backend {
       await this.#takeTurns(end - this.#now);
   }
 
-  /** A container ends by itself. */
-  async endContainer(node: string, id: string, exitCode: number): Promise<void> {
-    await this.exchange([], 'all', { [node]: [this.machines[node]!.end(id, exitCode)] });
+  /** Time passes, and nobody has a turn: a debugger has stopped everything, or the computer slept. */
+  standStill(seconds: number): void {
+    this.#now += seconds * 1000;
   }
 
   /** `more` is what machines tell besides what they were ordered to do. */
@@ -86,7 +101,7 @@ export class SimulatedBackend implements Backend {
     });
     const heard = Object.fromEntries(news.filter(([, list]) => list.length > 0));
     const usage = Object.entries(this.machines).flatMap(([node, machine]) =>
-      machine.memoryBytes > 0 ? [{ node, at: this.#now, containers: measure(machine) }] : [],
+      machine.memoryBytes ? [{ node, at: this.#now, containers: measure(machine) }] : [],
     );
     const output = await this.#core.exchange({
       now: this.#now,
@@ -122,6 +137,6 @@ export class SimulatedBackend implements Backend {
   }
 }
 
-function measure({ running, memoryBytes }: PaperMachine) {
+function measure({ running = [], memoryBytes = 0 }: Machine) {
   return Object.fromEntries(running.map((id) => [id, { cpuSeconds: 0, memoryBytes }]));
 }

@@ -1,8 +1,10 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
-import { adminToken } from '../client/simulated-backend.ts';
 import { describeComputer } from '../daemon/describe-computer.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+
+/** The token of the client, who can do anything. No server listens through which others could use it. */
+export const adminToken = 'tourist';
 
 /** A new cluster of three nodes. */
 export function beginDiagnosis(now: number): Beginning {

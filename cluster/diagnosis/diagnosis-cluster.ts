@@ -5,13 +5,14 @@ import { tellValue } from '../client/surprise.ts';
 import type { EtcdAnswers, EtcdCall, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
 import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
+import type { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;
 
 /** A simulated cluster, whose client also reaches etcd, the network and the machines. */
-export class DiagnosisCluster extends ClusterClient<SimulatedBackend> {
-  get machines(): SimulatedBackend['machines'] {
+export class DiagnosisCluster extends ClusterClient<SimulatedBackend<PaperMachine>> {
+  get machines(): Readonly<Record<string, PaperMachine>> {
     return this.backend.machines;
   }
 
@@ -59,8 +60,10 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend> {
     await this.awaitAnswer(this.backend.exchange([{ deed }], []));
   }
 
-  endContainer(node: string, id: string, exitCode: number): Promise<void> {
-    return this.awaitAnswer(this.backend.endContainer(node, id, exitCode));
+  /** A container ends by itself. */
+  async endContainer(node: string, id: string, exitCode: number): Promise<void> {
+    const news = this.machines[node]!.end(id, exitCode);
+    await this.awaitAnswer(this.backend.exchange([], 'all', { [node]: [news] }));
   }
 
   pass(seconds: number): Promise<void> {

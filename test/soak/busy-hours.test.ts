@@ -1,9 +1,10 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { PaperCluster } from '../../cluster/kubernetes/testing/paper-cluster.ts';
+import { simulateCluster } from '../../cluster/client/testing/simulate-cluster.ts';
+import { PaperMachine } from '../../cluster/kubernetes/node/ordering/paper-machine.ts';
 import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
-import { WorkScript } from '../../cluster/kubernetes/testing/work-script.ts';
+import { type Workplace, WorkScript } from './work-script.ts';
 
 /** `STAMINA_HOURS=48` takes some minutes. */
 const hours = Number(process.env.STAMINA_HOURS ?? 1);
@@ -16,23 +17,40 @@ function measureHeap(): number {
   return process.memoryUsage().heapUsed / 2 ** 20;
 }
 
+/** A container is known by its node and its id. */
+function workOn(api: ReturnType<typeof simulateCluster<PaperMachine>>): Workplace {
+  const { machines } = api.backend;
+  const nodes = Object.keys(machines);
+  return {
+    api,
+    nodes,
+    get containers() {
+      return nodes.flatMap((node) => machines[node]!.running.map((id) => `${node} ${id}`));
+    },
+    kill(container) {
+      const [node = '', id = ''] = container.split(' ');
+      return api.backend.exchange([], [], { [node]: [machines[node]!.crash(id)] });
+    },
+  };
+}
+
 it(
   'after hours of creating, scaling, rolling out, killing and draining, everything is as it was asked for',
   async () => {
-    const cluster = new PaperCluster(await loadReferences(), 2000);
-    const script = new WorkScript(cluster, 1);
+    const cluster = simulateCluster(await loadReferences(), PaperMachine);
+    const script = new WorkScript(workOn(cluster), 1);
     const heaps: number[] = [];
     for (let hour = 0; hour < hours; hour++) {
       const started = process.cpuUsage();
       for (let minute = 0; minute < 48; minute++) {
         await script.work();
-        cluster.pass(60);
+        await cluster.backend.pass(60);
       }
       await script.rest();
-      cluster.pass(12 * 60);
-      expect(cluster.faults).toEqual([]);
+      await cluster.backend.pass(12 * 60);
+      expect(cluster.backend.faults).toEqual([]);
       expect(await script.findDifferences()).toEqual([]);
-      for (const machine of Object.values(cluster.machines)) machine.orders.length = 0;
+      for (const machine of Object.values(cluster.backend.machines)) machine.orders.length = 0;
       heaps.push(Math.round(measureHeap()));
       const { user, system } = process.cpuUsage(started);
       console.log(

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Workplace, WorkScript } from '../../cluster/kubernetes/testing/work-script.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';
+import { type Workplace, WorkScript } from './work-script.ts';
 
 /** `STAMINA_MINUTES=10` works for so long. */
 const minutes = Number(process.env.STAMINA_MINUTES ?? 0.3);
@@ -16,7 +16,7 @@ afterAll(() => workspace.remove());
 function workOn({ api }: LivingWorkspace): Workplace {
   return {
     nodes: ['node-1', 'node-2'],
-    ask: (...request) => api.do(...request),
+    api,
     get containers() {
       const webs = workspace.processes.filter(({ command }) => /^\S*node .* web /.test(command));
       return webs.map(({ pid }) => String(pid));

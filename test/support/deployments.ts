@@ -1,9 +1,9 @@
-import type { ApiClient } from './api-client.ts';
+import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 
 const path = '/apis/apps/v1/namespaces/default/deployments';
 
 /** Creates a Deployment of the supplied web server. */
-export async function deploy(api: ApiClient, name: string, replicas: number): Promise<void> {
+export async function deploy(api: ClusterClient, name: string, replicas: number): Promise<void> {
   const labels = { app: name };
   const template = {
     metadata: { labels },
@@ -14,7 +14,7 @@ export async function deploy(api: ApiClient, name: string, replicas: number): Pr
 }
 
 /** How each Pod is: `ready`, or its phase. */
-export async function listPods(api: ApiClient): Promise<string[]> {
+export async function listPods(api: ClusterClient): Promise<string[]> {
   const { items } = await api.do('GET', '/api/v1/namespaces/default/pods');
   return items.map(({ metadata, status }: Pod) => {
     const isReady = status.conditions?.some(

@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { HttpsBackend } from '../../cluster/client/https-backend.ts';
 import { ClusterFolder } from '../../cluster/daemon/cluster-folder.ts';
 import { findCluster, type RunningCluster } from '../../cluster/daemon/running-cluster.ts';
 import { startInBackground } from '../../cluster/daemon/start-cluster.ts';
@@ -9,7 +11,6 @@ import type { Certificates } from '../../cluster/servers/certificates/certificat
 import type { EtcdCertificates } from '../../cluster/servers/certificates/etcd-certificates.ts';
 import { keepEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
 import { descendantsOf } from '../../grader/sandbox/process-tree.ts';
-import { ApiClient } from './api-client.ts';
 
 /** A workspace for tests whose cluster really runs in the background. All that the cluster makes lies below one folder. */
 export class LivingWorkspace {
@@ -18,7 +19,7 @@ export class LivingWorkspace {
   readonly root = join(this.#home, 'w');
   readonly #runFolders = join(this.#home, 'course');
   #cluster: RunningCluster | undefined;
-  #api: ApiClient | undefined;
+  #api: ClusterClient<HttpsBackend> | undefined;
   #started: number[] = [];
 
   constructor() {
@@ -30,7 +31,7 @@ export class LivingWorkspace {
     return this.#cluster!;
   }
 
-  get api(): ApiClient {
+  get api(): ClusterClient {
     return this.#api!;
   }
 
@@ -53,8 +54,8 @@ export class LivingWorkspace {
       else process.env.XDG_STATE_HOME = before;
     }
     this.#cluster = (await findCluster(this.root))!;
-    this.#api?.close();
-    this.#api = new ApiClient(this.#cluster.apiserver, this.certificates);
+    this.#api?.backend.close();
+    this.#api = new ClusterClient(new HttpsBackend(this.#cluster.apiserver, this.certificates));
   }
 
   /** `course cluster down`. */
@@ -62,7 +63,7 @@ export class LivingWorkspace {
     this.#noteProcesses();
     if (this.#cluster) await stopCluster(this.root);
     this.#cluster = undefined;
-    this.#api?.close();
+    this.#api?.backend.close();
   }
 
   /** Its processes, the daemon first, each with its command line. */

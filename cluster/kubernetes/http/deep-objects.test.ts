@@ -5,7 +5,6 @@ import { TestApi } from '../testing/test-api.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
 const url = '/apis/a.example.com/v1/namespaces/default/widgets';
-const merge = 'application/merge-patch+json';
 let api: TestApi;
 
 beforeAll(async () => {
@@ -38,7 +37,7 @@ it('an object can be 900 levels deep, and costs little more than its size', () =
   // Each path to a field is longer than the one before: to look at all of each made it 300 times as long.
   expect(cost(900) / cost(100)).toBeLessThan(60);
   const label = { metadata: { labels: { a: 'b' } } };
-  expect(api.ask('PATCH', `${url}/w-${made}`, label, merge).code).toBe(200);
+  expect(api.ask('PATCH', `${url}/w-${made}`, label).code).toBe(200);
   expect(api.ask('PUT', `${url}/w-${made}`, api.ask('GET', `${url}/w-${made}`)).code).toBe(200);
 });
 
@@ -48,12 +47,14 @@ it('one that is too deep is refused, however it comes', () => {
   expect(api.ask('POST', url, widget('deep', 1500))).toMatchObject(refused);
   api.ask('POST', url, widget('grows', 2));
   const grow = `${url}/grows`;
-  expect(api.ask('PATCH', grow, { spec: nest(1500) }, merge)).toMatchObject(refused);
+  expect(api.ask('PATCH', grow, { spec: nest(1500) })).toMatchObject(refused);
   // Each copy goes to the deepest place.
   const doubling = Array.from({ length: 11 }, (_, i) => {
     return { op: 'copy', from: '/spec', path: `/spec${'/a'.repeat(2 ** (i + 1))}` };
   });
-  expect(api.ask('PATCH', grow, doubling, 'application/json-patch+json')).toMatchObject({
+  expect(
+    api.ask('PATCH', grow, doubling, { contentType: 'application/json-patch+json' }),
+  ).toMatchObject({
     code: 422,
     message: expect.stringContaining(tooDeep),
   });

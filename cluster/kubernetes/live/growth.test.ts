@@ -1,50 +1,53 @@
 import { expect, it } from 'vitest';
+import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { PaperMachine } from '../node/ordering/paper-machine.ts';
 import { largeState } from '../testing/large-state.ts';
-import { PaperCluster } from '../testing/paper-cluster.ts';
 import { loadReferences } from '../testing/references.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
 
 /** Milliseconds of the processor. */
-function measure(work: () => void): number {
+async function measure(work: () => Promise<void>): Promise<number> {
   const before = process.cpuUsage();
-  work();
+  await work();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
 }
 
 /** The least of five: what is short can meet a collection of garbage. */
-function measureLeast(work: () => void): number {
-  return Math.min(...Array.from({ length: 5 }, () => measure(work)));
+async function measureLeast(work: () => Promise<void>): Promise<number> {
+  let least = Number.POSITIVE_INFINITY;
+  for (let run = 0; run < 5; run++) least = Math.min(least, await measure(work));
+  return least;
 }
 
 it('four times as many objects cost about four times as much to open and to list, and one of them costs the same', async () => {
   const parts = await loadReferences();
-  const measureAll = (count: number) => {
+  const measureAll = async (count: number) => {
     const saved = largeState(count);
-    let cluster!: PaperCluster;
+    let cluster!: ReturnType<typeof simulateCluster>;
     return {
-      open: measure(() => {
-        cluster = new PaperCluster(parts, 500, saved);
-        cluster.pass(1);
+      open: await measure(async () => {
+        cluster = simulateCluster(parts, PaperMachine, saved);
+        await cluster.backend.pass(1);
       }),
-      list: measureLeast(() => {
+      list: await measureLeast(async () => {
         for (let page = 0, more = ''; page === 0 || more; page++) {
           const url = `${configMaps}?limit=100&continue=${encodeURIComponent(more)}`;
-          more = cluster.ask('GET', url).metadata.continue ?? '';
+          more = (await cluster.get(url)).metadata.continue ?? '';
         }
       }),
-      change: measure(() => {
+      change: await measure(async () => {
         for (let i = 0; i < 100; i++) {
-          cluster.ask('POST', configMaps, { metadata: { name: `new-${i}` } });
-          cluster.ask('DELETE', `${configMaps}/new-${i}`);
-          cluster.pass(0.01);
+          await cluster.do('POST', configMaps, { metadata: { name: `new-${i}` } });
+          await cluster.do('DELETE', `${configMaps}/new-${i}`);
+          await cluster.backend.pass(0.01);
         }
       }),
     };
   };
-  measureAll(500);
-  const [few, many] = [measureAll(3000), measureAll(12_000)];
+  await measureAll(500);
+  const [few, many] = [await measureAll(3000), await measureAll(12_000)];
   console.log(JSON.stringify({ few, many }));
   // With a cost by the square it would be 16 times as much, and one object would cost four times as much.
   expect(many.open / few.open).toBeLessThan(9);

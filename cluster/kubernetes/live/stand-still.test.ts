@@ -1,13 +1,14 @@
 import type { Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
-import { PaperCluster } from '../testing/paper-cluster.ts';
+import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { PaperMachine } from '../node/ordering/paper-machine.ts';
 import { loadReferences } from '../testing/references.ts';
 
 it('after an hour at a breakpoint no node is lost, and no Pod starts anew', async () => {
-  const cluster = new PaperCluster(await loadReferences(), 500);
+  const cluster = simulateCluster(await loadReferences(), PaperMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
-  cluster.ask('POST', '/apis/apps/v1/namespaces/default/deployments', {
+  await cluster.do('POST', '/apis/apps/v1/namespaces/default/deployments', {
     metadata: { name: 'web' },
     spec: {
       replicas: 3,
@@ -15,10 +16,10 @@ it('after an hour at a breakpoint no node is lost, and no Pod starts anew', asyn
       template: { metadata: { labels }, spec },
     },
   });
-  cluster.pass(20);
-  const look = () => {
-    const pods: Pod[] = cluster.ask('GET', '/api/v1/pods').items;
-    const nodes: Node[] = cluster.ask('GET', '/api/v1/nodes').items;
+  await cluster.backend.pass(20);
+  const look = async () => {
+    const pods: Pod[] = (await cluster.get('/api/v1/pods')).items;
+    const nodes: Node[] = (await cluster.get('/api/v1/nodes')).items;
     return {
       pods: pods.map(({ metadata, status }) => [
         metadata?.uid,
@@ -30,12 +31,12 @@ it('after an hour at a breakpoint no node is lost, and no Pod starts anew', asyn
       ),
     };
   };
-  const before = look();
+  const before = await look();
   expect(before.pods).toHaveLength(3);
   expect(before.nodes).toEqual(['True', 'True']);
-  cluster.standStill(3600);
+  cluster.backend.standStill(3600);
   for (let second = 0; second < 90; second += 1) {
-    cluster.pass(1);
-    expect(look()).toEqual(before);
+    await cluster.backend.pass(1);
+    expect(await look()).toEqual(before);
   }
 });

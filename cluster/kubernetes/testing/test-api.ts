@@ -1,11 +1,13 @@
-import type { Unstructured } from 'course/kit';
+import type { Unstructured, WatchEvent } from 'course/kit';
+import { type SendOptions, writeRequest } from '../../client/backend.ts';
 import { ApiFront } from '../http/api-front.ts';
+import type { WebAnswer } from '../http/web-request.ts';
 import type { TestCluster } from './test-cluster.ts';
 
 /** What a test reads of an answer: its status, and the fields of the object in it. */
 export type Answered = Unstructured & { readonly code: number; readonly message?: string };
 
-/** Speaks to the apiserver of a test cluster over HTTP, as `you`. */
+/** Calls the apiserver of a TestCluster as `you`, and no time passes. A whole cluster is asked through ClusterClient. */
 export class TestApi {
   readonly #front: ApiFront;
   #warnings = '';
@@ -14,15 +16,16 @@ export class TestApi {
     this.#front = new ApiFront(cluster.apiserver);
   }
 
-  /** Sends a request, with an object as JSON. A patch says of which kind it is. */
-  ask(method: string, url: string, object?: unknown, type = 'application/json'): Answered {
-    const headers = { authorization: ['Bearer you'], 'content-type': [type] };
-    // One character a byte.
-    const body = Buffer.from(JSON.stringify(object) ?? '').toString('latin1');
-    const answer = this.#front.answer({ method, url, headers, body });
-    const { status, body: text } = answer;
-    this.#warnings = answer.headers.warning ?? '';
-    return { ...JSON.parse(text), code: status };
+  ask(method: string, url: string, body?: SendOptions['body'], options?: SendOptions): Answered {
+    const answer = this.#send(method, url, { body, ...options });
+    return { ...JSON.parse(answer.body), code: answer.status };
+  }
+
+  /** Opens a watch, and gives what tells the events since the last call. */
+  watch(url: string, options?: SendOptions): () => WatchEvent[] {
+    const { stream, status, body } = this.#send('GET', url, options);
+    if (!stream) throw new Error(`${status} ${body}`);
+    return () => (stream.read().match(/[^\n]+/g) ?? []).map((line) => JSON.parse(line));
   }
 
   /** What clients print as `Warning:` after a request. */
@@ -55,6 +58,12 @@ export class TestApi {
         ...spec,
       },
     });
+  }
+
+  #send(method: string, url: string, options?: SendOptions): WebAnswer {
+    const answer = this.#front.answer(writeRequest(method, url, { token: 'you', ...options }));
+    this.#warnings = answer.headers.warning ?? '';
+    return answer;
   }
 }
 

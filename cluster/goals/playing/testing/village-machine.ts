@@ -1,4 +1,4 @@
-import type { Container } from 'course/kit';
+import type { Clock, Container } from 'course/kit';
 import type {
   MachineNews,
   MachineOrder,
@@ -16,8 +16,10 @@ export class VillageMachine {
   readonly #addresses = new Map<string, string>();
   #news: MachineNews[] = [];
 
-  carryOut(orders: readonly MachineOrder[], now: number): void {
-    for (const order of orders) this.#news.push(...this.#carryOut(order, now));
+  constructor(readonly clock: Clock) {}
+
+  carryOut(orders: readonly MachineOrder[]): void {
+    for (const order of orders) this.#news.push(...this.#carryOut(order, this.clock.now()));
   }
 
   takeNews(): MachineNews[] {
@@ -40,9 +42,9 @@ export class VillageMachine {
   }
 
   /** A container ends by itself with an error. */
-  fail(id: string, now: number): void {
+  fail(id: string): void {
     this.#running.delete(id);
-    this.#news.push({ news: 'ended', id, at: now, exitCode: 1, reason: 'Error' });
+    this.#news.push({ news: 'ended', id, at: this.clock.now(), exitCode: 1, reason: 'Error' });
   }
 
   #carryOut(order: MachineOrder, at: number): MachineNews[] {

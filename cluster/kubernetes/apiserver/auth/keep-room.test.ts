@@ -1,9 +1,10 @@
 import { manualClock } from 'course/kit';
 import { afterEach, expect, it, vi } from 'vitest';
+import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
 import { EtcdCluster } from '../../etcd/etcd-cluster.ts';
 import { newEtcd } from '../../etcd/testing/reference-etcd.ts';
 import { answerEtcdCall } from '../../live/answer-etcd-call.ts';
-import { PaperCluster } from '../../testing/paper-cluster.ts';
+import { PaperMachine } from '../../node/ordering/paper-machine.ts';
 import { loadReferences } from '../../testing/references.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -12,10 +13,10 @@ const configMaps = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 
 it('a full cluster takes nothing new, and can still be emptied', async () => {
-  const cluster = new PaperCluster(await loadReferences(), 500);
+  const cluster = simulateCluster(await loadReferences(), PaperMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
-  cluster.ask('POST', deployments, {
+  await cluster.do('POST', deployments, {
     metadata: { name: 'web' },
     spec: {
       replicas: 3,
@@ -23,23 +24,25 @@ it('a full cluster takes nothing new, and can still be emptied', async () => {
       template: { metadata: { labels }, spec },
     },
   });
-  cluster.ask('POST', configMaps, { metadata: { name: 'a' } });
-  cluster.pass(5);
+  await cluster.do('POST', configMaps, { metadata: { name: 'a' } });
+  await cluster.backend.pass(5);
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
-  const pods = () => cluster.ask('GET', '/api/v1/namespaces/default/pods').items.length;
-  expect(() => cluster.ask('POST', configMaps, { metadata: { name: 'b' } })).toThrow(
+  const pods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
+  await expect(cluster.do('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
     'configmaps "b" is forbidden: the cluster is full and takes no new objects',
   );
   const data = { a: 'x'.repeat(20_000) };
-  expect(() => cluster.ask('PATCH', `${configMaps}/a`, { data })).toThrow('the cluster is full');
-  cluster.ask('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
-  cluster.ask('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
-  cluster.pass(60);
-  expect(pods()).toBe(1);
-  cluster.ask('DELETE', `${deployments}/web`);
-  cluster.pass(60);
-  expect(pods()).toBe(0);
-  expect(cluster.faults).toEqual([]);
+  await expect(cluster.do('PATCH', `${configMaps}/a`, { data })).rejects.toThrow(
+    'the cluster is full',
+  );
+  await cluster.do('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
+  await cluster.do('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
+  await cluster.backend.pass(60);
+  expect(await pods()).toBe(1);
+  await cluster.do('DELETE', `${deployments}/web`);
+  await cluster.backend.pass(60);
+  expect(await pods()).toBe(0);
+  expect(cluster.backend.faults).toEqual([]);
 });
 
 it('a full etcd takes only deletions from its own clients', () => {

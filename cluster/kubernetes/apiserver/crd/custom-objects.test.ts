@@ -6,7 +6,6 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 const url = '/apis/a.example.com/v1/namespaces/default/widgets';
-const merge = 'application/merge-patch+json';
 
 let api: TestApi;
 beforeEach(() => {
@@ -34,11 +33,11 @@ describe('the status of a custom object', () => {
     const created = api.ask('POST', url, widget({ status: { size: 3 } }));
     expect(created.code).toBe(201);
     expect(created).not.toHaveProperty('status');
-    const changed = api.ask('PATCH', `${url}/a/status`, { status: { size: 2 } }, merge);
+    const changed = api.ask('PATCH', `${url}/a/status`, { status: { size: 2 } });
     expect(changed).toMatchObject({ code: 200, status: { size: 2 } });
     const put = api.ask('PUT', `${url}/a`, { ...changed, status: { size: 9 }, spec: { size: 1 } });
     expect(put).toMatchObject({ code: 200, status: { size: 2 }, spec: { size: 1 } });
-    expect(api.ask('PATCH', `${url}/a/status`, { status: { size: 'x' } }, merge).code).toBe(422);
+    expect(api.ask('PATCH', `${url}/a/status`, { status: { size: 'x' } }).code).toBe(422);
   });
 
   it('is a field like any other if the definition wants no subresource for it', () => {
@@ -46,7 +45,7 @@ describe('the status of a custom object', () => {
     expect(api.ask('POST', url, widget({}, 'b')).code).toBe(201);
     const created = api.ask('POST', url, widget({ status: { size: 3 } }));
     expect(created).toMatchObject({ code: 201, status: { size: 3 } });
-    expect(api.ask('PATCH', `${url}/a`, { status: { size: 4 } }, merge)).toMatchObject({
+    expect(api.ask('PATCH', `${url}/a`, { status: { size: 4 } })).toMatchObject({
       code: 200,
       status: { size: 4 },
     });
@@ -66,15 +65,14 @@ describe('the size of a custom object', () => {
     const version = { subresources: { status: {}, scale } };
     api.define('widgets.a.example.com', { version });
     api.ask('POST', url, widget({ spec: { size: 2, color: 'red' } }));
-    api.ask('PATCH', `${url}/a/status`, { status: { size: 1, selector: 'app=a' } }, merge);
+    api.ask('PATCH', `${url}/a/status`, { status: { size: 1, selector: 'app=a' } });
     expect(api.ask('GET', `${url}/a/scale`)).toMatchObject({
       kind: 'Scale',
       apiVersion: 'autoscaling/v1',
       spec: { replicas: 2 },
       status: { replicas: 1, selector: 'app=a' },
     });
-    const patch = (replicas: number) =>
-      api.ask('PATCH', `${url}/a/scale`, { spec: { replicas } }, merge);
+    const patch = (replicas: number) => api.ask('PATCH', `${url}/a/scale`, { spec: { replicas } });
     expect(patch(5)).toMatchObject({ code: 200, spec: { replicas: 5 } });
     expect(api.ask('GET', `${url}/a`)).toMatchObject({ spec: { size: 5, color: 'red' } });
     expect(patch(-1).message).toContain(
@@ -114,13 +112,15 @@ it('a definition that wants a webhook for its versions says which', () => {
 it('server-side apply refuses unknown fields, whatever the client wants', () => {
   api.define('widgets.a.example.com', { schema });
   const apply = `${url}/a?fieldManager=test&fieldValidation=Ignore`;
-  const type = 'application/apply-patch+yaml';
-  expect(api.ask('PATCH', apply, widget({ spec: { size: 1, color: 'red' } }), type)).toMatchObject({
+  const contentType = 'application/apply-patch+yaml';
+  expect(
+    api.ask('PATCH', apply, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
+  ).toMatchObject({
     code: 500,
     message:
       'failed to create typed patch object (default/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
   });
-  expect(api.ask('PATCH', apply, widget({ spec: { size: 1 } }), type).code).toBe(201);
+  expect(api.ask('PATCH', apply, widget({ spec: { size: 1 } }), { contentType }).code).toBe(201);
 });
 
 it('objects are selected by the fields that their definition names', () => {
@@ -195,5 +195,5 @@ it('a definition takes every kind of patch', () => {
   const contentType = 'application/strategic-merge-patch+json';
   const url = `${definitionsPath}/widgets.a.example.com`;
   const names = { plural: 'widgets', shortNames: ['wi'] };
-  expect(api.ask('PATCH', url, patch, contentType)).toMatchObject({ spec: { names } });
+  expect(api.ask('PATCH', url, patch, { contentType })).toMatchObject({ spec: { names } });
 });

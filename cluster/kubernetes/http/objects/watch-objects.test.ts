@@ -2,8 +2,8 @@ import type { WatchEvent } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../testing/references.ts';
 import { testAccess } from '../../testing/test-access.ts';
+import { TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import { TestDoor } from '../testing/test-door.ts';
 
 const parts = await loadReferences();
 const maps = '/api/v1/namespaces/default/configmaps';
@@ -12,10 +12,10 @@ const streamed =
 const endAnnotation = 'k8s.io/initial-events-end';
 
 let test: TestCluster;
-let door: TestDoor;
+let api: TestApi;
 beforeEach(() => {
   test = new TestCluster(parts, testAccess);
-  door = new TestDoor(test);
+  api = new TestApi(test);
   for (const name of ['b', 'a']) create(name, { tier: name });
 });
 
@@ -34,8 +34,8 @@ const tell = (event: WatchEvent) => {
 
 describe('a streamed list', () => {
   it('tells all objects, then where the list ends, then what happens', () => {
-    const { resourceVersion } = door.read('GET', maps).metadata;
-    const next = door.watch(`${maps}?${streamed}&fieldSelector=metadata.name!=kube-root-ca.crt`);
+    const { resourceVersion } = api.ask('GET', maps).metadata!;
+    const next = api.watch(`${maps}?${streamed}&fieldSelector=metadata.name!=kube-root-ca.crt`);
     const first = next();
     expect(first.map(tell)).toEqual(['ADDED a', 'ADDED b', 'end']);
     const end = objectOf(first.at(-1));
@@ -59,7 +59,7 @@ describe('a streamed list', () => {
     ['one at any state', maps, 'resourceVersion=0&labelSelector=tier%3Da', ['ADDED a', 'end']],
     ['one not older than', maps, 'resourceVersion=2&labelSelector=tier%3Da', ['ADDED a', 'end']],
   ])('can be %s', (_, url, query, events) => {
-    expect(door.watch(`${url}?${streamed}&${query}`)().map(tell)).toEqual(events);
+    expect(api.watch(`${url}?${streamed}&${query}`)().map(tell)).toEqual(events);
   });
 
   it('can be one of custom objects', () => {
@@ -74,23 +74,23 @@ describe('a streamed list', () => {
       spec: { group, scope: 'Cluster', names, versions },
     };
     const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-    expect(door.ask('POST', definitions, { body: definition }).status).toBe(201);
+    expect(api.ask('POST', definitions, definition).code).toBe(201);
     const shops = `/apis/${apiVersion}/shops`;
-    const next = door.watch(`${shops}?${streamed}`);
+    const next = api.watch(`${shops}?${streamed}`);
     expect(next()).toMatchObject([{ type: 'BOOKMARK', object: { kind: 'Shop', apiVersion } }]);
-    door.ask('POST', shops, { body: { apiVersion, kind: 'Shop', metadata: { name: 'one' } } });
+    api.ask('POST', shops, { apiVersion, kind: 'Shop', metadata: { name: 'one' } });
     expect(next().map(tell)).toEqual(['ADDED one']);
   });
 
   it('ends in the version that was asked for', () => {
     const scalers = '/apis/autoscaling/v1/horizontalpodautoscalers';
-    const [end] = door.watch(`${scalers}?${streamed}`)();
+    const [end] = api.watch(`${scalers}?${streamed}`)();
     expect(objectOf(end).apiVersion).toBe('autoscaling/v1');
   });
 
   it('has its end in the form of its objects', () => {
     const form = (kind: string) => ({ accept: `application/json;as=${kind};g=meta.k8s.io;v=v1` });
-    const end = (kind: string) => objectOf(door.watch(`${maps}?${streamed}`, form(kind))().at(-1));
+    const end = (kind: string) => objectOf(api.watch(`${maps}?${streamed}`, form(kind))().at(-1));
     const metadata = { annotations: { [endAnnotation]: 'true' } };
     expect(end('PartialObjectMetadata')).toMatchObject({ kind: 'PartialObjectMetadata', metadata });
     const table = end('Table');
@@ -100,13 +100,13 @@ describe('a streamed list', () => {
 
   it('has no end if its client takes no bookmarks', () => {
     const query = streamed.replace('&allowWatchBookmarks=true', '&labelSelector=tier');
-    expect(door.watch(`${maps}?${query}`)().map(tell)).toEqual(['ADDED b', 'ADDED a']);
+    expect(api.watch(`${maps}?${query}`)().map(tell)).toEqual(['ADDED b', 'ADDED a']);
   });
 
   it('is also what a watch without a revision gets, but not one that wants no list', () => {
     const selection = 'labelSelector=tier&allowWatchBookmarks=true';
     const [all, news] = ['', '&sendInitialEvents=false&resourceVersionMatch=NotOlderThan'].map(
-      (query) => door.watch(`${maps}?watch=true&${selection}${query}`),
+      (query) => api.watch(`${maps}?watch=true&${selection}${query}`),
     );
     expect([all!(), news!()].map((events) => events.map(tell))).toEqual([
       ['ADDED a', 'ADDED b', 'end'],
@@ -131,14 +131,16 @@ describe('a list or a watch is refused', () => {
     ['resourceVersionMatch=Old&resourceVersion=1', 422, 'Unsupported value: "Old"'],
     ['resourceVersion=99999', 504, 'Too large resource version: 99999, current: '],
   ])('%s', (query, code, message) => {
-    const answer = door.read('GET', `${maps}?${query}`);
+    const answer = api.ask('GET', `${maps}?${query}`);
     expect(answer).toMatchObject({ kind: 'Status', code });
     expect(answer.message).toContain(message);
   });
 
   it('before it begins, if it wants a table that there is not', () => {
     const accept = 'application/json;as=Table;g=meta.k8s.io;v=v1';
-    expect(door.read('GET', `${maps}?watch=true&includeObject=All`, { accept })).toMatchObject({
+    expect(
+      api.ask('GET', `${maps}?watch=true&includeObject=All`, undefined, { accept }),
+    ).toMatchObject({
       code: 400,
       message: 'invalid includeObject value: "All"',
     });
@@ -146,7 +148,7 @@ describe('a list or a watch is refused', () => {
 });
 
 it('the old path of a watch can name one object', () => {
-  const next = door.watch('/api/v1/watch/namespaces/default/configmaps/a');
+  const next = api.watch('/api/v1/watch/namespaces/default/configmaps/a');
   create('c');
   expect(next().map(tell)).toEqual(['ADDED a']);
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../testing/references.ts';
 import { testAccess } from '../../testing/test-access.ts';
+import { TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import { TestDoor } from '../testing/test-door.ts';
 
 const parts = await loadReferences();
 
@@ -12,6 +12,6 @@ it.each(['pods/one/binding', 'bindings'])('a scheduler of your own can post to %
   test.you.create('pods', { metadata: { name: 'one' }, spec });
   const binding = { metadata: { name: 'one' }, target: { kind: 'Node', name: 'node-1' } };
   const url = `/api/v1/namespaces/default/${path}`;
-  expect(new TestDoor(test).read('POST', url, { body: binding })).toMatchObject({ code: 201 });
+  expect(new TestApi(test).ask('POST', url, binding)).toMatchObject({ code: 201 });
   expect(test.pods[0]?.spec?.nodeName).toBe('node-1');
 });

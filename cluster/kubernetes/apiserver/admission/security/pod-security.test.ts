@@ -28,9 +28,7 @@ function label(labels: Readonly<Record<string, string>>): string {
   ]);
   const patch = { metadata: { labels: Object.fromEntries(written) } };
   const url = '/api/v1/namespaces/default';
-  const warnings = api.warningsOf(() =>
-    api.ask('PATCH', url, patch, 'application/merge-patch+json'),
-  );
+  const warnings = api.warningsOf(() => api.ask('PATCH', url, patch));
   test.pass(1);
   return warnings;
 }

@@ -95,7 +95,7 @@ describe('a definition that is deleted', () => {
     });
     expect(api.define('widgets.a.example.com').code).toBe(409);
     const free = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${widgets}/held`, free, 'application/merge-patch+json');
+    api.ask('PATCH', `${widgets}/held`, free);
     test.pass(2);
     expect(api.ask('GET', definition).code).toBe(404);
   });
@@ -156,20 +156,19 @@ describe('versions of a definition', () => {
     expect(api.ask('POST', at('v1beta1'), beta).code).toBe(201);
     // What was there before the rule can still be changed elsewhere.
     const label = { metadata: { labels: { a: 'b' } } };
-    const patch = (change: object) =>
-      api.ask('PATCH', at('v1', 'big'), change, 'application/merge-patch+json').code;
+    const patch = (change: object) => api.ask('PATCH', at('v1', 'big'), change).code;
     expect([patch(label), patch({ size: 13 }), patch({ size: 5 })]).toEqual([200, 422, 200]);
   });
 
   it('can change the one that is stored, and old objects are still there', () => {
     api.ask('POST', at('v1'), widget({ name: 'a' }));
     const change = { spec: { versions: versions('v1') } };
-    const changed = api.ask('PATCH', definition, change, 'application/merge-patch+json');
+    const changed = api.ask('PATCH', definition, change);
     expect(changed).toMatchObject({ code: 200, status: { storedVersions: ['v1beta1', 'v1'] } });
     expect(api.ask('GET', at('v1', 'a')).apiVersion).toBe('a.example.com/v1');
     expect(api.ask('GET', at('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
     const without = { spec: { versions: versions('v1').slice(1) } };
-    expect(api.ask('PATCH', definition, without, 'application/merge-patch+json').message).toContain(
+    expect(api.ask('PATCH', definition, without).message).toContain(
       'status.storedVersions[0]: Invalid value: "v1beta1": must appear in spec.versions',
     );
   });
@@ -195,7 +194,7 @@ describe('objects of defined resources', () => {
     expect(api.ask('GET', inShop).items).toMatchObject([{ metadata: { name: 'a' } }]);
     expect(test.you.get('namespaces', '', 'shop').status?.phase).toBe('Terminating');
     const free = { metadata: { finalizers: null } };
-    api.ask('PATCH', `${inShop}/a`, free, 'application/merge-patch+json');
+    api.ask('PATCH', `${inShop}/a`, free);
     expect(test.pass(5)).toEqual([]);
     expect(api.ask('GET', inShop).items).toEqual([]);
     expect(test.you.list('namespaces').items.map(({ metadata }) => metadata.name)).not.toContain(

@@ -1,16 +1,16 @@
 import { type Random, seededRandom } from 'course/kit';
+import type { ClusterClient, Json } from '../../cluster/client/cluster-client.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const services = '/api/v1/namespaces/default/services';
 const pods = '/api/v1/namespaces/default/pods';
 const most = 8;
+const strategic = { contentType: 'application/strategic-merge-patch+json' };
 
 /** A cluster on which a script works: on paper, or a real one. */
 export interface Workplace {
   readonly nodes: readonly string[];
-  /** The object that the apiserver answers. Throws its words if it refuses. */
-  // biome-ignore lint/suspicious/noExplicitAny: all kinds of objects.
-  ask(method: string, url: string, body?: object): any;
+  readonly api: ClusterClient;
   /** The containers that run, each by something that `kill` knows. */
   readonly containers: readonly string[];
   kill(container: string): unknown;
@@ -113,9 +113,9 @@ export class WorkScript {
     ];
     const template = { metadata: { labels }, spec: { containers } };
     const spec = { replicas: wish.replicas, selector: { matchLabels: labels }, template };
-    await this.#cluster.ask('POST', deployments, { metadata: { name }, spec });
+    await this.#cluster.api.do('POST', deployments, { metadata: { name }, spec });
     const port = { port: 80, targetPort: 8080 };
-    await this.#cluster.ask('POST', services, {
+    await this.#cluster.api.do('POST', services, {
       metadata: { name },
       spec: { selector: labels, ports: [port] },
     });
@@ -129,7 +129,7 @@ export class WorkScript {
     const env = [{ name: 'VERSION', value: wish.version }];
     const template = { spec: { containers: [{ name: 'web', env }] } };
     const spec = { replicas: wish.replicas, template };
-    await this.#cluster.ask('PATCH', `${deployments}/${name}`, { spec });
+    await this.#cluster.api.do('PATCH', `${deployments}/${name}`, { spec }, strategic);
     this.#wishes.set(name, wish);
   }
 
@@ -159,27 +159,24 @@ export class WorkScript {
   async #delete(): Promise<void> {
     const name = this.#pick([...this.#wishes.keys()]);
     if (!name || this.#wishes.size < most / 2) return;
-    await this.#cluster.ask('DELETE', `${deployments}/${name}`);
-    await this.#cluster.ask('DELETE', `${services}/${name}`);
+    await this.#cluster.api.do('DELETE', `${deployments}/${name}`);
+    await this.#cluster.api.do('DELETE', `${services}/${name}`);
     this.#wishes.delete(name);
   }
 
   /** A Pod can go between the list and the request. */
-  async #unlessGone(...request: Parameters<Workplace['ask']>): Promise<void> {
-    try {
-      await this.#cluster.ask(...request);
-    } catch (error) {
-      if (!/: 404 /.test((error as Error).message)) throw error;
-    }
+  async #unlessGone(method: string, url: string, body?: object): Promise<void> {
+    const { api } = this.#cluster;
+    const { status, text } = await api.ask(method, url, { body });
+    if (status >= 300 && status !== 404) throw api.fail('success', text);
   }
 
   async #cordon(node: string, unschedulable: boolean): Promise<void> {
-    await this.#cluster.ask('PATCH', `/api/v1/nodes/${node}`, { spec: { unschedulable } });
+    await this.#cluster.api.do('PATCH', `/api/v1/nodes/${node}`, { spec: { unschedulable } });
   }
 
-  // biome-ignore lint/suspicious/noExplicitAny: all kinds of objects.
-  async #list(path: string): Promise<any[]> {
-    return (await this.#cluster.ask('GET', path)).items;
+  async #list(path: string): Promise<Json[]> {
+    return (await this.#cluster.api.get(path)).items;
   }
 
   #pick<T>(among: readonly T[]): T | undefined {
