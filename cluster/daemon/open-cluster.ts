@@ -218,11 +218,11 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
 }
 
 /** Shells know the ports of last time. Where another program has taken one, any other will do. */
-async function openWhereItWas<Ports, PeerPort>(
+async function openWhereItWas<Ports, Server>(
   ports: Ports | undefined,
   remarks: string[],
-  open: (ports?: Ports) => Promise<PeerPort>,
-): Promise<PeerPort> {
+  open: (ports?: Ports) => Promise<Server>,
+): Promise<Server> {
   try {
     return await open(ports);
   } catch (error) {

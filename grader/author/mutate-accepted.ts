@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
 import { namePartsByLine } from './code-parts.ts';
@@ -25,7 +25,7 @@ export async function mutateAccepted(
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const judged = readJudged(exercise);
   const open: OpenSurvivor[] = [];
-  for (const file of readdirSync(folder)) {
+  for (const file of existsSync(folder) ? readdirSync(folder) : []) {
     const text = readFileSync(join(folder, file), 'utf8');
     const own = findOwnLines(stub, text);
     const parts = namePartsByLine(text);

@@ -7,6 +7,7 @@ import { courseRoot } from '../course-root.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { judgeMutant } from './find-survivors.ts';
 import { mutateExercise } from './mutate.ts';
+import { mutateAccepted } from './mutate-accepted.ts';
 
 const real = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
 
@@ -32,4 +33,10 @@ it('grades a mutant again when the machine was too busy, and gives up after five
   const bench = { gradeUntilFailed: async () => records.shift() ?? busy };
   expect((await judgeMutant(bench, '')).status).toBe('failed');
   await expect(judgeMutant(bench, '')).rejects.toThrow('a mutant could not be graded: too busy');
+});
+
+it('an exercise without accepted solutions has none to mutate', async () => {
+  const answerKey = mkdtempSync(join(tmpdir(), 'course-mutate-'));
+  expect(await mutateAccepted({ ...real, answerKey }, () => {})).toEqual([]);
+  rmSync(answerKey, { recursive: true });
 });

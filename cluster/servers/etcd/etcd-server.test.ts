@@ -181,3 +181,14 @@ describe('etcd answers', () => {
     expect(await ask(given)).toMatchObject({ code: 14 });
   });
 });
+
+it('a port that another program has is told in plain words', async () => {
+  const port = Number(/\d+$/.exec(door.endpoints[0]!));
+  const opening = openEtcdServer({
+    certificates,
+    ports: [port, 0, 0],
+    call: (...given) => living.call(...given),
+    watch: (...given) => living.watch(...given),
+  });
+  await expect(opening).rejects.toThrow(`Port ${port} of 127.0.0.1 is taken by another program.`);
+});

@@ -1,5 +1,6 @@
 import { Server, ServerCredentials } from '@grpc/grpc-js';
 import type { EtcdCertificates } from '../certificates/etcd-certificates.ts';
+import { PortTakenError } from '../port-taken-error.ts';
 import { registerMethods } from './methods/register-methods.ts';
 import type { Question } from './question.ts';
 
@@ -49,8 +50,8 @@ function askForCertificate({ authority, server }: EtcdCertificates): ServerCrede
 function listen(server: Server, port: number, credentials: ServerCredentials): Promise<number> {
   return new Promise((resolve, reject) => {
     server.bindAsync(`127.0.0.1:${port}`, credentials, (error, bound) => {
-      if (error) reject(error);
-      else resolve(bound);
+      if (!error) resolve(bound);
+      else reject(error.message.includes('EADDRINUSE') ? new PortTakenError(port) : error);
     });
   });
 }

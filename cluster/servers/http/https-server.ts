@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Certificates } from '../certificates/certificates.ts';
+import { PortTakenError } from '../port-taken-error.ts';
 import { Conversations } from './conversations.ts';
 import { type Attendance, serve, serveUpgrade } from './serve.ts';
 
@@ -50,14 +51,6 @@ export async function openHttpsServer(options: HttpsServerOptions): Promise<Http
     port: await listen(server, options.port ?? 0),
     close: () => close(server, conversations, connections),
   };
-}
-
-/** Another program listens where the door was to be. */
-export class PortTakenError extends Error {
-  override readonly name = 'PortTakenError';
-  constructor(readonly port: number) {
-    super(`Port ${port} of 127.0.0.1 is taken by another program.`);
-  }
 }
 
 function listen(server: Server, port: number): Promise<number> {

@@ -38,7 +38,7 @@ interface Run {
 }
 
 /** One Pod; newest first. */
-interface Rootfs {
+interface PodRecord {
   sandboxes: RuntimeSandbox[];
   runs: Run[];
 }
@@ -54,7 +54,7 @@ export class FakeRuntime implements ContainerRuntime {
   readonly #clock: Clock;
   readonly #plans: ContainerPlans;
   readonly #network: string;
-  readonly #rooms = new Map<string, Rootfs>();
+  readonly #rooms = new Map<string, PodRecord>();
   #made = 0;
   #addresses = 0;
 
@@ -154,7 +154,7 @@ export class FakeRuntime implements ContainerRuntime {
     for (const uid of this.pods()) this.stopSandboxes(uid);
   }
 
-  #room(uid: string): Rootfs {
+  #room(uid: string): PodRecord {
     return this.#rooms.get(uid) ?? { sandboxes: [], runs: [] };
   }
 

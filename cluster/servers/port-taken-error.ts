@@ -1,0 +1,7 @@
+/** Another program listens where a server was to be. */
+export class PortTakenError extends Error {
+  override readonly name = 'PortTakenError';
+  constructor(readonly port: number) {
+    super(`Port ${port} of 127.0.0.1 is taken by another program.`);
+  }
+}
