@@ -1,20 +1,19 @@
+import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir, totalmem } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { CommanderError } from 'commander';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/index.ts';
 import { findMissing } from './find-missing.ts';
+import { findNode, nodeMajor } from './find-node.ts';
 import { measureGroups } from './measure-groups.ts';
 import { type BenchOptions, benchOptions } from './options.ts';
 import { tellRow } from './table.ts';
 
 const options = readOptions();
 const missing = await findMissing(options.rows);
-if (missing) {
-  console.error(`npm run bench needs ${missing}`);
-  process.exit(2);
-}
+if (missing) refuse(missing);
 
 const folder = mkdtempSync(join(tmpdir(), 'course-bench-'));
 // Servers and boxes below it run as other users.
@@ -23,11 +22,19 @@ process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.once(signal, () => process.exit(1));
 
+// The size of an installation is the same with each Node.
+const node = options.rows.every((row) => row === 'install')
+  ? process.execPath
+  : (findNode(join(folder, 'node')) ??
+    refuse(`Node ${nodeMajor}, and cannot fetch it. Run it with that one.`));
+// The peers are started by npx, which takes the first node that it finds.
+process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
+
 const machine = {
   cpu: cpus()[0]?.model ?? 'unknown',
   cores: cpus().length,
   memoryGiB: Math.round(totalmem() / 2 ** 30),
-  node: process.version,
+  node: execFileSync(node, ['--version'], { encoding: 'utf8' }).trim(),
   exercise: options.exercise,
 };
 if (!options.json)
@@ -36,7 +43,7 @@ if (!options.json)
   );
 const { rows, unmeasured } = await measureGroups(
   join(import.meta.dirname, 'measure-rows.js'),
-  { ...options, folder },
+  { ...options, folder, node },
   (row) => options.json || console.log(tellRow(row)),
 );
 if (options.json) {
@@ -44,6 +51,11 @@ if (options.json) {
   console.log(JSON.stringify({ machine, rows: withRatios, unmeasured }, null, 2));
 }
 process.exitCode = unmeasured.length > 0 ? 1 : 0;
+
+function refuse(missing: string): never {
+  console.error(`npm run bench needs ${missing}`);
+  process.exit(2);
+}
 
 /** What the command line says; ends the bench where that is not to measure. */
 function readOptions(): BenchOptions {

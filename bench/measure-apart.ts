@@ -11,6 +11,8 @@ interface Measuring {
   /** The program that tells rows, and its arguments. */
   readonly program: string;
   readonly args: readonly string[];
+  /** What runs it; by default this Node. */
+  readonly node?: string;
   /** Its temporary files go there. */
   readonly folder: string;
   /** How long each row can take. */
@@ -22,11 +24,11 @@ interface Measuring {
  * that it has started. Gives null when all rows were measured, else a sentence that says why not.
  */
 export async function measureApart(
-  { program, args, folder, minutes }: Measuring,
+  { program, args, node = process.execPath, folder, minutes }: Measuring,
   take: (row: Row) => void,
 ): Promise<string | null> {
   const env = { ...process.env, TMPDIR: folder };
-  const child = fork(program, args, { env, detached: true });
+  const child = fork(program, args, { env, execPath: node, detached: true });
   const end = () => endTree(child.pid!);
   process.once('exit', end);
   let waitsFor = 'its start';

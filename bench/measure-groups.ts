@@ -11,7 +11,7 @@ interface Measured {
 /** Measures the wanted groups of rows one after the other; `program` measures one. A group that fails does not end the others. */
 export async function measureGroups(
   program: string,
-  options: BenchOptions & { readonly folder: string },
+  options: BenchOptions & { readonly folder: string; readonly node?: string },
   tell: (row: Row) => void,
 ): Promise<Measured> {
   const rows: Row[] = [];

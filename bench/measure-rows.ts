@@ -6,6 +6,7 @@ import { courseRoot, openGrader } from '../grader/index.ts';
 import { clusterRows } from './cluster-rows.ts';
 import { classRows, coldRows, workspaceRows } from './grading-rows.ts';
 import { installRows } from './install-rows.ts';
+import { copyWithoutTypes, installCourse } from './installed-course.ts';
 import { writeSolutions } from './learner-files.ts';
 import { median, runToEnd, timeInTurn, timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
@@ -24,17 +25,20 @@ const { exercise: id, gradings, learners, idle }: BenchOptions = JSON.parse(opti
 const catalog = readCatalog(courseRoot);
 const exercise = catalog.find((known) => known.id === id)!;
 const folder = mkdtempSync(join(tmpdir(), 'course bench '));
+// The temporary folder is that of the whole bench, so all groups share one installation.
+const installed = installCourse(join(tmpdir(), 'installed'));
+const withoutTypes = (): string => copyWithoutTypes(installed, folder).program;
 const measures: Record<RowGroup, Measure> = {
   memory: () => memoryRows(exercise),
-  workspace: () => workspaceRows(folder, catalog),
-  class: () => classRows(folder, catalog, learners),
-  workers: () => workerRows(folder, catalog, learners),
-  cold: () => coldRows(folder, exercise),
-  warm: () => warmRows(folder, exercise),
+  workspace: () => workspaceRows(withoutTypes(), folder, catalog),
+  class: () => classRows(withoutTypes(), folder, catalog, learners),
+  workers: () => workerRows(installed.program, folder, catalog, learners),
+  cold: () => coldRows(withoutTypes(), folder, exercise),
+  warm: () => warmRows(withoutTypes(), folder, exercise),
   list: listRows,
-  terminal: () => terminalRows(folder, exercise, idle),
+  terminal: () => terminalRows(installed.program, folder, exercise, idle),
   cluster: clusterRows,
-  install: () => installRows(folder),
+  install: () => installRows(installed),
 };
 for await (const row of await measures[group as RowGroup]()) process.send!({ row });
 nowWaitFor('the end of its own process');
@@ -68,7 +72,7 @@ function megabytes(): number {
 
 async function listRows(): Promise<Row[]> {
   const { ours, bare } = await timeInTurn(25, {
-    ours: () => runToEnd(process.execPath, ['dist/course.js', 'list']),
+    ours: () => runToEnd(process.execPath, [installed.program, 'list']),
     bare: () => runToEnd(process.execPath, ['-e', '0']),
   });
   const [own, other] = [median(ours), median(bare)];

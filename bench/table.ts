@@ -7,7 +7,8 @@ const digits: Record<string, number> = { '/s': 1, '%': 2, 's cpu': 2 };
 export function tellRow({ name, ours, peer, theirs, unit, target, met }: Row): string {
   const figures = `${figure(ours, unit)}  ${peer.padEnd(24)} ${figure(theirs, unit)}`;
   const ratio = (ours / theirs).toFixed(2).padStart(6);
-  return `${met ? '✓' : '✗'} ${name.padEnd(30)} ${figures}  ratio ${ratio}  target ${target}`;
+  const line = `${name.padEnd(30)} ${figures}  ratio ${ratio}`;
+  return target ? `${met ? '✓' : '✗'} ${line}  target ${target}` : `  ${line}`;
 }
 
 function figure(value: number, unit: string): string {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
 import { leaveFromHome } from '../test/e2e/terminal/leave-from-home.ts';
@@ -7,7 +7,6 @@ import { median, runToEnd, timeInTurn } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';
 import type { Row } from './row.ts';
 
-const program = resolve('dist/course.js');
 const columns = 120;
 const rows = 40;
 /** The course marks the end of each picture. */
@@ -27,18 +26,19 @@ const echo = `const end = '\\u001b[?2026l'; const { stdin, stdout } = process; s
 
 /** What the terminal UI costs: its first picture, a key, doing nothing. */
 export async function* terminalRows(
+  program: string,
   folder: string,
   { lesson }: Exercise,
   idleSeconds: number,
 ): AsyncGenerator<Row> {
   runToEnd(process.execPath, [program, 'init', join(folder, 'my-cluster')]);
   leaveFromHome(folder, lesson);
-  yield await firstPictureRow(folder);
-  yield* await keyRows(folder);
-  yield* await idleRow(folder, idleSeconds);
+  yield await firstPictureRow(program, folder);
+  yield* await keyRows(program, folder);
+  yield* await idleRow(program, folder, idleSeconds);
 }
 
-async function firstPictureRow(folder: string): Promise<Row> {
+async function firstPictureRow(program: string, folder: string): Promise<Row> {
   const hello = await bundleHello(folder);
   const times = await timeInTurn(25, {
     ours: () => runUntilShown(folder, `'${program}' launch`, pictureEnd),
@@ -88,7 +88,7 @@ async function runUntilShown(folder: string, args: string, wanted: string): Prom
  * The peer is what the pseudo-terminal and the machine's other work cost by themselves. The second row is what the key
  * costs where nobody else wants the processor: the time that the program's own thread ran.
  */
-async function keyRows(folder: string): Promise<Row[]> {
+async function keyRows(program: string, folder: string): Promise<Row[]> {
   const ours = await keyTimes(folder, `'${program}' launch`);
   const theirs = await keyTimes(folder, `-e "${echo}"`);
   const name = `key to picture, p99 of ${walk.length}`;
@@ -137,7 +137,7 @@ function p99(taken: readonly number[]): number {
 }
 
 /** Linux counts a process's time in hundredths of a second. */
-async function idleRow(folder: string, seconds: number): Promise<Row[]> {
+async function idleRow(program: string, folder: string, seconds: number): Promise<Row[]> {
   if (process.platform !== 'linux') {
     console.error('*** SKIPPED: the idle row reads /proc, which only Linux has ***');
     return [];

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { courseWithoutTypes } from './course-without-types.ts';
 import { writeSolutions } from './learner-files.ts';
 import { measureInTurn, median, runToEnd } from './measure.ts';
 import { judging, plainVitest } from './plain-vitest.ts';
@@ -11,13 +10,12 @@ import { WatchingCommand } from './watching-command.ts';
 const saves = 15;
 
 /** From a save to the verdict, where the course and vitest both watch a file of their own. */
-export async function warmRows(folder: string, exercise: Exercise): Promise<Row[]> {
+export async function warmRows(course: string, folder: string, exercise: Exercise): Promise<Row[]> {
   const groups = [ProcessGroup.open(), ProcessGroup.open()] as const;
   const [ourGroup, theirGroup] = groups;
   try {
     if (!ourGroup || !theirGroup) return skipRow('warm', 'a control group (Linux, as root)');
     const [workspace, plain] = [join(folder, 'my-cluster'), join(folder, 'plain')];
-    const course = courseWithoutTypes(join(folder, 'course'));
     runToEnd(process.execPath, [course, 'init', workspace]);
     for (const dir of [workspace, plain]) writeSolutions(dir, [exercise], 'bench');
 

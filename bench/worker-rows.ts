@@ -10,7 +10,7 @@ import {
   findPostgres,
   TestPostgres,
 } from '../grader/classroom/store/postgres/testing/start-postgres.ts';
-import { beginClass, courseRoot, readAssignment } from '../grader/index.ts';
+import { beginClass, readAssignment } from '../grader/index.ts';
 import { writeSolutions } from './learner-files.ts';
 import { median } from './measure.ts';
 import type { Row } from './row.ts';
@@ -20,10 +20,10 @@ const turns = 3;
 /** Of all exercises, one in so many: enough work for a steady pace. */
 const oneIn = 3;
 const leastShare = 0.9;
-const program = join(courseRoot, 'dist', 'course.js');
 
 /** Two workers with a database between them, beside two lanes of one process: gradings a second, from the first to the last. */
 export async function workerRows(
+  program: string,
   folder: string,
   catalog: readonly Exercise[],
   learners: number,
@@ -44,7 +44,7 @@ export async function workerRows(
   const [ours, theirs]: number[][] = [[], []];
   try {
     for (let turn = 0; turn < turns; turn++) {
-      theirs!.push(await gradeInLanes(join(folder, `lanes-${turn}`), submissions, path));
+      theirs!.push(await gradeInLanes(program, join(folder, `lanes-${turn}`), submissions, path));
       nowWaitFor('a new class in the database');
       const out = join(folder, `workers-${turn}`);
       const course = await beginClass(out, catalog, {
@@ -56,7 +56,7 @@ export async function workerRows(
       // Only the workers grade.
       await course.grade(assignment, { lanes: 0, sandbox: 'required' });
       await course.close();
-      ours!.push(await gradeWithWorkers(server.address));
+      ours!.push(await gradeWithWorkers(program, server.address));
     }
   } finally {
     await server.end();
@@ -77,9 +77,14 @@ export async function workerRows(
   ];
 }
 
-async function gradeInLanes(out: string, submissions: string, assignment: string): Promise<number> {
+async function gradeInLanes(
+  program: string,
+  out: string,
+  submissions: string,
+  assignment: string,
+): Promise<number> {
   const files = ['--out', out, '--assignment', assignment, '--jobs', '2'];
-  await run('class', 'grade', submissions, ...files);
+  await run(program, 'class', 'grade', submissions, ...files);
   let rate = 0;
   await readFileTables(out, async (tables) => {
     rate = await readRate(tables);
@@ -88,9 +93,9 @@ async function gradeInLanes(out: string, submissions: string, assignment: string
 }
 
 /** In the class that was begun last. */
-async function gradeWithWorkers(address: string): Promise<number> {
+async function gradeWithWorkers(program: string, address: string): Promise<number> {
   const work = ['class', 'work', '--database', address, '--jobs', '1'];
-  await Promise.all([run(...work), run(...work)]);
+  await Promise.all([run(program, ...work), run(program, ...work)]);
   const connection = await Connection.open(address, { schema: 'course' });
   const database = new PostgresDatabase(connection);
   const last = await database.one('select id from classes order by begun_ms desc limit 1');
@@ -108,7 +113,7 @@ async function readRate(tables: Database): Promise<number> {
   return ((Number(row.n) - 1) / (Number(row.last) - Number(row.first))) * 1000;
 }
 
-function run(...words: readonly string[]): Promise<void> {
+function run(program: string, ...words: readonly string[]): Promise<void> {
   nowWaitFor(`the end of course ${words.slice(0, 2).join(' ')}`);
   const { PATH, HOME } = process.env;
   return new Promise((resolve, reject) => {
