@@ -12,6 +12,8 @@ import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
 import type { Check } from './diagnosis/check.ts';
 import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
+import type { Goal, GoalRules } from './goals/playing/goal.ts';
+import type { GoalCluster, GoalConnection } from './goals/playing/goal-cluster.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
@@ -25,10 +27,9 @@ export type {
   ObjectView,
 } from './daemon/control/cluster-view.ts';
 export type { Goal } from './goals/playing/goal.ts';
-export { GoalCluster, type GoalConnection } from './goals/playing/goal-cluster.ts';
+export type { GoalConnection } from './goals/playing/goal-cluster.ts';
 export { loadRules } from './goals/playing/load-rules.ts';
 export { readGoals } from './goals/playing/read-goals.ts';
-export { setUpGoal } from './goals/playing/set-up-goal.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { storyId, storyOf } from './story/story-home.ts';
@@ -92,6 +93,24 @@ export async function uninstallRelease(
   release: ReleaseName,
 ): Promise<readonly ObjectOutcome[]> {
   return (await import('./addons/helm/uninstall.ts')).uninstallRelease(cluster, release);
+}
+
+/** Sets a goal up from the start, in a namespace of its own. What an earlier goal has left is removed. */
+export async function setUpGoal(
+  goal: Goal,
+  rules: GoalRules,
+  connection: GoalConnection,
+): Promise<GoalCluster> {
+  return (await import('./goals/playing/set-up-goal.ts')).setUpGoal(goal, rules, connection);
+}
+
+/** The cluster as the goal of this name sees it. */
+export async function openGoalCluster(
+  name: string,
+  connection: GoalConnection,
+): Promise<GoalCluster> {
+  const { GoalCluster } = await import('./goals/playing/goal-cluster.ts');
+  return new GoalCluster(name, connection);
 }
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */

@@ -1,7 +1,7 @@
 import {
   type Goal,
-  GoalCluster,
   loadRules,
+  openGoalCluster,
   readGoals,
   setUpGoal,
 } from '../../../../cluster/index.ts';
@@ -123,7 +123,7 @@ async function tellTrouble<T>(wanted: Promise<T>): Promise<T> {
 async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): Promise<boolean> {
   const { name } = wanted;
   const { check } = await loadRules(name);
-  const cluster = new GoalCluster(name, await connectGoal(options));
+  const cluster = await openGoalCluster(name, await connectGoal(options));
   if (!(await tellTrouble(cluster.get('namespaces', name))))
     throw new UsageError(
       `The goal "${name}" is not set up on your cluster.`,
