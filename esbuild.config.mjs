@@ -90,7 +90,6 @@ const programs = await build({
     'cluster-program': 'cluster/daemon/main.ts',
     'lane-process': 'grader/classroom/grading/lane-process.ts',
     'build-content': 'scripts/build-content.ts',
-    'keep-suites-compiled': 'scripts/keep-suites-compiled.ts',
   },
   format: 'esm',
   splitting: true,
@@ -138,7 +137,7 @@ writeLicenses(
   'dist/THIRD-PARTY-LICENSES.txt',
 );
 await buildContent();
-for (const step of ['build-content', 'keep-suites-compiled']) rmSync(`dist/${step}.js`);
+rmSync('dist/build-content.js');
 
 /**
  * CommonJS dependencies inside the bundle call require for node's own modules and ask for __filename.

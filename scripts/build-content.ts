@@ -1,9 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { buildLessonIndex } from '../bin/content/build-lesson-index.ts';
 import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
-import { builtFile } from '../grader/bundle/built-file.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
 import { buildClusterBundles } from './build-cluster-bundles.ts';
 
@@ -12,5 +10,4 @@ export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);
   await Promise.all([buildBundles(), buildClusterBundles()]);
-  execFileSync(process.execPath, [builtFile('keep-suites-compiled.js')], { env: {} });
 }

@@ -1,9 +1,10 @@
-import { readCompiled, scriptOf } from './compiled-code.ts';
+import { compileFunction } from 'node:vm';
 
 /** Gives a CommonJS text what it imports. */
 export type Require = (name: string) => unknown;
 type ModuleFunction = (require: Require, module: object, exports: object) => void;
 
+const parameters = ['require', 'module', 'exports'];
 /** By their text. */
 const functions = new Map<string, ModuleFunction>();
 
@@ -18,7 +19,7 @@ export function runCode(code: string, file: string, require: Require): Record<st
 function functionOf(code: string, file: string): ModuleFunction {
   const known = functions.get(code);
   if (known) return known;
-  const made = scriptOf(code, file, readCompiled(code)).runInThisContext() as ModuleFunction;
+  const made = compileFunction(code, parameters, { filename: file }) as ModuleFunction;
   functions.set(code, made);
   return made;
 }

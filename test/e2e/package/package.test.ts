@@ -31,6 +31,6 @@ it('npm 12 tells the same in an object', () => {
 function foldMadeUpNames(path: string): string {
   return path
     .replace(/^cluster\/goals\/[^/]+\//, 'cluster/goals/*/')
-    .replace(/^dist\/(chunks|compiled)\/.*/, 'dist/$1/*')
+    .replace(/^dist\/chunks\/.*/, 'dist/chunks/*')
     .replace(/^dist\/kit-types\/.*/, 'dist/kit-types/*');
 }
