@@ -71,7 +71,7 @@ export function boxCommand({ strength, cpuSeconds, heap, debuggers }: BoxCommand
   const limited = limitCommand(cpuSeconds, debuggers ? 2 : 1);
   const flags = (file: string) => [
     ...(debuggers ? [] : permissionFlags(file, process.versions.node)),
-    ...nodeFlags(process.versions.node, heap),
+    ...nodeFlags(heap),
   ];
   const words = debuggers ? [debuggers] : [];
   if (strength === 'bubblewrap') {

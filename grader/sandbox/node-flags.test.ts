@@ -15,18 +15,6 @@ describe('the flags of the box’s node', () => {
     expect(run()).toBe('1\n');
   });
 
-  it('are only what a version is known to take', () => {
-    const quick = (version: string) => nodeFlags(version).slice(5);
-    expect(quick('20.19.0')).toEqual([
-      '--no-rehash-snapshot',
-      '--single-threaded-gc',
-      '--no-turbo-inlining',
-      '--interrupt-budget=200000',
-    ]);
-    expect(quick('22.13.0')).toEqual(['--no-rehash-snapshot', '--single-threaded-gc']);
-    expect(quick('25.0.0')).toEqual([]);
-  });
-
   it.each([
     ['20.19.0', '--experimental-permission'],
     ['22.12.0', '--experimental-permission'],

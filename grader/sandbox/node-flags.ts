@@ -1,11 +1,8 @@
 /** How much a box may remember, unless it needs more. */
 const usualHeap = 256;
 
-/** For Node 20: most of what its optimizer costs is to copy functions into their callers. */
-export const optimizeCheaply = ['--no-turbo-inlining', '--interrupt-budget=200000'];
-
 /** How the box's node is started. `heap` is in megabytes. */
-export function nodeFlags(version = process.versions.node, heap = usualHeap): string[] {
+export function nodeFlags(heap = usualHeap): string[] {
   return [
     '--no-warnings',
     '--no-deprecation',
@@ -14,7 +11,6 @@ export function nodeFlags(version = process.versions.node, heap = usualHeap): st
     `--max-old-space-size=${heap}`,
     // As on Node 20. Later ones take up to four times as much, by the computer's memory.
     '--max-semi-space-size=16',
-    ...quickStart(version),
   ];
 }
 
@@ -34,17 +30,6 @@ function permissionFlag(version: string): string {
   const [major, minor] = numbers(version);
   const settled = major > 23 || (major === 23 && minor >= 5) || (major === 22 && minor >= 13);
   return settled ? '--permission' : '--experimental-permission';
-}
-
-/**
- * A box lives for a moment, so its start counts. Fresh hash seeds take a tenth of it and guard long-lived servers,
- * and node 20 compiles functions that run a hundred times as if they would run a million.
- * V8 refuses to start with a flag it does not know, so only versions that were tried get any.
- */
-function quickStart(version: string): string[] {
-  const [major] = numbers(version);
-  if (major === 20) return ['--no-rehash-snapshot', '--single-threaded-gc', ...optimizeCheaply];
-  return major === 22 || major === 24 ? ['--no-rehash-snapshot', '--single-threaded-gc'] : [];
 }
 
 function numbers(version: string): [major: number, minor: number] {

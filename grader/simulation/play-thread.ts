@@ -2,7 +2,6 @@
 import { parentPort } from 'node:worker_threads';
 import type { SimulationRun } from '../../exercises/simulation/index.ts';
 import { kernelThreadId } from '../engine/thread/kernel-thread-id.ts';
-import { tuneV8 } from '../engine/tune-v8.ts';
 import { endIn } from './ending.ts';
 import { endOf, give, type Moment, momentOf } from './moment.ts';
 import { type Part, partOf } from './part.ts';
@@ -13,8 +12,6 @@ import { loadSimulation } from './simulation-code.ts';
 interface BoxedSimulation {
   begin(seed: number): SimulationRun;
 }
-
-tuneV8();
 
 const port = parentPort!;
 const threadId = kernelThreadId();

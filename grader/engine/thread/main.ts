@@ -4,7 +4,6 @@ import { remoteModule } from '../../boundary/remote-module.ts';
 import { Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';
 import { keepAttached } from '../tools/suite-tools.ts';
-import { tuneV8 } from '../tune-v8.ts';
 import { nameTests } from './collect-suite.ts';
 import { kernelThreadId } from './kernel-thread-id.ts';
 import type { GradeOrder, ListOrder, Notice, ThreadStart } from './protocol.ts';
@@ -14,7 +13,6 @@ import type { Telling } from './smallest-input.ts';
 import { suiteModules } from './suite-modules.ts';
 import { makeThreadKeeper } from './thread-keeper.ts';
 
-tuneV8();
 // Nearly every suite draws random input; loading this takes as long as a box takes to start.
 void import('fast-check');
 
