@@ -1,10 +1,10 @@
 // Builds dist/: the command with its lazily loaded parts, the suite thread, the box's program, the answer keys, the kit's types.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
 
-/** Yoga would ask fetch for its own bytes: that loads Node's HTTP client, 20 ms before the first picture. Without it, it decodes them. */
+/** Yoga would ask fetch for its own bytes: that loads Node's HTTP client, a tenth of the wait for the first picture. Without it, it decodes them. */
 const yogaWithoutFetch = {
   name: 'yoga without fetch',
   setup: ({ onLoad }) =>
@@ -103,9 +103,12 @@ const programs = await build({
     '@stryker-mutator/instrumenter',
   ],
   jsx: 'automatic',
+  // CommonJS dependencies inside the bundle call require for node's own modules and ask for __filename.
+  banner: {
+    js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url),__filename=import.meta.filename;",
+  },
   plugins: [yogaWithoutFetch, inkWithoutDev],
 });
-addRequire(Object.keys(programs.metafile.outputs));
 const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
@@ -138,18 +141,3 @@ writeLicenses(
 );
 await buildContent();
 rmSync('dist/build-content.js');
-
-/**
- * CommonJS dependencies inside the bundle call require for node's own modules and ask for __filename.
- * Only files that do so get both: made in each of a hundred, they would cost a plain command a tenth of its time.
- */
-function addRequire(files) {
-  const head =
-    "import{createRequire as __createRequire}from'node:module';import{fileURLToPath as __toPath}from'node:url';const require=__createRequire(import.meta.url),__filename=__toPath(import.meta.url);";
-  for (const file of files) {
-    const text = readFileSync(file, 'utf8');
-    if (!/\b(?:require|__filename)\b/.test(text)) continue;
-    const [shebang] = /^(?:#!.*\n)?/.exec(text);
-    writeFileSync(file, `${shebang}${head}\n${text.slice(shebang.length)}`);
-  }
-}

@@ -5,7 +5,7 @@ let measure: typeof stringWidth | undefined;
 
 /**
  * What dist/ has in the place of string-width. The package prepares, when it is loaded, for the scripts of the whole
- * world: 20 ms before the first picture. Nearly all that Ink measures is plain text.
+ * world: a sixth of what `course list` would take. Nearly all that Ink measures is plain text.
  */
 export default function width(...[text, options]: Parameters<typeof stringWidth>): number {
   if (printable.test(text)) return text.length;
