@@ -16,8 +16,8 @@ const missing = await findMissing(options.rows);
 if (missing) refuse(missing);
 
 const folder = mkdtempSync(join(tmpdir(), 'course-bench-'));
-// Servers and boxes below it run as other users.
-chmodSync(folder, 0o711);
+// Servers and boxes run as other users, with the Node that lies below it.
+chmodSync(folder, 0o755);
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.once(signal, () => process.exit(1));

@@ -19,13 +19,14 @@ export async function warmRows(course: string, folder: string, exercise: Exercis
     runToEnd(process.execPath, [course, 'init', workspace]);
     for (const dir of [workspace, plain]) writeSolutions(dir, [exercise], 'bench');
 
-    const grade = ['grade', exercise.id, '--watch', '--sandbox', 'required'];
+    const grade = ['grade', exercise.id, '--sandbox', 'required', '--workspace', workspace];
+    // A watch would go on after a grading that could not be done, and that would be quick.
+    runToEnd(process.execPath, [course, ...grade]);
     const ours = new WatchingCommand(ourGroup, 'Ctrl+C ends', [
       process.execPath,
       course,
       ...grade,
-      '--workspace',
-      workspace,
+      '--watch',
     ]);
     const watch = ['npx', ...plainVitest('watch', exercise)];
     const theirs = new WatchingCommand(theirGroup, 'for file changes', watch, judging(plain));
