@@ -42,6 +42,7 @@ export default defineConfig({
       XDG_DATA_HOME: join(tmpdir(), `course-tests-${process.getuid?.()}`),
       NODE_ENV: 'production',
     },
+    setupFiles: ['test/support/load-tls-first.ts'],
     experimental: { fsModuleCache: true },
     tags: [{ name: 'nightly', description: 'One more case of a slow subject: npm run test:all' }],
     projects: [

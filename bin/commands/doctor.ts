@@ -51,8 +51,10 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     editor(),
     await types(),
     workspaceFinding(workspace),
-    await podsFinding(),
-    servicesFinding(),
+    // Where no box starts, a Pod would only be waited for.
+    ...(graded.state === 'good' && !findUnsupported()
+      ? [await podsFinding(), servicesFinding()]
+      : []),
     await tool(
       'kubectl',
       ['version', '--client'],
