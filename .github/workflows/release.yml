@@ -1,4 +1,4 @@
-# Publishes the package when a version is tagged: `npm version minor && git push --follow-tags`. See .github/RELEASING.md.
+# Publishes the package when a version is tagged: `npm version minor && git push --follow-tags`. See docs/releasing.md.
 name: release
 on:
   push:
@@ -9,11 +9,12 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
-    with:
-      everything: true
+
+  all:
+    uses: ./.github/workflows/nightly.yml
 
   publish:
-    needs: test
+    needs: [test, all]
     runs-on: ubuntu-latest
     environment: npm
     permissions:

@@ -1,0 +1,55 @@
+import { manualClock } from 'course/kit';
+import { afterEach, expect, it, vi } from 'vitest';
+import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
+import { EtcdCluster } from '../../etcd/etcd-cluster.ts';
+import { newEtcd } from '../../etcd/testing/reference-etcd.ts';
+import { answerEtcdCall } from '../../live/answer-etcd-call.ts';
+import { PaperMachine } from '../../node/ordering/paper-machine.ts';
+import { loadReferences } from '../../testing/references.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+const configMaps = '/api/v1/namespaces/default/configmaps';
+const deployments = '/apis/apps/v1/namespaces/default/deployments';
+
+it('a full cluster takes nothing new, and can still be emptied', async () => {
+  const cluster = simulateCluster(await loadReferences(), PaperMachine);
+  const labels = { app: 'web' };
+  const spec = { containers: [{ name: 'web', image: 'web' }] };
+  await cluster.do('POST', deployments, {
+    metadata: { name: 'web' },
+    spec: {
+      replicas: 3,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec },
+    },
+  });
+  await cluster.do('POST', configMaps, { metadata: { name: 'a' } });
+  await cluster.backend.pass(5);
+  vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
+  const pods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
+  await expect(cluster.do('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
+    'configmaps "b" is forbidden: the cluster is full and takes no new objects',
+  );
+  const data = { a: 'x'.repeat(20_000) };
+  await expect(cluster.do('PATCH', `${configMaps}/a`, { data })).rejects.toThrow(
+    'the cluster is full',
+  );
+  await cluster.do('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
+  await cluster.do('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
+  await cluster.backend.pass(60);
+  expect(await pods()).toBe(1);
+  await cluster.do('DELETE', `${deployments}/web`);
+  await cluster.backend.pass(60);
+  expect(await pods()).toBe(0);
+  expect(cluster.backend.faults).toEqual([]);
+});
+
+it('a full etcd takes only deletions from its own clients', () => {
+  const etcd = newEtcd(manualClock());
+  etcd.put('a', 'x');
+  vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
+  const ask = (call: Parameters<typeof answerEtcdCall>[1]) => answerEtcdCall(etcd, call, () => {});
+  expect(ask({ call: 'put', key: 'b', value: 'x' })).toEqual({ refused: 'NoSpace' });
+  expect(ask({ call: 'deleteRange', key: 'a' })).toMatchObject({ value: { deleted: 1 } });
+});

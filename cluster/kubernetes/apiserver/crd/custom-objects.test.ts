@@ -1,0 +1,199 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { loadReferences } from '../../testing/references.ts';
+import { testAccess } from '../../testing/test-access.ts';
+import { definitionsPath, TestApi } from '../../testing/test-api.ts';
+import { TestCluster } from '../../testing/test-cluster.ts';
+
+const parts = await loadReferences();
+const url = '/apis/a.example.com/v1/namespaces/default/widgets';
+
+let api: TestApi;
+beforeEach(() => {
+  api = new TestApi(new TestCluster(parts, testAccess));
+});
+
+const size = { type: 'integer' };
+const schema = {
+  type: 'object',
+  properties: {
+    spec: { type: 'object', properties: { size } },
+    status: { type: 'object', required: ['size'], properties: { size } },
+  },
+};
+const widget = (more: object, name = 'a') => ({
+  apiVersion: 'a.example.com/v1',
+  kind: 'Widget',
+  metadata: { name },
+  ...more,
+});
+
+describe('the status of a custom object', () => {
+  it('can be in the schema, and is there when somebody writes it', () => {
+    api.define('widgets.a.example.com', { schema, version: { subresources: { status: {} } } });
+    const created = api.ask('POST', url, widget({ status: { size: 3 } }));
+    expect(created.code).toBe(201);
+    expect(created).not.toHaveProperty('status');
+    const changed = api.ask('PATCH', `${url}/a/status`, { status: { size: 2 } });
+    expect(changed).toMatchObject({ code: 200, status: { size: 2 } });
+    const put = api.ask('PUT', `${url}/a`, { ...changed, status: { size: 9 }, spec: { size: 1 } });
+    expect(put).toMatchObject({ code: 200, status: { size: 2 }, spec: { size: 1 } });
+    expect(api.ask('PATCH', `${url}/a/status`, { status: { size: 'x' } }).code).toBe(422);
+  });
+
+  it('is a field like any other if the definition wants no subresource for it', () => {
+    api.define('widgets.a.example.com', { schema });
+    expect(api.ask('POST', url, widget({}, 'b')).code).toBe(201);
+    const created = api.ask('POST', url, widget({ status: { size: 3 } }));
+    expect(created).toMatchObject({ code: 201, status: { size: 3 } });
+    expect(api.ask('PATCH', `${url}/a`, { status: { size: 4 } })).toMatchObject({
+      code: 200,
+      status: { size: 4 },
+    });
+    expect(api.ask('GET', `${url}/a`)).toMatchObject({ status: { size: 4 } });
+    expect(api.ask('GET', `${url}/a/status`).code).toBe(404);
+  });
+});
+
+describe('the size of a custom object', () => {
+  const scale = {
+    specReplicasPath: '.spec.size',
+    statusReplicasPath: '.status.size',
+    labelSelectorPath: '.status.selector',
+  };
+
+  it('stands where the definition says', () => {
+    const version = { subresources: { status: {}, scale } };
+    api.define('widgets.a.example.com', { version });
+    api.ask('POST', url, widget({ spec: { size: 2, color: 'red' } }));
+    api.ask('PATCH', `${url}/a/status`, { status: { size: 1, selector: 'app=a' } });
+    expect(api.ask('GET', `${url}/a/scale`)).toMatchObject({
+      kind: 'Scale',
+      apiVersion: 'autoscaling/v1',
+      spec: { replicas: 2 },
+      status: { replicas: 1, selector: 'app=a' },
+    });
+    const patch = (replicas: number) => api.ask('PATCH', `${url}/a/scale`, { spec: { replicas } });
+    expect(patch(5)).toMatchObject({ code: 200, spec: { replicas: 5 } });
+    expect(api.ask('GET', `${url}/a`)).toMatchObject({ spec: { size: 5, color: 'red' } });
+    expect(patch(-1).message).toContain(
+      '.spec.size: Invalid value: -1: should be a non-negative integer',
+    );
+  });
+
+  it('must be somewhere in the spec', () => {
+    const wrong = { subresources: { scale: { ...scale, specReplicasPath: '.status.size' } } };
+    expect(api.define('widgets.a.example.com', { version: wrong }).message).toContain(
+      'scale.specReplicasPath: Invalid value: ".status.size": should be a json path under .spec',
+    );
+    expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`).code).toBe(404);
+  });
+});
+
+it('who defines a resource hears what this cluster cannot do', () => {
+  const rules = [{ rule: 'self.size > 0' }];
+  const warned = { ...schema, 'x-kubernetes-validations': rules };
+  expect(
+    api.warningsOf(() => api.define('a.a.example.com', { kind: 'A', schema: warned })),
+  ).toContain('this cluster does not check the rules of `x-kubernetes-validations`');
+  expect(api.warningsOf(() => api.define('c.a.example.com', { kind: 'C', schema }))).toBe('');
+});
+
+it('a definition that wants a webhook for its versions says which', () => {
+  const define = (conversion: object) => api.define('b.a.example.com', { kind: 'B', conversion });
+  expect(define({ strategy: 'Webhook' })).toMatchObject({
+    code: 422,
+    message: expect.stringContaining('required when strategy is set to Webhook'),
+  });
+  const clientConfig = { url: 'https://localhost:1/convert' };
+  const webhook = { clientConfig, conversionReviewVersions: ['v1'] };
+  expect(define({ strategy: 'Webhook', webhook }).code).toBe(201);
+});
+
+it('server-side apply refuses unknown fields, whatever the client wants', () => {
+  api.define('widgets.a.example.com', { schema });
+  const apply = `${url}/a?fieldManager=test&fieldValidation=Ignore`;
+  const contentType = 'application/apply-patch+yaml';
+  expect(
+    api.ask('PATCH', apply, widget({ spec: { size: 1, color: 'red' } }), { contentType }),
+  ).toMatchObject({
+    code: 500,
+    message:
+      'failed to create typed patch object (default/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
+  });
+  expect(api.ask('PATCH', apply, widget({ spec: { size: 1 } }), { contentType }).code).toBe(201);
+});
+
+it('objects are selected by the fields that their definition names', () => {
+  const selectableFields = [{ jsonPath: '.spec.color' }];
+  api.define('widgets.a.example.com', { version: { selectableFields } });
+  for (const [name, color] of [
+    ['a', 'red'],
+    ['b', 'blue'],
+  ] as const)
+    api.ask('POST', url, widget({ spec: { color } }, name));
+  const select = (field: string) => api.ask('GET', `${url}?fieldSelector=${field}%3Dblue`);
+  expect(select('spec.color').items).toMatchObject([{ metadata: { name: 'b' } }]);
+  expect(select('spec.size')).toMatchObject({
+    code: 400,
+    message:
+      '"spec.size" is not a known field selector: only "metadata.name", "metadata.namespace", "spec.color"',
+  });
+});
+
+it.each<[string, object]>([
+  [
+    'string into Go struct field CustomResourceDefinitionNames.spec.names.shortNames of type []string',
+    { names: { shortNames: 'wi' } },
+  ],
+  [
+    'object into Go struct field CustomResourceDefinitionSpec.spec.versions of type []v1.CustomResourceDefinitionVersion',
+    { versions: { v1: {} } },
+  ],
+  [
+    'string into Go struct field JSONSchemaProps.spec.versions.schema.openAPIV3Schema.properties of type v1.JSONSchemaProps',
+    { schema: { type: 'object', properties: { a: 'string' } } },
+  ],
+  [
+    'bool into Go struct field JSONSchemaProps.spec.versions.schema.openAPIV3Schema.properties.required of type []string',
+    { schema: { type: 'object', properties: { a: { type: 'string', required: true } } } },
+  ],
+  [
+    'string into Go struct field CustomResourceDefinition.spec of type v1.CustomResourceDefinitionSpec',
+    { spec: 'x' },
+  ],
+])('a definition that cannot be read is refused: %s', (why, more) => {
+  const { spec, ...rest } = more as { spec?: string };
+  const answer = spec
+    ? api.ask('POST', definitionsPath, {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        kind: 'CustomResourceDefinition',
+        metadata: { name: 'x.y.z' },
+        spec,
+      })
+    : api.define('widgets.a.example.com', rest);
+  expect(answer).toMatchObject({ code: 400, message: expect.stringContaining(why) });
+});
+
+it('a definition has no unknown fields, however deep they are', () => {
+  const write = (more: object) => {
+    const items = { type: 'string', default: '', ...more };
+    const map = { type: 'object', additionalProperties: true };
+    return { type: 'object', properties: { list: { type: 'array', items }, map } };
+  };
+  const schema = write({ patern: 'x' });
+  expect(api.warningsOf(() => api.define('widgets.a.example.com', { schema }))).toContain(
+    'unknown field \\"spec.versions[0].schema.openAPIV3Schema.properties.list.items.patern\\"',
+  );
+  expect(api.ask('GET', `${definitionsPath}/widgets.a.example.com`)).toMatchObject({
+    spec: { versions: [{ schema: { openAPIV3Schema: write({}) } }] },
+  });
+});
+
+it('a definition takes every kind of patch', () => {
+  api.define('widgets.a.example.com');
+  const patch = { spec: { names: { shortNames: ['wi'] } } };
+  const contentType = 'application/strategic-merge-patch+json';
+  const url = `${definitionsPath}/widgets.a.example.com`;
+  const names = { plural: 'widgets', shortNames: ['wi'] };
+  expect(api.ask('PATCH', url, patch, { contentType })).toMatchObject({ spec: { names } });
+});

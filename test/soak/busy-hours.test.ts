@@ -1,0 +1,62 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { expect, it } from 'vitest';
+import { simulateCluster } from '../../cluster/client/testing/simulate-cluster.ts';
+import { PaperMachine } from '../../cluster/kubernetes/node/ordering/paper-machine.ts';
+import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
+import { type Workplace, WorkScript } from './work-script.ts';
+
+/** `STAMINA_HOURS=48` takes some minutes. */
+const hours = Number(process.env.STAMINA_HOURS ?? 1);
+
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
+
+function measureHeap(): number {
+  collectGarbage();
+  return process.memoryUsage().heapUsed / 2 ** 20;
+}
+
+/** A container is known by its node and its id. */
+function workOn(api: ReturnType<typeof simulateCluster<PaperMachine>>): Workplace {
+  const { machines } = api.backend;
+  const nodes = Object.keys(machines);
+  return {
+    api,
+    nodes,
+    get containers() {
+      return nodes.flatMap((node) => machines[node]!.running.map((id) => `${node} ${id}`));
+    },
+    kill(container) {
+      const [node = '', id = ''] = container.split(' ');
+      return api.backend.exchange([], [], { [node]: [machines[node]!.crash(id)] });
+    },
+  };
+}
+
+it(
+  'after hours of creating, scaling, rolling out, killing and draining, everything is as it was asked for',
+  async () => {
+    const cluster = simulateCluster(await loadReferences(), PaperMachine);
+    const script = new WorkScript(workOn(cluster), 1);
+    const heaps: number[] = [];
+    for (let hour = 0; hour < hours; hour++) {
+      const started = process.cpuUsage();
+      for (let minute = 0; minute < 48; minute++) {
+        await script.work();
+        await cluster.backend.pass(60);
+      }
+      await script.rest();
+      await cluster.backend.pass(12 * 60);
+      expect(cluster.backend.faults).toEqual([]);
+      expect(await script.findDifferences()).toEqual([]);
+      for (const machine of Object.values(cluster.backend.machines)) machine.orders.length = 0;
+      heaps.push(Math.round(measureHeap()));
+      const { user, system } = process.cpuUsage(started);
+      console.log(
+        `hour ${hour + 1}: ${heaps.at(-1)} MB, ${((user + system) / 1e6).toFixed(1)} s of CPU, ${script.told}`,
+      );
+    }
+  },
+  60_000 + hours * 60_000,
+);
