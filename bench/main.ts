@@ -28,7 +28,7 @@ const node = options.rows.every((row) => row === 'install')
   : (findNode(join(folder, 'node')) ??
     refuse(`Node ${nodeMajor}, and cannot fetch it. Run it with that one.`));
 // The peers are started by npx, which takes the first node that it finds.
-process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
+if (node !== process.execPath) process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
 
 const machine = {
   cpu: cpus()[0]?.model ?? 'unknown',
