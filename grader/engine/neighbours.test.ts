@@ -18,22 +18,35 @@ import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
 import { applyMutant, mutantsOf, notebook, referenceText } from './testing/exercises.ts';
 
-const grader = Grader.open();
+/** One for files with an owner, and one for those without, so that both can work at once. */
+const [together, alone] = [Grader.open(), Grader.open()];
 const root = mkdtempSync(join(tmpdir(), 'neighbours-'));
 const catalog = readCatalog(courseRoot);
 
 afterAll(async () => {
-  await grader.close();
+  await Promise.all([together.close(), alone.close()]);
   rmSync(root, { recursive: true });
 });
 
 /** The record of a text; with an owner it may share a box with others of theirs. */
 async function gradeText(exercise: Exercise, text: string, owner?: string) {
-  const path = join(root, exercise.file);
+  const [grader, folder] = owner
+    ? [together, join(root, 'together')]
+    : [alone, join(root, 'alone')];
+  const path = join(folder, exercise.file);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
-  const { durationMs: _, ...record } = await grader.grade({ exercise, root, owner, patience: 200 });
-  return record;
+  const { durationMs: _, ...record } = await grader.grade({
+    exercise,
+    root: folder,
+    owner,
+    patience: 200,
+  });
+  // How far an endless loop has come when it is ended depends on the moment.
+  const tests = record.tests.map((test) =>
+    test.status === 'timed-out' ? { ...test, did: [], at: null } : test,
+  );
+  return { ...record, tests };
 }
 
 const spoilers: Readonly<Record<string, string>> = {
@@ -126,8 +139,11 @@ for (const [{ exercises, mostMutants }, tier] of splitCases(groups))
       .sort((a, b) => a.at - b.at)
       .map(({ text }) => text);
     expect(shuffled.length).toBeGreaterThan(exercises.length * 4);
-    for (const { exercise, name, text } of shuffled)
-      expect(await gradeText(exercise, text, 'ada'), `${exercise.id} ${name}`).toEqual(
-        await gradeText(exercise, text),
-      );
+    for (const { exercise, name, text } of shuffled) {
+      const [shared, lone] = await Promise.all([
+        gradeText(exercise, text, 'ada'),
+        gradeText(exercise, text),
+      ]);
+      expect.soft(shared, `${exercise.id} ${name}`).toEqual(lone);
+    }
   });
