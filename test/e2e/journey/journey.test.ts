@@ -112,12 +112,12 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
     });
 
     step('doctor finds nothing that keeps the course from working', async (first) => {
-      const report = await type(
-        first,
-        'npx course doctor > report; cat report | grep -v ^- | head',
-      );
-      expect(report).toContain(`in the box "${kind.sandbox ?? ''}`);
-      await type(first, 'npx course doctor');
+      await type(first, 'npx course doctor --json > report.json');
+      const { findings } = JSON.parse(readFileSync(join(computer!.folder, 'report.json'), 'utf8'));
+      expect(findings).not.toContainEqual(expect.objectContaining({ state: 'bad' }));
+      const told = JSON.stringify(findings);
+      expect(told).toContain(`in the box \\"${kind.sandbox ?? ''}`);
+      expect(told).toContain('a Pod started and answered');
     });
 
     step('a debugger stops at a breakpoint', async (first) => {
