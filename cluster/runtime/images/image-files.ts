@@ -1,4 +1,5 @@
 import type { MountedFile } from '#small-cluster';
+import { quoteWord } from '../shim/quote-word.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './images.ts';
 
@@ -32,9 +33,5 @@ export function scriptFile(path: string, text: string): MountedFile {
 
 /** The line of a script that runs a command with the script's arguments. */
 export function execLine(words: readonly string[]): string {
-  return `exec ${words.map(quote).join(' ')} "$@"`;
-}
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
+  return `exec ${words.map(quoteWord).join(' ')} "$@"`;
 }

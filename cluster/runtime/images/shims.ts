@@ -1,4 +1,5 @@
 import type { MountedFile } from '#small-cluster';
+import { quoteWord } from '../shim/quote-word.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './images.ts';
 
@@ -17,12 +18,8 @@ export function shimFiles(
   return Object.entries(shims).flatMap(([name, script]) => {
     const real = locateProgram(name, folders);
     if (!real) return [];
-    const lease = `lease_port() { ${leasePort.map(quote).join(' ')} "$1"; }`;
-    const text = ['#!/bin/sh', 'set -e', `real=${quote(real)}`, lease, script, ''].join('\n');
+    const lease = `lease_port() { ${leasePort.map(quoteWord).join(' ')} "$1"; }`;
+    const text = ['#!/bin/sh', 'set -e', `real=${quoteWord(real)}`, lease, script, ''].join('\n');
     return [{ path: `${shimFolder}/${name}`, text, mode: 0o755 }];
   });
-}
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,6 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readlinkSync } from 'node:fs';
 import type { ProcessEntry } from './process-table.ts';
+import { quoteWord } from './quote-word.ts';
 
 /** BSD's `script` refuses a socket as its input, and on macOS a named pipe, too. So `cat` passes the input on. */
 const bsdScript = 'exec 3<&0; exec script -q /dev/null "$@" < <(exec cat <&3 2> /dev/null) 3<&-';
@@ -13,7 +14,7 @@ export function withTerminal(command: readonly string[]): string[] {
       'a terminal needs the program "script", which this computer lacks. Leave out -t, or install it: sudo apt install bsdutils',
     );
   if (status !== 0) return ['bash', '--norc', '-c', bsdScript, 'bash', ...command];
-  return ['script', '-qefc', `exec ${command.map(quote).join(' ')}`, '/dev/null'];
+  return ['script', '-qefc', `exec ${command.map(quoteWord).join(' ')}`, '/dev/null'];
 }
 
 /** Tells the terminal in which these processes run how large its window is. False when they have none yet. */
@@ -25,7 +26,7 @@ export function resizeTerminal(
   const terminal = tree.map(terminalOf).find((path) => path !== null);
   if (!terminal) return false;
   // The flag that names a terminal differs between systems.
-  execFile('sh', ['-c', `stty rows ${+rows} cols ${+columns} < ${quote(terminal)}`], () => {});
+  execFile('sh', ['-c', `stty rows ${+rows} cols ${+columns} < ${quoteWord(terminal)}`], () => {});
   return true;
 }
 
@@ -41,8 +42,4 @@ function terminalOf({ pid }: ProcessEntry): string | null {
 function askPs(pid: number): string {
   const { stdout } = spawnSync('ps', ['-o', 'tty=', '-p', String(pid)], { encoding: 'utf8' });
   return `/dev/${stdout.trim()}`;
-}
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", `'\\''`)}'`;
 }
