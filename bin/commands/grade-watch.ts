@@ -8,7 +8,7 @@ import { learnerFile } from '../learner/workspace.ts';
 import type { LearnerSession } from '../learner-session.ts';
 import { printData, printPainted } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { applyView, recordText, verdictPaint } from './record-text.ts';
+import { applyView, recordText, timeoutText, verdictPaint } from './record-text.ts';
 
 const clearScreen = '\u001B[2J\u001B[3J\u001B[H';
 
@@ -31,12 +31,15 @@ export async function gradeOnSaves(
       ? show(resultsJson([applyView(record, exercise, options)]), printData)
       : show(recordText(record, exercise, options, session.progress.read()));
   const work = {
-    grade: (signal: AbortSignal) =>
-      gradeExercise(grader, session, exercise, { signal, seed: options.seed }),
+    grade: (signal: AbortSignal, onTimeout: (early: ResultRecord) => void) =>
+      gradeExercise(grader, session, exercise, { signal, onTimeout, seed: options.seed }),
     withTypeErrors: (record: ResultRecord) => withTypeErrors(record, typeCheck(session, exercise)),
   };
   const watch = watchGrading(path, work, {
     started: () => {},
+    timedOut: (early) => {
+      if (options.reporter === 'text') show(timeoutText(early, exercise, options));
+    },
     graded: (record) => {
       code = record.status === 'passed' ? exitCode.done : exitCode.notPassed;
       showRecord(record);

@@ -12,13 +12,13 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { gradeExercise, typeCheckBeside, withTypeErrors } from '../grading/grade-exercise.ts';
 import { findCurrentExercise, type LearnerSession, openSession } from '../learner-session.ts';
-import { printPainted } from '../terminal.ts';
+import { printPainted, printText } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { tellLinesOnSaves } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { gradeOnSaves } from './grade-watch.ts';
 import { printReport } from './print-report.ts';
-import { applyView, recordText, verdictPaint } from './record-text.ts';
+import { applyView, recordText, timeoutText, verdictPaint } from './record-text.ts';
 
 /** Grades and prints verdicts; exit code 1 when one did not pass. */
 export async function grade(ids: readonly string[], given: GradeCommandOptions): Promise<ExitCode> {
@@ -83,7 +83,10 @@ async function gradeEach(
     processor: exercises.length > 1 ? findOwnProcessor() : undefined,
   };
   for (const exercise of exercises) {
-    const record = await gradeExercise(grader, session, exercise, how);
+    const onTimeout = (early: ResultRecord) => {
+      if (asText) printText(`${timeoutText(early, exercise, options)}\n`, process.stderr);
+    };
+    const record = await gradeExercise(grader, session, exercise, { ...how, onTimeout });
     const print = (told: ResultRecord) =>
       printPainted(recordText(told, exercise, options, session.progress.read()));
     // Where something was thrown, the type checker may know the cause.

@@ -27,6 +27,23 @@ export function applyView(
   return view === 'class' ? classView(record, (group) => exercise.shown[group]) : record;
 }
 
+/** The test that has run out of time, in a few lines, while the grading goes on. */
+export function timeoutText(
+  early: ResultRecord,
+  exercise: Exercise,
+  options: Pick<GradeCommandOptions, 'view'>,
+): string {
+  const { tests } = applyView(early, exercise, options);
+  const { group, name, at, code } = tests.find(({ status }) => status === 'timed-out')!;
+  const lines = [
+    `The test "${group}: ${name}" ran out of time. Look for an endless loop.`,
+    ...(at ? [`  Your code was at ${at.file}:${at.line}`] : []),
+    ...(code ? [`    ${code.split('\n')[0]!.trim()}`] : []),
+    'The other tests are still running.',
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
 /** A record as text for a person: step by step for the learner, by groups for a class or where no test ran. */
 export function recordText(
   record: ResultRecord,

@@ -11,6 +11,8 @@ export interface GradeOptions {
   readonly signal?: AbortSignal | undefined;
   /** See GradeRequest. */
   readonly processor?: number | undefined;
+  /** See GradeRequest. */
+  readonly onTimeout?: ((early: ResultRecord) => void) | undefined;
 }
 
 /** Grades the learner's file of an exercise, because the learner asked for it, and keeps the verdict in the workspace. */

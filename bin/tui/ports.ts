@@ -102,9 +102,13 @@ export interface ProgressPort {
   lastVerdict(exercise: string): ResultRecord | null;
 }
 
+/** Told when a test has run out of time, while the grading goes on. The record is for showing only. */
+export type OnTimeout = (early: ResultRecord) => void;
+
 /** What happens while an exercise is watched. */
 export interface WatchListener {
   started(): void;
+  timedOut: OnTimeout;
   /** The verdict; a second time when type errors complete it. */
   graded(record: ResultRecord): void;
   failed(error: Error): void;
@@ -113,7 +117,7 @@ export interface WatchListener {
 /** Grades the learner's file. */
 export interface GraderPort {
   /** Rejects with an error named GradingCancelled when the signal says so. */
-  gradeNow(exercise: string, signal: AbortSignal): Promise<ResultRecord>;
+  gradeNow(exercise: string, signal: AbortSignal, onTimeout?: OnTimeout): Promise<ResultRecord>;
   /** Grades at once and after each save, until the answer is called. */
   watch(exercise: string, listener: WatchListener): () => void;
   /** Replays a failing test, by its id; null when it does not fail any more. */

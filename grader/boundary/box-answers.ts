@@ -1,4 +1,5 @@
 import { boxModules } from './box-modules.ts';
+import { CallWatch } from './box-watch.ts';
 import { missingExport, missingFunction } from './missing-part.ts';
 import type { Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
@@ -8,6 +9,8 @@ import { Tag, tagged, type Wire, WireError } from './wire.ts';
 // Taken before a learner's file loads and can replace it.
 const { stringify } = JSON;
 const { captureStackTrace } = Error;
+
+const mostClasses = 1000;
 
 type Callable = (...args: unknown[]) => unknown;
 /** What a step of a batch gave, here where it stays what it is. */
@@ -33,16 +36,19 @@ export function answerer(
 }
 
 class LearnerFile {
-  private readonly modules;
+  private modules;
   private readonly side: Side;
   private exported: Record<string, unknown> = {};
   private classes: Constructor[] = [];
+  private watch: CallWatch | undefined;
+  /** The file, where it is loaded anew before each use. */
+  private forgotten: { readonly file: string; readonly code: string } | undefined;
 
   constructor(
     private readonly ask: (question: Question) => Frame,
-    compile: Outside['compile'],
+    private readonly compile: Outside['compile'],
   ) {
-    this.modules = boxModules((question) => ask(question).frame, compile);
+    this.modules = this.makeModules();
     this.side = new Side({
       call: (ref, method, args) =>
         this.settle(this.ask({ ask: 'call', ref, method, args: this.side.encode(args) })),
@@ -58,7 +64,11 @@ class LearnerFile {
   answer(request: Request, isPlain: boolean): string {
     switch (request.do) {
       case 'load':
+        if (request.watching) this.watch = new CallWatch();
+        if (request.watching === 'forgetting') this.forgotten = request;
         return this.outcomeOf(() => this.load(request.file, request.code));
+      case 'report':
+        return this.outcomeOf(() => this.watch?.watched);
       case 'batch':
         return `{"value":[${this.doAll(request.steps, isPlain).join()}]}`;
       default:
@@ -85,11 +95,16 @@ class LearnerFile {
   private doOne(step: Step, gave: readonly Gave[], isPlain: boolean): unknown {
     const target = this.target(step.on, gave);
     switch (step.do) {
-      case 'construct':
-        return new (target as Constructor)(...(this.decode(step.args, isPlain) as unknown[]));
+      case 'construct': {
+        const args = this.decode(step.args, isPlain) as unknown[];
+        const construct = () => new (target as Constructor)(...args);
+        return this.watch ? this.watch.around(step, target, args, construct) : construct();
+      }
       case 'call': {
         const args = this.decode(step.args, isPlain) as unknown[];
-        const value = call(target, step, args);
+        const value = this.watch
+          ? this.watch.around(step, target, args, () => call(target, step, args))
+          : call(target, step, args);
         return step.copyBack ? { value, args } : value;
       }
       case 'read':
@@ -106,6 +121,19 @@ class LearnerFile {
     return Object.keys(this.exported);
   }
 
+  private makeModules(): ReturnType<typeof boxModules> {
+    return boxModules((question) => this.ask(question).frame, this.compile);
+  }
+
+  /** The objects that were made until now stay instances of the learner's classes. */
+  private forget(): void {
+    if (!this.forgotten || this.watch?.isInCall) return;
+    const { classes } = this;
+    this.modules = this.makeModules();
+    this.load(this.forgotten.file, this.forgotten.code);
+    this.classes.push(...classes.slice(0, mostClasses));
+  }
+
   /** `gave` holds what the steps before this one gave; one that failed fails those that are aimed at it. */
   private target(on: Target, gave: readonly Gave[]): unknown {
     if ('ref' in on) return this.side.findKept(on.ref);
@@ -115,6 +143,7 @@ class LearnerFile {
       if ('error' in before) throw before.error;
       return before.value;
     }
+    this.forget();
     if (!(on.export in this.exported)) throw missingExport(on.export, this.exported);
     return this.exported[on.export];
   }

@@ -15,6 +15,11 @@ export function errorFrom(name: string, message: string, data: Record<string, un
   return error;
 }
 
+/** Does `course/kit` export an error class of this name? */
+export function isKitError(name: string | null): boolean {
+  return name !== null && kitErrors.has(name);
+}
+
 /** Looking where it was made is the dear part of an error, and says nothing here. */
 function withoutStack(message: string): Error {
   const { stackTraceLimit } = Error;

@@ -21,9 +21,52 @@ export type Step =
 
 /** What the trusted side asks of the box; the box answers each with one Reply. */
 export type Request =
-  | { readonly do: 'load'; readonly file: string; readonly code: string }
+  | {
+      readonly do: 'load';
+      readonly file: string;
+      readonly code: string;
+      readonly watching?: Watching;
+    }
+  | { readonly do: 'report' }
   | Step
   | Batch;
+
+/**
+ * How a failed test is run again. `calls`: the box watches them, and answers `report` with a Watched. `forgetting`: it also loads
+ * the file anew before each use of an export, so that the file can remember nothing.
+ */
+export type Watching = 'calls' | 'forgetting';
+
+/** What a box has seen of the suite's calls. They are counted from 1. */
+export interface Watched {
+  readonly calls: number;
+  /** Of the last call that changed an argument. */
+  readonly changed: ChangedArgument | null;
+  readonly errors: readonly ErrorOfCall[];
+}
+
+export interface ChangedArgument {
+  readonly call: number;
+  readonly callee: string;
+  /** Counted from 0. */
+  readonly argument: number;
+  readonly parameter: string | null;
+  /** The way from the argument to what has changed, as code: `[0].status`. */
+  readonly path: string;
+  readonly how: 'ordered' | 'added' | 'removed' | 'set' | 'deleted';
+  /** The suite asked for the arguments after this call. */
+  readonly isChecked: boolean;
+}
+
+export interface ErrorOfCall {
+  readonly call: number;
+  readonly callee: string;
+  readonly how: 'threw' | 'returned';
+  /** Null for what is no Error; `message` then says what it is. */
+  readonly name: string | null;
+  readonly message: string;
+  readonly code: string | null;
+}
 
 /** Many steps in one crossing. */
 export interface Batch {

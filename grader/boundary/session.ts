@@ -11,7 +11,7 @@ import type { Ends } from './frame.ts';
 import { BoxLost, type Loss } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { printCall } from './print-call.ts';
-import type { Batch, ModuleAnswer, Outcome, Reply, Request, Step } from './protocol.ts';
+import type { Batch, ModuleAnswer, Outcome, Reply, Request, Step, Watching } from './protocol.ts';
 import { type BatchLabels, instanceLabel, instanceProxy, type Sender } from './remote-instance.ts';
 import { Side } from './side.ts';
 import { argumentsIn, countMade, stepCalls } from './step-calls.ts';
@@ -38,6 +38,7 @@ export interface BoxKeeper {
 export interface EntryFile {
   readonly file: string;
   readonly code: string;
+  readonly watching?: Watching;
 }
 
 /** Calls may nest this deep: the suite calls the learner's code, which calls the suite's, and so on. */
@@ -103,6 +104,18 @@ export class Session implements Sender, CallbackSession {
       stringify({ do: 'load', ...this.entry } satisfies Request),
     );
     this.settle(frame, text);
+  }
+
+  /** What the box says that it has watched, unchecked; undefined when there is no box, or it cannot say. */
+  askWatched(): unknown {
+    if (!this.channel) return undefined;
+    try {
+      const { frame } = this.exchange(stringify({ do: 'report' } satisfies Request));
+      return 'value' in frame ? frame.value : undefined;
+    } catch (error) {
+      if (error instanceof BoxLost) return undefined;
+      throw error;
+    }
   }
 
   /** Leaves the box ready for another file; false when there is no box to leave. */

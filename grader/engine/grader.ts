@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
+import { explainFailure, type RunAgain } from './causes/explain-failure.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
@@ -9,6 +10,7 @@ import { SubmissionProblem } from './submission/submission-problem.ts';
 import { type SuiteCode, suiteCode } from './suite/suite-code.ts';
 import { SuiteThread } from './suite-thread.ts';
 import type { GradeOrder } from './thread/protocol.ts';
+import type { RawRun } from './thread/raw-run.ts';
 
 /** What to grade. */
 export interface GradeRequest {
@@ -37,6 +39,11 @@ export interface GradeRequest {
   readonly patience?: number;
   /** Keeps suite and box on this processor, also for later gradings. That pays in a row of them, if nobody else has the same one. */
   readonly processor?: number | undefined;
+  /**
+   * Told at once when the first test has run out of time, with a record in which the later tests have not run. It is for showing
+   * only: the grading goes on, and can give more points.
+   */
+  readonly onTimeout?: ((early: ResultRecord) => void) | undefined;
   /** Stops the grading; the promise then rejects with GradingCancelled. */
   readonly signal?: AbortSignal;
 }
@@ -48,6 +55,8 @@ export class GradingCancelled extends Error {
 
 /** A grading that begins so soon after another is one of a row, as when a class is graded. */
 const rowGapMs = 50;
+/** The owner of a file that has none, for as long as it is graded: a failed test is run again in its box. */
+const nobody = '\0';
 /** After so many gradings the suite thread is replaced: what piles up in one does not grow with their number. Costs 0.1 s. */
 const gradingsOfAThread = 500;
 
@@ -119,53 +128,79 @@ export class Grader {
     const suite = await suiteCode(exercise.id, exercise.answerKey);
     const seed = request.seed ?? defaultSeed(suite.hash);
     const file = request.file ?? exercise.file;
-    const outcome = await this.outcome(request, { suite, seed, file, inRow });
+    const makeRecord = (outcome: GradingOutcome) => {
+      const durationMs = performance.now() - started;
+      const { strength } = this.supply;
+      return recordOf({ exercise, file, suite, seed, strength, durationMs }, outcome);
+    };
+    let { onTimeout } = request;
+    const tellEarly = (outcome: GradingOutcome) => {
+      if (!signal.aborted) onTimeout?.(makeRecord(outcome));
+      // A file can be graded again in a fresh box.
+      onTimeout = undefined;
+    };
+    const outcome = await this.outcome(request, { suite, seed, file, inRow, tellEarly });
     this.lastVerdict = performance.now();
     this.soon = setTimeout(() => this.warmUp(), rowGapMs).unref();
     if (signal.aborted || outcome === 'cancelled') throw new GradingCancelled();
-    const durationMs = this.lastVerdict - started;
-    return recordOf(
-      { exercise, file, suite, seed, strength: this.supply.strength, durationMs },
-      outcome,
-    );
+    return makeRecord(outcome);
   }
 
   private async outcome(
-    {
-      root,
-      exercise,
-      trace = false,
-      patience,
-      untilFailed,
-      pointsOnly,
-      owner,
-      processor,
-      signal,
-    }: GradeRequest & { signal: AbortSignal },
-    { suite, seed, file, inRow }: RunFacts,
+    request: GradeRequest & { signal: AbortSignal },
+    { suite, seed, file, inRow, tellEarly }: RunFacts,
   ): Promise<GradingOutcome | 'cancelled'> {
+    const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { given: readGivenLines(exercise) });
       const entry = await submission.entry();
       if (signal.aborted) return 'cancelled';
-      const leaveBox = owner !== undefined;
-      const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox };
+      const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
-        patience,
-        owner,
-        processor,
-        nextBoxAtOnce: inRow,
+        patience: request.patience,
+        owner: owner ?? nobody,
+        processor: request.processor,
+        nextBoxAtOnce: inRow && owner === undefined,
       };
-      let outcome = await this.runOnce(order, submission, options, signal);
+      const first = { ...options, onTimeout: (run: RawRun) => tellEarly({ run, submission }) };
+      let outcome = await this.runOnce(order, submission, first, signal);
       // Alone, in a fresh box, it is judged without anything that a file before it has left.
-      if (outcome === 'spoiled')
-        outcome = await this.runOnce(order, submission, { ...options, owner: undefined }, signal);
-      return typeof outcome === 'string' ? 'cancelled' : { ...outcome, submission };
+      if (outcome === 'spoiled') {
+        this.supply.discardLeft();
+        outcome = await this.runOnce(order, submission, first, signal);
+      }
+      if (typeof outcome === 'string') return 'cancelled';
+      if ('broke' in outcome || !isRead(request)) return { ...outcome, submission };
+      const runAgain = this.runnerAgain(order, submission, options, signal);
+      return { run: await explainFailure(outcome.run, exercise, submission, runAgain), submission };
     } catch (error) {
       if (error instanceof SubmissionProblem) return { problem: error };
       throw error;
+    } finally {
+      if (owner === undefined) this.supply.discardLeft();
     }
+  }
+
+  /** However such a run ends, the verdict stays. The learner's code never shares a box with another file. */
+  private runnerAgain(
+    order: GradeOrder,
+    graded: Submission,
+    options: RunOptions,
+    signal: AbortSignal,
+  ): RunAgain {
+    return async (extent, other) => {
+      const own = other && { entry: await other.entry(), leaveBox: false };
+      if (signal.aborted) return undefined;
+      const how = { ...options, owner: other ? undefined : options.owner, nextBoxAtOnce: false };
+      const outcome = await this.runOnce(
+        { ...order, ...extent, ...own },
+        other ?? graded,
+        how,
+        signal,
+      );
+      return typeof outcome === 'object' && 'run' in outcome ? outcome.run : undefined;
+    };
   }
 
   private async runOnce(
@@ -201,4 +236,10 @@ interface RunFacts {
   readonly seed: number;
   readonly file: string;
   readonly inRow: boolean;
+  readonly tellEarly: (outcome: GradingOutcome) => void;
+}
+
+/** Does anybody read the message of the first failure? */
+function isRead({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
+  return !pointsOnly && !trace && untilFailed?.length !== 0;
 }

@@ -30,8 +30,10 @@ export interface RunOptions {
   readonly owner: string | undefined;
   /** See GradeRequest. */
   readonly processor?: number | undefined;
-  /** True to start the next box as soon as one is taken, unless its owner's next file can have this one. */
+  /** True to start the next box as soon as one is taken. */
   readonly nextBoxAtOnce: boolean;
+  /** Told how the run stands when the first test has run out of time. */
+  readonly onTimeout?: (run: RawRun) => void;
 }
 
 /** All tests together may take this many times the limit of one. */
@@ -95,6 +97,9 @@ export class GradingRun implements ThreadHost {
         this.watch?.follow(this.box.process);
         this.keepTogether(this.options.processor);
         break;
+      case 'timed-out':
+        this.options.onTimeout?.(notice.run);
+        break;
       case 'done':
         this.boxLeft = notice.boxLeft;
         if (notice.run.boxesLost > 0) this.box.noteLoss();
@@ -125,8 +130,7 @@ export class GradingRun implements ThreadHost {
       return { refused: 'over', message: 'the grading was stopped' };
     }
     const box = this.box.next(previousFailed);
-    const { nextBoxAtOnce, owner } = this.options;
-    if (nextBoxAtOnce && owner === undefined && !('refused' in box))
+    if (this.options.nextBoxAtOnce && !('refused' in box))
       setImmediate(() => this.supply.prepare());
     return box;
   }

@@ -96,6 +96,11 @@ export class BoxSupply {
     else this.left = { box, owner };
   }
 
+  /** Ends the box that was given back: its owner has no more files. */
+  discardLeft(): void {
+    this.takeLeft(undefined);
+  }
+
   /** Ends a box for good. */
   discard(box: BoxProcess): void {
     box.close();

@@ -2,7 +2,7 @@ import { type Grader, openGrader, type ResultRecord } from '../../../grader/inde
 import { typeCheck, withTypeErrors } from '../../grading/grade-exercise.ts';
 import { traceTest } from '../../grading/trace-test.ts';
 import { learnerFile } from '../../learner/workspace.ts';
-import type { GraderPort } from '../../tui/ports.ts';
+import type { GraderPort, OnTimeout } from '../../tui/ports.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** A grader port that has to be closed at the end. */
@@ -17,15 +17,15 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
     opened ??= openGrader();
     return opened;
   };
-  const grade = async (id: string, signal: AbortSignal) =>
-    (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal });
+  const grade = async (id: string, signal: AbortSignal, onTimeout?: OnTimeout) =>
+    (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal, onTimeout });
 
   return {
-    gradeNow: async (id, signal) => withTypes(id, await grade(id, signal)),
+    gradeNow: async (id, signal, onTimeout) => withTypes(id, await grade(id, signal, onTimeout)),
     watch: (id, listener) => {
       const path = learnerFile(desk.sessionNow.workspace, desk.exercise(id));
       const work = {
-        grade: (signal: AbortSignal) => grade(id, signal),
+        grade: (signal: AbortSignal, onTimeout: OnTimeout) => grade(id, signal, onTimeout),
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       return startOnceLoaded(

@@ -13,6 +13,8 @@ export class Gradings {
   private cancelSlow: () => void = () => {};
   /** Is a verdict awaited? */
   private pending = false;
+  /** Has this grading shown a test that ran out of time? Then its verdict turns no page. */
+  private isShown = false;
 
   constructor(
     private readonly ports: Pick<Ports, 'grader' | 'progress' | 'workspace' | 'clock' | 'log'>,
@@ -29,13 +31,14 @@ export class Gradings {
     // A save may come before the first grading has read the file.
     const begun = isTouched();
     let count = 0;
+    const turns = () => count > 1 || (!begun && isTouched());
     this.stopWatching = this.ports.grader.watch(exercise, {
       started: () => {
         count += 1;
         this.tellStarted(exercise);
       },
-      graded: (record) =>
-        this.tellVerdict(record, { turn: count > 1 || (!begun && isTouched()), asked: false }),
+      timedOut: (early) => this.tellEarly(early, turns()),
+      graded: (record) => this.tellVerdict(record, { turn: turns(), asked: false }),
       failed: (error) => this.tellFailure(exercise, error),
     });
   }
@@ -46,7 +49,8 @@ export class Gradings {
     const own = new AbortController();
     this.running = own;
     this.tellStarted(exercise);
-    this.ports.grader.gradeNow(exercise, own.signal).then(
+    const onTimeout = (early: ResultRecord) => this.tellEarly(early, true);
+    this.ports.grader.gradeNow(exercise, own.signal, onTimeout).then(
       (record) => own.signal.aborted || this.tellVerdict(record, { turn: true, asked: true }),
       (error: Error) => own.signal.aborted || this.tellFailure(exercise, error),
     );
@@ -62,11 +66,21 @@ export class Gradings {
 
   private tellStarted(exercise: string): void {
     this.pending = true;
+    this.isShown = false;
     this.tell({ type: 'grading-started', exercise });
     this.cancelSlow();
     this.cancelSlow = this.ports.clock.after(slowMs, () =>
       this.tell({ type: 'grading-took-long', exercise }),
     );
+  }
+
+  /** It is shown and not kept, and the grading is still seen to be under way. */
+  private tellEarly(record: ResultRecord, turn: boolean): void {
+    const { exercise } = record;
+    this.isShown = true;
+    this.tell({ type: 'graded', exercise, record, turn });
+    this.tell({ type: 'grading-started', exercise });
+    this.tell({ type: 'grading-took-long', exercise });
   }
 
   /** A verdict may come a second time, completed by type errors: that is no other grading. */
@@ -97,7 +111,7 @@ export class Gradings {
     const { exercise, status } = record;
     if (status === 'failed' && this.ports.workspace.isUntouched(exercise))
       return { type: 'not-begun', exercise };
-    return { type: 'graded', exercise, record, turn: turn && this.pending };
+    return { type: 'graded', exercise, record, turn: turn && this.pending && !this.isShown };
   }
 
   private tellFailure(exercise: string, error: Error): void {

@@ -100,6 +100,11 @@ export class Submission {
     return Array.from(this.modules.values(), ({ code }) => code);
   }
 
+  /** All files that were read, as the learner wrote them. */
+  listTexts(): [file: string, text: string][] {
+    return Array.from(this.modules, ([file, { text }]) => [file, text]);
+  }
+
   /** What the learner wrote at a place that `place` gave: the whole call that begins there. */
   quote({ file, line, column }: Place): string {
     return quoteCall(this.modules.get(file)?.text ?? '', line, column);

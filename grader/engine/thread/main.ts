@@ -1,5 +1,6 @@
 // The suite's own thread: it blocks on the learner's code, so the main thread stays free to watch the time.
 import { parentPort, workerData } from 'node:worker_threads';
+import { readWatched } from '../../boundary/read-watched.ts';
 import { remoteModule } from '../../boundary/remote-module.ts';
 import { Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';
@@ -24,13 +25,17 @@ const keeper = makeThreadKeeper(port, pulse);
 const say = (notice: Notice) => port.postMessage(notice);
 
 async function grade(order: GradeOrder): Promise<Notice> {
-  const { suite, entry, seed, trace, untilFailed, pointsOnly, only } = order;
-  const session = new Session(keeper, entry, trace ? printInTrace : printBriefly);
+  const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = order;
+  const session = new Session(
+    keeper,
+    { ...entry, ...(watching && { watching }) },
+    trace ? printInTrace : printBriefly,
+  );
   if (trace) session.log.keepMany();
   const telling = tellingOf(session);
   const replay = only?.replay ?? undefined;
   const require = await suiteModules(remoteModule(session), suite, seed, telling, replay);
-  const run = await runSuite({
+  const ran = await runSuite({
     suite,
     session,
     require,
@@ -39,7 +44,10 @@ async function grade(order: GradeOrder): Promise<Notice> {
     pointsOnly,
     only: only?.id,
     testStarts: () => pulse.nextTest(),
+    firstTimesOut: (run) => say({ say: 'timed-out', run }),
   });
+  const watched = watching && readWatched(session.askWatched());
+  const run = watched ? { ...ran, tests: ran.tests.map((test) => ({ ...test, watched })) } : ran;
   return { say: 'done', run, boxLeft: order.leaveBox && session.leaveBox() };
 }
 

@@ -1,6 +1,6 @@
 import type { Ends } from '../../boundary/frame.ts';
 import type { Loss } from '../../boundary/lost.ts';
-import type { ModuleAnswer } from '../../boundary/protocol.ts';
+import type { ModuleAnswer, Watching } from '../../boundary/protocol.ts';
 import type { EntryFile } from '../../boundary/session.ts';
 import type { SuiteCode } from '../suite/suite-code.ts';
 import type { RawRun } from './raw-run.ts';
@@ -19,6 +19,8 @@ export interface GradeOrder {
   readonly pointsOnly?: boolean | undefined;
   /** Run this test alone, and of its random inputs only the one that `replay` names. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };
+  /** What the box is to watch in that test. */
+  readonly watching?: Watching;
   /** Leave the box ready for another file. */
   readonly leaveBox: boolean;
 }
@@ -32,6 +34,7 @@ export interface ListOrder {
 export type Notice =
   | { readonly say: 'listed'; readonly tests: string[] }
   | { readonly say: 'box-ready' }
+  | { readonly say: 'timed-out'; readonly run: RawRun }
   | { readonly say: 'done'; readonly run: RawRun; readonly boxLeft: boolean }
   | { readonly say: 'broke'; readonly message: string };
 

@@ -1,3 +1,4 @@
+import type { Watched } from '../../boundary/protocol.ts';
 import type { Difference } from '../../verdict/record.ts';
 import type { Replay } from './replay.ts';
 
@@ -23,6 +24,8 @@ export interface RawTest {
   readonly trace?: readonly string[];
   /** What a passed test advises. */
   readonly advice?: string;
+  /** What the box has watched; only where that was asked for. */
+  readonly watched?: Watched | undefined;
 }
 
 /** What stopped the run: a file that does not load, time, or trouble of ours. */

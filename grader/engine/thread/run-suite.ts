@@ -27,6 +27,8 @@ export interface SuiteOrder {
   readonly only?: string | undefined;
   /** Told before each test. */
   testStarts(): void;
+  /** Told how the run stands when the first test has run out of time. It goes on, because later tests can earn points. */
+  firstTimesOut?(run: RawRun): void;
 }
 
 /** After so many lost boxes the rest of the tests is not run. */
@@ -36,15 +38,14 @@ const lossesAllowed = 3;
 export async function runSuite(order: SuiteOrder): Promise<RawRun> {
   const run = new SuiteRun(order);
   run.open();
-  const suite = await run.collect();
-  await takeSteps(runTests(suite, run));
-  const { boxesEnded, losses: boxesLost } = order.session;
-  const tests = testsOf(suite).map((test) => run.tell(test));
-  return { tests, problem: run.problem, boxesEnded, boxesLost };
+  await takeSteps(runTests(await run.collect(), run));
+  return run.tell();
 }
 
 class SuiteRun implements Listener {
-  problem: RawProblem | null = null;
+  private problem: RawProblem | null = null;
+  private tests: readonly Test[] = [];
+  private hasTimedOut = false;
   private over = false;
   private readonly told = new Map<Test, RawTest>();
   private readonly awaited: Set<string> | undefined;
@@ -73,8 +74,10 @@ class SuiteRun implements Listener {
     const { session, suite, require, only } = this.order;
     session.mayCall = false;
     try {
-      const tests = await collectSuite(() => runSuiteCode(suite.code, require));
-      return only === undefined ? tests : keepOnly(tests, only);
+      const all = await collectSuite(() => runSuiteCode(suite.code, require));
+      const kept = only === undefined ? all : keepOnly(all, only);
+      this.tests = testsOf(kept);
+      return kept;
     } finally {
       session.mayCall = true;
     }
@@ -110,9 +113,11 @@ class SuiteRun implements Listener {
     this.fail(kept.length > 0 ? kept : tests.slice(-1), failure);
   }
 
-  /** How a test ended. */
-  tell(test: Test): RawTest {
-    return this.told.get(test) ?? describeNotRun(test);
+  /** How the run stands. */
+  tell(): RawRun {
+    const { boxesEnded, losses: boxesLost } = this.order.session;
+    const tests = this.tests.map((test) => this.told.get(test) ?? describeNotRun(test));
+    return { tests, problem: this.problem, boxesEnded, boxesLost };
   }
 
   private fail(tests: readonly Test[], { error }: Failure): void {
@@ -127,6 +132,9 @@ class SuiteRun implements Listener {
       this.awaited?.delete(test.id);
     }
     this.over ||= this.awaited?.size === 0;
+    if (failure.status !== 'timed-out' || this.hasTimedOut) return;
+    this.hasTimedOut = true;
+    this.order.firstTimesOut?.(this.tell());
   }
 
   private stopWith(problem: RawProblem | null): void {

@@ -1,0 +1,79 @@
+import type { ChangedArgument, ErrorOfCall } from '../../boundary/protocol.ts';
+import type { RawTest } from '../thread/raw-run.ts';
+import type { Cause } from './cause.ts';
+import type { Variable } from './find-variables.ts';
+
+/** The failed test with its cause as the first sentence, and without what only distracts from it. Its status stays. */
+export function tellCause(test: RawTest, cause: Cause): RawTest {
+  switch (cause.kind) {
+    case 'memory':
+      return tellFirst(test, tellMemory(cause.variables));
+    case 'error':
+      return tellOnly(test, tellError(cause.given, cause.wanted));
+    case 'argument':
+      return cause.isChecked
+        ? tellOnly(test, `${tellChange(cause.change)} ${advice[cause.change.how]}`)
+        : tellFirst(test, `${tellChange(cause.change)} This can be why the test fails.`);
+  }
+}
+
+function tellFirst(test: RawTest, cause: string): RawTest {
+  return { ...test, message: test.message ? `${cause}\n${test.message}` : cause };
+}
+
+function tellOnly({ differences: _, ...test }: RawTest, message: string): RawTest {
+  return { ...test, message, expected: null, received: null };
+}
+
+const mostNamed = 3;
+
+function tellMemory(variables: readonly Variable[]): string {
+  const written = variables.filter(({ isWritten }) => isWritten);
+  const named = (written.length > 0 ? written : variables).slice(0, mostNamed);
+  const places = named.map(({ name, file, line }) => `\`${name}\` (${file}:${line})`);
+  const look =
+    places.length > 0
+      ? `Look at ${places.join(' and ')}. All calls and all objects share such a variable.`
+      : 'Look for a variable outside of your functions, or a static field, that your code changes.';
+  return `Your file remembers something from an earlier call. Without that, this test passes. ${look}`;
+}
+
+function tellChange({ callee, argument, parameter, path, how }: ChangedArgument): string {
+  const which = parameter === null ? `number ${argument + 1}` : `\`${parameter}\``;
+  const part = parameter === null ? path.replace(/^\./, '') : parameter + path;
+  const what = path === '' ? 'it' : `\`${part}\``;
+  return `\`${callee}\` changed its argument ${which}: it ${deeds[how](what)}.`;
+}
+
+const deeds: Record<ChangedArgument['how'], (what: string) => string> = {
+  ordered: (what) => `changed the order of ${what === 'it' ? 'the list' : what}`,
+  added: (what) => `added an item to ${what}`,
+  removed: (what) => `removed an item from ${what}`,
+  set: (what) => `set ${what}`,
+  deleted: (what) => `deleted ${what}`,
+};
+
+const copyFirst = 'The caller still needs it. Make a copy, and change the copy.';
+const copyDeeply = `${copyFirst} \`{ ...x }\` copies only the top level, \`structuredClone(x)\` copies all.`;
+
+const advice: Record<ChangedArgument['how'], string> = {
+  ordered: '`sort` and `reverse` change the list itself. `toSorted` and `toReversed` give a copy.',
+  added: copyFirst,
+  removed: copyFirst,
+  set: copyDeeply,
+  deleted: copyDeeply,
+};
+
+function tellError(given: ErrorOfCall, wanted: ErrorOfCall): string {
+  const code = wanted.code === null ? '' : ` with the code ${wanted.code}`;
+  const asked = `${withArticle(`${wanted.name}`)}${code}`;
+  if (given.how === 'returned')
+    return `\`${given.callee}\` returned an error, but here it must throw ${asked}. Write \`throw\`, not \`return\`.`;
+  const said = given.message && ` (${given.message})`;
+  const threw = given.name === null ? given.message : `${withArticle(given.name)}${said}`;
+  return `\`${given.callee}\` threw ${threw}, but here it must throw ${asked}. Callers look at the class of an error.`;
+}
+
+function withArticle(name: string): string {
+  return name === 'Error' ? 'a plain `Error`' : `${/^[AEIOU]/.test(name) ? 'an' : 'a'} \`${name}\``;
+}
