@@ -104,9 +104,12 @@ function holdAll(args: readonly unknown[]): Held[] {
   return held;
 }
 
+/** An object with methods is not: it changes itself when they are called. */
 function isData(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
-  return isCollection(value) || Object.getPrototypeOf(value) === Object.prototype;
+  if (isCollection(value)) return true;
+  const isPlain = Object.getPrototypeOf(value) === Object.prototype;
+  return isPlain && Object.values(value).every((item) => typeof item !== 'function');
 }
 
 function isCollection(value: object): value is unknown[] | Map<unknown, unknown> | Set<unknown> {

@@ -29,8 +29,26 @@ function startGradings(untouched: boolean, keepVerdict = () => {}) {
     events!.graded(record);
     return told.filter(({ type }) => type === 'graded' || type === 'not-begun').at(-1);
   };
-  return { file, verdict, told };
+  return { file, verdict, told, events: events! };
 }
+
+it('a test that runs out of time is shown at once, and only the whole verdict is kept', () => {
+  let kept = 0;
+  const { verdict, told, events } = startGradings(false, () => {
+    kept += 1;
+  });
+  verdict();
+  const early = { ...record, status: 'timed-out' } as const;
+  events.started();
+  events.timedOut(early);
+  expect(told.findLast(({ type }) => type === 'graded')).toMatchObject({
+    record: early,
+    turn: true,
+  });
+  expect([told.at(-1)?.type, kept]).toEqual(['grading-took-long', 1]);
+  events.graded(record);
+  expect([told.at(-1), kept]).toMatchObject([{ type: 'graded', record, turn: false }, 2]);
+});
 
 it('a verdict that cannot be kept is told, and then why it was not kept', () => {
   const { verdict, told } = startGradings(false, () => {

@@ -1,0 +1,213 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { readCatalog } from '../../../exercises/catalog.ts';
+import { courseRoot } from '../../course-root.ts';
+import type { ResultRecord } from '../../verdict/record.ts';
+import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { type GradeRequest, Grader } from '../grader.ts';
+import { referenceText } from '../testing/exercises.ts';
+import { statuses, Workspace } from '../testing/workspace.ts';
+
+const grader = Grader.open();
+const catalog = readCatalog(courseRoot);
+const workspace = new Workspace();
+
+afterAll(async () => {
+  await grader.close();
+  workspace.remove();
+});
+
+/** A piece of the reference, what takes its place, and what is written above the file. */
+type Mistake = readonly [find: string, replace: string, above?: string];
+
+function grade(id: string, [find, replace, above]: Mistake, how: Partial<GradeRequest> = {}) {
+  const exercise = catalog.find((each) => each.id === id)!;
+  const text = referenceText(exercise);
+  if (!text.includes(find)) throw new Error(`the reference does not hold ${find}`);
+  workspace.write(exercise.file, `${above ?? ''}\n${text.replace(find, () => replace)}`);
+  return grader.grade({ exercise, root: workspace.root, ...how });
+}
+
+async function findFailure(id: string, mistake: Mistake, how?: Partial<GradeRequest>) {
+  return (await grade(id, mistake, how)).tests.find(isFailure)!;
+}
+
+const remembers = /^Your file remembers something from an earlier call\./;
+const sharedHistory: Mistake = ['#history: KeyValue[] = [];', '#history = all;', 'const all = [];'];
+
+describe('a file that remembers an earlier call is told so, with the variable', () => {
+  it.each<[string, string, Mistake]>([
+    ['etcd/mvcc-store', 'all', sharedHistory],
+    [
+      'scheduler/preemption',
+      'best',
+      ['  let best: Candidate | undefined;\n', '', 'let best: Candidate | undefined;'],
+    ],
+    [
+      'scheduler/node-affinity',
+      'none',
+      [
+        'const errors: FieldError[] = [];',
+        'const errors = none;',
+        'const none: FieldError[] = [];',
+      ],
+    ],
+    [
+      'start/warm-up',
+      'ready',
+      [
+        'const ready = nodes.filter((node) => node.ready);',
+        'ready.push(...nodes.filter((node) => node.ready));',
+        'const ready: NodeLoad[] = [];',
+      ],
+    ],
+  ])('%s: %s', async (id, name, mistake) => {
+    const { message } = await findFailure(id, mistake);
+    expect(message).toMatch(remembers);
+    expect(message).toContain(`\`${name}\` (${id}.ts:1)`);
+  });
+
+  it('also in a static field', async () => {
+    const { message } = await findFailure('etcd/mvcc-store', [
+      '#history: KeyValue[] = [];',
+      'static #all: KeyValue[] = [];\n  #history = MvccStore.#all;',
+    ]);
+    expect(message).toMatch(/^Your file remembers .*`#all`/);
+  });
+
+  it('not if it has such a variable and fails for another reason', async () => {
+    const mistake = [
+      'best?.name ?? null',
+      'count++ < 0 ? best.name : null',
+      'let count = 0;',
+    ] as const;
+    expect((await findFailure('start/warm-up', mistake)).message).not.toMatch(remembers);
+  });
+
+  it('and has the same points as where only they are asked for', async () => {
+    const told = await grade('etcd/mvcc-store', sharedHistory);
+    const counted = await grade('etcd/mvcc-store', sharedHistory, { pointsOnly: true });
+    expect(told.groups).toEqual(counted.groups);
+    expect(counted.tests.find(isFailure)!.message).not.toMatch(remembers);
+  });
+});
+
+describe('a changed argument is told in words, without differences', () => {
+  it.each<[string, string, Mistake]>([
+    [
+      'controllers/replicaset',
+      '`podsToDelete` changed its argument `pods`: it changed the order of the list.',
+      ['pods.toSorted(first)', 'pods.sort(first)'],
+    ],
+    [
+      'scheduler/preemption',
+      '`findProtected` changed its argument `budgets`: it set `budgets[0].status.disruptionsAllowed`.',
+      [
+        'left[i]! -= 1;',
+        'left[i]! -= 1;\nif (budget.status) budget.status.disruptionsAllowed = left[i];',
+      ],
+    ],
+    [
+      'start/warm-up',
+      '`chooseNode` changed its argument `nodes`: it removed an item from it.',
+      ['nodes.filter(', 'nodes.splice(0).filter('],
+    ],
+  ])('%s', async (id, sentence, mistake) => {
+    const test = await findFailure(id, mistake);
+    expect(test.message.slice(0, sentence.length)).toBe(sentence);
+    expect([test.differences, test.expected, test.received]).toEqual([undefined, null, null]);
+  });
+
+  it('and beside the difference where the test is about something else', async () => {
+    const test = await findFailure('start/warm-up', [
+      'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
+      'const at = nodes.indexOf(ready.toSorted((a, b) => a.pods - b.pods)[0]);\nconst best = nodes.reverse()[at];',
+    ]);
+    expect(test.message).toMatch(/^`chooseNode` changed its argument `nodes`.* can be why/);
+    expect(test.expected).not.toBeNull();
+  });
+});
+
+describe('another error than the brief asks for names the class', () => {
+  const futureRev = "throw new EtcdError('FutureRev')";
+  it.each<[string, RegExp, Mistake]>([
+    [
+      'etcd/mvcc-store',
+      /^`range` threw a plain `Error` \(FutureRev\), .* an `EtcdError` with the code FutureRev\./,
+      [futureRev, "throw new Error('FutureRev')"],
+    ],
+    [
+      'etcd/mvcc-store',
+      /^`range` threw the text "FutureRev", .* `EtcdError`/,
+      [futureRev, "throw 'FutureRev'"],
+    ],
+    [
+      'etcd/mvcc-store',
+      /^`range` returned an error, .* `EtcdError`/,
+      [futureRev, "return new EtcdError('FutureRev')"],
+    ],
+    [
+      'etcd/lease',
+      /^`grant` threw a `RangeError` .* `EtcdError` with the code LeaseExist/,
+      ["new EtcdError('LeaseExist')", "new RangeError('taken')"],
+    ],
+    [
+      'apiserver/registry',
+      /^`\w+` threw a plain `Error` .* `ApiError` with the code 404/,
+      ['throw notFound(resource, name)', "throw new Error('not found')"],
+    ],
+    [
+      'apiserver/authentication',
+      /threw a plain `Error` .* a `CredentialError`/,
+      ["new CredentialError(wrong.join('; '))", "new Error(wrong.join('; '))"],
+    ],
+    [
+      'apiserver/authentication',
+      /threw a `CredentialError` .* an `ApiError` with the code 401/,
+      ['if (!anonymous) throw unauthorized()', "if (!anonymous) throw new CredentialError('no')"],
+    ],
+    [
+      'apiserver/admission',
+      /threw a plain `Error` .* an `ApiError`/,
+      ['throw refuseDryRun(plugin)', "throw new Error('dry run')"],
+    ],
+    [
+      'apiserver/label-selectors',
+      /threw a `SyntaxError` .* a `SelectorSyntaxError`/,
+      ["return reader.refuse('an operator')", "throw new SyntaxError('an operator')"],
+    ],
+    [
+      'scheduler/node-affinity',
+      /^`matchNodeSelector` threw an object, .* an `InvalidSelectorError`/,
+      ['throw new InvalidSelectorError(errors)', 'throw errors'],
+    ],
+  ])('%s: %s', async (id, sentence, mistake) => {
+    const test = await findFailure(id, mistake);
+    expect(test.message).toMatch(sentence);
+    expect([test.differences, test.expected]).toEqual([undefined, null]);
+  });
+
+  it('not where no error is asked for', async () => {
+    const { message } = await findFailure('etcd/mvcc-store', [
+      'options.lease ?? 0',
+      'options.no.lease',
+    ]);
+    expect(message).toMatch(/^Your code threw TypeError/);
+  });
+});
+
+it('the first test that runs out of time is told at once, and later tests still earn points', async () => {
+  const exercise = { ...catalog.find(({ id }) => id === 'etcd/mvcc-store')!, timeLimitMs: 1500 };
+  const early: ResultRecord[] = [];
+  const record = await grade(
+    exercise.id,
+    ["if (key === '') throw new EtcdError('EmptyKey');", "while (key === '');"],
+    { exercise, onTimeout: (told) => early.push(told) },
+  );
+  expect(early).toHaveLength(1);
+  const [{ tests, points }] = early as [ResultRecord];
+  const first = tests.findIndex(({ status }) => status === 'timed-out');
+  expect(tests[first]!.code).toContain('while');
+  expect(new Set(tests.slice(first + 1).map(({ status }) => status))).toEqual(new Set(['not-run']));
+  expect(statuses(record)[tests[first]!.id]).toBe('timed-out');
+  expect(record.points).toBeGreaterThan(points);
+});
