@@ -1,4 +1,6 @@
+import { isKitError } from './errors.ts';
 import type { ChangedArgument, ErrorOfCall, Step, Watched } from './protocol.ts';
+import { shapeOf } from './shape.ts';
 
 type Call = Step & { readonly do: 'call' | 'construct' };
 
@@ -61,6 +63,7 @@ export class CallWatch {
       callee,
       how,
       name: isError ? String(error.name).slice(0, longestText) : null,
+      isOfKit: isError && isKitError(error.name),
       message: isError ? String(error.message).slice(0, longestText) : nameValue(error),
       code: typeof code === 'string' || typeof code === 'number' ? String(code) : null,
     });
@@ -108,8 +111,9 @@ function holdAll(args: readonly unknown[]): Held[] {
 function isData(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   if (isCollection(value)) return true;
-  const isPlain = Object.getPrototypeOf(value) === Object.prototype;
-  return isPlain && Object.values(value).every((item) => typeof item !== 'function');
+  const { methods, getters } = shapeOf(value);
+  const hasOwn = Object.values(value).some((item) => typeof item === 'function');
+  return !hasOwn && methods.length + getters.length === 0;
 }
 
 function isCollection(value: object): value is unknown[] | Map<unknown, unknown> | Set<unknown> {

@@ -16,8 +16,8 @@ export function errorFrom(name: string, message: string, data: Record<string, un
 }
 
 /** Does `course/kit` export an error class of this name? */
-export function isKitError(name: string | null): boolean {
-  return name !== null && kitErrors.has(name);
+export function isKitError(name: string): boolean {
+  return kitErrors.has(name);
 }
 
 /** Looking where it was made is the dear part of an error, and says nothing here. */

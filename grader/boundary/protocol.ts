@@ -64,6 +64,7 @@ export interface ErrorOfCall {
   readonly how: 'threw' | 'returned';
   /** Null for what is no Error; `message` then says what it is. */
   readonly name: string | null;
+  readonly isOfKit: boolean;
   readonly message: string;
   readonly code: string | null;
 }

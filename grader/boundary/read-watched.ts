@@ -26,6 +26,7 @@ const watchedSchema = v.object({
         callee: text,
         how: v.picklist(['threw', 'returned']),
         name: v.nullable(text),
+        isOfKit: v.boolean(),
         message: text,
         code: v.nullable(text),
       }),

@@ -1,4 +1,3 @@
-import { isKitError } from '../../boundary/errors.ts';
 import type { ErrorOfCall, Watching } from '../../boundary/protocol.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
@@ -37,7 +36,7 @@ async function findWrongError(
   { failed, runReference }: Inquiry,
 ): Promise<Cause | null> {
   const written = errors.filter(({ name }) => name !== 'NotImplemented');
-  const isOdd = ({ how, name }: ErrorOfCall) => how === 'returned' || !isKitError(name);
+  const isOdd = ({ how, isOfKit }: ErrorOfCall) => how === 'returned' || !isOfKit;
   const namesOne = ({ name }: ErrorOfCall) => failed.received?.includes(`${name}`);
   if (!written.some((error) => isOdd(error) || namesOne(error))) return null;
   const thrown = (await runReference())?.watched?.errors ?? [];
@@ -45,7 +44,7 @@ async function findWrongError(
     const wanted = thrown.find(
       ({ call, callee }) => call === given.call && callee === given.callee,
     );
-    if (wanted?.how !== 'threw' || !isKitError(wanted.name)) continue;
+    if (wanted?.how !== 'threw' || !wanted.isOfKit) continue;
     if (given.how === 'returned' || given.name !== wanted.name)
       return { kind: 'error', given, wanted };
   }
