@@ -107,10 +107,10 @@ function holdAll(args: readonly unknown[]): Held[] {
   return held;
 }
 
-/** An object with methods is not: it changes itself when they are called. */
+/** An object with methods is not: it changes itself when they are called. An object of Kubernetes always is. */
 function isData(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
-  if (isCollection(value)) return true;
+  if (isCollection(value) || Object.hasOwn(value, 'metadata')) return true;
   const { methods, getters } = shapeOf(value);
   const hasOwn = Object.values(value).some((item) => typeof item === 'function');
   return !hasOwn && methods.length + getters.length === 0;

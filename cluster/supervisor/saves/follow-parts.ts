@@ -32,7 +32,7 @@ export function followParts({
   const take = async (exercise: Exercise) => {
     const path = join(root, exercise.file);
     const graded = markOf(path);
-    const { status, points, maxPoints } = await grader.grade({ exercise, root });
+    const { status, points, maxPoints } = await grader.grade({ exercise, root, pointsOnly: true });
     // It was saved again, so this verdict is of another file. The new one gets its own.
     if (markOf(path) !== graded) return;
     if (status === 'passed') {

@@ -16,6 +16,7 @@ it.each([
     'const empty = { pods: [] };\n  const plan = empty;\n  if (empty === plan) return;',
     ['empty:1'],
   ],
+  ['function parse(a) {\n  return ((parse as any)[a] ??= 1);\n}', ['parse:1 written']],
   ['const word = /\\w+/g;', ['word:1']],
   ["const most = 3;\nconst name = 'a';\nconst word = /\\w+/;\nconst f = (a: A): B => a;", []],
   ['function f() {\n  const seen = [];\n  seen.push(1);\n}', []],

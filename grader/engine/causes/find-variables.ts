@@ -9,7 +9,9 @@ export interface Variable {
 
 const declaration =
   /^(?:(?:export )?(?:const|let|var)|\s+(?:(?:private|public|protected) )?static(?: readonly)?) (#?[A-Za-z_$][\w$]*)\s*(?=[:=;!?]|$)(.*)/;
-/** What follows the name of a constant that cannot remember: a number, a text or a function. */
+/** A function remembers only in fields that it is given. */
+const functionHead = /^(?:export )?function ([\w$]+)/;
+/** What follows the name of a constant that remembers nothing by itself: a number, a text or a function. */
 const fixedValue =
   /^[^=]*=\s*(?:[-\d'"`]|true\b|false\b|function\b|\/.*\/[^gy]*$|(?:\w+|[(<].*)\s*=>|\($)/;
 const changingMethod = 'push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear';
@@ -23,14 +25,14 @@ const mostVariables = 100;
 export function findVariables(file: string, text: string, given: ReadonlySet<string>): Variable[] {
   const lines = text.split(/\r?\n/).map((line) => line.slice(0, longestLine));
   const declared = lines.flatMap((code, i) => {
-    const [, name, rest = ''] = declaration.exec(code) ?? [];
-    return name ? [{ name, rest, code, line: i + 1 }] : [];
+    const [, name, rest] = declaration.exec(code) ?? functionHead.exec(code) ?? [];
+    const isFixed = rest === undefined || fixedValue.test(rest);
+    return name ? [{ name, isFixed, code, line: i + 1 }] : [];
   });
-  return declared.slice(0, mostVariables).flatMap(({ name, rest, code, line }) => {
-    if (/^(export )?const /.test(code) && fixedValue.test(rest)) return [];
+  return declared.slice(0, mostVariables).flatMap(({ name, isFixed, code, line }) => {
     const writing = writingOf(name, /^\s/.test(code));
     const isWritten = lines.some((other, i) => i + 1 !== line && writing.test(other));
-    const isSuspect = isWritten || !(given.has(code.trim()) || fixedValue.test(rest));
+    const isSuspect = isWritten || !(given.has(code.trim()) || isFixed);
     return isSuspect ? [{ name, file, line, isWritten }] : [];
   });
 }
@@ -39,7 +41,7 @@ export function findVariables(file: string, text: string, given: ReadonlySet<str
 function writingOf(name: string, isField: boolean): RegExp {
   const before = isField ? '(?:\\w+\\.)' : '(?<![\\w$.#]|(?:const|let|var) )';
   const variable = `${before}${name.replaceAll('$', '\\$')}(?![\\w$])`;
-  const part = '(?:\\??\\.[\\w$]+|\\[[^\\]]*\\]|!)*';
+  const part = '(?:\\??\\.[\\w$]+|\\[[^\\]]*\\]|!| as [^)]*\\))*';
   const change = `(?:\\.(?:${changingMethod})\\(|\\s*(?:[-+*|&?]{0,2}=(?![=>])|\\+\\+|--))`;
   return new RegExp(`${variable}${part}${change}|(?:\\+\\+|--|Object\\.assign\\()${variable}`);
 }
