@@ -4,6 +4,7 @@ import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { feedbackFindings, firstFailure, recordFeedback } from './feedback.ts';
+import { needsRandomInput } from './find-survivors.ts';
 import type { Mutant } from './mutant.ts';
 import { readMutants } from './read-mutants.ts';
 import type { VariantBench } from './variant-bench.ts';
@@ -38,6 +39,8 @@ export async function mutantFindings(
       ? bench.grade(text)
       : bench.gradeUntilFailed(text, mutant.fails));
     findings.push(...verdictFindings(mutant, result, at));
+    if (result.status !== 'passed' && (await needsRandomInput(bench, text, result)))
+      findings.push(at('fails only tests with random input', 'add a test with a fixed input'));
     const seen = firstFailure(result);
     if (seen !== null) feedback.set(mutant.name, seen);
   }

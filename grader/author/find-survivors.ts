@@ -8,7 +8,7 @@ const mutantTimeLimitMs = 800;
 const benches = 2;
 const attempts = 5;
 
-/** Those machine-made mutants that the suite lets pass. */
+/** Those machine-made mutants that no fixed test notices. */
 export async function findSurvivors(
   exercise: Exercise,
   mutants: readonly MachineMutant[],
@@ -20,14 +20,32 @@ export async function findSurvivors(
     Array.from({ length: benches }, async () => {
       const bench = new VariantBench({ ...exercise, timeLimitMs: mutantTimeLimitMs });
       for (let mutant = waiting.shift(); mutant; mutant = waiting.shift()) {
-        const { status } = await judgeMutant(bench, mutant.text);
-        if (status === 'passed') survived.add(mutant);
+        const record = await judgeMutant(bench, mutant.text);
+        if (record.status === 'passed' || (await needsRandomInput(bench, mutant.text, record)))
+          survived.add(mutant);
         progress(mutants.length - waiting.length, mutants.length);
       }
       await bench.close();
     }),
   );
   return mutants.filter((mutant) => survived.has(mutant));
+}
+
+/**
+ * Whether a text fails only tests with random input, so that another seed could let it pass.
+ * `begun` is its grading up to a failure; the other tests are run only if that leaves the answer open.
+ */
+export async function needsRandomInput(
+  bench: Pick<VariantBench, 'grade'>,
+  text: string,
+  begun: ResultRecord,
+): Promise<boolean> {
+  return !failsForEverySeed(begun) && !failsForEverySeed(await bench.grade(text));
+}
+
+function failsForEverySeed({ problem, tests }: ResultRecord): boolean {
+  const failed = tests.filter(({ status }) => status === 'failed' || status === 'timed-out');
+  return problem !== null || failed.some(({ seed }) => seed === null);
 }
 
 /** The verdict on a mutant. A machine that was too busy says nothing about it, so it is graded again, a few times. */
