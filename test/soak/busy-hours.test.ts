@@ -6,8 +6,8 @@ import { PaperMachine } from '../../cluster/kubernetes/node/ordering/paper-machi
 import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
 import { type Workplace, WorkScript } from './work-script.ts';
 
-/** `STAMINA_HOURS=48` takes some minutes. */
-const hours = Number(process.env.STAMINA_HOURS ?? 1);
+/** `SOAK_HOURS=48` takes some minutes. */
+const hours = Number(process.env.SOAK_HOURS ?? 1);
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { LivingWorkspace } from '../support/living-workspace.ts';
 import { type Workplace, WorkScript } from './work-script.ts';
 
-/** `STAMINA_MINUTES=10` works for so long. */
-const minutes = Number(process.env.STAMINA_MINUTES ?? 0.3);
+/** `SOAK_MINUTES=10` works for so long. */
+const minutes = Number(process.env.SOAK_MINUTES ?? 0.3);
 
 let workspace: LivingWorkspace;
 beforeAll(async () => {

@@ -3,8 +3,8 @@ import { deploy, listPods } from '../support/deployments.ts';
 import { LivingWorkspace } from '../support/living-workspace.ts';
 import { Writers } from './writers.ts';
 
-/** `STAMINA_KILLS=30` takes some minutes. */
-const kills = Number(process.env.STAMINA_KILLS ?? 4);
+/** `SOAK_KILLS=30` takes some minutes. */
+const kills = Number(process.env.SOAK_KILLS ?? 4);
 const victims = ['daemon', 'core', 'pod', 'core'] as const;
 
 let workspace: LivingWorkspace;
