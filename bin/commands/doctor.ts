@@ -42,8 +42,9 @@ const signs = { good: '✓', note: '-', bad: '✗' } as const;
 /** Says what this machine has, what that means and what to do. */
 export async function doctor({ json, workspace }: DoctorOptions): Promise<void> {
   const graded = await grading();
+  const unsupported = findUnsupported();
   const findings = [
-    node(),
+    node(unsupported),
     graded,
     // What a box is like that does not start says nothing.
     ...(graded.state === 'good' ? [await sandbox()] : []),
@@ -52,9 +53,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     await types(),
     workspaceFinding(workspace),
     // Where no box starts, a Pod would only be waited for.
-    ...(graded.state === 'good' && !findUnsupported()
-      ? [await podsFinding(), servicesFinding()]
-      : []),
+    ...(graded.state === 'good' && !unsupported ? [await podsFinding(), servicesFinding()] : []),
     await tool(
       'kubectl',
       ['version', '--client'],
@@ -82,8 +81,7 @@ function text(findings: readonly DoctorFinding[]): string {
   return `course ${courseVersion}\n\n${lines.join('\n')}\n`;
 }
 
-function node(): DoctorFinding {
-  const unsupported = findUnsupported();
+function node(unsupported: ReturnType<typeof findUnsupported>): DoctorFinding {
   return {
     name: 'node',
     state: unsupported ? 'bad' : 'good',

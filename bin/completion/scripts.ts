@@ -1,3 +1,5 @@
+import { quoteWord } from '../../exercises/quote-word.ts';
+
 /** The shells that have a script. */
 export const shells = ['bash', 'zsh', 'fish'] as const;
 export type Shell = (typeof shells)[number];
@@ -8,7 +10,7 @@ export type Shell = (typeof shells)[number];
  * People save it, because a shell that starts in the home folder would get another package for `npx course`, without a question.
  */
 export function completionScript(shell: Shell, program: readonly string[]): string {
-  return scripts[shell](program.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' '));
+  return scripts[shell](program.map(quoteWord).join(' '));
 }
 
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {

@@ -1,9 +1,11 @@
 // The name `course` on npm is somebody else's. In a folder that does not lead to this course, npx offers that package.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
+import { quoteWord } from '../../exercises/quote-word.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { listFoldersUpward, quoteWord } from './workspace.ts';
+import { listFoldersUpward } from './workspace.ts';
 
 /** Whether `npx course` in this folder runs the course: by the nearest package, by one that is installed above it, or globally. */
 export function leadsToCourse(folder: string): boolean {

@@ -1,5 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { quoteWord } from '../../exercises/quote-word.ts';
 import { UsageError } from '../usage-error.ts';
 import { onDisk } from './disk/disk-trouble.ts';
 import { checkVersion, readInfo } from './workspace-info.ts';
@@ -137,9 +138,4 @@ export function listFoldersUpward(from: string): string[] {
 export function quotePath(dir: string, from: string): string {
   const near = relative(from, dir) || '.';
   return quoteWord(near.startsWith('..') ? dir : near);
-}
-
-/** A path as one word of a shell. */
-export function quoteWord(path: string): string {
-  return /^[\w./~-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
 }

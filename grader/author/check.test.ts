@@ -192,6 +192,18 @@ describe('the author check finds', () => {
         edit(secret('mutants.ts'), (text) => text.replace('= [', `= [${JSON.stringify(nothing)},`)),
       /"does-nothing" survives/,
     ],
+    [
+      'a mutant that only random input finds',
+      () =>
+        edit(
+          secret('suite.test.ts'),
+          (text) => `import { beforeEach } from 'vitest';
+import { seed as askSeed } from '#suite';
+beforeEach(() => void askSeed());
+${text}`,
+        ),
+      /"not-in-needs-the-label" fails only tests with random input/,
+    ],
   ])('%s', async (_, spoil, said) => {
     spoil();
     expect(await findInMutants()).toContainEqual(expect.stringMatching(said));

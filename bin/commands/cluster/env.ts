@@ -1,7 +1,7 @@
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { clusterEnvironment } from './environment.ts';
 import { proxyExceptions } from './proxy-exceptions.ts';
-import { quote } from './shell/start-shell.ts';
 
 /** Prints lines for `eval`, with which any shell speaks to the cluster. */
 export async function env(options: ClusterOptions): Promise<void> {
@@ -10,6 +10,6 @@ export async function env(options: ClusterOptions): Promise<void> {
     ...clusterEnvironment(cluster),
     ...proxyExceptions(process.env, await cluster.places(), cluster.services),
   });
-  const lines = variables.map(([name, value]) => `export ${name}=${quote(value)}\n`);
+  const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);
   process.stdout.write(lines.join(''));
 }

@@ -1,5 +1,6 @@
 import { accessSync, constants, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { quoteWord } from '../../../exercises/quote-word.ts';
 
 /**
  * The command that lets somebody write to a path again, given for all of `dir`. It may belong to another, as after one
@@ -7,8 +8,8 @@ import { dirname, join } from 'node:path';
  */
 export function commandForRights(path: string, dir?: string): string {
   const owner = ownerOf(path);
-  if (owner === process.geteuid?.()) return `chmod -R u+rwX ${quote(dir ?? path)}`;
-  return `sudo chown -R "$(id -un)" ${quote(dir ?? highestOf(path, owner))}`;
+  if (owner === process.geteuid?.()) return `chmod -R u+rwX ${quoteWord(dir ?? path)}`;
+  return `sudo chown -R "$(id -un)" ${quoteWord(dir ?? highestOf(path, owner))}`;
 }
 
 /** Looks below a folder for something that cannot be written to; undefined where all of it can. */
@@ -39,8 +40,4 @@ function ownerOf(path: string): number | undefined {
 function highestOf(path: string, owner: number | undefined): string {
   const above = dirname(path);
   return above === path || ownerOf(above) !== owner ? path : highestOf(above, owner);
-}
-
-function quote(path: string): string {
-  return `'${path.replaceAll("'", `'\\''`)}'`;
 }

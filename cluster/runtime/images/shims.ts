@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { quoteWord } from '../shim/quote-word.ts';
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './images.ts';
 

@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readlinkSync } from 'node:fs';
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import type { ProcessEntry } from './process-table.ts';
-import { quoteWord } from './quote-word.ts';
 
 /** BSD's `script` refuses a socket as its input, and on macOS a named pipe, too. So `cat` passes the input on. */
 const bsdScript = 'exec 3<&0; exec script -q /dev/null "$@" < <(exec cat <&3 2> /dev/null) 3<&-';

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
@@ -88,14 +89,13 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
   const choices = attempts
     .map((one) => `${one.number} is "${nameChoice(one, open[0]!)}"`)
     .join(', ');
-  const id = /^[\w.@-]+$/.test(person.id) ? person.id : `'${person.id.replaceAll("'", "'\\''")}'`;
   return [
     {
       about: 'attempt',
       learners: [person.id],
       exercises: open,
       text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
-      remedy: `Choose one with \`class attempt ${id} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
+      remedy: `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
     },
   ];
 }

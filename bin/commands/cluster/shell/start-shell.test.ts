@@ -3,7 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { quote, startShell } from './start-shell.ts';
+import { quoteWord } from '../../../../exercises/quote-word.ts';
+import { startShell } from './start-shell.ts';
 
 let home: string;
 beforeEach(() => {
@@ -56,7 +57,7 @@ for (const shell of ['bash', 'zsh', 'fish']) {
       const folder = mkdtempSync(join(home, 'start-'));
       const { args, env } = startShell(`/bin/${shell}`, { KUBECONFIG: '/own' }, folder);
       const lines = ['echo "1=$KUBECONFIG"', 'cd /; echo "2=$KUBECONFIG"', 'exit', ''];
-      const command = [shell, ...args, '-i'].map(quote).join(' ');
+      const command = [shell, ...args, '-i'].map(quoteWord).join(' ');
       const { stdout } = spawnSync('script', ['-qefc', command, '/dev/null'], {
         env: { PATH: process.env.PATH, HOME: home, TERM: 'dumb', ...env },
         input: lines.join('\n'),

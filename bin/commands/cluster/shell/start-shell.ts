@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { quoteWord } from '../../../../exercises/quote-word.ts';
 
 /** How a shell is started. */
 export interface ShellStart {
@@ -18,7 +19,7 @@ export function startShell(
   folder: string,
 ): ShellStart {
   const exports = Object.entries(variables).map(
-    ([name, value]) => `export ${name}=${quote(value)}`,
+    ([name, value]) => `export ${name}=${quoteWord(value)}`,
   );
   const keep = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
   const name = basename(shell);
@@ -61,12 +62,7 @@ function takeOver(file: string, next?: string): string {
   return [
     'ZDOTDIR="$COURSE_ZDOTDIR"; [ -n "$ZDOTDIR" ] || ZDOTDIR="$HOME"',
     `[ -f "$ZDOTDIR/${file}" ] && . "$ZDOTDIR/${file}"`,
-    ...(next ? [`COURSE_ZDOTDIR="$ZDOTDIR"; ZDOTDIR=${quote(next)}`] : []),
+    ...(next ? [`COURSE_ZDOTDIR="$ZDOTDIR"; ZDOTDIR=${quoteWord(next)}`] : []),
     '',
   ].join('\n');
-}
-
-/** A value as every shell reads it. */
-export function quote(text: string): string {
-  return /^[\w./:-]+$/.test(text) ? text : `'${text.replace(/'/g, `'\\''`)}'`;
 }

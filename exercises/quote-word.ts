@@ -1,0 +1,4 @@
+/** A text as one word of a shell. It gets quotes only if it needs them, because people read and copy some of these commands. */
+export function quoteWord(text: string): string {
+  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
