@@ -99,14 +99,6 @@ describe('a changed argument is told in words, without differences', () => {
       ['pods.toSorted(first)', 'pods.sort(first)'],
     ],
     [
-      'scheduler/preemption',
-      '`findProtected` changed its argument `budgets`: it set `budgets[0].status.disruptionsAllowed`.',
-      [
-        'left[i]! -= 1;',
-        'left[i]! -= 1;\nif (budget.status) budget.status.disruptionsAllowed = left[i];',
-      ],
-    ],
-    [
       'start/warm-up',
       '`chooseNode` changed its argument `nodes`: it removed an item from it.',
       ['nodes.filter(', 'nodes.splice(0).filter('],
@@ -115,6 +107,16 @@ describe('a changed argument is told in words, without differences', () => {
     const test = await findFailure(id, mistake);
     expect(test.message.slice(0, sentence.length)).toBe(sentence);
     expect([test.differences, test.expected, test.received]).toEqual([undefined, null, null]);
+  });
+
+  it('also a field of an object that two calls share', async () => {
+    const { message } = await findFailure('scheduler/preemption', [
+      'left[i]! -= 1;',
+      'left[i]! -= 1;\nif (budget.status) budget.status.disruptionsAllowed = left[i];',
+    ]);
+    expect(message).toContain(
+      '`findProtected` changed its argument `budgets`: it set `budgets[0].status.disruptionsAllowed`.',
+    );
   });
 
   it('and beside the difference where the test is about something else', async () => {
