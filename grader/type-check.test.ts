@@ -33,6 +33,16 @@ it('checks a file against the kit, strictly, whatever tsconfig.json lies beside 
   rmSync(root, { recursive: true, force: true });
 });
 
+it('names the function or method in which an error stands', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'course types '));
+  const inside = '\n    if (a) {\n      a.x;\n    }\n';
+  const text = `export function f(a: 1) {${inside}}\nclass C {\n  put(a: 1): void {${inside}  }\n}`;
+  writeFileSync(join(root, 'a.ts'), text);
+  const errors = (await typeErrors(root, ['a.ts']))?.get('a.ts');
+  expect(errors?.map(({ within }) => within)).toEqual(['f', 'put']);
+  rmSync(root, { recursive: true, force: true });
+});
+
 it('knows the console in a file that does not import the kit', async () => {
   const root = mkdtempSync(join(tmpdir(), 'course types '));
   const text = 'console.log(1); console.dir({}, { depth: null }); console.table([]);';

@@ -4,6 +4,7 @@ import {
   constants,
   existsSync,
   mkdtempSync,
+  readFileSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -43,7 +44,9 @@ export async function typeErrors(
     const project = join(folder, 'tsconfig.json');
     writeFileSync(project, JSON.stringify(projectFor(checked.map((file) => join(root, file)))));
     const said = await output(compiler, ['--project', project, '--pretty', 'false'], root);
-    return new Map(checked.map((file) => [file, parseTypeErrors(said, file)]));
+    return new Map(
+      checked.map((file) => [file, nameFunctions(parseTypeErrors(said, file), join(root, file))]),
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -100,6 +103,22 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
       });
   }
   return errors;
+}
+
+/** A function at the left margin, or a method one level in. */
+const functionHead =
+  /^(?:export )?(?:function\*? |const )([\w$]+)|^(?: {2}| {4}|\t)(?:\w+ )*(?!(?:if|for|while|switch)\b)([#\w$]+)(?:<.*>)?\((?:.*\{)?$/;
+
+/** Adds to each error the function whose head is the nearest above it. */
+function nameFunctions(errors: TypeErrors, path: string): TypeErrors {
+  if (errors.length === 0 || !existsSync(path)) return errors;
+  const heads = readFileSync(path, 'utf8')
+    .split(/\r?\n/)
+    .map((line) => functionHead.exec(line)?.slice(1).join(''));
+  return errors.map((error) => {
+    const within = heads.slice(0, error.at.line).findLast(Boolean);
+    return within ? { ...error, within } : error;
+  });
 }
 
 function projectFor(files: readonly string[]): object {

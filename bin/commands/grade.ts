@@ -3,7 +3,6 @@ import {
   findOwnProcessor,
   type Graded,
   type Grader,
-  isFailure,
   openGrader,
   type ResultRecord,
   typeErrorText,
@@ -84,14 +83,9 @@ async function gradeEach(
   };
   for (const exercise of exercises) {
     const record = await gradeExercise(grader, session, exercise, how);
-    const print = (told: ResultRecord) =>
-      printPainted(recordText(told, exercise, options, session.progress.read()));
-    // Where something was thrown, the type checker may know the cause.
-    const isTyped = record.tests.some((test) => test.at && isFailure(test));
-    if (asText && !isTyped) print(record);
+    if (asText) printPainted(recordText(record, exercise, options, session.progress.read()));
     const typed = await withTypeErrors(record, types(exercise));
-    if (asText && isTyped) print(typed);
-    else if (asText) printTypeErrors(typed);
+    if (asText) printTypeErrors(typed, options);
     graded.push({ exercise, record: applyView(typed, exercise, options) });
   }
   if (!asText) await printReport(options.reporter, graded, session.workspace.dir);
@@ -99,8 +93,8 @@ async function gradeEach(
 }
 
 /** The verdict has been printed at once; what the type checker says follows. */
-function printTypeErrors(record: ResultRecord): void {
-  const remarks = typeErrorText(record, { paint: verdictPaint() });
+function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
+  const remarks = typeErrorText(record, { paint: verdictPaint(), unfold });
   if (remarks) printPainted(`\n${remarks}\n`);
 }
 

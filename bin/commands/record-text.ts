@@ -1,10 +1,13 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Exercise, publicFiles } from '../../exercises/catalog.ts';
 import {
   ansiPaint,
   classView,
   type Paint,
   plainPaint,
   type ResultRecord,
+  readRules,
   stepReport,
   stepsOf,
   textReport,
@@ -36,10 +39,9 @@ export function recordText(
 ): string {
   const steps = stepsOf(exercise);
   const worked = workedSteps(progress, exercise.id, steps);
+  const rules = readRules(readFileSync(join(exercise.dir, publicFiles.brief), 'utf8'), steps);
+  const how = { paint: verdictPaint(), unfold: options.unfold, rules };
   if (options.view === 'practice' && record.tests.length > 0)
-    return stepReport(record, { steps, worked, paint: verdictPaint(), unfold: options.unfold });
-  return textReport(applyView(record, exercise, options), exercise, {
-    paint: verdictPaint(),
-    unfold: options.unfold,
-  });
+    return stepReport(record, { ...how, steps, worked });
+  return textReport(applyView(record, exercise, options), exercise, how);
 }

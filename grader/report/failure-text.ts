@@ -1,9 +1,11 @@
-import type { Difference, ResultRecord, TestResult } from '../verdict/record.ts';
+import type { Difference, TestResult } from '../verdict/record.ts';
+import { breakLines } from './break-value.ts';
+import { nameRules, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
+import { mostQuotedRules, splitFailure } from './failure-parts.ts';
 import { joinAlike } from './join-alike.ts';
 import { numberCode } from './number-code.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
-import { typeErrorsAt } from './type-remarks.ts';
 import { words } from './wording.ts';
 
 /** How a failure is told. */
@@ -11,28 +13,41 @@ export interface FailureOptions {
   readonly paint?: Paint;
   /** Tell only what differs and the last calls: there is a way to see the rest. */
   readonly fold?: boolean;
-  readonly typeErrors?: ResultRecord['typeErrors'];
+  /** The rules of the brief, to quote those that the test is about. */
+  readonly rules?: readonly Rule[];
 }
 
 /** Differences that a folded failure tells. */
 const mostPlaces = 3;
 
-/** One failure: what differs or where it threw, what the test did, and unless it is folded both values in full. */
+/** Columns that a folded failure is laid out for. */
+const columns = 80;
+
+/** Characters of a remark that can stand before the values of a folded failure. */
+const longestRemark = 4 * columns;
+
+/** One failure: its cause or rule, what differs or where it threw, what the test did, and unless it is folded both values in full. */
 export function failureText(
   test: TestResult,
-  { paint = plainPaint, fold = false, typeErrors = null }: FailureOptions = {},
+  { paint = plainPaint, fold = false, rules = [] }: FailureOptions = {},
 ): string {
   const differences = test.differences ?? [];
   const inFull = fold && differences.length > 0 ? [] : wholeValues(test);
+  const parts = splitFailure(test, rules);
+  const isLong = fold && parts.remark.length > longestRemark;
+  const style = { paint, fold };
   const blocks = [
     [
-      paint('bad', `✗ ${test.group}: `) + paint('strong', test.name),
-      ...(test.message ? indent(test.message) : []),
+      paint('bad', `✗ ${test.group}: `) + paint('strong', parts.name),
+      ...indent(parts.cause),
+      ...ruleLines(parts.rules),
+      ...(isLong ? [] : indent(parts.remark)),
     ],
-    differenceLines(fold ? joinAlike(differences) : differences, fold, paint),
-    placeLines(test, typeErrors, paint),
-    ...inFull.map(([label, value, tone]) => valueLines(label, value, tone, paint)),
-    callLines(test.did, fold, paint),
+    differenceLines(fold ? joinAlike(differences) : differences, style),
+    placeLines(test, paint),
+    ...inFull.map(([label, value, tone]) => valueLines(label, value, tone, style)),
+    [...(isLong ? indent(parts.remark) : []), ...indent(parts.input)],
+    callLines(test.did, style),
     test.output ? [`  ${words.output}`, ...indent(paint('quiet', test.output.trimEnd()), 4)] : [],
     test.seed === null ? [] : [`  ${words.seed(test.seed)}`],
   ];
@@ -42,32 +57,36 @@ export function failureText(
     .join('\n\n');
 }
 
-function differenceLines(all: readonly Difference[], fold: boolean, paint: Paint): string[] {
-  const told = fold ? all.slice(0, mostPlaces) : all;
+type Style = Required<Pick<FailureOptions, 'paint' | 'fold'>>;
+
+function ruleLines(rules: readonly Rule[]): string[] {
+  if (rules.length > mostQuotedRules) return indent(words.readRules(nameRules(rules)));
+  return rules.flatMap(({ number, text }) => indent(wrapProse(words.rule(number, text))));
+}
+
+function wrapProse(text: string): string {
+  return text.replace(new RegExp(`(?=.{${columns - 3}})(.{1,${columns - 4}}) `, 'g'), '$1\n');
+}
+
+function differenceLines(all: readonly Difference[], style: Style): string[] {
+  const told = style.fold ? all.slice(0, mostPlaces) : all;
   const left = all.length - told.length;
   return [
     ...told.flatMap(({ at, expected, received }) => [
-      ...(at ? valueLines(words.differs, at, 'strong', paint) : []),
-      ...valueLines(words.expected, expected ?? words.mustBeMissing, 'good', paint),
-      ...valueLines(words.received, received ?? words.isMissing, 'bad', paint),
+      ...(at ? valueLines(words.differs, at, 'strong', style) : []),
+      ...valueLines(words.expected, expected ?? words.mustBeMissing, 'good', style),
+      ...valueLines(words.received, received ?? words.isMissing, 'bad', style),
     ]),
     ...(left > 0 ? [`  ${words.moreDiffers(left)}`] : []),
   ];
 }
 
-/** The line of the learner's in which it was thrown, with what the type checker says of it. */
-function placeLines(
-  { at, code }: TestResult,
-  typeErrors: ResultRecord['typeErrors'],
-  paint: Paint,
-): string[] {
+/** The line of the learner's in which it was thrown. */
+function placeLines({ at, code }: TestResult, paint: Paint): string[] {
   if (!at) return [];
   return [
     `  ${words.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}`,
     ...(code ? indent(numberCode(code, at.line), 4) : []),
-    ...typeErrorsAt({ at, code: code ?? '' }, typeErrors).map(
-      (error) => `  ${words.typeRemark(error.at.line, error.message)}`,
-    ),
   ];
 }
 
@@ -92,20 +111,23 @@ function wholeValues(test: TestResult): Labelled[] {
   ];
 }
 
-function valueLines(label: string, value: string, tone: Tone, paint: Paint): string[] {
-  if (value.includes('\n')) return [`  ${label}`, ...indent(paint(tone, value), 4)];
+function valueLines(label: string, value: string, tone: Tone, { paint, fold }: Style): string[] {
+  const rows = fold ? breakLines(value, columns - labelWidth - 2) : value.split('\n');
+  if (rows.length > 1) return [`  ${label}`, ...indent(paint(tone, rows.join('\n')), 4)];
   return [`  ${label.padEnd(labelWidth - 1)} ${paint(tone, value)}`];
 }
 
 const labelWidth = 10;
 
-function callLines(did: readonly string[], fold: boolean, paint: Paint): string[] {
+function callLines(did: readonly string[], { paint, fold }: Style): string[] {
   if (did.length === 0) return [];
-  const told = fold ? chooseCalls(did) : did;
-  const lines = told.map((call) => (typeof call === 'number' ? words.callsLeft(call) : call));
+  const lines = (fold ? chooseCalls(did) : did).flatMap((call) => {
+    if (typeof call === 'number') return words.callsLeft(call);
+    return fold ? breakLines(call, columns - 4) : call;
+  });
   return [`  ${words.did}`, ...lines.flatMap((call) => indent(paint('quiet', call), 4))];
 }
 
 function indent(text: string, by = 2): string[] {
-  return text.split('\n').map((line) => ' '.repeat(by) + line);
+  return text ? text.split('\n').map((line) => ' '.repeat(by) + line) : [];
 }

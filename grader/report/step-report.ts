@@ -11,17 +11,14 @@ import {
 } from '../verdict/rules/steps.ts';
 import { failureText } from './failure-text.ts';
 import { type Paint, plainPaint } from './paint.ts';
-import { typeErrorText } from './text.ts';
+import { type TextOptions, typeErrorText } from './text.ts';
 import { words } from './wording.ts';
 
 /** What a report by steps needs besides the record. */
-export interface StepReportOptions {
+export interface StepReportOptions extends TextOptions {
   readonly steps: readonly Step[];
   /** Titles of the steps that have worked before. */
   readonly worked?: readonly string[];
-  readonly paint?: Paint;
-  /** Unfold every failure, not only the first. */
-  readonly unfold?: boolean;
 }
 
 const signs = { works: '✓', broken: '✗', now: '▸', later: '·' } as const;
@@ -32,7 +29,7 @@ const signs = { works: '✓', broken: '✗', now: '▸', later: '·' } as const;
  */
 export function stepReport(
   record: ResultRecord,
-  { steps, worked, paint = plainPaint, unfold = false }: StepReportOptions,
+  { steps, worked, paint = plainPaint, unfold = false, rules = [] }: StepReportOptions,
 ): string {
   const judged = judgeSteps(steps, record.tests, worked);
   const front = stepInFront(judged);
@@ -40,24 +37,31 @@ export function stepReport(
   const told = unfold ? failures : failures.slice(0, 1);
   const blocks = [
     `${paint('strong', record.exercise)}  ${record.points} of ${record.maxPoints} points`,
-    [
-      ...judged.map((step) => stepRow(step, record, paint)),
-      ...findBlockingTests(record.tests)
-        .slice(0, 1)
-        .map((test) => `  ${paint('quiet', words.firstTestCounts(test))}`),
-    ].join('\n'),
+    told.length > 0 && !unfold ? workingText(judged, paint) : stepTable(judged, record, paint),
     record.problem
       ? paint('bad', words.problem(record.problem))
       : headline(judged, front, failures.length > 0, paint),
-    ...told.map((test) =>
-      failureText(test, { paint, fold: !unfold, typeErrors: record.typeErrors }),
-    ),
+    ...told.map((test) => failureText(test, { paint, fold: !unfold, rules })),
     failures.length > told.length ? words.moreFail(failures.length - told.length) : '',
     ...listAdvice(record).map(words.advice),
-    typeErrorText(record, { paint, told }),
-    front ? nextText(record, front) : words.afterPass(record.exercise),
+    told.length > 0 ? words.toRead(record.exercise) : nextText(record, front),
+    typeErrorText(record, { paint, unfold }, told[0]),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
+}
+
+/** Above a failure, the steps before it share one row. */
+function workingText(steps: readonly JudgedStep[], paint: Paint): string {
+  const count = steps.findIndex(({ standing }) => standing !== 'works');
+  return count > 0 ? paint('good', words.stepsWork(count)) : '';
+}
+
+function stepTable(steps: readonly JudgedStep[], record: ResultRecord, paint: Paint): string {
+  const notes = findBlockingTests(record.tests).slice(0, 1).map(words.firstTestCounts);
+  return [
+    ...steps.map((step) => stepRow(step, record, paint)),
+    ...notes.map((note) => `  ${paint('quiet', note)}`),
+  ].join('\n');
 }
 
 function stepRow(
@@ -97,8 +101,9 @@ function headline(
   return fails ? paint('strong', words.stepFails(front, steps.length)) : works;
 }
 
-function nextText(record: ResultRecord, { number, title, groups, standing }: JudgedStep): string {
-  if (standing === 'broken') return words.toRead(record.exercise);
+function nextText(record: ResultRecord, front: JudgedStep | undefined): string {
+  if (!front) return words.afterPass(record.exercise);
+  const { number, title, groups } = front;
   const waiting = record.tests.find(
     (test) => groups.includes(test.group) && stepWaitedFor(test) !== null,
   );

@@ -2,11 +2,12 @@ import { listAdvice } from '../verdict/advice.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import type { Rule } from './brief-rules.ts';
 import { failureText } from './failure-text.ts';
 import { groupRows, isOnlyWaiting, type ReportedExercise } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { type Paint, plainPaint } from './paint.ts';
-import { typeErrorsAt } from './type-remarks.ts';
+import { likelyTypeError, tellTypeError } from './type-remarks.ts';
 import { signOf, verdictWords } from './verdict-words.ts';
 import { words } from './wording.ts';
 
@@ -15,6 +16,8 @@ export interface TextOptions {
   readonly paint?: Paint;
   /** Unfold every failure, not only the first. */
   readonly unfold?: boolean;
+  /** The rules of the brief, to quote those that a failure is about. */
+  readonly rules?: readonly Rule[];
 }
 
 /** So many failures are named below the first one; the groups above count them all. */
@@ -24,22 +27,21 @@ const foldedNames = 8;
 export function textReport(
   record: ResultRecord,
   exercise: ReportedExercise,
-  { paint = plainPaint, unfold = false }: TextOptions = {},
+  { paint = plainPaint, unfold = false, rules = [] }: TextOptions = {},
 ): string {
-  const { typeErrors } = record;
   const failed = record.tests.filter(isFailure);
   const unfolded = unfold ? failed : failed.slice(0, 1);
   const blocks = [
     headline(record, paint),
     record.tests.length > 0 ? groups(record, exercise, paint) : '',
     record.problem ? problemText(record, paint) : '',
-    ...unfolded.map((test) => failureText(test, { paint, fold: !unfold, typeErrors })),
+    ...unfolded.map((test) => failureText(test, { paint, fold: !unfold, rules })),
     foldedText(failed.slice(unfolded.length), paint),
     waitingText(record.tests),
     record.problem ? '' : notRunText(record.tests),
     ...listAdvice(record).map(words.advice),
-    typeErrorText(record, { paint, told: unfolded }),
     whatNext(record, failed[0] ?? record.tests.find(stepWaitedFor), paint),
+    typeErrorText(record, { paint, unfold }),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
@@ -88,20 +90,23 @@ function foldedText(failed: readonly TestResult[], paint: Paint): string {
   ].join('\n');
 }
 
-/** What the type checker said and `told` failures do not say already, a few lines; empty when there is nothing to say. */
+/** What the type checker said: beside a failure only its most likely cause, unless all is unfolded. Empty when there is nothing. */
 export function typeErrorText(
-  { typeErrors, status }: ResultRecord,
-  { paint = plainPaint, told = [] }: { paint?: Paint; told?: readonly TestResult[] } = {},
+  { typeErrors, status, tests }: ResultRecord,
+  { paint = plainPaint, unfold = false }: TextOptions = {},
+  failure: TestResult | undefined = tests.find(isFailure),
 ): string {
-  const known = told.flatMap((test) => typeErrorsAt(test, typeErrors));
-  const others = (typeErrors ?? []).filter((error) => !known.includes(error));
-  if (others.length === 0) return '';
-  const lines = others
-    .slice(0, 5)
-    .map(
-      ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
-    );
-  return [words.typeErrors(others.length, status === 'passed'), ...lines].join('\n');
+  if (!typeErrors?.length) return '';
+  if (failure && !unfold) {
+    const likely = likelyTypeError(failure, typeErrors);
+    const { length } = typeErrors;
+    const text = likely && words.typeError(tellTypeError(likely), length - 1);
+    return paint('quiet', text ?? words.otherTypeErrors(length));
+  }
+  const lines = (unfold ? typeErrors : typeErrors.slice(0, 5)).map(
+    ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
+  );
+  return [words.typeErrors(typeErrors.length, status === 'passed'), ...lines].join('\n');
 }
 
 function whatNext(record: ResultRecord, first: TestResult | undefined, paint: Paint): string {

@@ -27,8 +27,12 @@ export const words = {
     `${count === 1 ? 'One more place differs' : `${count} more places differ`}; --unfold shows both values in full.`,
   inFull: ', in full',
   at: 'at',
-  typeRemark: (line: number, message: string) =>
-    `The type checker says of line ${line}: ${message}`,
+  rule: (number: number, text: string) => `Rule ${number}: ${text}`,
+  readRules: (rules: string) => `This test is about ${rules} of the brief.`,
+  typeError: (error: string, others: number) =>
+    `Type error in ${error}${others > 0 ? ` (${others} more: --unfold)` : ''}`,
+  otherTypeErrors: (count: number) =>
+    `The type checker has ${count === 1 ? 'a remark' : `${count} remarks`}; --unfold shows all.`,
   callsLeft: (count: number) =>
     `... ${count} more ${count === 1 ? 'call' : 'calls'}; --unfold shows all ...`,
   firstTestCounts: ({ group, name }: TestResult) =>
@@ -48,6 +52,8 @@ export const words = {
     `Compare with the reference: npx course diff ${exercise}, or npx course solution ${exercise}`,
   stepWorks: ({ number, title }: Step, all: number) =>
     `✓ Step ${number} of ${all} works: ${title}.`,
+  stepsWork: (last: number) =>
+    last === 1 ? '✓ Step 1 works.' : `✓ Steps 1 ${last === 2 ? 'and' : 'to'} ${last} work.`,
   stepFails: ({ number, title }: Step, all: number) => `Step ${number} of ${all}: ${title}.`,
   stepBroke: ({ number, title }: Step) =>
     `✗ Step ${number} worked before and does not work now: ${title}.`,

@@ -65,7 +65,16 @@ const recordSchema = v.object({
     }),
   ),
   /** Errors of the type checker, shown beside the verdict; they never decide it. Null: not checked. */
-  typeErrors: v.nullable(v.array(v.object({ at: place, message: v.string() }))),
+  typeErrors: v.nullable(
+    v.array(
+      v.object({
+        at: place,
+        message: v.string(),
+        /** Name of the function or method that it stands in. */
+        within: v.exactOptional(v.string()),
+      }),
+    ),
+  ),
   points: v.number(),
   maxPoints: v.number(),
   /** What each group of tests earned, in suite order. Older records do not say it; `listGroupPoints` knows what they mean. */

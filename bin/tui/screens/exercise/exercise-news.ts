@@ -59,6 +59,7 @@ function showVerdict(
   world: World,
 ): ExerciseState {
   const { record, steps } = readBySteps(graded, world);
+  if (addsTypeErrors(state, graded)) return { ...state, record };
   const judged: ExerciseState = {
     ...state,
     record,
@@ -76,7 +77,13 @@ function showVerdict(
   return { ...shown, folds: showFailure(shown.folds, exercisePages(shown, world).verdict) };
 }
 
-/** What the file did before is no news of it as it is now. Type errors that come after a verdict are no other grading. */
+/** Type errors that come after a verdict are no other grading, so nothing moves. */
+function addsTypeErrors({ record, grading }: ExerciseState, graded: ResultRecord): boolean {
+  const isSameFile = record?.submission.hash === graded.submission.hash;
+  return grading === 'no' && isSameFile && !record?.typeErrors && graded.typeErrors !== null;
+}
+
+/** What the file did before is no news of it as it is now. */
 function pictureAfter({ picture, grading }: ExerciseState, runs: boolean): Pictured | null {
   if (!picture || !runs) return null;
   return grading === 'no' ? picture : { ...picture, isOld: true };

@@ -1,23 +1,17 @@
-import { stepsOf } from '../../../../grader/index.ts';
+import { readRules, stepsOf } from '../../../../grader/index.ts';
 import { type Line, plainText } from '../../../text/line.ts';
 import type { Block } from '../../../text/markdown/block.ts';
 import { parseMarkdown } from '../../../text/markdown/parse.ts';
 import { typeset } from '../../../text/markdown/typeset.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
-import {
-  exerciseProgress,
-  findItem,
-  lookUpExercise,
-  titleOf,
-  type World,
-} from '../../session/world.ts';
+import { findItem, lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { cursorWidth, exerciseLayout, inner } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Folds, Sheet } from './exercise-state.ts';
 import { sheetBlocks } from './sheet-blocks.ts';
-import { ruleNumbers } from './verdict/brief-rules.ts';
 import { type FoldPage, foldPageOf } from './verdict/fold-page.ts';
+import { typeNote } from './verdict/type-note.ts';
 import { verdictParts } from './verdict/verdict-parts.ts';
 
 /** Lays brief, verdict and sheet out for the terminal's size, each when it is asked for. */
@@ -67,15 +61,14 @@ function briefBlocks(text: ExerciseText, title: string | undefined): readonly Bl
 function verdictPage(state: ExerciseState, world: World): FoldPage {
   const { id, text, record, steps, folds, picture } = state;
   const { size, spoken, outline, pathOf } = world;
-  const { attempts } = exerciseProgress(world.progress, id);
   return layOutVerdict(
     ...([id, text, record, steps, folds, picture] as const),
-    ...([size, spoken, outline, pathOf, attempts] as const),
+    ...([size, spoken, outline, pathOf] as const),
   );
 }
 
-const readRules = rememberLast(({ brief }: ExerciseText, exercise: ExerciseItem['exercise']) =>
-  ruleNumbers(brief, stepsOf(exercise)),
+const rulesOf = rememberLast(({ brief }: ExerciseText, exercise: ExerciseItem['exercise']) =>
+  readRules(brief, stepsOf(exercise)),
 );
 
 const layOutVerdict = rememberLast(
@@ -90,26 +83,25 @@ const layOutVerdict = rememberLast(
     spoken: boolean,
     outline: World['outline'],
     pathOf: World['pathOf'],
-    attempts: number,
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
     const exercise = lookUpExercise(outline, id);
     if (!record) return foldPageOf([], layout.height - 2);
     const lesson = exercise && findItem(outline, { kind: 'lesson', id: exercise.lesson });
+    const width = inner(layout.verdict) - cursorWidth;
     const parts = verdictParts(record, folds, {
-      width: inner(layout.verdict) - cursorWidth,
+      width,
       height: layout.height - 2,
       simulation: exercise?.simulation != null,
       points: exercise?.points ?? {},
-      rules: text && exercise ? readRules(text, exercise) : {},
-      lesson: lesson && titleOf(lesson),
+      rules: text && exercise ? rulesOf(text, exercise) : [],
+      hasLesson: lesson !== undefined,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
       picture,
-      attempts,
       pathOf,
     });
-    return foldPageOf(parts, layout.height - 2);
+    return foldPageOf(parts, layout.height - 2, typeNote(record, folds, width));
   },
 );
 

@@ -1,5 +1,5 @@
 import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { type Line, meaning, type Span, span } from '../../../text/line.ts';
+import { indentLines, type Line, meaning, type Span, span } from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
@@ -7,6 +7,7 @@ import { searchLine } from '../../components/search-line.ts';
 import type { ResultRecord } from '../../ports.ts';
 import {
   componentOf,
+  exerciseProgress,
   lookUpExercise,
   neighborOf,
   titleOf,
@@ -118,7 +119,7 @@ function verdictPanel(state: ExerciseState, { verdict }: ExercisePages, world: W
     title: tabs(state, 'Verdict', layout.both),
     ...verdictEdges(state, verdict, world),
     lines: state.record
-      ? foldLines(state, verdict, inner(layout.verdict), world)
+      ? [...foldLines(state, verdict, inner(layout.verdict), world), ...footLines(verdict, world)]
       : notGraded(state, world, inner(layout.verdict)),
     width: layout.verdict,
     height: layout.height,
@@ -128,7 +129,7 @@ function verdictPanel(state: ExerciseState, { verdict }: ExercisePages, world: W
 
 /** Where only one panel has room, its title names both. */
 function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', both: boolean): Line {
-  if (both) return [span(title, 'strong')];
+  if (both) return [span(title, 'strong'), ...(title === 'Verdict' ? badge(state, title) : [])];
   const tab = (name: 'Brief' | 'Verdict') =>
     name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted');
   const grading = title === 'Brief' && state.grading === 'slow';
@@ -136,16 +137,17 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', both: boolean): 
     tab('Brief'),
     span(' '),
     tab('Verdict'),
-    ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state)),
+    ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state, title)),
   ];
 }
 
-/** The verdict in short, in sight also where its first lines are not. */
-function badge({ record, steps }: ExerciseState): Line {
+/** The score, which stands only here. Above the brief, it also tells what the verdict says of the steps. */
+function badge({ record, steps }: ExerciseState, above: 'Brief' | 'Verdict'): Line {
   if (!record) return [];
   const [sign, look] = signOfRecord(record, steps);
   if (record.tests.length === 0) return [span(` ${sign} ${words.noTestRan}`, look)];
   const points = span(` ${sign} ${record.points} of ${record.maxPoints}`, look);
+  if (above === 'Verdict') return [points, span(' points', look)];
   const work = steps.filter(({ standing }) => standing === 'works').length;
   if (work === 0 || work === steps.length) return [points];
   return [points, span(`, ${words.stepsWork(work, steps.length)}`, 'pass')];
@@ -194,6 +196,13 @@ function foldLines(
   });
 }
 
+/** The foot stays at the lower edge, also below a short verdict. */
+function footLines({ lines, height, foot }: FoldPage, { spoken }: World): Line[] {
+  if (spoken) return [...foot];
+  const gap = Array.from({ length: Math.max(0, height - lines.length) }, (): Line => []);
+  return [...gap, ...indentLines(foot, '  ')];
+}
+
 /** Who listens hears what is folded in a word: `▸` is read as what is selected. */
 function spokenRow(row: Line, selected: boolean): Line {
   const words = row.map(foldSpoken);
@@ -206,13 +215,12 @@ function foldSpoken(part: Span): Span {
   return said === undefined ? part : { ...part, text: said };
 }
 
-/** How much of the verdict is not seen, and how many failures begin down there. */
-function verdictEdges(
-  { grading, folds, record }: ExerciseState,
-  page: FoldPage,
-  { spoken }: World,
-) {
-  const { note, below } = beyondEdges(page, folds.top, spoken);
+/** How much of the verdict is not seen, and how many failures begin down there. The attempt tells that this save was graded, too. */
+function verdictEdges({ id, grading, folds, record }: ExerciseState, page: FoldPage, world: World) {
+  const { note: above, below } = beyondEdges(page, folds.top, world.spoken);
+  const { attempts } = exerciseProgress(world.progress, id);
+  const isCounted = record !== null && attempts > 0 && above.length === 0;
+  const note = isCounted ? [span(words.attempt(attempts), 'muted')] : above;
   const failures = record ? failuresBelow(record, folds, page) : 0;
   return {
     note: grading === 'slow' ? [span(words.grading, 'accent')] : note,

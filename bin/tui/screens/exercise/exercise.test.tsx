@@ -250,7 +250,7 @@ it('h helps with the failure that is selected, or says that there is no hint on 
   stage.press('esc', 'j', 'h');
   expect(await stage.picture()).toContain('There is no hint on “Compaction”.');
   stage.press('enter', 'j', 'enter');
-  expect(await stage.picture()).toMatch(/rule 6 of the brief \(Tab\), the lesson “.*” \(L\) /);
+  expect(await stage.picture()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
   expect(stage.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
     'keep hint Deleting 1',
   ]);
@@ -395,6 +395,27 @@ it('type errors that come after the verdict complete it and turn no page', async
   stage.press('tab', 'G');
   expect(await stage.picture()).toContain('1 type error');
   expect(stage.ports.done.filter((words) => words === 'keep verdict failed')).toHaveLength(1);
+});
+
+it('the likely type error comes at the lower edge, and nothing else moves', async () => {
+  stage = play(inExercise, small);
+  verdict();
+  verdict({ ...failedRecord, typeErrors: null });
+  stage.press('j');
+  const rows = async () => (await stage.picture()).split('\n');
+  const before = await rows();
+  stage.ports.verdict(failedRecord);
+  const after = await rows();
+  const at = after.findIndex((row) => row.includes('Type error in line 48'));
+  expect(after[at + 1]).toContain('╰');
+  expect(after.slice(0, at)).toEqual(before.slice(0, at));
+});
+
+it.each(sizes)('the score stands once, at %s', async (_, size) => {
+  stage = play(inExercise, size);
+  verdict();
+  verdict();
+  expect((await stage.picture()).match(/\d+ of \d+/g)).toEqual(['30 of 100']);
 });
 
 it('advice stands right below a pass', async () => {

@@ -1,5 +1,5 @@
 import { countNoun } from '../../../../exercises/words.ts';
-import { isFailure, judgeTests, type Step, stepWaitedFor } from '../../../../grader/index.ts';
+import { judgeTests, type Step } from '../../../../grader/index.ts';
 import type { ResultRecord } from '../../ports.ts';
 
 /** All that the exercise screen says to a learner. */
@@ -9,10 +9,18 @@ export const words = {
     editor
       ? `Press e to open ${file} in ${editor}. Each save is graded at once; the verdict appears here.`
       : `Open ${file} in your editor. Each save is graded at once; the verdict appears here.`,
-  noPointsUntilNext: 'You get 0 points here until the test below passes.',
-  noPointsUntil: (test: string) => `You get 0 points here until this test passes: ${test}`,
-  passedSteps: (last: number) => `Steps 1 ${last === 2 ? 'and' : 'to'} ${last}`,
-  passedParts: (count: number) => `${count} parts`,
+  passedSteps: (last: number) =>
+    last === 1 ? 'Step 1 works' : `Steps 1 ${last === 2 ? 'and' : 'to'} ${last} work`,
+  passedParts: (count: number) => (count === 1 ? '1 part works' : `${count} parts work`),
+  groupOfStep: (group: string, { number }: Step, all: number) =>
+    `Step ${number} of ${all}: ${group}`,
+  workedBefore: '(it worked before)',
+  attempt: (count: number) => `attempt ${count}`,
+  rulesOfBrief: (rules: string) => `${rules} of the brief (Tab)`,
+  whatHelps: (hasLesson: boolean, hasHint: boolean) =>
+    ['the brief (Tab)', hasLesson && 'the lesson (L)', hasHint && 'a hint (h)']
+      .filter(Boolean)
+      .join(', '),
   grading: 'grading …',
   running: 'Your code runs in a small cluster …',
   /** From the most to the least that can be said. */
@@ -25,8 +33,8 @@ export const words = {
         ]
       : [`Open ${file} in your editor: each save is graded.`, 'Each save of it is graded.'],
   failuresBelow: (count: number) => `, ${count} more ${count === 1 ? 'failure' : 'failures'}`,
-  typeError: ({ at, message }: NonNullable<ResultRecord['typeErrors']>[number]) =>
-    `line ${at.line}: ${message}`,
+  typeError: (error: string, others: number) =>
+    `Type error in ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
   typeErrors: (count: number) =>
     `${countNoun(count, 'type error')}; this does not change the verdict`,
   printed: (count: number) => `your code printed something in ${countNoun(count, 'test')}`,
@@ -34,10 +42,8 @@ export const words = {
   seed: (seed: number) => `${seed}; npx course grade --seed ${seed} repeats this input`,
   mustBeMissing: 'nothing: it must be missing',
   isMissing: 'nothing: it is missing',
-  morePlaces: (count: number) =>
-    `… ${countNoun(count, 'more place')} ${count === 1 ? 'differs' : 'differ'}`,
+  morePlaces: (count: number) => `, and ${countNoun(count, 'more place')}`,
   bothValues: 'both values in full',
-  moreRows: (count: number) => `… ${count} more lines; npx course grade shows all`,
   callsLeft: (count: number) => `… ${countNoun(count, 'more call')}; t replays all`,
   earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; t replays all`,
   gradedMeanwhile: ({ points, maxPoints }: ResultRecord) =>
@@ -50,11 +56,8 @@ export const words = {
   nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. e opens it.`,
   nextPart: (step: string) => `Next to write: ${step}. e opens it.`,
   stepWorks: ({ number, title }: Step, all: number) => `Step ${number} of ${all} works: ${title}`,
-  stepAtHand: ({ number, title }: Step, all: number) => `Step ${number} of ${all}: ${title}`,
   stepsWork: (count: number, all: number) => `${count} of ${all} steps work`,
   noTestRan: 'no test ran',
-  stepBroke: ({ number, title }: Step) =>
-    `Step ${number} worked before and does not work now: ${title}`,
   brokeToo: (broken: Step, first: Step) =>
     `Step ${broken.number} worked before and fails now, too. Begin with step ${first.number}.`,
   notRun: (count: number) => `${countNoun(count, 'test')} not run`,
@@ -86,24 +89,6 @@ export function headline(record: ResultRecord): string {
     case 'not-gradable':
       return 'Could not be graded';
   }
-}
-
-/** What the verdict counts; the attempt tells that this save was graded as well. */
-export function counts(record: ResultRecord, attempts: number): string {
-  const { points, maxPoints, tests } = record;
-  const failed = tests.filter(isFailure).length;
-  const waiting = tests.filter(stepWaitedFor).length;
-  // A typing mistake must not look like lost points.
-  const result =
-    tests.length > 0
-      ? [`${points} of ${maxPoints} points`, `${passedOf(record)} of ${tests.length} tests`]
-      : [words.noTestRan];
-  return [
-    ...result,
-    ...(failed > 0 && waiting > 0 ? [`${failed} ${failed === 1 ? 'fails' : 'fail'}`] : []),
-    ...(waiting > 0 ? [`${waiting} ${waiting === 1 ? 'waits' : 'wait'}`] : []),
-    ...(attempts > 0 ? [`attempt ${attempts}`] : []),
-  ].join(', ');
 }
 
 function passedOf({ tests }: ResultRecord): number {

@@ -9,11 +9,11 @@ const did = [
   'queue.add("c")',
   'queue.get() -> "b"',
 ];
-const rows = (calls: readonly string[], room: number) => callRows(calls, 40, room).map(plainText);
+const rows = (calls: readonly string[], room: number) =>
+  callRows({ did: calls, received: '1' }, 40, room).map(plainText);
 
-it('all calls are told where they have room, and where none of them would be seen', () => {
+it('all calls are told where they have room', () => {
   expect(rows(did, 5)).toEqual(did);
-  expect(rows(did, 0)).toEqual(did);
 });
 
 it('the constructor is the first that gives way', () => {
@@ -34,4 +34,15 @@ it('the last call comes first where there is room for no other', () => {
 it('what follows the last call is not taken for a call', () => {
   const told = ['rules(port)', '  your code called name()', 'Your rules: none'];
   expect(rows(told, 1)).toEqual(told);
+});
+
+it('a long answer gives way to the calls that led to it', () => {
+  const told = ['s.put("a")', `s.range() -> [${'"abcdefgh", '.repeat(9)}"z"]`];
+  expect(rows(told, 2)).toEqual(['s.put("a")', 's.range() -> ...']);
+  expect(rows(told, 9).at(-1)).toContain('"z"]');
+});
+
+it('long sentences behind the call that threw do not fold it', () => {
+  const threw = 's.get("a") -> threw Error: no';
+  expect(rows([threw, ...Array<string>(12).fill('It is so. '.repeat(7))], 3)[0]).toBe(threw);
 });

@@ -1,28 +1,67 @@
 import { chooseCalls, countCalls, type ToldCall } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../text/line.ts';
+import type { TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
-import { wrapRecordText } from './label-lines.ts';
+import { wrapValueText } from './label-lines.ts';
 
-/**
- * What a test did. A failure is about its last call, so earlier calls give way until that one is seen within `room` rows.
- * Without any room, the reader must scroll anyway, and all calls stay.
- */
-export function callRows(did: readonly string[], width: number, room: number): Line[] {
-  const calls = chooseCalls(did);
-  const rowsOf = (some: readonly ToldCall[]) => some.flatMap((call) => rowsOfCall(call, width));
-  const last = calls.findLastIndex(isCallOfTest);
-  if (last <= 0 || room <= 0) return rowsOf(calls);
-  for (let first = 0; first < last; first++) {
-    if (first > 0 && !isCallOfTest(calls[first]!)) continue;
-    const rows = [...earlierRows(calls.slice(0, first)), ...rowsOf(calls.slice(first, last + 1))];
-    if (rows.length <= room) return [...rows, ...rowsOf(calls.slice(last + 1))];
-  }
-  return [...rowsOf(calls.slice(last)), ...earlierRows(calls.slice(0, last))];
+/** So many rows of a long call tell which one it is. */
+const telling = 3;
+
+/** Rows that must be seen of what a test did. */
+export function countNeededRows(did: readonly string[], width: number): number {
+  const { failed } = splitCalls(did);
+  return Math.min(telling, rowsOfCalls(failed, width).length);
 }
 
-function rowsOfCall(call: ToldCall, width: number): Line[] {
-  if (typeof call === 'string') return wrapRecordText(call, width);
-  return [[span(words.callsLeft(call), 'muted')]];
+/**
+ * What a test did. Earlier calls give way until the one that failed is seen within `room` rows. But its long answer gives way to
+ * them, where the failure has told what was received.
+ */
+export function callRows(
+  { did, received }: Pick<TestResult, 'did' | 'received'>,
+  width: number,
+  room: number,
+): Line[] {
+  const { before, failed: whole, after } = splitCalls(did);
+  const isTight = received !== null && rowsOfCalls([...before, ...whole], width).length > room;
+  const failed = isTight ? whole.map((call) => withoutLongAnswer(call, width)) : whole;
+  const rowsOf = (calls: readonly ToldCall[]) => rowsOfCalls(calls, width);
+  for (let first = 0; first <= before.length; first++) {
+    if (first > 0 && first < before.length && !isCallOfTest(before[first]!)) continue;
+    const kept = rowsOf([...before.slice(first), ...failed]);
+    const rows = [...earlierRows(before.slice(0, first)), ...kept];
+    if (rows.length <= room) return [...rows, ...rowsOf(after)];
+  }
+  return [...rowsOf([...failed, ...after]), ...earlierRows(before)];
+}
+
+/** A failure is about the test's last call, and about what threw in the course of it. */
+function splitCalls(did: readonly string[]) {
+  const at = Math.max(0, did.findLastIndex(isCallOfTest));
+  // What a suite says behind that call must not be chosen in its place.
+  const said = did.findIndex((call, i) => i > at && /^[^\s.]/.test(call));
+  const calls = chooseCalls(said < 0 ? did : did.slice(0, said));
+  const last = Math.max(0, calls.findLastIndex(isCallOfTest));
+  const end = Math.max(last, calls.findLastIndex(hasThrown)) + 1;
+  return {
+    before: calls.slice(0, last),
+    failed: calls.slice(last, end),
+    after: [...calls.slice(end), ...(said < 0 ? [] : chooseCalls(did.slice(said)))],
+  };
+}
+
+function withoutLongAnswer(call: ToldCall, width: number): ToldCall {
+  if (typeof call === 'number' || hasThrown(call)) return call;
+  const [, asked, answer = ''] = /^(.*\)) -> (.*)$/.exec(call) ?? [];
+  return answer.length > width ? `${asked} -> ...` : call;
+}
+
+function rowsOfCalls(calls: readonly ToldCall[], width: number): Line[] {
+  return calls.flatMap((call) =>
+    typeof call === 'string'
+      ? wrapValueText(call, width)
+      : [[span(words.callsLeft(call), 'muted')]],
+  );
 }
 
 /** A constructor alone is not worth a row that says it is left out. */
@@ -35,4 +74,8 @@ function earlierRows(calls: readonly ToldCall[]): Line[] {
 /** It begins as code does. Calls by the learner's code are indented, and a suite can add sentences. */
 function isCallOfTest(call: ToldCall): boolean {
   return typeof call === 'string' && /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =)/.test(call);
+}
+
+function hasThrown(call: ToldCall): boolean {
+  return String(call).includes('-> threw ');
 }

@@ -1,74 +1,123 @@
-import { likelyTypeError, numberCode, typeErrorsAt } from '../../../../../grader/index.ts';
-import { indentLines, type Line, type Span, span } from '../../../../text/line.ts';
+import { type FailureParts, numberCode } from '../../../../../grader/index.ts';
+import { indentLines, type Line, meaning, type Span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
-import type { FilePlace, ResultRecord, TestResult } from '../../../ports.ts';
+import type { FilePlace, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
-import { rulesText } from './brief-rules.ts';
-import { callRows } from './call-rows.ts';
-import { labelLines, labelWidth, wrapRecordText } from './label-lines.ts';
-import { valueRows, wholeRows } from './value-rows.ts';
+import { callRows, countNeededRows } from './call-rows.ts';
+import {
+  cutRows,
+  labelLines,
+  labelWidth,
+  markCode,
+  wrapRecordText,
+  wrapValueText,
+} from './label-lines.ts';
+import { ruleRows } from './rule-rows.ts';
+import { fitValues, leastValueRows, moreValueRows } from './value-rows.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
-const margin = '      ';
+const margin = '    ';
 
-/** A failure unfolded: what differs, or where it threw, then what the test did and what to read. `room` rows of it are seen. */
+/** Rows that the parts of a failure take at most. */
+interface Shares {
+  readonly rules: number;
+  /** A longer remark stands below the values. */
+  readonly remark: number;
+  readonly values: number;
+  readonly code: number;
+}
+
+/** From the most to the least that can be said. */
+const allShares: readonly Shares[] = [
+  { rules: 12, remark: 6, values: 16, code: 6 },
+  { rules: 9, remark: 4, values: 9, code: 3 },
+  { rules: 9, remark: 3, values: 5, code: 2 },
+  { rules: 6, remark: 3, values: 5, code: 2 },
+  { rules: 5, remark: 3, values: 4, code: 2 },
+  { rules: 4, remark: 3, values: 4, code: 2 },
+  { rules: 3, remark: 2, values: 4, code: 1 },
+  { rules: 2, remark: 2, values: 4, code: 1 },
+  { rules: 2, remark: 0, values: 4, code: 1 },
+  { rules: 0, remark: 0, values: leastValueRows, code: 1 },
+];
+
+/**
+ * A failure unfolded: its cause or its rule, the remark, what differs or where it threw, then what the test did. `room` rows of
+ * it are seen, and the parts get shorter until the call that failed is among them.
+ */
 export function failureLines(
   test: TestResult,
-  typeErrors: ResultRecord['typeErrors'],
+  parts: FailureParts,
   setting: VerdictSetting,
   room: number,
 ): Line[] {
-  const whole = setting.width - margin.length;
-  const width = whole - labelWidth;
-  const cause = [
-    ...(test.message.trim() ? wrapRecordText(test.message.trim(), whole) : []),
-    ...valueRows(test, width),
-    ...labelLines('at', placeRows(test, typeErrors, setting, width)),
-    ...labelLines('types', typeRows(test, typeErrors, width)),
+  const width = setting.width - margin.length - labelWidth;
+  const needed = countNeededRows(test.did, width);
+  const values = fitValues(test, width);
+  const layouts = allShares.map((shares) =>
+    layOutGist(test, parts, values(shares.values), setting, shares),
+  );
+  const fits = (...rows: Line[][]) => rows.flat().length + needed <= room;
+  const { gist, remark } =
+    layouts.slice(0, -1).find(({ gist, remark }) => fits(gist, remark)) ??
+    layouts.find(({ gist }) => fits(gist)) ??
+    layouts.at(-1)!;
+  const inputs = [
+    remark,
+    labelLines('input', parts.input ? wrapValueText(parts.input, width) : []),
   ];
+  const seen = inputs.filter((_, i) => fits(gist, ...inputs.slice(0, i + 1))).length;
+  const above = [...gist, ...inputs.slice(0, seen).flat()];
+  const help = words.whatHelps(setting.hasLesson, setting.hinted.has(test.group));
   const lines = [
-    ...cause,
-    ...labelLines('did', callRows(test.did, width, room - cause.length)),
-    ...labelLines('your log', test.output ? wrapRecordText(test.output, width) : []),
-    ...labelLines('seed', test.seed === null ? [] : wrapRecordText(words.seed(test.seed), width)),
-    ...labelLines('read', whatToRead(test, setting, width)),
+    ...above,
+    ...labelLines('did', callRows(test, width, room - above.length)),
+    ...inputs.slice(seen).flat(),
+    ...labelLines('your log', wrapRecordText(test.output, width)),
+    ...labelLines('seed', wrapRecordText(test.seed === null ? '' : words.seed(test.seed), width)),
+    ...labelLines('help', wrapRecordText(help, width), 'muted'),
   ];
   return indentLines(lines, margin);
 }
 
-/** Both values of a failure as a whole. */
-export function wholeValueLines(test: TestResult, { width }: VerdictSetting): Line[] {
-  return indentLines(wholeRows(test, width - margin.length - labelWidth), margin);
+/** What stands before the calls in any case, and the remark if it is too long for that. */
+function layOutGist(
+  test: TestResult,
+  parts: FailureParts,
+  values: readonly Line[],
+  setting: VerdictSetting,
+  shares: Shares,
+): { gist: Line[]; remark: Line[] } {
+  const width = setting.width - margin.length - labelWidth;
+  const remark = labelLines('note', wrapRecordText(parts.remark, width));
+  // Without values, the remark is all that says what went wrong.
+  const isAbove = values.length === 0 || remark.length <= shares.remark;
+  const gist = [
+    ...(parts.cause ? wrapLine(meaning(markCode(parts.cause), 'strong'), width + labelWidth) : []),
+    ...ruleRows(parts.rules, width, shares.rules),
+    ...(isAbove ? remark : []),
+    ...values,
+    ...labelLines('at', placeRows(test, setting, width, shares.code)),
+  ];
+  return { gist, remark: isAbove ? [] : remark };
 }
 
-/** The learner's own line, with what the type checker says of it. */
+/** Both values of a failure as a whole; no rows where the failure has told them. */
+export function wholeValueLines(test: TestResult, setting: VerdictSetting): Line[] {
+  const width = setting.width - margin.length - labelWidth;
+  return indentLines(moreValueRows(test, width), margin);
+}
+
+/** The place, and the learner's own line there. */
 function placeRows(
   { at, code }: TestResult,
-  typeErrors: ResultRecord['typeErrors'],
   setting: VerdictSetting,
   width: number,
+  most: number,
 ): Line[] {
   if (!at) return [];
-  const quoted = code ? numberCode(code, at.line).split('\n') : [];
-  const remarks = typeErrorsAt({ at, code: code ?? '' }, typeErrors);
-  return [
-    [placeSpan(at, setting)],
-    ...quoted.flatMap((row) => wrapRecordText(row, width)),
-    ...remarks.flatMap(({ message }) => wrapLine([span(message, 'warning')], width)),
-  ];
-}
-
-function typeRows(test: TestResult, typeErrors: ResultRecord['typeErrors'], width: number): Line[] {
-  const error = likelyTypeError(test, typeErrors);
-  return error ? wrapLine([span(words.typeError(error), 'warning')], width) : [];
-}
-
-function whatToRead(test: TestResult, setting: VerdictSetting, width: number): Line[] {
-  const lesson = setting.lesson ? [span(`, the lesson “${setting.lesson}” (L)`)] : [];
-  const rules = rulesText(test.group, setting.rules);
-  const brief = rules ? `${rules} of the brief (Tab)` : `the brief on “${test.group}” (Tab)`;
-  const hint = setting.hinted.has(test.group) ? [span(', or take a hint (h)')] : [];
-  return wrapLine([span(brief), ...lesson, ...hint], width);
+  const quoted = wrapRecordText(code ? numberCode(code, at.line) : '', width);
+  return [[placeSpan(at, setting)], ...cutRows(quoted, most, width)];
 }
 
 /** A place in the learner's file, as a link that terminals open. */

@@ -14,11 +14,18 @@ export interface Fold {
 export interface FoldPage {
   readonly lines: readonly Line[];
   readonly folds: readonly { readonly id: string; readonly start: number; readonly end: number }[];
+  /** Rows that are seen of `lines`. */
   readonly height: number;
+  /** What stays at the lower edge, below those rows. */
+  readonly foot: readonly Line[];
 }
 
 /** Puts the parts below each other. */
-export function foldPageOf(parts: readonly Fold[], height: number): FoldPage {
+export function foldPageOf(
+  parts: readonly Fold[],
+  rows: number,
+  foot: readonly Line[] = [],
+): FoldPage {
   const lines: Line[] = [];
   const folds: { id: string; start: number; end: number }[] = [];
   for (const part of parts) {
@@ -26,7 +33,7 @@ export function foldPageOf(parts: readonly Fold[], height: number): FoldPage {
     lines.push(...part.lines);
     if (part.id !== null) folds.push({ id: part.id, start, end: lines.length });
   }
-  return { lines, folds, height };
+  return { lines, folds, height: rows - foot.length, foot };
 }
 
 /** The rows that these parts take. */
@@ -38,6 +45,10 @@ export function countRows(parts: readonly Fold[]): number {
 export function groupFold(group: string): string {
   return `group ${group}`;
 }
+
+/** The folds that are not about a test. */
+export const typeErrorsId = 'type errors';
+export const outputId = 'output';
 
 const wholeValues = 'values of ';
 

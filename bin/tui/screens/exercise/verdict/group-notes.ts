@@ -2,13 +2,14 @@ import {
   type GroupPoints,
   judgeTests,
   listGroupPoints,
+  nameRules,
   nextStep,
+  rulesOfGroup,
   type TestsState,
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../text/width.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
-import { rulesText } from './brief-rules.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
 /** A group in one line. */
@@ -31,28 +32,29 @@ interface Facts {
   readonly rules: string | null;
 }
 
-/** A group, or several that have passed. */
-interface Row {
-  readonly group: string;
-  readonly standing: TestsState;
-  readonly facts: Facts;
+/** Beside a failure, groups take little room and have no numbers. Those that have passed before it share one note. */
+export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
+  const notes = listGroupPoints(record, setting.points).map(({ group }) => {
+    const standing = judgeTests(record.tests.filter((test) => test.group === group));
+    const step = setting.steps.find(({ groups }) => groups.includes(group));
+    const title = step ? words.groupOfStep(group, step, setting.steps.length) : group;
+    const broke = standing === 'wrong' && step?.standing === 'broken';
+    return { group, standing, title, text: broke ? ` ${words.workedBefore}` : '' };
+  });
+  const passed = notes.findIndex(({ standing }) => standing !== 'passed');
+  if (passed < 1) return notes;
+  const steps = setting.steps.findIndex(({ standing }) => standing !== 'works');
+  const title = steps > 0 ? words.passedSteps(steps) : words.passedParts(passed);
+  return [{ ...notes[0]!, title }, ...notes.slice(passed)];
 }
 
-/**
- * The longest note that has room with the longest title says how the groups are told. If `isTight`, the first groups share one
- * note as far as they have passed.
- */
-export function groupNotes(
-  record: ResultRecord,
-  setting: VerdictSetting,
-  isTight: boolean,
-): GroupNote[] {
-  const all = listGroupPoints(record, setting.points).map((points) => {
+/** A note for each group. The longest one that has room with the longest title says how they are told. */
+export function groupNotes(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
+  const groups = listGroupPoints(record, setting.points).map((points) => {
     const { group } = points;
     const tests = record.tests.filter((test) => test.group === group);
     return { group, standing: judgeTests(tests), facts: factsOf(points, tests, setting) };
   });
-  const groups = isTight ? joinPassed(all, setting) : all;
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(group)));
   const room = setting.width - marks - titleWidth;
   const telling =
@@ -66,19 +68,6 @@ export function groupNotes(
   }));
 }
 
-function joinPassed(rows: readonly Row[], { steps }: VerdictSetting): readonly Row[] {
-  const count = rows.findIndex(({ standing }) => standing !== 'passed');
-  if (count < 2) return rows;
-  const joined = rows.slice(0, count);
-  const sum = (fact: 'all' | 'earned' | 'worth') =>
-    joined.reduce((total, { facts }) => total + facts[fact], 0);
-  const [all, earned, worth] = [sum('all'), sum('earned'), sum('worth')];
-  const facts = { passed: all, all, earned, worth, step: null, rules: null };
-  const lastStep = steps.find(({ groups }) => groups.at(-1) === joined.at(-1)?.group)?.number ?? 0;
-  const group = lastStep > 1 ? words.passedSteps(lastStep) : words.passedParts(count);
-  return [{ group, standing: 'passed', facts }, ...rows.slice(count)];
-}
-
 /** Columns for the signs before a title. */
 const marks = 4;
 
@@ -88,13 +77,14 @@ function factsOf(
   { rules }: VerdictSetting,
 ): Facts {
   const standing = judgeTests(tests);
+  const own = rulesOfGroup(group, rules);
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
     all: tests.length,
     earned,
     worth,
     step: standing === 'waiting' ? (nextStep(tests)?.split(':')[0] ?? null) : null,
-    rules: rulesText(group, rules),
+    rules: own.length > 0 ? nameRules(own) : null,
   };
 }
 
@@ -103,7 +93,7 @@ const tellings: readonly ((facts: Facts) => string)[] = [
   (facts) =>
     `${waitingText(facts, 25) ?? testsText(facts) + pointsText(facts)} ${rulesNote(facts)}`.trimEnd(),
   (facts) =>
-    `${waitingText(facts, 7) ?? testsText(facts)} ${rulesNote(facts).replace(' to ', '–')}`.trimEnd(),
+    `${waitingText(facts, 7) ?? testsText(facts)} ${rulesNote(facts).replace(/ to | and /, '–')}`.trimEnd(),
   (facts) => waitingText(facts, 18) ?? testsText(facts) + pointsText(facts).replace(' points', ''),
   (facts) => waitingText(facts, 7) ?? testsText(facts),
 ];

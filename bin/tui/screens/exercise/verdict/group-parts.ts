@@ -1,4 +1,4 @@
-import { findBlockingTests, isFailure, stepWaitedFor } from '../../../../../grader/index.ts';
+import { isFailure, splitFailure, stepWaitedFor } from '../../../../../grader/index.ts';
 import { indentLines, type Line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
@@ -13,34 +13,28 @@ import {
   groupFold,
   valuesFold,
 } from './fold-page.ts';
-import { type GroupNote, groupNotes } from './group-notes.ts';
-import { hasMoreValues } from './value-rows.ts';
+import { type GroupNote, groupNotes, notesBesideFailure } from './group-notes.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
-/**
- * A line for each group; below it, once it is unfolded, its tests that did not pass. `room` says how many rows of this are seen,
- * where they are too few for the first failure.
- */
+/** A line for each group; below it, once it is unfolded, its tests that did not pass. `room` says how many rows of this are seen. */
 export function groupParts(
   record: ResultRecord,
   folds: Folds,
   setting: VerdictSetting,
-  room: number | null,
+  room: number,
 ): Fold[] {
   if (record.tests.length === 0) return [];
   const parts: Fold[] = [];
   const first = firstFailure(record);
   // The screen scrolls to any other failure when it is unfolded.
-  const roomFor = (test: TestResult) =>
-    test === first && room !== null ? room - countRows(parts) : setting.height;
-  for (const note of groupNotes(record, setting, room !== null)) {
+  const roomFor = (test: TestResult) => (test === first ? room - countRows(parts) : setting.height);
+  for (const note of first ? notesBesideFailure(record, setting) : groupNotes(record, setting)) {
     const tests = record.tests.filter((test) => test.group === note.group);
     const open = note.standing !== 'passed' && folds.unfolded.includes(groupFold(note.group));
     parts.push(groupHead(note, open));
     if (!open) continue;
-    parts.push(...quietParts(noPointsTexts(tests), setting));
     for (const test of tests.filter(isFailure))
-      parts.push(...foldsOf(test, record.typeErrors, folds, setting, roomFor(test)));
+      parts.push(...foldsOf(test, folds, setting, roomFor(test)));
     parts.push(...quietParts(idleTexts(tests), setting));
   }
   return parts;
@@ -60,14 +54,6 @@ const signs = {
 function groupLine({ standing, title, text }: GroupNote): Line {
   const look = standing === 'waiting' ? 'muted' : 'strong';
   return [signs[standing], span(title, look), span(text, 'muted')];
-}
-
-/** Why a group has no points although tests pass. One that only waits for its step shows no points, so it needs no reason. */
-function noPointsTexts(tests: readonly TestResult[]): string[] {
-  if (!tests.some(isFailure)) return [];
-  return findBlockingTests(tests).map((test) =>
-    isFailure(test) ? words.noPointsUntilNext : words.noPointsUntil(test.name),
-  );
 }
 
 /** Who waits for which step, and how many were not run. */
@@ -92,26 +78,21 @@ function quietParts(texts: readonly string[], { width }: VerdictSetting): Fold[]
 }
 
 /** A failure, and below it both values as a whole where they say more. */
-function foldsOf(
-  test: TestResult,
-  typeErrors: ResultRecord['typeErrors'],
-  folds: Folds,
-  setting: VerdictSetting,
-  room: number,
-): Fold[] {
+function foldsOf(test: TestResult, folds: Folds, setting: VerdictSetting, room: number): Fold[] {
   const open = folds.unfolded.includes(test.id);
+  const parts = splitFailure(test, setting.rules);
   const sign = span(test.status === 'timed-out' ? '◷ ' : '✗ ', 'fail');
-  const name = wrapLine([span(test.name)], setting.width - 6);
+  const name = wrapLine([span(parts.name)], setting.width - 6);
   const head = indentLines(name, [span('  '), foldSign(open), sign]);
   if (!open) return [{ id: test.id, lines: head }];
-  const lines = [...head, ...failureLines(test, typeErrors, setting, room - head.length)];
-  if (!hasMoreValues(test)) return [{ id: test.id, lines: [...lines, []] }];
-  return [{ id: test.id, lines }, valuesPart(test, folds, setting)];
+  const lines = [...head, ...failureLines(test, parts, setting, room - head.length)];
+  const values = wholeValueLines(test, setting);
+  if (values.length === 0) return [{ id: test.id, lines: [...lines, []] }];
+  return [{ id: test.id, lines }, valuesPart(valuesFold(test.id), values, folds)];
 }
 
-function valuesPart(test: TestResult, { unfolded }: Folds, setting: VerdictSetting): Fold {
-  const id = valuesFold(test.id);
+function valuesPart(id: string, values: readonly Line[], { unfolded }: Folds): Fold {
   const open = unfolded.includes(id);
-  const head = [span('      '), foldSign(open), span(words.bothValues, 'muted')];
-  return { id, lines: [head, ...(open ? wholeValueLines(test, setting) : []), []] };
+  const head = [span('    '), foldSign(open), span(words.bothValues, 'muted')];
+  return { id, lines: [head, ...(open ? values : []), []] };
 }

@@ -1,4 +1,6 @@
-import { indentLines, type Line, line, type Span, span } from '../../../../text/line.ts';
+import { breakValue } from '../../../../../grader/index.ts';
+import { cutAtWord } from '../../../../text/fill.ts';
+import { indentLines, type Line, line, plainText, type Span, span } from '../../../../text/line.ts';
 import type { Meaning } from '../../../../text/meaning.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 
@@ -13,9 +15,44 @@ export function labelLines(label: string, lines: readonly Line[], as?: Meaning):
   return indentLines(text, line(label.padEnd(labelWidth), 'muted'));
 }
 
-/** A text of the record, wrapped. */
+/** A text of the record, wrapped; an empty one has no rows. */
 export function wrapRecordText(text: string, width: number): Line[] {
-  return wrapLine([span(replaceTabs(text.trimEnd()))], width);
+  return text ? wrapLine([span(replaceTabs(text.trimEnd()))], width) : [];
+}
+
+/** A value or a call of the record, broken between its fields. */
+export function wrapValueText(text: string, width: number): Line[] {
+  const lines = replaceTabs(text.trimEnd()).split('\n');
+  return lines.flatMap((each) => wrapValue(line(each), width));
+}
+
+/** The same for one line that has looks. A field that is wider than a row is wrapped as prose. */
+export function wrapValue(spans: Line, width: number): Line[] {
+  return breakValue(plainText(spans), width).flatMap(({ from, to, indent }) =>
+    indentLines(wrapLine(sliceLine(spans, from, to), width - indent), ' '.repeat(indent)),
+  );
+}
+
+/** The characters `from` to `to` of a line, with their looks. */
+export function sliceLine(spans: Line, from: number, to: number): Line {
+  let end = 0;
+  return spans.flatMap((part) => {
+    const start = end;
+    end += part.text.length;
+    const text = part.text.slice(Math.max(0, from - start), Math.max(0, to - start));
+    return text ? [{ ...part, text }] : [];
+  });
+}
+
+/** A text with code in backticks, as a line. */
+export function markCode(text: string): Line {
+  return text.split('`').map((part, i) => (i % 2 === 1 ? span(part, 'code') : span(part)));
+}
+
+/** The first rows of a text, with an ellipsis where it goes on. */
+export function cutRows(rows: readonly Line[], most: number, width: number): Line[] {
+  if (rows.length <= most) return [...rows];
+  return [...rows.slice(0, most - 1), cutAtWord([...rows[most - 1]!, span(' …', 'muted')], width)];
 }
 
 /** Tabs and returns take no columns that can be counted. */

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { judgeSteps, stepsOf } from '../../../../../grader/index.ts';
+import { judgeSteps, readRules, stepsOf } from '../../../../../grader/index.ts';
 import { plainText } from '../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { foldsOf } from '../exercise-state.ts';
+import { typeNoteRows } from './type-note.ts';
 import { verdictParts } from './verdict-parts.ts';
 
 const points = { Put: 20, Get: 30, Delete: 40, Watch: 10 };
@@ -41,49 +42,68 @@ const groups = Object.entries(points).map(([group, worth], i) => ({
 }));
 const record: ResultRecord = { ...passedRecord, status: 'failed', points: 50, groups, tests };
 
-function screen(height: number, worked: string[] = [], folds = foldsOf(record)): string[] {
-  const parts = verdictParts(record, folds, {
+const rules = readRules('**Delete**\n\n1. `delete` counts the keys.\n2. It keeps the past.');
+
+function screen(height: number, changes: Partial<TestResult> = {}, worked: string[] = []) {
+  const changed = { ...record, tests: tests.with(2, { ...tests[2]!, ...changes }) };
+  const parts = verdictParts(changed, foldsOf(changed), {
     width: 74,
     height,
     simulation: false,
     points,
-    rules: {},
-    lesson: undefined,
+    rules,
+    hasLesson: false,
     hinted: new Set(),
     steps: judgeSteps(stepsOf({ points }), tests, worked),
     picture: null,
-    attempts: 1,
     pathOf: (file) => file,
   });
-  return parts.flatMap(({ lines }) => lines.map(plainText)).slice(0, height);
+  return parts.flatMap(({ lines }) => lines.map(plainText)).slice(0, height - typeNoteRows);
 }
 
-it('in a low pane the passed steps share a row, and the failing call is seen', () => {
-  expect(screen(12)).toEqual([
-    '✓ Step 2 of 4 works: Get',
-    '▸ Step 3 of 4: Delete',
-    '  50 of 100 points, 3 of 5 tests, attempt 1',
-    '  ✓ Steps 1 and 2    2/2   50 of 50 points',
-    '▾ ✗ Delete           1/2    0 of 40 points',
-    '    You get 0 points here until the test below passes.',
+it('a failure tells its step, its rule, the remark, what differs, and then the last calls', () => {
+  expect(screen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
+    '  ✓ Steps 1 and 2 work',
+    '▾ ✗ Step 3 of 4: Delete',
     '  ▾ ✗ counts',
-    '      expected  1',
-    '      received  0',
-    '      did       … 3 earlier calls; t replays all',
-    '                store.put("c")',
-    '                store.delete("a") -> 0',
+    '    rule 1    delete counts the keys.',
+    '    note      one key.',
+    '    expected  1',
+    '    received  0',
+    '    did       … 3 earlier calls; t replays all',
+    '              store.put("c")',
+    '              store.delete("a") -> 0',
   ]);
 });
 
-it('each step has its row in a high pane, and once the failure is folded', () => {
-  const row = '  ✓ Get       1/1   30 of 30 points';
-  expect(screen(30)).toContain(row);
-  expect(screen(12, [], { ...foldsOf(record), unfolded: [] })).toContain(row);
+it('a recognised cause stands in the place of the rule', () => {
+  const message = 'Your file remembers something from an earlier call.\nRule 1.';
+  const rows = screen(18, { name: 'counts (rule 1)', message });
+  expect(rows[3]).toBe('    Your file remembers something from an earlier call.');
+  expect(rows.join('\n')).not.toMatch(/rule/i);
 });
 
-it('the headline names the step of the failure below it, also if a later step broke', () => {
-  expect(screen(12, ['Watch']).slice(0, 2)).toEqual([
-    '▸ Step 3 of 4: Delete',
+const many = (word: string) => Array.from({ length: 40 }, (_, i) => `"${word} number ${i}"`);
+
+it.each<[string, Partial<TestResult>]>([
+  ['a long remark', { message: many('Pod').join(', ') }],
+  ['random input', { message: `Found with random input.\n${many('step').join('\n')}` }],
+  ['long values', { expected: `[${many('a').join(', ')}]`, received: `[${many('b').join(', ')}]` }],
+  ['values of many lines', { expected: many('a').join('\n'), received: many('b').join('\n') }],
+])('%s leave both values and the failing call on the first screen', (_, changes) => {
+  for (const height of [14, 18])
+    expect(screen(height, changes).join('\n')).toMatch(/expected.*received.*store\.delete/s);
+});
+
+it('long values that are cut begin where they differ', () => {
+  const list = (last: string) => `[${[...many('a'), last].join(', ')}]`;
+  const text = screen(18, { expected: list('"x"'), received: list('"y"') }).join('\n');
+  expect(text).toMatch(/expected {2}… .*"x".*received {2}… .*"y"/s);
+});
+
+it('a step that broke says so, also if it is a later one', () => {
+  expect(screen(12, {}, ['Delete'])[1]).toBe('▾ ✗ Step 3 of 4: Delete (it worked before)');
+  expect(screen(12, {}, ['Watch'])[0]).toBe(
     '✗ Step 4 worked before and fails now, too. Begin with step 3.',
-  ]);
+  );
 });

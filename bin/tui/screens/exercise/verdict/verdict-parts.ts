@@ -4,6 +4,7 @@ import {
   listAdvice,
   nextStep,
   numberCode,
+  type Rule,
   stepInFront,
 } from '../../../../../grader/index.ts';
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
@@ -12,13 +13,20 @@ import type { ResultRecord } from '../../../ports.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
 import { stepAtHand } from '../step-at-hand.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
-import { counts, headline, problemAdvice, words } from '../wording.ts';
-import type { RuleNumbers } from './brief-rules.ts';
+import { headline, problemAdvice, words } from '../wording.ts';
 import { placeSpan } from './failure-lines.ts';
-import { countRows, type Fold, firstFailure, foldSign } from './fold-page.ts';
+import {
+  countRows,
+  type Fold,
+  firstFailure,
+  foldSign,
+  outputId,
+  typeErrorsId,
+} from './fold-page.ts';
 import { groupParts } from './group-parts.ts';
 import { wrapRecordText } from './label-lines.ts';
 import { signOfRecord } from './record-sign.ts';
+import { typeNoteRows } from './type-note.ts';
 
 /** What the drawing of a verdict depends on beside the record. */
 export interface VerdictSetting {
@@ -29,76 +37,45 @@ export interface VerdictSetting {
   readonly simulation: boolean;
   /** Points of each group, in the suite's order. */
   readonly points: Readonly<Record<string, number>>;
-  /** Of each group, the numbers of its first and last rule in the brief. */
-  readonly rules: RuleNumbers;
-  readonly lesson: string | undefined;
+  /** The rules of the brief. */
+  readonly rules: readonly Rule[];
+  readonly hasLesson: boolean;
   /** Groups that have hints. */
   readonly hinted: ReadonlySet<string>;
   /** How each step stands; empty where no test ran. */
   readonly steps: readonly JudgedStep[];
   /** What the learner's file does, where the exercise shows that. */
   readonly picture: Pictured | null;
-  /** How often it was graded. */
-  readonly attempts: number;
   /** Absolute path of a file of the workspace. */
   readonly pathOf: (file: string) => string;
 }
 
-/** Ids of the parts that are not tests. */
-export const typeErrorsId = 'type errors';
-export const outputId = 'output';
-
-/** The whole verdict, part by part, top down. Where the first failure is open and ends below the edge, what is above it makes room. */
+/** The whole verdict, part by part, top down. Type errors come late, so they are last. */
 export function verdictParts(record: ResultRecord, folds: Folds, setting: VerdictSetting): Fold[] {
-  const roomy = mainParts(record, folds, setting, false);
-  const isTight = isFailureCut(roomy, record, folds, setting);
+  const { picture, width, height } = setting;
+  const fails = firstFailure(record) !== undefined;
+  const above = [
+    ...(picture ? [{ id: null, lines: warmUpLines(picture, width, fails) }] : []),
+    { id: null, lines: headLines(record, setting) },
+    ...(fails ? [] : [air]),
+    ...problemPart(record, setting),
+  ];
   return [
-    ...(isTight ? mainParts(record, folds, setting, true) : roomy),
+    ...above,
+    ...groupParts(record, folds, setting, height - typeNoteRows - countRows(above)),
     ...addAirAbove([
-      ...typeErrorPart(record, folds, setting),
       ...outputPart(record, folds, setting),
+      ...typeErrorPart(record, folds, setting),
     ]),
   ];
 }
 
 const air: Fold = { id: null, lines: [[]] };
 
-function mainParts(
-  record: ResultRecord,
-  folds: Folds,
-  setting: VerdictSetting,
-  isTight: boolean,
-): Fold[] {
-  const { picture, width, height } = setting;
-  const above = [
-    ...(picture ? [{ id: null, lines: warmUpLines(picture, width, isTight) }] : []),
-    { id: null, lines: headLines(record, setting) },
-    ...(isTight ? [] : [air]),
-    ...problemPart(record, setting),
-  ];
-  return [
-    ...above,
-    ...groupParts(record, folds, setting, isTight ? height - countRows(above) : null),
-  ];
-}
-
-function isFailureCut(
-  parts: readonly Fold[],
-  record: ResultRecord,
-  { unfolded }: Folds,
-  { height }: VerdictSetting,
-): boolean {
-  const first = firstFailure(record);
-  if (!first || !unfolded.includes(first.id)) return false;
-  const at = parts.findIndex(({ id }) => id === first.id);
-  return countRows(parts.slice(0, at + 1)) > height;
-}
-
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
-  const { width, simulation, attempts } = setting;
+  const { width, simulation } = setting;
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    span(counts(record, attempts)),
     ...(record.status === 'passed' ? [span(words.afterPass(simulation))] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
@@ -116,7 +93,7 @@ function nextText({ tests }: ResultRecord, steps: readonly JudgedStep[]): string
   return next && words.nextPart(next);
 }
 
-/** What works comes first, then what is at hand: who has just come to a step has failed in nothing. */
+/** What has just begun to work, or what broke further on. A failure in the step at hand needs no title: the row of its step is one. */
 function titleLines(record: ResultRecord, steps: readonly JudgedStep[]): Line[] {
   const whole = (): Line => {
     const [sign, look] = signOfRecord(record);
@@ -124,15 +101,12 @@ function titleLines(record: ResultRecord, steps: readonly JudgedStep[]): Line[] 
   };
   const front = stepAtHand({ record, steps });
   if (!front || record.status !== 'failed') return [whole()];
-  const broken = [line(`✗ ${words.stepBroke(front)}`, 'fail', 'strong')];
-  if (front.standing === 'broken') return broken;
-  const atHand = line(`▸ ${words.stepAtHand(front, steps.length)}`, 'strong');
+  if (front.standing === 'broken') return [];
   const later = steps.find(({ standing }) => standing === 'broken');
-  if (later) return [atHand, line(`✗ ${words.brokeToo(later, front)}`, 'fail')];
+  if (later) return [line(`✗ ${words.brokeToo(later, front)}`, 'fail')];
+  if (judgeTests(record.tests) !== 'waiting') return [];
   const last = steps[front.number - 2];
-  const works = last ? [line(`✓ ${words.stepWorks(last, steps.length)}`, 'pass', 'strong')] : [];
-  if (judgeTests(record.tests) === 'waiting') return last ? works : [whole()];
-  return [...works, atHand];
+  return [last ? line(`✓ ${words.stepWorks(last, steps.length)}`, 'pass', 'strong') : whole()];
 }
 
 function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[] {

@@ -1,0 +1,20 @@
+import { likelyTypeError, tellTypeError } from '../../../../../grader/index.ts';
+import { type Line, line } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
+import type { ResultRecord } from '../../../ports.ts';
+import type { Folds } from '../exercise-state.ts';
+import { words } from '../wording.ts';
+import { firstFailure, isSelected, typeErrorsId } from './fold-page.ts';
+import { cutRows } from './label-lines.ts';
+
+/** Rows at the lower edge of the verdict that a failure leaves free: type errors come later, and nothing moves then. */
+export const typeNoteRows = 2;
+
+/** The type error that is most likely the cause of the selected failure, or else of the first one. */
+export function typeNote(record: ResultRecord, folds: Folds, width: number): Line[] {
+  const test = record.tests.find((each) => isSelected(each, folds)) ?? firstFailure(record);
+  const error = test && likelyTypeError(test, record.typeErrors);
+  if (!error || folds.unfolded.includes(typeErrorsId)) return [];
+  const text = words.typeError(tellTypeError(error), record.typeErrors!.length - 1);
+  return cutRows(wrapLine(line(text, 'muted'), width), typeNoteRows, width);
+}

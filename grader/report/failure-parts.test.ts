@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { madeTest } from '../verdict/testing/made-record.ts';
+import { readRules } from './brief-rules.ts';
+import { splitFailure } from './failure-parts.ts';
+import { failureText } from './failure-text.ts';
+
+const rules = readRules('**Put**\n1. One.\n2. Two.\n**Get**\n3. Three.\n4. Four.');
+const failing = (name: string, message: string) =>
+  madeTest('Get', name, { status: 'failed', message, expected: '1', received: '2' });
+
+it.each([
+  ['works (rule 2)', '', [2], ''],
+  ['works (rules 1 to 3)', 'A case.', [1, 2, 3], 'A case.'],
+  ['works (rules 1, 2 and 4)', 'Rule 4: a case.', [4], 'a case.'],
+  ['works', 'rules 1 and 3.', [1, 3], ''],
+  ['works', 'A case, rule 1.', [1], 'A case.'],
+  ['works', 'Rule 1 says so.', [1], 'Rule 1 says so.'],
+  ['works', 'A case.', [3, 4], 'A case.'],
+])('“%s” with “%s” is about the rules %j', (name, message, numbers, remark) => {
+  const parts = splitFailure(failing(name, message), rules);
+  expect(parts.rules.map(({ number }) => number)).toEqual(numbers);
+  expect(parts).toMatchObject({ name: 'works', remark });
+});
+
+it.each([
+  'Your file remembers something from an earlier call.',
+  '`pick` changed its argument `nodes`: it changed the order of the list.',
+  '`store.range` threw a plain `Error`, but here it must throw an `EtcdError`.',
+])('no rule is blamed beside: %s', (cause) => {
+  const parts = splitFailure(failing('works (rule 2)', `${cause}\nRule 2: a case.`), rules);
+  expect(parts).toMatchObject({ name: 'works', cause, rules: [], remark: 'a case.' });
+});
+
+it('the text quotes the rule, and tells random input behind the values', () => {
+  const test = failing('works (rule 2)', 'A case.\nFound with random input.\n[7]');
+  expect(failureText(test, { rules, fold: true })).toMatch(
+    /^✗ Get: works\n {2}Rule 2: Two\.\n {2}A case\.\n.*expected.*received.*\[7\]$/s,
+  );
+});
