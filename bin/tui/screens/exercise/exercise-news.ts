@@ -59,7 +59,7 @@ function showVerdict(
   world: World,
 ): ExerciseState {
   const { record, steps } = readBySteps(graded, world);
-  if (addsTypeErrors(state, graded)) return { ...state, record };
+  if (addsTypeErrors(state, graded)) return { ...state, record, steps };
   const judged: ExerciseState = {
     ...state,
     record,
