@@ -83,7 +83,9 @@ async function gradeEach(
   };
   for (const exercise of exercises) {
     const record = await gradeExercise(grader, session, exercise, how);
-    if (asText) printPainted(recordText(record, exercise, options, session.progress.read()));
+    const print = (told: ResultRecord) =>
+      printPainted(recordText(told, exercise, options, session.progress.read()));
+    if (asText) print(record);
     const typed = await withTypeErrors(record, types(exercise));
     if (asText) printTypeErrors(typed, options);
     graded.push({ exercise, record: applyView(typed, exercise, options) });

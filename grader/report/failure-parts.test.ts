@@ -34,6 +34,6 @@ it.each([
 it('the text quotes the rule, and tells random input behind the values', () => {
   const test = failing('works (rule 2)', 'A case.\nFound with random input.\n[7]');
   expect(failureText(test, { rules, fold: true })).toMatch(
-    /^✗ Get: works\n {2}Rule 2: Two\.\n {2}A case\.\n.*expected.*received.*\[7\]$/s,
+    /^✗ Get: works\n {2}Rule 2: Two\.\n\n {2}A case\.\n.*expected.*received.*\[7\]$/s,
   );
 });

@@ -35,13 +35,15 @@ export function failureText(
   const inFull = fold && differences.length > 0 ? [] : wholeValues(test);
   const parts = splitFailure(test, rules);
   const isLong = fold && parts.remark.length > longestRemark;
+  const remark = isLong ? [] : indent(parts.remark);
   const style = { paint, fold };
   const blocks = [
     [
       paint('bad', `✗ ${test.group}: `) + paint('strong', parts.name),
       ...indent(parts.cause),
       ...ruleLines(parts.rules),
-      ...(isLong ? [] : indent(parts.remark)),
+      ...(parts.rules.length > 0 && remark.length > 0 ? [''] : []),
+      ...remark,
     ],
     differenceLines(fold ? joinAlike(differences) : differences, style),
     placeLines(test, paint),

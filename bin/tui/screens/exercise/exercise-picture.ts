@@ -200,7 +200,7 @@ function foldLines(
 function footLines({ lines, height, foot }: FoldPage, { spoken }: World): Line[] {
   if (spoken) return [...foot];
   const gap = Array.from({ length: Math.max(0, height - lines.length) }, (): Line => []);
-  return [...gap, ...indentLines(foot, '  ')];
+  return [...gap, ...indentLines(foot, [span('─ ', 'border')])];
 }
 
 /** Who listens hears what is folded in a word: `▸` is read as what is selected. */
