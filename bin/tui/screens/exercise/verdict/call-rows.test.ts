@@ -10,7 +10,7 @@ const did = [
   'queue.get() -> "b"',
 ];
 const rows = (calls: readonly string[], room: number) =>
-  callRows({ did: calls, received: '1' }, 40, room).map(plainText);
+  callRows({ did: [...calls], received: '1' }, 40, room).map(plainText);
 
 it('all calls are told where they have room', () => {
   expect(rows(did, 5)).toEqual(did);
