@@ -3,7 +3,6 @@ import {
   findOwnProcessor,
   type Graded,
   type Grader,
-  isFailure,
   openGrader,
   type ResultRecord,
   typeErrorText,
@@ -89,12 +88,9 @@ async function gradeEach(
     const record = await gradeExercise(grader, session, exercise, { ...how, onTimeout });
     const print = (told: ResultRecord) =>
       printPainted(recordText(told, exercise, options, session.progress.read()));
-    // Where something was thrown, the type checker may know the cause.
-    const isTyped = record.tests.some((test) => test.at && isFailure(test));
-    if (asText && !isTyped) print(record);
+    if (asText) print(record);
     const typed = await withTypeErrors(record, types(exercise));
-    if (asText && isTyped) print(typed);
-    else if (asText) printTypeErrors(typed);
+    if (asText) printTypeErrors(typed, options);
     graded.push({ exercise, record: applyView(typed, exercise, options) });
   }
   if (!asText) await printReport(options.reporter, graded, session.workspace.dir);
@@ -102,8 +98,8 @@ async function gradeEach(
 }
 
 /** The verdict has been printed at once; what the type checker says follows. */
-function printTypeErrors(record: ResultRecord): void {
-  const remarks = typeErrorText(record, { paint: verdictPaint() });
+function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
+  const remarks = typeErrorText(record, { paint: verdictPaint(), unfold });
   if (remarks) printPainted(`\n${remarks}\n`);
 }
 
