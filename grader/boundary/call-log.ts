@@ -1,3 +1,4 @@
+import { leaveOutEarlierInsides, leaveOutMiddle, leaveOutRightCalls } from './leave-out-calls.ts';
 import { openLastBatch, spreadSteps } from './open-batch.ts';
 import type { Outcome } from './protocol.ts';
 import type { Wire } from './wire.ts';
@@ -10,8 +11,9 @@ export interface LoggedCall {
   /**
    * Whose call: the test's, the learner's code's in the middle of such a call, or the suite's on something of its own;
    * `meanwhile` is one of the suite's made before a call by the learner's code was answered, `answer` is that answer.
+   * A `gap` stands for calls that are left out.
    */
-  readonly by: 'test' | 'learner' | 'suite' | 'meanwhile' | 'answer';
+  readonly by: 'test' | 'learner' | 'suite' | 'meanwhile' | 'answer' | 'gap';
   /** What was called, as a person would write it: `new Store`, `store.put`, `store.size`. */
   readonly label: string;
   /** The encoded list of arguments; null for a property, whose label says all. */
@@ -22,6 +24,8 @@ export interface LoggedCall {
   batch?: LoggedBatch;
   /** Of calls that were made at once as if one by one, those that one would have made. */
   readonly steps?: LoggedBatch;
+  /** Of a gap, how many calls it stands for. */
+  readonly count?: number;
   /** Which call of a batch it is. */
   readonly note?: string | undefined;
 }
@@ -40,20 +44,26 @@ export interface Failing {
   readonly points: ReadonlySet<string>;
   /** The numbers of the answers that are wrong, where so many were compared at once. */
   wrongOf(size: number): readonly number[];
+  /** The two values that were compared, if any were. */
+  readonly compared?: { readonly expected: unknown; readonly actual: unknown };
 }
 
-/** `points` is what a failure is about; `isLast` is the test's last call, whose answer is always told. */
-type PrintLogged = (
-  call: LoggedCall,
-  room: number,
-  told: { readonly points: ReadonlySet<string>; readonly isLast: boolean },
-) => string;
+/** How a call is told. */
+export interface Telling {
+  /** What a failure is about. */
+  readonly points: ReadonlySet<string>;
+  /** It is the test's last call, whose answer is always told. */
+  readonly isLast: boolean;
+  /** Only among the calls of a failure, not in a trace: what printing one call leaves for the next ones, by name. */
+  readonly known?: Map<string, unknown>;
+}
+
+type PrintLogged = (call: LoggedCall, room: number, told: Telling) => string;
 
 /** What a test did to the learner's code; keeps the first few calls and the last few, or many for a trace. */
 export class CallLog {
   private calls: LoggedCall[] = [];
-  private dropped = 0;
-  private most = keptFirst + keptLast;
+  private kept = keptLast;
 
   /** `print` is told how many characters there are for all values of the call. */
   constructor(private readonly print: PrintLogged) {}
@@ -61,27 +71,25 @@ export class CallLog {
   /** Starts afresh, for the next test. */
   clear(): void {
     this.calls = [];
-    this.dropped = 0;
   }
 
   /** Keeps what is logged; what this gives puts it back. */
   keep(): () => void {
-    const [calls, dropped] = [[...this.calls], this.dropped];
+    const calls = [...this.calls];
     return () => {
       this.calls = [...calls];
-      this.dropped = dropped;
     };
   }
 
   /** From now on enough is kept to tell a whole test. */
   keepMany(): void {
-    this.most = many;
+    this.kept = many - keptFirst;
   }
 
   add(call: LoggedCall): void {
     this.calls.push(call);
-    if (this.calls.length <= this.most) return;
-    this.dropped += countCalls(this.calls.splice(keptFirst, 1));
+    if (this.calls.length > 4 * this.kept)
+      this.calls = leaveOutMiddle(this.calls, keptFirst, this.kept);
   }
 
   /** The last part of the suite's that the learner's code called and that threw this error; undefined if none did. */
@@ -105,39 +113,31 @@ export class CallLog {
     return { label, value: line.slice(`${label} -> `.length) };
   }
 
-  /** One line a call, the first few and the last few, with one that counts those left out. */
+  /** One text a call: the first few, the last few and the test's last one, with texts that count those left out. */
   read(failing: Failing = aboutNothing): string[] {
-    const calls = this.open(failing);
-    const left = calls.length - keptFirst - keptLast;
-    if (left <= 0) return this.withGap(calls, failing);
-    const [first, last] = [calls.slice(0, keptFirst), calls.slice(-keptLast)];
-    const between = countCalls(calls.slice(keptFirst, -keptLast));
-    const room = roomOfACall(keptFirst + keptLast);
-    return [
-      ...this.lines(first, room, failing),
-      tellGap(this.dropped + between),
-      ...this.lines(last, room, failing),
-    ];
+    const telling = leaveOutEarlierInsides(leaveOutRightCalls(this.open(failing), failing));
+    const calls = leaveOutMiddle(telling, keptFirst, keptLast);
+    return countRepeats(this.lines(calls, { points: failing.points, known: new Map() }));
   }
 
   /** One line for each call that is kept, with one that counts those that are not. */
   readAll(): string[] {
-    return this.withGap(spreadSteps(this.calls), aboutNothing);
+    const calls = spreadSteps(leaveOutMiddle(this.calls, keptFirst, this.kept));
+    return this.lines(calls, { points: aboutNothing.points });
   }
 
   private open(failing: Failing): LoggedCall[] {
     return openLastBatch(spreadSteps(this.calls), failing);
   }
 
-  private withGap(calls: readonly LoggedCall[], failing: Failing): string[] {
-    const lines = this.lines(calls, roomOfACall(calls.length), failing);
-    if (this.dropped === 0) return lines;
-    return [...lines.slice(0, keptFirst), tellGap(this.dropped), ...lines.slice(keptFirst)];
-  }
-
-  private lines(calls: readonly LoggedCall[], room: number, { points }: Failing): string[] {
+  private lines(calls: readonly LoggedCall[], told: Omit<Telling, 'isLast'>): string[] {
     const last = calls.findLast(({ by }) => by === 'test');
-    return calls.map((call) => this.line(call, room, { points, isLast: call === last }));
+    const room = roomOfACall(calls.length);
+    return calls.map((call) =>
+      call.count === undefined
+        ? this.line(call, call === last ? roomOfACall(1) : room, { ...told, isLast: call === last })
+        : tellGap(call.count),
+    );
   }
 
   /** What a box sent may not be readable at all. */
@@ -161,14 +161,20 @@ const many = 400;
 
 /** The fewer the calls, the more of each is told: what decides is often deep in an argument. */
 function roomOfACall(calls: number): number {
-  const [least, all, most] = [360, 4000, 1600];
+  const [least, all, most] = [360, 3000, 1600];
   return Math.min(most, Math.max(least, Math.floor(all / calls)));
 }
 
-/** How many calls these are. An answer with a line of its own is no call. */
-function countCalls(calls: readonly LoggedCall[]): number {
-  const made = calls.filter(({ by }) => by !== 'answer');
-  return made.reduce((sum, { steps }) => sum + (steps?.size ?? 1), 0);
+/** Calls in a row that read the same are told once. The last call keeps its own line, as the failure is about it. */
+function countRepeats(texts: readonly string[]): string[] {
+  const repeats = (i: number) =>
+    i < texts.length - 1 && texts[i] === texts[i - 1] && !/\n| -> threw /.test(texts[i]!);
+  return texts.flatMap((text, i) => {
+    if (repeats(i)) return [];
+    let count = 1;
+    while (repeats(i + count)) count += 1;
+    return count === 1 ? text : `${text} (${count} times)`;
+  });
 }
 
 function tellGap(count: number): string {

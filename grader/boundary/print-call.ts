@@ -1,6 +1,5 @@
-import type { LoggedCall } from './call-log.ts';
+import type { LoggedCall, Telling } from './call-log.ts';
 import { decodeAll, type Incoming, Opaque } from './decode.ts';
-import type { Outcome } from './protocol.ts';
 import { type Reference, Tag, tagOf, type Wire } from './wire.ts';
 
 /** Says what stands behind an id: something of the learner's, or something of the suite's. */
@@ -13,16 +12,40 @@ export interface Names {
 /** Prints a value in about so many characters; `points` is what is kept of it in any case. */
 export type PrintValue = (value: unknown, most: number, points: ReadonlySet<string>) => string;
 
+/** A logged call with its values, ready to be printed. */
+export interface SeenCall {
+  /** Says whose call it is, if not the test's. */
+  readonly before: string;
+  readonly label: string;
+  /** Undefined for a property. */
+  readonly args: readonly unknown[] | undefined;
+  readonly answer: { readonly value: unknown } | undefined;
+  /** Where there is no answer: what it threw, behind an arrow, or nothing. */
+  readonly ending: string;
+  readonly note: string;
+}
+
+/** With how many characters of each value a call is told, and what is known of the failure. */
+export type Within = { readonly most: number } & Required<Pick<Telling, 'points' | 'known'>>;
+
+/** Prints a whole call, in as many lines as it needs. */
+export type LayOutCall = (call: SeenCall, within: Within) => string;
+
 /** Less of a value tells nothing. */
 const leastOfAValue = 120;
 
-/** A logged call on one line of about `room` characters: `store.put("a", "1") -> { rev: 2 }`. */
+/** A logged call in about `room` characters; without `layOut` on one line: `store.put("a", "1") -> { rev: 2 }`. */
 export function printCall(
   { by, label, args: readArgs, outcome: readOutcome, note }: LoggedCall,
   printWithin: PrintValue,
   names: Names,
   room: number,
-  { points = noPoints, isLast = false }: { points?: ReadonlySet<string>; isLast?: boolean } = {},
+  {
+    points = noPoints,
+    isLast = false,
+    known,
+    layOut,
+  }: Partial<Telling> & { layOut?: LayOutCall | undefined } = {},
 ): string {
   const args = readArgs && listItems(readArgs());
   const outcome = readOutcome?.();
@@ -34,11 +57,23 @@ export function printCall(
   const fromBox = makeViewer(suites, () => undefined);
   const asked = by === 'learner' ? fromBox : toBox;
   const answered = by === 'test' ? fromBox : toBox;
-  const given = args?.map((item) => print(decodeAll(item, asked)));
-  const line = before[by] + withArguments(label, given);
-  const ended = outcome === undefined ? '' : printOutcome(outcome, answered, print);
-  const gaveNothing = isLast && outcome && ended === '' && points.has('undefined');
-  return `${line}${gaveNothing ? ' -> undefined' : ended}${note ? ` (${note})` : ''}`;
+  const threw = outcome && 'threw' in outcome;
+  const value = outcome && !threw ? readAnswer(outcome.value, answered) : undefined;
+  const isTold = value !== undefined || (isLast && outcome && !threw && points.has('undefined'));
+  const call: SeenCall = {
+    before: before[by],
+    label,
+    args: args?.map((item) => decodeAll(item, asked)),
+    answer: isTold ? { value } : undefined,
+    ending: threw ? ` -> threw ${printThrown(decodeAll(outcome.threw, answered), print)}` : '',
+    note: note ? ` (${note})` : '',
+  };
+  return layOut && known ? layOut(call, { most, points, known }) : onOneLine(call, print);
+}
+
+function onOneLine(call: SeenCall, print: (value: unknown) => string): string {
+  const ending = call.answer ? ` -> ${print(call.answer.value)}` : call.ending;
+  return call.before + withArguments(call.label, call.args?.map(print)) + ending + call.note;
 }
 
 const noPoints: ReadonlySet<string> = new Set();
@@ -47,6 +82,7 @@ const noPoints: ReadonlySet<string> = new Set();
 const before = {
   test: '',
   suite: '',
+  gap: '',
   learner: '  your code called ',
   meanwhile: '    meanwhile ',
   answer: '    answer to ',
@@ -58,16 +94,8 @@ function withArguments(label: string, given: string[] | undefined): string {
   return label.endsWith(' =') ? `${label} ${given.join(', ')}` : `${label}(${given.join(', ')})`;
 }
 
-function printOutcome(
-  outcome: Outcome,
-  incoming: Incoming,
-  print: (value: unknown) => string,
-): string {
-  if ('threw' in outcome)
-    return ` -> threw ${printThrown(decodeAll(outcome.threw, incoming), print)}`;
-  if (isMethodsAlone(outcome.value)) return '';
-  const value = decodeAll(outcome.value, incoming);
-  return value === undefined ? '' : ` -> ${print(value)}`;
+function readAnswer(wire: Wire, incoming: Incoming): unknown {
+  return isMethodsAlone(wire) ? undefined : decodeAll(wire, incoming);
 }
 
 /** An object of which only the methods matter: their calls tell about it. */

@@ -10,7 +10,7 @@ import { Opaque } from './decode.ts';
 import type { Ends } from './frame.ts';
 import { BoxLost, type Loss } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
-import { printCall } from './print-call.ts';
+import { type LayOutCall, printCall } from './print-call.ts';
 import type { Batch, ModuleAnswer, Outcome, Reply, Request, Step } from './protocol.ts';
 import { type BatchLabels, instanceLabel, instanceProxy, type Sender } from './remote-instance.ts';
 import { Side } from './side.ts';
@@ -72,12 +72,16 @@ export class Session implements Sender, CallbackSession {
     private readonly keeper: BoxKeeper,
     private readonly entry: EntryFile,
     private readonly print: (value: unknown, most?: number, points?: ReadonlySet<string>) => string,
+    /** How a failure tells a call; by default on one line, as a trace does. */
+    layOut?: LayOutCall,
   ) {
     const names = {
       learners: (id: number) => this.labels.get(id) ?? 'a value of yours',
       suites: (id: number) => this.suiteLabels.get(id),
     };
-    this.log = new CallLog((call, room, told) => printCall(call, print, names, room, told));
+    this.log = new CallLog((call, room, told) =>
+      printCall(call, print, names, room, { ...told, layOut }),
+    );
   }
 
   /** Before each test: nothing logged or printed yet; a lost box may be replaced. */

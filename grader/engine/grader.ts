@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
+import { readExerciseTexts } from './exercise-texts.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
@@ -149,7 +150,8 @@ export class Grader {
       const entry = await submission.entry();
       if (signal.aborted) return 'cancelled';
       const leaveBox = owner !== undefined;
-      const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox };
+      const texts = readExerciseTexts(exercise);
+      const order = { suite, entry, texts, seed, trace, untilFailed, pointsOnly, leaveBox };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
         patience,

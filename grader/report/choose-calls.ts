@@ -1,11 +1,13 @@
+import { callWidth } from '../verdict/short-form/form.ts';
+
 /** Calls that are told of a failure, or how many were left out at this place. */
 export type ToldCall = string | number;
 
-/** Characters of all calls, about eight lines of a small terminal. */
-const room = 560;
+/** Rows of all calls on a small terminal. */
+const room = 8;
 
 /** So much is left for the others, however long the last call is. */
-const leastForOthers = 280;
+const leastForOthers = 4;
 
 /** How much of the room calls by the learner's code may take from the test's earlier ones. */
 const shareInside = 0.6;
@@ -38,7 +40,7 @@ class Choice {
     last: number,
   ) {
     this.chosen.set(last, did[last]!);
-    this.left = Math.max(leastForOthers, room - did[last]!.length);
+    this.left = Math.max(leastForOthers, room - countRows(did[last]!));
   }
 
   /** Adds calls without their answers until this share of the room is used up. */
@@ -46,9 +48,9 @@ class Choice {
     const kept = this.left * (1 - share);
     for (const i of places.filter((place) => !this.chosen.has(place))) {
       const call = withoutAnswer(this.did[i]!);
-      if (this.left - call.length < kept) return;
+      if (this.left - countRows(call) < kept) return;
       this.chosen.set(i, call);
-      this.left -= call.length;
+      this.left -= countRows(call);
     }
   }
 
@@ -57,7 +59,7 @@ class Choice {
     const places = [...this.chosen.keys()];
     const ofTest = places.filter((i) => isOfTest(this.did[i]!));
     for (const i of new Set([...ofTest, ...places])) {
-      const more = this.did[i]!.length - this.chosen.get(i)!.length;
+      const more = countRows(this.did[i]!) - countRows(this.chosen.get(i)!);
       if (more > this.left) continue;
       this.chosen.set(i, this.did[i]!);
       this.left -= more;
@@ -66,8 +68,15 @@ class Choice {
   }
 }
 
+function countRows(call: string): number {
+  return call.split('\n').reduce((sum, line) => sum + Math.ceil(line.length / callWidth), 0);
+}
+
+/** A long answer stands at the end of a call of one line, or in the last lines of a longer one. */
 function withoutAnswer(call: string): string {
-  return call.replace(/\) -> (?!threw ).*$/s, ') -> ...');
+  if (!call.includes('\n')) return call.replace(/\) -> (?!threw ).*$/, ') -> ...');
+  const [asked = '', answer] = call.split(/\n +-> (?!threw )/);
+  return answer === undefined ? call : asked.replace(/\)$/m, ') -> ...');
 }
 
 /** What happened in the course of a call is indented; a line of dots counts calls that were left out before. */
@@ -76,10 +85,13 @@ function isOfTest(call: string): boolean {
 }
 
 const gap = /^\.\.\. (\d+) (?:more|earlier)/;
+const repeated = / \((\d+) times\)$/;
 
 /** How many calls this stands for. */
 export function countCalls(call: ToldCall): number {
-  return typeof call === 'number' ? call : Number(gap.exec(call)?.[1] ?? 1);
+  return typeof call === 'number'
+    ? call
+    : Number((gap.exec(call) ?? repeated.exec(call))?.[1] ?? 1);
 }
 
 /** One number for all calls that are left out at a place, also for those that were before. */

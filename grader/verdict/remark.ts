@@ -1,6 +1,7 @@
 import { asSentence, BoxLost } from '../boundary/lost.ts';
 import { isMissingPart } from '../boundary/missing-part.ts';
 import { type ToldDifference, tellDifferences } from './difference/tell-differences.ts';
+import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
 import { type Answer, tellUnusable } from './tell-unusable.ts';
 
@@ -120,8 +121,9 @@ function withoutColors(text: string): string {
 
 function onProperty(failure: PropertyFailure, circumstances: Circumstances): Remark {
   const remark = remarkOnError(failure.cause, circumstances);
-  const input = failure.story ?? printValue(failure.counterexample, shown);
-  const found = `Found with random input. This is the smallest input that shows it:\n${input}`;
+  const smallest =
+    failure.story === null ? `: ${printBriefly(failure.counterexample)}` : ' is below.';
+  const found = `Found with random input. The smallest input that shows it${smallest}`;
   return { ...remark, message: remark.message ? `${remark.message}\n${found}` : found };
 }
 

@@ -157,7 +157,7 @@ function differenceOf({ at, expected, received }: Difference): Difference {
 /** The end is where it went wrong: of a long trace that is kept. */
 function traceOf(steps: readonly string[]): string[] {
   const left = steps.length - cap.steps;
-  const kept = steps.slice(-cap.steps).map((step) => makeVisible(step, cap.line));
+  const kept = steps.slice(-cap.steps).map((step) => makeVisible(step, cap.value));
   return left > 0 ? [`... ${left} earlier steps ...`, ...kept] : kept;
 }
 

@@ -42,7 +42,7 @@ export function describeFailure(
     did:
       story === null
         ? (askAttached(attached.calls) ?? session.log.read(failingOf(cause, remark.differences)))
-        : [],
+        : story.split('\n'),
     expected: remark.expected,
     received: remark.received,
     ...(remark.differences && { differences: remark.differences }),

@@ -3,9 +3,10 @@ import type { Difference } from '../../verdict/record.ts';
 
 /** What a failure is about, so that its calls are shortened round that: the fields and values that differ. */
 export function failingOf(error: unknown, differences: readonly Difference[] = []): Failing {
-  const { actual } = (error ?? {}) as { actual?: unknown };
+  const { expected, actual } = (error ?? {}) as { expected?: unknown; actual?: unknown };
   return {
     points: new Set(differences.flatMap(pointsIn)),
+    ...(differences.length > 0 && { compared: { expected, actual } }),
     wrongOf: (size) => {
       if (!Array.isArray(actual) || actual.length !== size) return [];
       const places = differences.map(({ at }) => /^\[(\d+)\]/.exec(at)?.[1] ?? -1);
@@ -14,9 +15,13 @@ export function failingOf(error: unknown, differences: readonly Difference[] = [
   };
 }
 
-/** The field's name, and each longer text in the values as it is printed. */
+/** The field's name, and each longer text and each API object's name in the values, as a text is printed. */
 function pointsIn({ at, expected, received }: Difference): string[] {
   const [name] = /[A-Za-z_$][\w$]*$/.exec(at) ?? [];
-  const texts = `${expected} ${received}`.match(/"(?:[^"\\]|\\.){2,}"/g) ?? [];
+  const texts: string[] = `${expected} ${received}`.match(/"(?:[^"\\]|\\.){2,}"/g) ?? [];
+  const objects = `${expected} ${received}`.matchAll(
+    /\b(?:[A-Z]\w+|object) (?:[\w.-]+\/)?([\w.:-]+)/g,
+  );
+  texts.push(...[...objects].map(([, named]) => `"${named}"`));
   return [...(name ? [name] : []), ...texts, ...(received === 'undefined' ? [received] : [])];
 }

@@ -3,6 +3,9 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { remoteModule } from '../../boundary/remote-module.ts';
 import { Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';
+import { printValue } from '../../verdict/print-value.ts';
+import { Glossary } from '../../verdict/short-form/glossary.ts';
+import { layOutCall } from '../../verdict/short-form/lay-out-call.ts';
 import { keepAttached } from '../tools/suite-tools.ts';
 import { nameTests } from './collect-suite.ts';
 import { kernelThreadId } from './kernel-thread-id.ts';
@@ -25,7 +28,10 @@ const say = (notice: Notice) => port.postMessage(notice);
 
 async function grade(order: GradeOrder): Promise<Notice> {
   const { suite, entry, seed, trace, untilFailed, pointsOnly, only } = order;
-  const session = new Session(keeper, entry, trace ? printInTrace : printBriefly);
+  const glossary = new Glossary(order.texts, entry.code);
+  const session = new Session(keeper, entry, trace ? printInTrace : printBriefly, (call, within) =>
+    layOutCall(call, within, glossary),
+  );
   if (trace) session.log.keepMany();
   const telling = tellingOf(session);
   const replay = only?.replay ?? undefined;
@@ -60,7 +66,7 @@ function tellingOf(session: Session): Telling {
 
 /** A trace is read for its values. */
 function printInTrace(value: unknown): string {
-  return printBriefly(value, 360);
+  return printValue(value, { limit: 3000 });
 }
 
 async function list({ list: suite }: ListOrder): Promise<Notice> {

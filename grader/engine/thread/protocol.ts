@@ -2,6 +2,7 @@ import type { Ends } from '../../boundary/frame.ts';
 import type { Loss } from '../../boundary/lost.ts';
 import type { ModuleAnswer } from '../../boundary/protocol.ts';
 import type { EntryFile } from '../../boundary/session.ts';
+import type { ExerciseTexts } from '../../verdict/short-form/glossary.ts';
 import type { SuiteCode } from '../suite/suite-code.ts';
 import type { RawRun } from './raw-run.ts';
 import type { Replay } from './replay.ts';
@@ -10,6 +11,7 @@ import type { Replay } from './replay.ts';
 export interface GradeOrder {
   readonly suite: SuiteCode;
   readonly entry: EntryFile;
+  readonly texts: ExerciseTexts;
   readonly seed: number;
   /** Tell of each failed test how it went, step by step. */
   readonly trace: boolean;

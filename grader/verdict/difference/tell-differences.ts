@@ -1,4 +1,5 @@
 import { printBriefly } from '../print-briefly.ts';
+import { printValue } from '../print-value.ts';
 import { compareValues } from './compare-values.ts';
 import { type Difference, Excerpt, missing } from './difference.ts';
 
@@ -39,7 +40,11 @@ function takeSome(differences: Iterable<Difference>): Difference[] {
 }
 
 function tellDifference({ at, expected, received }: Difference): ToldDifference {
-  return { at, expected: print(expected), received: print(received) };
+  const told = { at, expected: print(expected), received: print(received) };
+  if (told.expected !== told.received || expected instanceof Excerpt) return told;
+  // They differ in something that the short form leaves out.
+  const inFull = (value: unknown) => printValue(value, { limit: longest });
+  return { at, expected: inFull(expected), received: inFull(received) };
 }
 
 function print(value: unknown): string | null {

@@ -1,0 +1,11 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Exercise, publicFiles } from '../../exercises/catalog.ts';
+import type { ExerciseTexts } from '../verdict/short-form/glossary.ts';
+
+/** The stub and the brief, from which a failure takes its words. An exercise is graded without them, too. */
+export function readExerciseTexts({ dir }: Exercise): ExerciseTexts {
+  const read = (file: string) =>
+    existsSync(join(dir, file)) ? readFileSync(join(dir, file), 'utf8') : '';
+  return { stub: read(publicFiles.stub), brief: read(publicFiles.brief) };
+}

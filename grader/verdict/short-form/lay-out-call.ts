@@ -1,0 +1,63 @@
+import type { SeenCall, Within } from '../../boundary/print-call.ts';
+import { sketch } from '../print-briefly.ts';
+import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';
+import type { Glossary } from './glossary.ts';
+
+/**
+ * A call for the failure screen, with about `most` characters of each value. One that is too long for a line names its
+ * arguments as the stub does, and tells them below, one a line. A long answer stands last, behind its arrow.
+ */
+export function layOutCall(
+  call: SeenCall,
+  { most, points, known }: Within,
+  glossary: Glossary,
+): string {
+  const { before, label, args, ending, answer, note } = call;
+  const names = before === '' ? glossary.parametersOf(label) : undefined;
+  const setting = { points, noise: glossary.noise };
+  const ofArguments = before === '' ? { meet: learnInto(known) } : { known };
+  const given = args?.map((value, i) =>
+    sketch(value, most, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
+  );
+  const indent = before.search(/\S|$/);
+  const [head, below] = splitArguments(before + label, given, names);
+  const lines = breakIntoLines(head, 0).map((line, i) => ' '.repeat(i ? indent : 0) + line);
+  const rest = below.flatMap((form) => breakIntoLines(form, indent + 2));
+  const result = answer && sketch(answer.value, most, { ...setting, known });
+  const end = result ? ` -> ${onOneLine(result)}` : ending;
+  const last = lines.pop()!;
+  if (!result || (last + end).length <= callWidth)
+    return [...lines, last + end + note, ...rest].join('\n');
+  const answered = breakIntoLines(withLabel('-> ', result), indent + 2);
+  return [...lines, last + note, ...rest, ...answered].join('\n');
+}
+
+/** Starts afresh with the objects of a test's call. A title that has no name, or that two objects share, tells none of them. */
+function learnInto(known: Within['known']): (title: string, object: object) => void {
+  known.clear();
+  return (title, object) => {
+    const isClear = title.includes(' ') && (!known.has(title) || known.get(title) === object);
+    known.set(title, isClear ? object : null);
+  };
+}
+
+/** Arguments up to this length stay in the call, where they need no line. */
+const shortArgument = 16;
+
+/** The call itself, and the arguments that stand below it. */
+function splitArguments(
+  label: string,
+  given: readonly Form[] | undefined,
+  names: readonly string[] = [],
+): [head: Form, below: Form[]] {
+  if (!given) return [label, []];
+  const [open, close] = label.endsWith(' =') ? [`${label} `, ''] : [`${label}(`, ')'];
+  const whole = { open, parts: given, close };
+  if (onOneLine(whole).length <= callWidth) return [whole, []];
+  const moves = (form: Form, i: number) => names[i] && onOneLine(form).length > shortArgument;
+  const parts = given.map((form, i) => (moves(form, i) ? names[i]! : form));
+  const below = given.flatMap((form, i) =>
+    moves(form, i) ? withLabel(`${names[i]}: `, form) : [],
+  );
+  return [{ open, parts, close }, below];
+}
