@@ -116,8 +116,18 @@ export class CallLog {
   /** One text a call: the first few, the last few and the test's last one, with texts that count those left out. */
   read(failing: Failing = aboutNothing): string[] {
     const telling = leaveOutEarlierInsides(leaveOutRightCalls(this.open(failing), failing));
-    const calls = leaveOutMiddle(telling, keptFirst, keptLast);
-    return countRepeats(this.lines(calls, { points: failing.points, known: new Map() }));
+    const tell = (first: number, last: number) =>
+      countRepeats(
+        this.lines(leaveOutMiddle(telling, first, last), {
+          points: failing.points,
+          known: new Map(),
+        }),
+      );
+    const told = tell(keptFirst, keptLast);
+    // An error in an earlier call can be the cause, and says which step a test waits for.
+    const isTooLong =
+      told.join('\n').split('\n').length > mostLines && !told.slice(0, -1).some(threw);
+    return isTooLong ? tell(keptFirst / 2, keptLast / 2) : told;
   }
 
   /** One line for each call that is kept, with one that counts those that are not. */
@@ -158,6 +168,8 @@ const roomOfAnswer = 200;
 const keptFirst = 4;
 const keptLast = 8;
 const many = 400;
+/** Of calls that need more lines, half as many are told. */
+const mostLines = 32;
 
 /** The fewer the calls, the more of each is told: what decides is often deep in an argument. */
 function roomOfACall(calls: number): number {
@@ -168,13 +180,17 @@ function roomOfACall(calls: number): number {
 /** Calls in a row that read the same are told once. The last call keeps its own line, as the failure is about it. */
 function countRepeats(texts: readonly string[]): string[] {
   const repeats = (i: number) =>
-    i < texts.length - 1 && texts[i] === texts[i - 1] && !/\n| -> threw /.test(texts[i]!);
+    i < texts.length - 1 && texts[i] === texts[i - 1] && !threw(texts[i]!);
   return texts.flatMap((text, i) => {
     if (repeats(i)) return [];
     let count = 1;
     while (repeats(i + count)) count += 1;
-    return count === 1 ? text : `${text} (${count} times)`;
+    return count === 1 ? text : text.replace(/$/m, ` (${count} times)`);
   });
+}
+
+function threw(text: string): boolean {
+  return text.includes(' -> threw ');
 }
 
 function tellGap(count: number): string {

@@ -40,7 +40,7 @@ export function leaveOutEarlierInsides(calls: readonly LoggedCall[]): LoggedCall
 }
 
 /**
- * Where a test has only called one function with plain data, the calls that the failure is about: the one that threw or gave
+ * Where a test has only called one function with data and callbacks, the calls that the failure is about: the one that threw or gave
  * what was compared, or the wrong ones of several that were compared at once. All calls where that is not certain.
  */
 export function leaveOutRightCalls(
@@ -58,7 +58,7 @@ export function leaveOutRightCalls(
   }
 }
 
-/** Throws where a call holds more than data. */
+/** Throws where a call holds more than that. */
 function findWrong(
   calls: readonly LoggedCall[],
   { compared, wrongOf }: Failing,
@@ -73,14 +73,26 @@ function findWrong(
   // The test may hold the last answer against an earlier one.
   if (isObject(expected) && earlier.some((each) => isDeepStrictEqual(each, expected)))
     return undefined;
-  if (isDeepStrictEqual(answer, actual)) return calls.slice(-1);
-  if (!Array.isArray(actual) || !isDeepStrictEqual(answers.slice(-actual.length), actual))
-    return undefined;
+  if (
+    isDeepStrictEqual(answer, actual) ||
+    (holds(answer, actual) && !earlier.some((each) => holds(each, actual)))
+  )
+    return calls.slice(-1);
+  if (!Array.isArray(actual) || actual.length > answers.length) return undefined;
+  if (!actual.every((each, i) => holds(answers.at(i - actual.length), each))) return undefined;
   const wrong = wrongOf(actual.length).map((i) => ({
     ...calls.at(i - actual.length)!,
     note: `call ${i + 1} of ${actual.length}`,
   }));
   return wrong.length > 0 ? wrong : undefined;
+}
+
+/** Is `compared` the answer, or a text or an object in it? A number or a boolean could be there by chance. */
+function holds(answer: unknown, compared: unknown, depth = 4): boolean {
+  if (isDeepStrictEqual(answer, compared)) return true;
+  if (depth === 0 || !isObject(answer) || !(typeof compared === 'string' || isObject(compared)))
+    return false;
+  return Object.values(answer).some((part) => holds(part, compared, depth - 1));
 }
 
 function isObject(value: unknown): value is object {
@@ -96,7 +108,7 @@ function refuse(): never {
 }
 
 const dataOnly: Incoming = {
-  standIn: refuse,
+  standIn: ({ kind }) => (kind === 'function' ? kind : refuse()),
   withMethods: refuse,
   findKept: refuse,
   error: refuse,

@@ -75,6 +75,7 @@ function countRows(call: string): number {
 /** A long answer stands at the end of a call of one line, or in the last lines of a longer one. */
 function withoutAnswer(call: string): string {
   if (!call.includes('\n')) return call.replace(/\) -> (?!threw ).*$/, ') -> ...');
+  if (/^.*\) -> \[\n/.test(call)) return call.replace(/\[\n.*/s, '...');
   const [asked = '', answer] = call.split(/\n +-> (?!threw )/);
   return answer === undefined ? call : asked.replace(/\)$/m, ') -> ...');
 }
@@ -85,7 +86,7 @@ function isOfTest(call: string): boolean {
 }
 
 const gap = /^\.\.\. (\d+) (?:more|earlier)/;
-const repeated = / \((\d+) times\)$/;
+const repeated = / \((\d+) times\)$/m;
 
 /** How many calls this stands for. */
 export function countCalls(call: ToldCall): number {

@@ -44,15 +44,6 @@ const kinds: ReadonlyMap<string, Kind> = new Map(
   }),
 );
 
-/** What the apiserver writes into each object. It is noise in an exercise that never speaks of it. */
-export const bookkeeping: readonly string[] = [
-  'apiVersion',
-  'uid',
-  'resourceVersion',
-  'creationTimestamp',
-  'generation',
-];
-
 /**
  * `holder` is the field or parameter that holds the value. Undefined for all other values, and where the wrappers say
  * something: in a patch, which has neither a name nor a kind, and where two of them have a field of the same name.

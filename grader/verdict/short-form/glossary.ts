@@ -1,4 +1,4 @@
-import { bookkeeping } from './api-object.ts';
+import { bookkeeping } from './find-noise.ts';
 
 /** The texts of an exercise that a learner has read. */
 export interface ExerciseTexts {
@@ -8,15 +8,15 @@ export interface ExerciseTexts {
 
 /** The words of an exercise, in which its calls are told. */
 export class Glossary {
-  /** Fields of API objects that cannot be the cause of a failure: the brief, the stub and the learner's code do not name them. */
-  readonly noise: ReadonlySet<string>;
+  /** The bookkeeping fields that the brief, the stub and the learner's code never name. */
+  readonly unnamed: ReadonlySet<string>;
 
   constructor(
     private readonly texts: ExerciseTexts,
     code: string,
   ) {
     const all = [texts.brief, texts.stub, code].join('\n').toLowerCase();
-    this.noise = new Set(bookkeeping.filter((field) => !all.includes(field.toLowerCase())));
+    this.unnamed = new Set(bookkeeping.filter((field) => !all.includes(field.toLowerCase())));
   }
 
   /** The parameters that the stub gives to `parse`, `new Store` or `store.put`; undefined where it has none, or several such. */

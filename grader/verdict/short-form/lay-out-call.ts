@@ -1,5 +1,6 @@
 import type { SeenCall, Within } from '../../boundary/print-call.ts';
 import { sketch } from '../print-briefly.ts';
+import { findNoise } from './find-noise.ts';
 import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';
 import type { Glossary } from './glossary.ts';
 
@@ -14,23 +15,28 @@ export function layOutCall(
 ): string {
   const { before, label, args, ending, answer, note } = call;
   const names = before === '' ? glossary.parametersOf(label) : undefined;
-  const setting = { points, noise: glossary.noise };
+  const setting = { points, noise: findNoise([args, answer], glossary.unnamed) };
   const ofArguments = before === '' ? { meet: learnInto(known) } : { known };
   const given = args?.map((value, i) =>
     sketch(value, most, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
   );
+  const [head, below] = splitArguments(label, given, names);
   const indent = before.search(/\S|$/);
-  const [head, below] = splitArguments(before + label, given, names);
-  const lines = breakIntoLines(head, 0).map((line, i) => ' '.repeat(i ? indent : 0) + line);
-  const rest = below.flatMap((form) => breakIntoLines(form, indent + 2));
+  const heading = breakIntoLines(withLabel(before.trimStart(), head), indent);
+  const lines = below.flatMap((form) => breakIntoLines(form, indent + 2));
+  const last = heading.pop()!;
   const result = answer && sketch(answer.value, most, { ...setting, known });
   const end = result ? ` -> ${onOneLine(result)}` : ending;
-  const last = lines.pop()!;
   if (!result || (last + end).length <= callWidth)
-    return [...lines, last + end + note, ...rest].join('\n');
+    return [...heading, last + end + note, ...lines].join('\n');
   const answered = breakIntoLines(withLabel('-> ', result), indent + 2);
-  return [...lines, last + note, ...rest, ...answered].join('\n');
+  // A bracket alone is not worth a line.
+  return [...heading, last + note, ...lines, ...answered]
+    .join('\n')
+    .replace(lonelyBracket, '$1 -> [\n');
 }
+
+const lonelyBracket = /^(.{1,60}\))\n +-> \[\n/;
 
 /** Starts afresh with the objects of a test's call. A title that has no name, or that two objects share, tells none of them. */
 function learnInto(known: Within['known']): (title: string, object: object) => void {
@@ -44,6 +50,11 @@ function learnInto(known: Within['known']): (title: string, object: object) => v
 /** Arguments up to this length stay in the call, where they need no line. */
 const shortArgument = 16;
 
+/** Of a function there is no more to tell than its parameter does. */
+function isFunction(form: Form): boolean {
+  return typeof form === 'string' && form.startsWith('function ');
+}
+
 /** The call itself, and the arguments that stand below it. */
 function splitArguments(
   label: string,
@@ -54,10 +65,12 @@ function splitArguments(
   const [open, close] = label.endsWith(' =') ? [`${label} `, ''] : [`${label}(`, ')'];
   const whole = { open, parts: given, close };
   if (onOneLine(whole).length <= callWidth) return [whole, []];
-  const moves = (form: Form, i: number) => names[i] && onOneLine(form).length > shortArgument;
-  const parts = given.map((form, i) => (moves(form, i) ? names[i]! : form));
+  const isLong = (form: Form, i: number) => names[i] && onOneLine(form).length > shortArgument;
+  const parts = given.map((form, i) =>
+    (names[i] && isFunction(form)) || isLong(form, i) ? names[i]! : form,
+  );
   const below = given.flatMap((form, i) =>
-    moves(form, i) ? withLabel(`${names[i]}: `, form) : [],
+    isLong(form, i) && !isFunction(form) ? withLabel(`${names[i]}: `, form) : [],
   );
   return [{ open, parts, close }, below];
 }
