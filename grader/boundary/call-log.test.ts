@@ -124,15 +124,15 @@ it('of calls that were made at once as if one by one, those behind the wrong ans
   expect(log.read(), 'The suite was content, and went on').toEqual(['a', 'b', 'c', 'd']);
 });
 
-it('the fewer the calls, the more is told of each', () => {
+it('the fewer the calls, the more is told of each; the most of the last one', () => {
   const log = new CallLog((_, room) => String(room));
-  const add = () => log.add({ by: 'test', label: 'f', args: null, outcome: null });
+  const add = () => log.add({ by: 'test', label: 'a.f', args: null, outcome: null });
   add();
   expect(log.read()).toEqual(['1600']);
   for (let calls = 2; calls <= 8; calls += 1) add();
-  expect(log.read()).toEqual(Array(8).fill('500'));
+  expect(log.read()).toEqual(['375 (7 times)', '1600']);
   for (let calls = 9; calls <= 20; calls += 1) add();
-  expect(log.read()[0]).toBe('360');
+  expect(log.read()[0]).toBe('360 (4 times)');
 });
 
 it('a call whose values cannot be read is shown without them', () => {

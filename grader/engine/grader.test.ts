@@ -168,7 +168,7 @@ describe('a grading', () => {
   it('tells a property by the calls of its smallest input, not of those tried after it', async () => {
     const record = await gradeTraced(referenceWith('this.notes.set(', 'if (text) this.notes.set('));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map?.message).toMatch(/This is the smallest input that shows it:\n\[\["a", ""\]\]$/);
+    expect(map?.message).toMatch(/The smallest input that shows it: \[\["a", ""\]\]$/);
     expect(map?.did).toEqual([
       'new Notebook()',
       'notebook.write: 1 call',

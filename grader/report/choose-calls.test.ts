@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chooseCalls } from './choose-calls.ts';
 
-const long = 'x'.repeat(300);
+const long = 'x'.repeat(270);
 
 it('few short calls are all told', () => {
   const did = ['new Store()', 'store.put("a")', 'store.size -> 1'];
@@ -35,6 +35,14 @@ it('long answers give way to what the test did before', () => {
     'put("a")',
     'drain(1)',
     '  your code called store.changes(2) -> ...',
+  ]);
+});
+
+it('of a call of several lines, the answer gives way and the arguments stay', () => {
+  const answer = ['  -> [', ...Array(6).fill('    { to: 2 },')].join('\n');
+  expect(chooseCalls([`step(message)\n  message: "a"\n${answer}`, 'tick()'])).toEqual([
+    'step(message) -> ...\n  message: "a"',
+    'tick()',
   ]);
 });
 

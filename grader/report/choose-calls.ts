@@ -3,8 +3,8 @@ import { callWidth } from '../verdict/short-form/form.ts';
 /** Calls that are told of a failure, or how many were left out at this place. */
 export type ToldCall = string | number;
 
-/** Rows of all calls on a small terminal. */
-const room = 8;
+/** Rows of all calls. A screen that has fewer leaves out more. */
+const room = 10;
 
 /** So much is left for the others, however long the last call is. */
 const leastForOthers = 4;

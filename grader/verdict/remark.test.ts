@@ -175,14 +175,14 @@ describe('what is said of an error', () => {
   it('of a property: the smallest input, and what it caused', () => {
     const failure = new PropertyFailure({ key: 'a' }, new RangeError('no'), 3);
     expect(remarkOn(failure, byLearner).message).toBe(
-      'Your code threw RangeError: no.\nFound with random input. This is the smallest input that shows it:\n{ key: "a" }',
+      'Your code threw RangeError: no.\nFound with random input. The smallest input that shows it: { key: "a" }',
     );
   });
 
-  it('of a property whose input has words of its own: those', () => {
+  it('of a property whose input has words of its own: that they stand below', () => {
     const input = { [fc.toStringMethod]: () => 'put(a); drain(0)' };
     const { message } = remarkOn(new PropertyFailure(input, new RangeError('no'), 3), byLearner);
-    expect(message).toMatch(/^Your code threw RangeError: no\.\n.*:\nput\(a\); drain\(0\)$/);
+    expect(message).toMatch(/^Your code threw RangeError: no\.\n.* is below\.$/);
   });
 
   it('after a promise: that nothing here is asynchronous', () => {

@@ -80,7 +80,7 @@ describe('lists', () => {
 
   it('of a list that is too long to be told, the beginning is', () => {
     const item = { resource: 'cpu', reason: 'x'.repeat(90), used: 3000, capacity: 4000 };
-    const [difference] = told([], [item, item]);
+    const [difference] = told([], [item, { other: 'y'.repeat(50), a: 1, b: 2 }]);
     expect(difference).toMatch(/^: \[\] \| \[\{ resource: "cpu", reason: "x+", .* \.\.\.$/);
   });
 

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { tellDifferences } from '../difference/tell-differences.ts';
+import { printBriefly } from '../print-briefly.ts';
+import { Glossary } from './glossary.ts';
+import { layOutCall } from './lay-out-call.ts';
+
+const stub = `
+export function pick<T>(
+  pods: readonly Pod[], // at least one, and (maybe) more
+  fits: (pod: Pod, node: Map<string, T>) => boolean,
+  { now }: Options = {},
+  limit = 3,
+): Pod {}
+export class Store {
+  put(key: string, value: string): void {}
+  get(key: string): string {}
+}
+export class Cache {
+  constructor(private readonly store: Store) {}
+  get(name: string): string {}
+}`;
+
+function tell(args: unknown[], { answer = undefined as unknown, brief = '' } = {}): string[] {
+  const call = { before: '', label: 'pick', args, ending: '', note: '' };
+  const within = { most: 1600, points: new Set<string>(), known: new Map() };
+  const answered = { ...call, answer: answer === undefined ? undefined : { value: answer } };
+  return layOutCall(answered, within, new Glossary({ stub, brief }, '')).split('\n');
+}
+
+const pod = (name: string, priority: number, metadata = {}) => ({
+  metadata: { name, ...metadata },
+  spec: { containers: [], priority },
+});
+
+describe('an API object', () => {
+  it.each<[unknown, string]>([
+    [pod('old', 10, { namespace: 'shop' }), 'Pod shop/old (priority: 10)'],
+    [{ node: { metadata: { name: 'n1' } } }, '{ node: Node n1 }'],
+    [{ metadata: { name: 'a', labels: { app: 'web' } } }, 'object a (labels.app: "web")'],
+    [
+      {
+        kind: 'ReplicaSet',
+        metadata: { name: 'a' },
+        spec: { replicas: 2 },
+        status: { replicas: 1 },
+      },
+      'ReplicaSet a (replicas: 2, status.replicas: 1)',
+    ],
+    [{ metadata: { finalizers: [] } }, '{ metadata: { finalizers: [] } }'],
+    [{ metadata: { name: 'a\n::error' } }, '{ metadata: { name: "a\\n::error" } }'],
+    [{ metadata: { name: 'a', x: 1 }, x: 2 }, '{ metadata: { name: "a", x: 1 }, x: 2 }'],
+  ])('%j', (value, printed) => {
+    expect(printBriefly(value)).toBe(printed);
+  });
+
+  it('stands whole where it differs from the expected one only in its wrappers', () => {
+    const expected = { metadata: { name: 'a' }, spec: { x: 1 } };
+    const [told] = tellDifferences([expected], [{ metadata: { name: 'a' }, x: 1 }]);
+    expect(told?.expected).not.toBe(told?.received);
+  });
+
+  it('shows its bookkeeping where the exercise names it, or where objects differ in it', () => {
+    const born = (name: string, creationTimestamp: string) =>
+      pod(name, 1, { uid: `u-${name}`, creationTimestamp });
+    expect(tell([born('a', '1')])).toEqual(['pick(Pod a (priority: 1))']);
+    expect(tell([born('a', '1')], { brief: 'its UID' })).toEqual([
+      'pick(Pod a (uid: "u-a", priority: 1))',
+    ]);
+    expect(tell([[born('a', '1'), born('b', '2')]]).join()).toContain('creationTimestamp: "2"');
+  });
+});
+
+describe('a list', () => {
+  it('tells once what its items share', () => {
+    const votes = [2, 3, 4].map((to) => ({ type: 'MsgVote', from: 1, to, term: 7 }));
+    expect(printBriefly(votes)).toBe(
+      '[{ to: 2 }, { to: 3 }, { to: 4 }, each with { type: "MsgVote", from: 1, term: 7 }]',
+    );
+  });
+
+  it('counts items that are the same', () => {
+    expect(printBriefly([...Array(30).fill('ok'), 'late'])).toBe('[30 times "ok", "late"]');
+  });
+});
+
+describe('a long call', () => {
+  const old = pod('old', 10, { deletionTimestamp: '2026-01-01T10:00:00Z' });
+
+  it('tells its arguments under their names, and only names an object that comes back', () => {
+    expect(tell([[old, pod('db', 500)], function each() {}], { answer: old })).toEqual([
+      'pick(pods, fits) -> Pod old',
+      '  pods: [',
+      '    Pod old (deletionTimestamp: "2026-01-01T10:00:00Z",',
+      '      priority: 10),',
+      '    Pod db (priority: 500)]',
+    ]);
+  });
+
+  it('tells an object again if it comes back changed', () => {
+    const [head] = tell([[old, pod('db', 500)]], { answer: pod('db', 501) });
+    expect(head).toBe('pick(pods) -> Pod db (priority: 501)');
+  });
+
+  it('stays small whatever comes back', () => {
+    let deep: unknown = 1;
+    for (let i = 0; i < 150; i++) deep = { a: deep, b: [[[['x'.repeat(50)]]]] };
+    const many = Array.from({ length: 50_000 }, (_, i) => pod(`p${i}`, i));
+    for (const answer of [deep, many, 'x'.repeat(1e6)])
+      expect(tell([], { answer }).join('\n').length).toBeLessThan(2000);
+  });
+});
+
+it.each([
+  ['pick', 'pods,fits,,limit'],
+  ['store.put', 'key,value'],
+  ['new Cache', 'store'],
+  ['new Store', undefined],
+  ['cache.get', undefined],
+  ['put', undefined],
+])('the stub names the parameters of %s: %s', (label, names) => {
+  const found = new Glossary({ stub, brief: '' }, '').parametersOf(label);
+  expect(found?.join().replace(/,$/, '')).toBe(names);
+});
