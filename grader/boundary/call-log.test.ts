@@ -130,7 +130,7 @@ it('the fewer the calls, the more is told of each; the most of the last one', ()
   add();
   expect(log.read()).toEqual(['1600']);
   for (let calls = 2; calls <= 8; calls += 1) add();
-  expect(log.read()).toEqual(['375 (7 times)', '1600']);
+  expect(log.read()).toEqual(['500 (7 times)', '1600']);
   for (let calls = 9; calls <= 20; calls += 1) add();
   expect(log.read()[0]).toBe('360 (4 times)');
 });

@@ -124,10 +124,10 @@ export class CallLog {
         }),
       );
     const told = tell(keptFirst, keptLast);
+    if (told.join('\n').split('\n').length <= mostLines) return told;
+    const fewer = tell(keptFirst / 2, keptLast / 2);
     // An error in an earlier call can be the cause, and says which step a test waits for.
-    const isTooLong =
-      told.join('\n').split('\n').length > mostLines && !told.slice(0, -1).some(threw);
-    return isTooLong ? tell(keptFirst / 2, keptLast / 2) : told;
+    return fewer.filter(threw).length === told.filter(threw).length ? fewer : told;
   }
 
   /** One line for each call that is kept, with one that counts those that are not. */
@@ -173,7 +173,7 @@ const mostLines = 32;
 
 /** The fewer the calls, the more of each is told: what decides is often deep in an argument. */
 function roomOfACall(calls: number): number {
-  const [least, all, most] = [360, 3000, 1600];
+  const [least, all, most] = [360, 4000, 1600];
   return Math.min(most, Math.max(least, Math.floor(all / calls)));
 }
 

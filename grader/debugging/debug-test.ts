@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { builtFile } from '../bundle/built-file.ts';
+import { readExerciseTexts } from '../engine/exercise-texts.ts';
 import { GradingRun, type RunOutcome } from '../engine/grading-run.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
@@ -64,6 +65,7 @@ async function runTest(
   const order: GradeOrder = {
     suite: await suiteCode(exercise.id, exercise.answerKey),
     entry: await submission.entry(),
+    texts: readExerciseTexts(exercise),
     seed,
     trace: false,
     untilFailed: undefined,

@@ -180,10 +180,11 @@ describe('a grading', () => {
   it('tells a property whose input has words of its own in those, not by the calls of another input', async () => {
     const record = await gradeTraced(referenceWith('- shift + 26', '- shift + 27'));
     const undoes = record.tests.find(({ name }) => name === 'deciphering undoes what was done');
-    expect(undoes).toMatchObject({ status: 'failed', did: [] });
-    const [, ...words] = undoes!.message.split('\n');
-    expect(words[0]).toMatch(/^"[a-z]" by \d+$/i);
-    expect(undoes?.trace).toEqual(words);
+    expect(undoes).toMatchObject({
+      status: 'failed',
+      did: [expect.stringMatching(/^"[a-z]" by \d+$/i)],
+    });
+    expect(undoes?.trace).toEqual(undoes?.did);
   });
 
   it('tells what the suite attached to the test rather than its calls', async () => {

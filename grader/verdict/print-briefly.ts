@@ -13,6 +13,9 @@ const noPoints: Points = new Set();
 const tries = [Number.POSITIVE_INFINITY, 12, 5, 4, 3, 2, 1];
 /** Longer texts are cut where not everything is shown. */
 const longText = 60;
+/** A long text in base64, and the characters that are told of it. */
+const encoded = /^(?=.{0,40}[A-Z])[\w.+=-]{80,}$/;
+const ofEncoded = 16;
 /** A longer path of fields is not made longer, so that a line can break behind it. */
 const longPath = 20;
 /** So many times more is read than is shown: what is alike is told once. */
@@ -27,6 +30,8 @@ interface Setting {
   readonly noise?: ReadonlySet<string>;
   /** API objects that the reader has seen, by their titles. One that comes again unchanged is only named. */
   readonly known?: ReadonlyMap<string, unknown>;
+  /** Of a key or a token, which nobody can read, only the beginning is told. */
+  readonly cutsEncoded?: boolean;
   /** Is told of each API object in the value. */
   readonly meet?: (title: string, object: object) => void;
 }
@@ -96,6 +101,8 @@ class Sketch {
   private text(text: string, depth: number): Form {
     const object = text.length > longText && readJson(text);
     if (object) return { open: 'JSON.stringify(', parts: [this.print(object, depth)], close: ')' };
+    if (this.setting.cutsEncoded && encoded.test(text))
+      return this.take(`${JSON.stringify(text.slice(0, ofEncoded))} ...`);
     if (text.length > longText && !this.showsAll)
       return this.take(`${JSON.stringify(text.slice(0, longText))} ...`);
     const shown = text.slice(0, Math.max(this.room, 20));
@@ -170,7 +177,10 @@ class Sketch {
     const [only, other] = this.apiObjects > 0 && isFields(item) ? Object.entries(item) : [];
     const leadsOn = only && !other && keyText(only[0]) === only[0] && path.length < longPath;
     if (leadsOn && !path.startsWith('"')) return this.field(`${path}.${only[0]}`, only, depth);
-    return withLabel(`${this.take(path)}: `, this.print(item, depth + 1, key));
+    const form = this.print(item, depth + 1, key);
+    // A part of the suite that has the name of its field reads as in code: `{ pods, nodes }`.
+    if (typeof item === 'object' && item !== null && form === path) return form;
+    return withLabel(`${this.take(path)}: `, form);
   }
 
   /** Is there something in it that the reader looks for? Of a very large value only the beginning is searched. */

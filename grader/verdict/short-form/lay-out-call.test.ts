@@ -101,6 +101,12 @@ describe('a long call', () => {
     expect(head).toBe('pick(pods) -> Pod db (priority: 501)');
   });
 
+  it('tells only the beginning of a token, but all of a path', () => {
+    const path = '/apis/Apps'.repeat(9);
+    expect(tell(['eyJh'.repeat(30)])).toEqual(['pick("eyJheyJheyJheyJh" ...)']);
+    expect(tell([path]).join()).toContain(path);
+  });
+
   it('stays small whatever comes back', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 150; i++) deep = { a: deep, b: [[[['x'.repeat(50)]]]] };

@@ -15,7 +15,7 @@ export function layOutCall(
 ): string {
   const { before, label, args, ending, answer, note } = call;
   const names = before === '' ? glossary.parametersOf(label) : undefined;
-  const setting = { points, noise: findNoise([args, answer], glossary.unnamed) };
+  const setting = { points, cutsEncoded: true, noise: findNoise([args, answer], glossary.unnamed) };
   const ofArguments = before === '' ? { meet: learnInto(known) } : { known };
   const given = args?.map((value, i) =>
     sketch(value, most, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
