@@ -39,7 +39,7 @@ it('long answers give way to what the test did before', () => {
 });
 
 it('of a call of several lines, the answer gives way and the arguments stay', () => {
-  const answer = ['  -> [', ...Array(6).fill('    { to: 2 },')].join('\n');
+  const answer = ['  -> [', ...Array(9).fill('    { to: 2 },')].join('\n');
   expect(chooseCalls([`step(message)\n  message: "a"\n${answer}`, 'tick()'])).toEqual([
     'step(message) -> ...\n  message: "a"',
     'tick()',
@@ -51,5 +51,5 @@ it('calls that were left out before are counted', () => {
   expect(chooseCalls(did)).toEqual([9, did[2]]);
   const short = ['f()', '... 8 more calls ...', 'g()'];
   expect(chooseCalls(short)).toEqual(short);
-  expect(chooseCalls([`f(${long}${long})`, ...short.slice(1)])).toEqual([9, 'g()']);
+  expect(chooseCalls([`f(${long.repeat(3)})`, ...short.slice(1)])).toEqual([9, 'g()']);
 });
