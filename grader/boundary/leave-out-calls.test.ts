@@ -31,6 +31,10 @@ it('what the learner’s code called in earlier calls is left to the trace', () 
   const log = logOf([1, 2].flatMap((i) => [call('test', 'a.sync', i), call('learner', 'get', i)]));
   expect(log.read()).toEqual(['a.sync [1]', 'a.sync [2]', 'get [2]']);
   expect(log.readAll()).toHaveLength(4);
+  log.add(call('test', 'a.size'));
+  expect(log.read(), 'They can be why the object answers so').toContain('get [2]');
+  log.add(call('test', 'parse'));
+  expect(log.read()).not.toContain('get [2]');
 });
 
 it('earlier calls that read the same are counted', () => {

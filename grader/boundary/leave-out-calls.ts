@@ -28,12 +28,13 @@ function countCalls({ by, count, steps }: LoggedCall): number {
 }
 
 /**
- * Of the calls by the learner's code, those in the last call of the test that has any. In earlier ones they are told only
- * where the suite did something meanwhile.
+ * Of the calls by the learner's code, those in the last call of the test. If that is a method's and has none, those in the last
+ * call that has any, as an object remembers. In earlier ones they are told only where the suite did something meanwhile.
  */
 export function leaveOutEarlierInsides(calls: readonly LoggedCall[]): LoggedCall[] {
   const lastInside = calls.findLastIndex(({ by }) => by === 'learner');
-  const start = calls.findLastIndex(({ by }, i) => by === 'test' && i < lastInside);
+  const isMethod = calls.findLast(({ by }) => by === 'test')?.label.includes('.');
+  const start = calls.findLastIndex(({ by }, i) => by === 'test' && (!isMethod || i < lastInside));
   return calls.filter(
     ({ by }, i) => by !== 'learner' || i > start || calls[i + 1]?.by === 'meanwhile',
   );
