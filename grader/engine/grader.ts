@@ -3,6 +3,7 @@ import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
 import { explainFailure, type RunAgain } from './causes/explain-failure.ts';
+import { readExerciseTexts } from './exercise-texts.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
@@ -155,7 +156,8 @@ export class Grader {
       const submission = new Submission(root, file, { given: readGivenLines(exercise) });
       const entry = await submission.entry();
       if (signal.aborted) return 'cancelled';
-      const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox: true };
+      const texts = readExerciseTexts(exercise);
+      const order = { suite, entry, texts, seed, trace, untilFailed, pointsOnly, leaveBox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
         patience: request.patience,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chooseCalls } from './choose-calls.ts';
 
-const long = 'x'.repeat(300);
+const long = 'x'.repeat(270);
 
 it('few short calls are all told', () => {
   const did = ['new Store()', 'store.put("a")', 'store.size -> 1'];
@@ -38,10 +38,18 @@ it('long answers give way to what the test did before', () => {
   ]);
 });
 
+it('of a call of several lines, the answer gives way and the arguments stay', () => {
+  const answer = ['  -> [', ...Array(9).fill('    { to: 2 },')].join('\n');
+  expect(chooseCalls([`step(message)\n  message: "a"\n${answer}`, 'tick()'])).toEqual([
+    'step(message) -> ...\n  message: "a"',
+    'tick()',
+  ]);
+});
+
 it('calls that were left out before are counted', () => {
   const did = [`f(${long})`, '... 8 more calls ...', `g(${long}${long})`];
   expect(chooseCalls(did)).toEqual([9, did[2]]);
   const short = ['f()', '... 8 more calls ...', 'g()'];
   expect(chooseCalls(short)).toEqual(short);
-  expect(chooseCalls([`f(${long}${long})`, ...short.slice(1)])).toEqual([9, 'g()']);
+  expect(chooseCalls([`f(${long.repeat(3)})`, ...short.slice(1)])).toEqual([9, 'g()']);
 });

@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
+import { splitFailure } from '../../report/failure-parts.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { type GradeRequest, Grader } from '../grader.ts';
@@ -30,6 +31,19 @@ function grade(id: string, [find, replace, above]: Mistake, how: Partial<GradeRe
 async function findFailure(id: string, mistake: Mistake, how?: Partial<GradeRequest>) {
   return (await grade(id, mistake, how)).tests.find(isFailure)!;
 }
+
+it('screens and reports take each cause for one, and so blame no rule', async () => {
+  const mistakes: [string, Mistake][] = [
+    ['etcd/mvcc-store', sharedHistory],
+    ['start/warm-up', ['nodes.filter((node) => node.ready)', 'nodes.reverse().filter((node) => node.ready)']],
+    ['etcd/mvcc-store', ["new EtcdError('FutureRev')", "new Error('FutureRev')"]],
+    ['etcd/mvcc-store', ["new EtcdError('FutureRev')", "'FutureRev'"]],
+  ];
+  for (const [id, mistake] of mistakes) {
+    const failure = await findFailure(id, mistake);
+    expect(splitFailure(failure, []).cause).toBe(failure.message.split('\n')[0]);
+  }
+});
 
 const remembers = /^Your file remembers something from an earlier call\./;
 const sharedHistory: Mistake = ['#history: KeyValue[] = [];', '#history = all;', 'const all = [];'];

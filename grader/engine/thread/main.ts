@@ -4,6 +4,9 @@ import { readWatched } from '../../boundary/read-watched.ts';
 import { remoteModule } from '../../boundary/remote-module.ts';
 import { Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';
+import { printValue } from '../../verdict/print-value.ts';
+import { Glossary } from '../../verdict/short-form/glossary.ts';
+import { layOutCall } from '../../verdict/short-form/lay-out-call.ts';
 import { keepAttached } from '../tools/suite-tools.ts';
 import { nameTests } from './collect-suite.ts';
 import { kernelThreadId } from './kernel-thread-id.ts';
@@ -26,10 +29,12 @@ const say = (notice: Notice) => port.postMessage(notice);
 
 async function grade(order: GradeOrder): Promise<Notice> {
   const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = order;
+  const glossary = new Glossary(order.texts, entry.code);
   const session = new Session(
     keeper,
     { ...entry, ...(watching && { watching }) },
     trace ? printInTrace : printBriefly,
+    (call, within) => layOutCall(call, within, glossary),
   );
   if (trace) session.log.keepMany();
   const telling = tellingOf(session);
@@ -68,7 +73,7 @@ function tellingOf(session: Session): Telling {
 
 /** A trace is read for its values. */
 function printInTrace(value: unknown): string {
-  return printBriefly(value, 360);
+  return printValue(value, { limit: 3000 });
 }
 
 async function list({ list: suite }: ListOrder): Promise<Notice> {
