@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { declaredTypes } from './grader/engine/declared/declared-types.ts';
 
 // The hidden suites under plain vitest, as an author runs them: npx vitest run --config vitest.suites.config.ts <part of a path>
 // $COURSE_SUBMISSION names what they test: a file, or a folder of files `<component>/<exercise>.ts`. By default the references.
@@ -12,16 +13,30 @@ const submission = process.env.COURSE_SUBMISSION;
 
 const answerKeys = [root, fixture].map((course) => join(course, 'grader/answer-keys'));
 
-/** Leads `#exercise/...` to the submission and `#reference/...` to the reference. */
+const narrowed = '\0narrowed:';
+
+/** Leads `#exercise/...` to the submission, with its results narrowed as in the box, and `#reference/...` to the reference. */
 const graded: Plugin = {
   name: 'graded-file',
   enforce: 'pre',
   resolveId(source) {
     const [, what, id] = /^#(exercise|reference)\/(.+)$/.exec(source) ?? [];
     if (!id) return null;
-    return (what === 'exercise' ? submitted(id) : null) ?? reference(id);
+    return what === 'exercise' ? narrowed + id : reference(id);
   },
+  load: (name) => (name.startsWith(narrowed) ? narrowedCode(name.slice(narrowed.length)) : null),
 };
+
+function narrowedCode(id: string): string {
+  const file = JSON.stringify(submitted(id) ?? reference(id));
+  const dirs = [root, fixture].map((course) => join(course, 'exercises', id));
+  const types = declaredTypes({ dir: dirs.find((dir) => existsSync(dir)) ?? dirs[0]! });
+  return `
+    import { narrowExports } from '/grader/boundary/declared/narrow-exports.ts';
+    import * as file from ${file};
+    export * from ${file};
+    export const { ${Object.keys(types)} } = narrowExports(file, ${JSON.stringify(types)});`;
+}
 
 function submitted(id: string): string | null {
   if (!submission) return null;

@@ -25,3 +25,4 @@ export { ProcessTree } from './sandbox/process-tree.ts';
 export { adviseOnNamespaces, sandboxReport } from './sandbox/strength.ts';
 export { referenceCode } from './simulation/reference-code.ts';
 export type { Place } from './verdict/record.ts';
+export { declaredTypes } from './engine/declared/declared-types.ts';

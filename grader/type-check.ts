@@ -102,7 +102,8 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
   return errors;
 }
 
-function projectFor(files: readonly string[]): object {
+/** The text of a tsconfig.json for these files, which import the kit. */
+export function projectFor(files: readonly string[]): object {
   const built = join(kitTypes, 'index.d.ts');
   const kit = existsSync(built) ? built : join(courseRoot, 'exercises', 'kit', 'index.ts');
   // Names of a file that exports nothing yet must not clash with those of another one.

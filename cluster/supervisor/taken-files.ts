@@ -1,6 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { EntryFile } from '../../grader/hosting.ts';
-import { Submission } from '../../grader/hosting.ts';
+import { declaredTypes, Submission } from '../../grader/hosting.ts';
 
 /** A file of the learner's with which a cluster runs, and the files that it imports. */
 export interface TakenFile {
@@ -25,11 +25,12 @@ export class TakenFiles {
   }
 
   /** The file of an exercise. It is read only the first time. Throws SubmissionProblem for one that is no TypeScript. */
-  async take({ id, file }: Exercise): Promise<TakenFile> {
+  async take({ id, file, dir }: Exercise): Promise<TakenFile> {
     const known = this.#taken.get(id);
     if (known) return known;
     const submission = new Submission(this.#root, file, { forDebuggers: this.#forDebuggers });
-    const taken = { entry: await submission.part(file), submission };
+    const entry = { ...(await submission.part(file)), types: declaredTypes({ dir }) };
+    const taken = { entry, submission };
     this.#taken.set(id, taken);
     return taken;
   }

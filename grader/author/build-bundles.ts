@@ -8,14 +8,17 @@ import {
 } from '../../exercises/catalog.ts';
 import { writeBuilt } from '../bundle/built-file.ts';
 import { courseRoot } from '../course-root.ts';
+import { buildDeclaredTypes } from '../engine/declared/declared-types.ts';
 import { compiledSuitePath, compileSuite } from '../engine/suite/suite-code.ts';
 import { compiledSimulationPath } from '../simulation/built-simulation.ts';
 import { compileSimulation } from '../simulation/simulation-code.ts';
 
-/** Compiles every suite and every simulation of an exercise into dist/, for packages that ship without their sources. */
+/** Compiles the declared types, the suite and the simulation of every exercise into dist/, for packages that ship without their sources. */
 export async function buildBundles(): Promise<void> {
+  const exercises = readCatalog(courseRoot);
+  buildDeclaredTypes(exercises);
   await Promise.all(
-    readCatalog(courseRoot).flatMap((exercise) => [
+    exercises.flatMap((exercise) => [
       buildBundle(
         join(exercise.answerKey, secretFiles.suite),
         compiledSuitePath(exercise.id),

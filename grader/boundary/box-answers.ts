@@ -1,6 +1,6 @@
 import { boxModules } from './box-modules.ts';
 import { missingExport, missingFunction } from './missing-part.ts';
-import type { Outcome, Question, Request, Step, Target } from './protocol.ts';
+import type { ModuleFile, Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { Side } from './side.ts';
 import { Tag, tagged, type Wire, WireError } from './wire.ts';
@@ -58,7 +58,7 @@ class LearnerFile {
   answer(request: Request, isPlain: boolean): string {
     switch (request.do) {
       case 'load':
-        return this.outcomeOf(() => this.load(request.file, request.code));
+        return this.outcomeOf(() => this.load(request));
       case 'batch':
         return `{"value":[${this.doAll(request.steps, isPlain).join()}]}`;
       default:
@@ -100,8 +100,8 @@ class LearnerFile {
     }
   }
 
-  private load(file: string, code: string): string[] {
-    this.exported = this.modules.load(file, code);
+  private load(file: ModuleFile): string[] {
+    this.exported = this.modules.load(file);
     this.classes = Object.values(this.exported).filter(isClass);
     return Object.keys(this.exported);
   }

@@ -1,5 +1,6 @@
 import * as kitModule from 'course/kit';
-import type { ModuleAnswer, Question } from './protocol.ts';
+import { narrowExports } from './declared/narrow-exports.ts';
+import type { ModuleAnswer, ModuleFile, Question } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 
 type Exports = Record<string, unknown>;
@@ -19,11 +20,16 @@ export function boxModules(
   ask: (question: Question) => unknown,
   compile: Compile,
 ): {
-  load(file: string, code: string): Exports;
+  load(file: ModuleFile): Exports;
 } {
   const loaded = new Map<string, { exports: Exports }>();
 
-  function load(file: string, code: string): Exports {
+  function load({ file, code, types }: ModuleFile): Exports {
+    const exported = run(file, code);
+    return types ? narrowExports(exported, types) : exported;
+  }
+
+  function run(file: string, code: string): Exports {
     const known = loaded.get(file);
     if (known) return known.exports;
     const module = { exports: {} as Exports };
@@ -42,7 +48,7 @@ export function boxModules(
     if (specifier === 'course/kit') return kit;
     const answer = ask({ ask: 'module', from, specifier }) as ModuleAnswer;
     if ('refused' in answer) throw new ImportError(answer.refused);
-    return load(answer.file, answer.code);
+    return load(answer);
   }
 
   return { load };

@@ -1,7 +1,7 @@
 import { encodeBytes } from './bytes.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { isPlainData } from './plain-data.ts';
-import { announcedShape, type Shape, shapeOf } from './shape.ts';
+import { announcedShape, isStandIn, type Shape, shapeOf } from './shape.ts';
 import { caps, mark, type Reference, Tag, tagged, type Wire, WireError } from './wire.ts';
 
 /** What the encoder asks of its side of the boundary. */
@@ -91,7 +91,7 @@ class Encoder {
   private withMethods(value: object, depth: number, { methods, getters } = shapeOf(value)): Wire {
     const own: string[] = [];
     const data = this.data(value, depth, own);
-    if (methods.length + own.length + getters.length === 0) return data;
+    if (methods.length + own.length + getters.length === 0 && !isStandIn(value)) return data;
     return tagged(Tag.object, this.outgoing.keep(value), data, [...methods, ...own], [...getters]);
   }
 

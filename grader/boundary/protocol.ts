@@ -1,3 +1,4 @@
+import type { DeclaredExports } from './declared/declared-type.ts';
 import type { Wire } from './wire.ts';
 
 /** What a request is aimed at: an export of the graded file, something kept in the box, or what an earlier step of the same batch gave. */
@@ -19,9 +20,16 @@ export type Step =
   | { readonly do: 'read'; readonly on: Target; readonly key: string }
   | { readonly do: 'write'; readonly on: Target; readonly key: string; readonly value: Wire };
 
+/** A file as CommonJS code. That of an exercise has `types`: whoever loads it gets its results narrowed to them. */
+export interface ModuleFile {
+  readonly file: string;
+  readonly code: string;
+  readonly types?: DeclaredExports;
+}
+
 /** What the trusted side asks of the box; the box answers each with one Reply. */
 export type Request =
-  | { readonly do: 'load'; readonly file: string; readonly code: string }
+  | ({ readonly do: 'load' } & ModuleFile)
   | Step
   | Batch;
 
@@ -60,5 +68,5 @@ export type Question =
 
 /** The trusted side's answer to a module question: the file's code, or why not. */
 export type ModuleAnswer =
-  | { readonly file: string; readonly code: string }
+  | ModuleFile
   | { readonly refused: string };

@@ -11,7 +11,7 @@ import type { Ends } from './frame.ts';
 import { BoxLost, type Loss } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { printCall } from './print-call.ts';
-import type { Batch, ModuleAnswer, Outcome, Reply, Request, Step } from './protocol.ts';
+import type { Batch, ModuleAnswer, ModuleFile, Outcome, Reply, Request, Step } from './protocol.ts';
 import { type BatchLabels, instanceLabel, instanceProxy, type Sender } from './remote-instance.ts';
 import { Side } from './side.ts';
 import { argumentsIn, countMade, stepCalls } from './step-calls.ts';
@@ -35,10 +35,7 @@ export interface BoxKeeper {
 }
 
 /** The graded file as its submission gives it. */
-export interface EntryFile {
-  readonly file: string;
-  readonly code: string;
-}
+export type EntryFile = ModuleFile;
 
 /** Calls may nest this deep: the suite calls the learner's code, which calls the suite's, and so on. */
 const deepest = 64;

@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { builtFile } from '../bundle/built-file.ts';
+import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { GradingRun, type RunOutcome } from '../engine/grading-run.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
@@ -63,7 +64,7 @@ async function runTest(
 ): Promise<RawTest | undefined> {
   const order: GradeOrder = {
     suite: await suiteCode(exercise.id, exercise.answerKey),
-    entry: await submission.entry(),
+    entry: { ...(await submission.entry()), types: declaredTypes(exercise) },
     seed,
     trace: false,
     untilFailed: undefined,

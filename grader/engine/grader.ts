@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
+import { declaredTypes } from './declared/declared-types.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
@@ -146,7 +147,7 @@ export class Grader {
   ): Promise<GradingOutcome | 'cancelled'> {
     try {
       const submission = new Submission(root, file, { given: readGivenLines(exercise) });
-      const entry = await submission.entry();
+      const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const leaveBox = owner !== undefined;
       const order = { suite, entry, seed, trace, untilFailed, pointsOnly, leaveBox };

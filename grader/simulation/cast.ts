@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { EntryFile } from '../boundary/session.ts';
+import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { SubmissionProblem } from '../engine/submission/submission-problem.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
@@ -60,8 +61,10 @@ async function placeInOneBox(
 ): Promise<OwnPart> {
   const submission = new Submission(root, learners[0]!.file);
   const own = new Map<string, EntryFile>();
-  for (const each of learners)
-    own.set(each.id, await requirePlayable(each, () => submission.part(each.file)));
+  for (const each of learners) {
+    const part = await requirePlayable(each, () => submission.part(each.file));
+    own.set(each.id, { ...part, types: declaredTypes(each) });
+  }
   const codes = new Map(references.map(({ id, reference }) => [id, reference]));
   const { entry, files } = packOneBox({ simulation: code, own, references: codes, submission });
   return new OwnPart('the cluster', entry, files, supply, oneBoxTimeLimitMs);
@@ -70,7 +73,7 @@ async function placeInOneBox(
 function openOwnPart(exercise: Exercise, root: string, supply: BoxSupply): Promise<OwnPart> {
   return requirePlayable(exercise, async () => {
     const submission = new Submission(root, exercise.file);
-    const entry = await submission.entry();
+    const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
     return new OwnPart(exercise.id, entry, submission, supply, exercise.timeLimitMs);
   });
 }
