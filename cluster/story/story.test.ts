@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { playFindings } from '../../grader/author/check-simulation.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { restyle, styles } from '../../grader/engine/testing/restyle.ts';
 import type { Moment } from '../../grader/simulation/moment.ts';
 import type { Simulator } from '../../grader/simulation/simulator.ts';
-import { reference, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
+import { exercise, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { storyOf } from './story-home.ts';
 
@@ -55,10 +56,12 @@ describe('the story of a cluster', () => {
       expect([...ends]).toHaveLength(1);
     });
 
-  it('is told by the learner’s files as by the references', nightly, async () => {
+  it.each(styles)('is told the same by files whose results have %s', nightly, async (style) => {
     const references = await stage.open(story);
     const told = sentencesOf(await playWhole(references, 3));
-    const own = Object.fromEntries(references.parts.map((id) => [id, reference(id)]));
+    const own = Object.fromEntries(
+      references.parts.map((id) => [id, restyle(exercise(id), style)]),
+    );
     expect(sentencesOf(await playWhole(await stage.open(story, own), 3))).toEqual(told);
   });
 

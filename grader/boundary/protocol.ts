@@ -28,10 +28,7 @@ export interface ModuleFile {
 }
 
 /** What the trusted side asks of the box; the box answers each with one Reply. */
-export type Request =
-  | ({ readonly do: 'load' } & ModuleFile)
-  | Step
-  | Batch;
+export type Request = ({ readonly do: 'load' } & ModuleFile) | Step | Batch;
 
 /** Many steps in one crossing. */
 export interface Batch {
@@ -67,6 +64,4 @@ export type Question =
   | { readonly ask: 'module'; readonly from: string; readonly specifier: string };
 
 /** The trusted side's answer to a module question: the file's code, or why not. */
-export type ModuleAnswer =
-  | ModuleFile
-  | { readonly refused: string };
+export type ModuleAnswer = ModuleFile | { readonly refused: string };

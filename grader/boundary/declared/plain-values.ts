@@ -47,7 +47,8 @@ function countMatches(value: object, type: NonNullable<DeclaredType>): number {
 
 /** The value with each item changed. It is the same object if no item changes, or if it is not of this kind. */
 export function mapItems(value: object, kind: ItemsType['kind'], change: Change): unknown {
-  if (isArray(value)) return kind === 'list' || kind === 'iterable' ? mapList(value, change) : value;
+  if (isArray(value))
+    return kind === 'list' || kind === 'iterable' ? mapList(value, change) : value;
   if (kind === 'iterable' && Symbol.iterator in value)
     return mapList([...(value as Iterable<unknown>)], change);
   if (kind === 'record' && tagOf(value) === '[object Object]')

@@ -3,12 +3,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
-import { splitCases } from '../../../test/support/nightly.ts';
+import { nightly, splitCases } from '../../../test/support/nightly.ts';
 import { courseRoot } from '../../course-root.ts';
+import { Stage, steps } from '../../simulation/testing/stage.ts';
 import { Grader } from '../grader.ts';
 import { referenceText } from '../testing/exercises.ts';
 import { plainVitest } from '../testing/plain-vitest.ts';
-import { restyle, type Style, styles } from '../testing/restyle.ts';
+import { restyle, styles } from '../testing/restyle.ts';
 import { declaredTypes } from './declared-types.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-styles-'));
@@ -16,31 +17,53 @@ const grader = Grader.open();
 const exercises = readCatalog(courseRoot).filter(
   (exercise) => Object.keys(declaredTypes(exercise)).length > 0,
 );
+const locks = exercises.find(({ id }) => id === 'etcd/txn-cas-cad')!;
 
 afterAll(async () => {
   await grader.close();
   rmSync(root, { recursive: true });
 });
 
-function writeRestyled(exercise: Exercise, style: Style): void {
+function write(exercise: Exercise, text: string): void {
   const path = join(root, exercise.file);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, restyle(referenceText(exercise), declaredTypes(exercise), style));
+  writeFileSync(path, text);
 }
 
 describe.each(styles)('a reference whose results have %s', { timeout: 120_000 }, (style) => {
   for (const [exercise, tier] of splitCases(exercises, 3))
     it(`passes ${exercise.id}`, tier, async () => {
-      writeRestyled(exercise, style);
+      write(exercise, restyle(exercise, style));
       const record = await grader.grade({ exercise, root, patience: 200, owner: 'the author' });
       expect(record.problem).toBeNull();
       expect(record.tests.find(({ status }) => status !== 'passed')).toBeUndefined();
     });
 
-  it('passes under plain vitest as well', async () => {
-    const exercise = exercises.find(({ id }) => id === 'etcd/txn-cas-cad')!;
-    writeRestyled(exercise, style);
-    const verdicts = (await plainVitest(root, [exercise.id])).get(exercise.id)!;
+  it('passes under plain vitest as well', nightly, async () => {
+    write(locks, restyle(locks, style));
+    const verdicts = (await plainVitest(root, [locks.id])).get(locks.id)!;
     expect(new Set(Object.values(verdicts))).toEqual(new Set([true]));
   });
+});
+
+it('a file gets its own object back from a suite', { timeout: 120_000 }, async () => {
+  const additions = `
+    const [plainAcquire, plainRelease] = [acquire, release];
+    acquire = (...args) => ({ ...plainAcquire(...args), mark: 'my own claim' });
+    release = (etcd, claim) => (console.log(claim.mark), plainRelease(etcd, claim));`;
+  write(locks, referenceText(locks) + additions);
+  const { status, tests } = await grader.grade({ exercise: locks, root, patience: 200 });
+  expect(status).toBe('passed');
+  expect(tests.map(({ output }) => output).join()).toContain('my own claim');
+});
+
+describe('a simulation', { ...nightly, timeout: 120_000 }, () => {
+  const stage = new Stage();
+  for (const exercise of exercises.filter(({ simulation }) => simulation))
+    it(`goes the same way if the results of ${exercise.id} are of a class`, async () => {
+      const play = async (own: Record<string, string>) =>
+        (await stage.open(exercise.simulation!, own)).begin(1, steps(30));
+      const usual = await play({});
+      expect(await play({ [exercise.id]: restyle(exercise, 'a class') })).toEqual(usual);
+    });
 });

@@ -64,10 +64,14 @@ export class TypeReader {
     const symbol = type.getSymbol();
     const kind = collections.get(symbol?.name);
     if (kind && type.isTypeReference())
-      return this.readItems(kind, this.checker.getTypeArguments(type).at(-1), to);
+      return this.readItems(kind, this.checker.getTypeArguments(type)[kind === 'map' ? 1 : 0], to);
     const [index] = this.checker.getIndexInfosOfType(type);
     if (index)
-      return this.readItems(this.checker.isTupleType(type) ? 'list' : 'record', index.valueType, to);
+      return this.readItems(
+        this.checker.isTupleType(type) ? 'list' : 'record',
+        index.valueType,
+        to,
+      );
     return this.readObject(this.checker.getPropertiesOfType(type), to);
   }
 

@@ -1,11 +1,15 @@
-import type { DeclaredExports, DeclaredType } from '../../boundary/declared/declared-type.ts';
+import type { Exercise } from '../../../exercises/catalog.ts';
+import type { DeclaredType } from '../../boundary/declared/declared-type.ts';
+import { declaredTypes } from '../declared/declared-types.ts';
+import { referenceText } from './exercises.ts';
 
 /** Ways to write a result that its type allows. */
 export const styles = ['a field more', 'a class'] as const;
 export type Style = (typeof styles)[number];
 
-/** A solution whose exported functions and methods give the course's own types in another style, also to the file's other functions. */
-export function restyle(text: string, types: DeclaredExports, style: Style): string {
+/** A reference whose exported functions and methods give the course's own types in another style, also to the file's other functions. */
+export function restyle(exercise: Exercise, style: Style): string {
+  const [text, types] = [referenceText(exercise), declaredTypes(exercise)];
   const changes = Object.keys(types)
     .filter((name) => new RegExp(`^export (function|class) ${name}\\b`, 'm').test(text))
     .map((name) => {
@@ -82,12 +86,14 @@ function makeRestyler(style: Style) {
 
   return (target: Callable, type: DeclaredType): Callable => {
     if (type?.kind !== 'function') return target;
-    if (type.result?.kind !== 'live') return changeResult(target, type.result);
-    for (const [name, member] of Object.entries(type.result.members)) {
-      const { value, get } = Object.getOwnPropertyDescriptor(target.prototype, name) ?? {};
+    if (!String(target).startsWith('class')) return changeResult(target, type.result);
+    const members = type.result?.kind === 'live' ? type.result.members : {};
+    for (const name of Object.getOwnPropertyNames(target.prototype).slice(1)) {
+      const { value, get } = Object.getOwnPropertyDescriptor(target.prototype, name)!;
+      const member = members[name] ?? null;
+      const result = member?.kind === 'function' ? member.result : null;
       if (get) Object.defineProperty(target.prototype, name, { get: changeResult(get, member) });
-      else if (value && member?.kind === 'function')
-        target.prototype[name] = changeResult(value, member.result);
+      else target.prototype[name] = changeResult(value, result);
     }
     return target;
   };
