@@ -15,6 +15,8 @@ export interface DataType {
   readonly fields: Readonly<Record<string, Field>>;
   /** Is the learner's code both given such values and giving them? */
   readonly goesBothWays: boolean;
+  /** A request to the apiserver or to etcd becomes a literal too, but loses no field. */
+  readonly isRequest: boolean;
 }
 
 export interface Field {

@@ -71,7 +71,7 @@ class Narrower {
     let differs = false;
     for (const name in value) {
       if (hasOwn(type.fields, name)) differs = this.copyField(value, copy, name, type) || differs;
-      else if (this.callersFields[`${type.id} ${name}`]) copy[name] = value[name];
+      else if (type.isRequest || this.callersFields[`${type.id} ${name}`]) copy[name] = value[name];
       else hasMore = true;
     }
     // A loop does not find the getters of a class.

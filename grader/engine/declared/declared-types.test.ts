@@ -93,6 +93,20 @@ describe('a file whose results are narrowed', () => {
     expect(narrowExports({ write }, types).write({ txn: (sent) => sent })).toBe(request);
   });
 
+  it('sends a request of a class as a literal with all its fields', () => {
+    class Request {
+      readonly compare = [];
+      readonly failure = [];
+      readonly why = '';
+      get success() {
+        return [];
+      }
+    }
+    const write = (etcd: { txn(request: object): object }) => etcd.txn(new Request());
+    const sent = narrowExports({ write }, types).write({ txn: (request) => request });
+    expect(sent).toStrictEqual({ compare: [], success: [], failure: [], why: '' });
+  });
+
   it('sees all fields when one method calls another', () => {
     class Planner {
       readonly #score = 1;

@@ -10,7 +10,7 @@ import {
 
 /** A type with a field from these files is one of the Kubernetes API, and stays exact. */
 const kubernetesFiles = /\/kubernetes-types\/|\/kit[\w-]*\/kubernetes(\.d)?\.ts$/;
-/** The methods in these files of the kit send requests to the apiserver or to etcd, which stay exact. */
+/** The methods in these files of the kit send requests to the apiserver or to etcd. */
 const requestFiles = /\/kit[\w-]*\/(client|etcd|lease|list-watch|registry)(\.d)?\.ts$/;
 const languageFiles = /\/lib\.[\w.]+\.d\.ts$/;
 
@@ -29,20 +29,27 @@ export class TypeReader {
   /** Ids of the data types that were met, by direction. */
   readonly met = { in: new Set<string>(), out: new Set<string>() };
   private readonly known = new Map<string, DeclaredType>();
+  private forRequests: TypeReader | undefined;
 
   /** `bothWays` has the ids of the data types that go in and out: only a first reading can tell them. */
   constructor(
     private readonly compiler: typeof ts,
     private readonly checker: ts.Checker,
     private readonly bothWays: ReadonlySet<string> = new Set(),
+    private readonly isForRequests = false,
   ) {}
 
   readSymbols(symbols: readonly ts.Symbol[], to: Direction): DeclaredExports {
     const read = (symbol: ts.Symbol) =>
-      to === 'in' && isFrom(symbol, requestFiles) && this.isFunction(symbol)
-        ? null
-        : this.read(this.checker.getTypeOfSymbol(symbol), to);
+      this.findReader(symbol, to).read(this.checker.getTypeOfSymbol(symbol), to);
     return Object.fromEntries(symbols.map((symbol) => [symbol.name, read(symbol)]));
+  }
+
+  private findReader(symbol: ts.Symbol, to: Direction): TypeReader {
+    const sendsRequests = to === 'in' && isFrom(symbol, requestFiles) && this.isFunction(symbol);
+    if (this.isForRequests || !sendsRequests) return this;
+    this.forRequests ??= new TypeReader(this.compiler, this.checker, new Set(), true);
+    return this.forRequests;
   }
 
   private read(type: ts.Type | undefined, to: Direction): DeclaredType {
@@ -121,7 +128,8 @@ export class TypeReader {
     const goesBothWays = this.bothWays.has(id);
     if (to === 'in' && !goesBothWays && !types.some(Boolean)) return null;
     const fields = symbols.map((each) => [each.name, this.readField(each, members[each.name]!)]);
-    return { kind: 'data', id, fields: Object.fromEntries(fields), goesBothWays };
+    const isRequest = this.isForRequests;
+    return { kind: 'data', id, fields: Object.fromEntries(fields), goesBothWays, isRequest };
   }
 
   private readField(symbol: ts.Symbol, type: DeclaredType): Field {
