@@ -8,6 +8,7 @@ export { type Bundle, bundleSource } from './bundle/bundle-source.ts';
 export { loadEsbuild } from './bundle/esbuild.ts';
 export { isUpToDate } from './bundle/up-to-date.ts';
 export { DebugPort } from './debugging/debug-port.ts';
+export { declaredTypes } from './engine/declared/declared-types.ts';
 export { Grader } from './engine/grader.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';

@@ -1,7 +1,7 @@
 import { boxModules } from './box-modules.ts';
 import { CallWatch } from './box-watch.ts';
 import { missingExport, missingFunction } from './missing-part.ts';
-import type { Outcome, Question, Request, Step, Target } from './protocol.ts';
+import type { ModuleFile, Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { Side } from './side.ts';
 import { Tag, tagged, type Wire, WireError } from './wire.ts';
@@ -42,7 +42,7 @@ class LearnerFile {
   private classes: Constructor[] = [];
   private watch: CallWatch | undefined;
   /** The file, where it is loaded anew before each use. */
-  private forgotten: { readonly file: string; readonly code: string } | undefined;
+  private forgotten: ModuleFile | undefined;
 
   constructor(
     private readonly ask: (question: Question) => Frame,
@@ -66,7 +66,7 @@ class LearnerFile {
       case 'load':
         if (request.watching) this.watch = new CallWatch();
         if (request.watching === 'forgetting') this.forgotten = request;
-        return this.outcomeOf(() => this.load(request.file, request.code));
+        return this.outcomeOf(() => this.load(request));
       case 'report':
         return this.outcomeOf(() => this.watch?.watched);
       case 'batch':
@@ -115,8 +115,8 @@ class LearnerFile {
     }
   }
 
-  private load(file: string, code: string): string[] {
-    this.exported = this.modules.load(file, code);
+  private load(file: ModuleFile): string[] {
+    this.exported = this.modules.load(file);
     this.classes = Object.values(this.exported).filter(isClass);
     return Object.keys(this.exported);
   }
@@ -130,7 +130,7 @@ class LearnerFile {
     if (!this.forgotten || this.watch?.isInCall) return;
     const { classes } = this;
     this.modules = this.makeModules();
-    this.load(this.forgotten.file, this.forgotten.code);
+    this.load(this.forgotten);
     this.classes.push(...classes.slice(0, mostClasses));
   }
 

@@ -11,7 +11,16 @@ import type { Ends } from './frame.ts';
 import { BoxLost, type Loss } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { type LayOutCall, printCall } from './print-call.ts';
-import type { Batch, ModuleAnswer, Outcome, Reply, Request, Step, Watching } from './protocol.ts';
+import type {
+  Batch,
+  ModuleAnswer,
+  ModuleFile,
+  Outcome,
+  Reply,
+  Request,
+  Step,
+  Watching,
+} from './protocol.ts';
 import { type BatchLabels, instanceLabel, instanceProxy, type Sender } from './remote-instance.ts';
 import { Side } from './side.ts';
 import { argumentsIn, countMade, stepCalls } from './step-calls.ts';
@@ -35,9 +44,7 @@ export interface BoxKeeper {
 }
 
 /** The graded file as its submission gives it. */
-export interface EntryFile {
-  readonly file: string;
-  readonly code: string;
+export interface EntryFile extends ModuleFile {
   readonly watching?: Watching;
 }
 

@@ -3,6 +3,7 @@ import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
 import { explainFailure, type RunAgain } from './causes/explain-failure.ts';
+import { declaredTypes } from './declared/declared-types.ts';
 import { readExerciseTexts } from './exercise-texts.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
@@ -154,7 +155,7 @@ export class Grader {
     const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { given: readGivenLines(exercise) });
-      const entry = await submission.entry();
+      const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
       const order = { suite, entry, texts, seed, trace, untilFailed, pointsOnly, leaveBox: true };
@@ -192,7 +193,7 @@ export class Grader {
     signal: AbortSignal,
   ): RunAgain {
     return async (extent, other) => {
-      const own = other && { entry: await other.entry(), leaveBox: false };
+      const own = other && { entry: { ...order.entry, ...(await other.entry()) }, leaveBox: false };
       if (signal.aborted) return undefined;
       const how = { ...options, owner: other ? undefined : options.owner, nextBoxAtOnce: false };
       const outcome = await this.runOnce(

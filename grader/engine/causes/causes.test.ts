@@ -35,7 +35,10 @@ async function findFailure(id: string, mistake: Mistake, how?: Partial<GradeRequ
 it('screens and reports take each cause for one, and so blame no rule', async () => {
   const mistakes: [string, Mistake][] = [
     ['etcd/mvcc-store', sharedHistory],
-    ['start/warm-up', ['nodes.filter((node) => node.ready)', 'nodes.reverse().filter((node) => node.ready)']],
+    [
+      'start/warm-up',
+      ['nodes.filter((node) => node.ready)', 'nodes.reverse().filter((node) => node.ready)'],
+    ],
     ['etcd/mvcc-store', ["new EtcdError('FutureRev')", "new Error('FutureRev')"]],
     ['etcd/mvcc-store', ["new EtcdError('FutureRev')", "'FutureRev'"]],
   ];
