@@ -7,5 +7,5 @@ export function tellAnswer({ status, records }: DnsAnswer): string {
 
 function tellRecord(record: DnsRecord): string {
   if (record.type !== 'SRV') return `${record.type} ${record.data}`;
-  return `SRV ${record.data.port} ${record.data.target}`;
+  return `SRV port ${record.data.port} target ${record.data.target}`;
 }

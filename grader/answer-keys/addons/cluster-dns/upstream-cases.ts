@@ -41,11 +41,11 @@ const hdls1 = 'hdls1.testns.svc.cluster.local';
 export const handlerCases: readonly UpstreamCase[] = [
   [svc1, 'A', 'NOERROR, A 10.0.0.1'],
   ['svcempty.testns.svc.cluster.local', 'A', 'NOERROR, A 10.0.0.1'],
-  [`_http._tcp.${svc1}`, 'SRV', `NOERROR, SRV 80 ${svc1}`],
+  [`_http._tcp.${svc1}`, 'SRV', `NOERROR, SRV port 80 target ${svc1}`],
   [
     '_http._tcp.svcempty.testns.svc.cluster.local',
     'SRV',
-    'NOERROR, SRV 80 svcempty.testns.svc.cluster.local',
+    'NOERROR, SRV port 80 target svcempty.testns.svc.cluster.local',
   ],
   [hdls1, 'A', 'NOERROR, A 172.0.0.2, A 172.0.0.3, A 172.0.0.4, A 172.0.0.5'],
   ['hdlsprtls.testns.svc.cluster.local', 'A', 'NOERROR, A 172.0.0.20'],
@@ -56,7 +56,7 @@ export const handlerCases: readonly UpstreamCase[] = [
   [
     `_http._tcp.${hdls1}`,
     'SRV',
-    `NOERROR, SRV 80 172-0-0-2.${hdls1}, SRV 80 172-0-0-3.${hdls1}, SRV 80 5678-abcd--1.${hdls1}, SRV 80 5678-abcd--2.${hdls1}, SRV 80 dup-name.${hdls1}`,
+    `NOERROR, SRV port 80 target 172-0-0-2.${hdls1}, SRV port 80 target 172-0-0-3.${hdls1}, SRV port 80 target 5678-abcd--1.${hdls1}, SRV port 80 target 5678-abcd--2.${hdls1}, SRV port 80 target dup-name.${hdls1}`,
   ],
   [`5678-abcd--2.${hdls1}`, 'AAAA', 'NOERROR, AAAA 5678:abcd::2'],
   ['external.testns.svc.cluster.local', 'CNAME', 'NOERROR, CNAME ext.interwebs.test'],
@@ -72,7 +72,7 @@ export const handlerCases: readonly UpstreamCase[] = [
   [
     '_http._tcp.svc6.testns.svc.cluster.local',
     'SRV',
-    'NOERROR, SRV 80 svc6.testns.svc.cluster.local',
+    'NOERROR, SRV port 80 target svc6.testns.svc.cluster.local',
   ],
   [hdls1, 'AAAA', 'NOERROR, AAAA 5678:abcd::1, AAAA 5678:abcd::2'],
   [`5678-abcd--1.${hdls1}`, 'AAAA', 'NOERROR, AAAA 5678:abcd::1'],
@@ -95,7 +95,7 @@ export const handlerCases: readonly UpstreamCase[] = [
 export const caseCases: readonly UpstreamCase[] = [
   ['not-a-service.testns.svc.ClUsTeR.lOcAl', 'A', 'NXDOMAIN'],
   ['SvC1.TeStNs.SvC.cLuStEr.LoCaL', 'A', 'NOERROR, A 10.0.0.1'],
-  ['_HtTp._TcP.sVc1.TeStNs.SvC.cLuStEr.LoCaL', 'SRV', `NOERROR, SRV 80 ${svc1}`],
+  ['_HtTp._TcP.sVc1.TeStNs.SvC.cLuStEr.LoCaL', 'SRV', `NOERROR, SRV port 80 target ${svc1}`],
 ];
 
 /** `handler_pod_verified_test.go`. */
@@ -138,14 +138,14 @@ export const specificationCases: readonly UpstreamCase[] = [
   [
     '_https._tcp.kubernetes.default.svc.cluster.local',
     'SRV',
-    'NOERROR, SRV 443 kubernetes.default.svc.cluster.local',
+    'NOERROR, SRV port 443 target kubernetes.default.svc.cluster.local',
   ],
   [headless, 'A', 'NOERROR, A 10.3.0.100, A 10.3.0.101'],
   [`my-pet.${headless}`, 'A', 'NOERROR, A 10.3.0.100'],
   [
     `_https._tcp.${headless}`,
     'SRV',
-    `NOERROR, SRV 443 my-pet-2.${headless}, SRV 443 my-pet.${headless}`,
+    `NOERROR, SRV port 443 target my-pet-2.${headless}, SRV port 443 target my-pet.${headless}`,
   ],
   ['foo.default.svc.cluster.local', 'A', 'NOERROR, CNAME www.example.com'],
 ];

@@ -362,4 +362,10 @@ export const mutants: Mutant[] = [
       "wanted.filter((to) => !find(installed, to)).sort((a, b) => +(b.kind === 'Namespace') - +(a.kind === 'Namespace')),",
     fails: ['Upgrades > all kinds follow the same rules'],
   },
+  {
+    name: 'takes-any-field-for-the-table-of-a-subchart',
+    find: 'isObject(section) ? section : {}',
+    replace: 'section === undefined ? {} : (section as JsonObject)',
+    fails: ['Charts > a subchart begins with {} if its field is no table'],
+  },
 ];

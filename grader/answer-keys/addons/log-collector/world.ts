@@ -44,7 +44,10 @@ class Store {
     if (this.crashes) throw new Crash('the store has crashed');
     if (this.room <= 0) return false;
     this.room -= 1;
-    this.sent.push({ path, lines: structuredClone(lines) });
+    this.sent.push({
+      path,
+      lines: lines.map(({ time, stream, text }) => ({ time, stream, text })),
+    });
     return true;
   }
 }

@@ -95,13 +95,13 @@ export class World {
     this.runKubelets();
   }
 
-  /** The Pods by their nodes: `n1 v1`, `n2 v2 (not ready)`. */
+  /** The Pods by their nodes: `n1 has v1`, `n2 has v2 (not ready)`. */
   get pods(): string[] {
     return this.#pods
       .filter(({ metadata }) => !metadata.deletionTimestamp)
       .map((each) => {
         const news = isReady(each) ? '' : ' (not ready)';
-        return `${each.spec?.nodeName ?? 'no node'} ${imageOf(each)}${news}`;
+        return `${each.spec?.nodeName ?? 'no node'} has ${imageOf(each)}${news}`;
       })
       .sort();
   }

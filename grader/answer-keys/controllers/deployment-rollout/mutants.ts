@@ -346,4 +346,10 @@ export const mutants: Mutant[] = [
       '  const uid = deployment.metadata?.uid;\n  const wanted = uid ? (fencePosts[uid] ??= wantedPods(deployment)) : wantedPods(deployment);\n  const maxSurge',
     fails: ['Fence posts > each call counts with what the Deployment says now'],
   },
+  {
+    name: 'looks-for-old-pods-only-in-default',
+    find: '.list(deployment.metadata.namespace)',
+    replace: ".list('default')",
+    fails: ['Recreate > it waits in any namespace, also behind many Pods that have ended'],
+  },
 ];

@@ -11,10 +11,11 @@ export function describeDeployment({ metadata, spec = {} as never }: Deployment)
 
 /** `old: size 10, 9 available` */
 export function describeSet({ metadata, spec, status = {} as never }: ReplicaSet): string {
-  const { replicas = 0, availableReplicas = 0 } = status;
+  const { replicas = 0, availableReplicas = 0, readyReplicas = availableReplicas } = status;
+  const ready = readyReplicas === availableReplicas ? '' : `, ${readyReplicas} ready`;
   const size = spec?.replicas ?? 'absent';
   const counted = replicas === size ? '' : `, status.replicas ${replicas}`;
-  return `${metadata?.name ?? 'no name'}: size ${size}, ${availableReplicas} available${counted}`;
+  return `${metadata?.name ?? 'no name'}: size ${size}, ${availableReplicas} available${ready}${counted}`;
 }
 
 /** A call with its objects below it, a line each. */

@@ -165,6 +165,6 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     const world = new World({ replicas: 3, recreate: true }, [set('old', 3)], {
       Part: DeploymentController,
     });
-    expect(world.step()).toEqual(['old size 0']);
+    expect(world.step()).toEqual(['old gets size 0']);
   });
 });

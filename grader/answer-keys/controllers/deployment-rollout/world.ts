@@ -35,6 +35,8 @@ export interface Beginning extends Pick<Deployment, 'status'> {
   readonly metadata?: Deployment['metadata'];
   /** True: informers tell the controller's handlers, and the queue fills. Each call out of the box costs, so only where a test is about it. */
   readonly handled?: boolean;
+  /** True: a step tells the revision, too. Learners never write one. */
+  readonly revisions?: boolean;
   /** What is tested; the learner's class when absent. */
   readonly Part?: new (
     options: DeploymentControllerOptions,
@@ -46,12 +48,14 @@ export class World {
   readonly cluster = new FakeCluster(manualClock(start));
   readonly queue = this.cluster.queue();
   readonly #controller: Controller;
+  readonly #revisions: boolean;
   /** Each sync in words. */
   readonly #syncs: string[] = [];
 
   constructor(wish: Wish, sets: readonly ReplicaSet[] = [], beginning: Beginning = {}) {
     const { cluster, queue } = this;
-    const { metadata, handled = false, Part = DeploymentController, ...before } = beginning;
+    const { metadata, handled, revisions, Part = DeploymentController, ...before } = beginning;
+    this.#revisions = revisions === true;
     const usual = web({ template: template('v2'), ...wish });
     usual.spec!.selector = { matchLabels: { app: 'web' } };
     const named = { ...usual.metadata, uid: 'uid-web', ...metadata };
@@ -96,9 +100,9 @@ export class World {
     return this.takeSteps();
   }
 
-  /** What was written to ReplicaSets since the last question: `web-1 size 8`. */
+  /** What was written to ReplicaSets since the last question: `web-1 gets size 8`. */
   takeSteps(): string[] {
-    return describeSteps(this.cluster.takeWrites());
+    return describeSteps(this.cluster.takeWrites(), this.#revisions);
   }
 
   /** The events arrive; the keys that are then in the queue, which is empty afterwards. */
@@ -231,14 +235,15 @@ export function imageOf({ spec }: ReplicaSet): string {
   return spec?.template?.spec?.containers[0]?.image ?? '';
 }
 
-/** What was written to ReplicaSets: `web-1 size 8`. */
-function describeSteps(writes: readonly Write[]): string[] {
+/** What was written to ReplicaSets: `web-1 gets size 8`. */
+function describeSteps(writes: readonly Write[], revisions = false): string[] {
   const steps = writes.filter(({ resource }) => resource === 'replicasets');
   return steps.map(({ verb, key, body, refused }) => {
     const name = shorten(key.split('/')[1] ?? '');
-    const what = verb === 'delete' ? 'deleted' : describeSize(body as ReplicaSet);
-    const done = verb === 'create' ? `created, ${what}` : what;
-    return `${name} ${done}${refused === undefined ? '' : `, refused ${refused}`}`;
+    const how = verb === 'create' ? 'is created with' : 'gets';
+    const done =
+      verb === 'delete' ? 'is deleted' : `${how} ${describeSize(body as ReplicaSet, revisions)}`;
+    return `${name} ${done}${refused === undefined ? '' : `, refused with ${refused}`}`;
   });
 }
 
@@ -252,11 +257,11 @@ function describePod(pod: Pod): string {
 
 /** A name that the stub made ends with a hash, which no test may depend on. */
 function shorten(name: string): string {
-  return name.replace(/^web-[0-9a-f]{10}$/, 'web-#');
+  return name.replace(/^web-[0-9a-f]{10}$/, 'the new one');
 }
 
-function describeSize({ spec, metadata }: ReplicaSet): string {
-  const revision = metadata?.annotations?.[`${annotation}/revision`];
+function describeSize({ spec, metadata }: ReplicaSet, revisions: boolean): string {
+  const revision = revisions ? metadata?.annotations?.[`${annotation}/revision`] : undefined;
   return `size ${spec?.replicas}${revision === undefined ? '' : ` revision ${revision}`}`;
 }
 

@@ -42,9 +42,9 @@ export function recall({ uid, blockOwnerDeletion, controller }: OwnerReference):
   return `${blockOwnerDeletion ? '!' : ''}${controller ? '^' : ''}${uid.replace('u-', '')}`;
 }
 
-/** As a learner reads it: `a`, `a [blocked]`, `a [controller]`. */
+/** As a learner reads it: `a`, `a [blockOwnerDeletion]`, `a [controller]`. */
 export function tellReference({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
-  const marks = `${blockOwnerDeletion ? ' [blocked]' : ''}${controller ? ' [controller]' : ''}`;
+  const marks = `${blockOwnerDeletion ? ' [blockOwnerDeletion]' : ''}${controller ? ' [controller]' : ''}`;
   return `${uid.replace('u-', '')}${marks}`;
 }
 

@@ -587,4 +587,10 @@ export const mutants: Mutant[] = [
     replace: 'for (const key of gone.keys()) if (key.startsWith(keyOf(object))) gone.delete(key);',
     fails: ['A new list > an object whose name only begins like another one is another object'],
   },
+  {
+    name: 'takes-a-list-for-the-first-if-the-cache-is-empty',
+    find: 'gone.delete(keyOf(object));\n      this.#store(object, false);',
+    replace: 'gone.delete(keyOf(object));\n      this.#store(object, this.#cache.size === 0);',
+    fails: ['A new list > a new list is not the first one, even if the cache is empty'],
+  },
 ];

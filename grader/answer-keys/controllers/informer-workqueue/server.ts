@@ -121,12 +121,12 @@ class ServerWatch implements Watch<Pod> {
   }
 }
 
-/** `d/a@3` for each object, sorted. */
+/** `d/a version 3` for each object, sorted. */
 export function describePods(objects: readonly Stored<Pod>[]): string[] {
   return objects.map(describePod).sort();
 }
 
-/** `d/a@3`. */
+/** `d/a version 3`. */
 export function describePod(object: Stored<Pod>): string {
-  return `${keyOf(object)}@${object.metadata.resourceVersion}`;
+  return `${keyOf(object)} version ${object.metadata.resourceVersion}`;
 }

@@ -43,7 +43,7 @@ export interface InformerCase {
 
 const eight = [0, 1, 2, 3, 4, 5, 6, 7].map((i) => `pod-${i}@${i}`);
 const four = eight.slice(0, 4);
-const known = { list: ['7', 'foo@5', 'bar@6', 'baz@7'] } as const;
+const known = { list: ['7', 'foo version 5', 'bar version 6', 'baz version 7'] } as const;
 const restart = 410;
 
 export const informerCases: readonly InformerCase[] = [
@@ -54,11 +54,11 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       { list: ['1'] },
-      { watch: ['+foo@2', '+bar@3', 'closed'] },
-      { watch: ['+baz@4', '+qux@5', '+zoo@6'] },
+      { watch: ['+foo version 2', '+bar version 3', 'closed'] },
+      { watch: ['+baz version 4', '+qux version 5', '+zoo version 6'] },
     ],
     requests: ['list 0', 'watch 1', 'watch 3'],
-    cache: ['bar@3', 'baz@4', 'foo@2', 'qux@5', 'zoo@6'],
+    cache: ['bar version 3', 'baz version 4', 'foo version 2', 'qux version 5', 'zoo version 6'],
   },
   {
     origin: reflectorTest(
@@ -67,29 +67,37 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       { list: ['1'] },
-      { watch: ['+foo@2', '+bar@3', restart] },
-      { list: ['3', 'foo@2', 'bar@3'] },
-      { watch: ['-foo@4', '+qux@5'] },
+      { watch: ['+foo version 2', '+bar version 3', restart] },
+      { list: ['3', 'foo version 2', 'bar version 3'] },
+      { watch: ['-foo version 4', '+qux version 5'] },
     ],
     requests: ['list 0', 'watch 1', 'list 3', 'watch 3'],
-    cache: ['bar@3', 'qux@5'],
+    cache: ['bar version 3', 'qux version 5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
       'a list that fails leaves the store',
     ),
-    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: [restart] }, { list: 500 }],
+    answers: [
+      { list: ['5', 'bar version 3', 'qux version 5'] },
+      { watch: [restart] },
+      { list: 500 },
+    ],
     requests: ['list 0', 'watch 5', 'list 5'],
-    cache: ['bar@3', 'qux@5'],
+    cache: ['bar version 3', 'qux version 5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
       'a watch that fails leaves the store',
     ),
-    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: 500 }, { watch: ['+baz@6'] }],
-    cache: ['bar@3', 'baz@6', 'qux@5'],
+    answers: [
+      { list: ['5', 'bar version 3', 'qux version 5'] },
+      { watch: 500 },
+      { watch: ['+baz version 6'] },
+    ],
+    cache: ['bar version 3', 'baz version 6', 'qux version 5'],
   },
   {
     origin: reflectorTest(
@@ -97,18 +105,23 @@ export const informerCases: readonly InformerCase[] = [
       'events change the store; the last one gives the revision',
     ),
     answers: [
-      { list: ['9', 'foo@1', 'bar@1'] },
-      { watch: ['-foo@10', '~bar@55', '+baz@32', 'closed'] },
+      { list: ['9', 'foo version 1', 'bar version 1'] },
+      { watch: ['-foo version 10', '~bar version 55', '+baz version 32', 'closed'] },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 9', 'watch 32'],
-    cache: ['bar@55', 'baz@32'],
+    cache: ['bar version 55', 'baz version 32'],
   },
   ...(['10', '20', '30', '40'] as const).map((revision, i) => ({
     origin: reflectorTest('TestReflectorResourceVersionUpdate', `revision after ${i + 1} events`),
     answers: [
       { list: ['10'] as const },
-      { watch: [...['+x@10', '~x@20', '=30', '-x@40'].slice(0, i + 1), 'closed'] },
+      {
+        watch: [
+          ...['+x version 10', '~x version 20', '=30', '-x version 40'].slice(0, i + 1),
+          'closed',
+        ],
+      },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 10', `watch ${revision}`],
@@ -173,30 +186,51 @@ export const informerCases: readonly InformerCase[] = [
       'changes that only the new list shows, told to a listener that resyncs',
     ],
     answers: [
-      { list: ['2', 'pod1@1', 'pod2@2'] },
+      { list: ['2', 'pod1 version 1', 'pod2 version 2'] },
       { watch: [restart] },
-      { list: ['4', 'pod1@1', 'pod2@4', 'pod3@3'] },
+      { list: ['4', 'pod1 version 1', 'pod2 version 4', 'pod3 version 3'] },
       { watch: [] },
     ],
-    told: ['add pod3@3', 'update pod1@1 to 1', 'update pod2@2 to 4'],
+    told: [
+      'onAdd(pod3 version 3, false)',
+      'onUpdate(pod1 version 1, pod1 version 1)',
+      'onUpdate(pod2 version 2, pod2 version 4)',
+    ],
   },
   {
     origin: fifoTest(
       'TestDeltaFIFO_ReplaceMakesDeletions',
       'a deletion that was seen, one that was not',
     ),
-    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
-    told: ['gone baz@10', 'tombstone bar, last known bar@6', 'update foo@5 to 5'],
+    answers: [
+      known,
+      { watch: ['-baz version 10', restart] },
+      { list: ['11', 'foo version 5'] },
+      { watch: [] },
+    ],
+    told: [
+      'onDelete(baz version 10)',
+      'onDelete({ key: bar, lastKnown: bar version 6 })',
+      'onUpdate(foo version 5, foo version 5)',
+    ],
   },
   {
     origin: fifoTest(
       'TestDeltaFIFO_ReplaceMakesDeletions',
       'an addition of what is known, then it is gone',
     ),
-    answers: [known, { watch: ['+baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
+    answers: [
+      known,
+      { watch: ['+baz version 10', restart] },
+      { list: ['11', 'foo version 5'] },
+      { watch: [] },
+    ],
     told: [
-      ...['tombstone bar, last known bar@6', 'tombstone baz, last known baz@10'],
-      ...['update baz@7 to 10', 'update foo@5 to 5'],
+      ...[
+        'onDelete({ key: bar, lastKnown: bar version 6 })',
+        'onDelete({ key: baz, lastKnown: baz version 10 })',
+      ],
+      ...['onUpdate(baz version 7, baz version 10)', 'onUpdate(foo version 5, foo version 5)'],
     ],
   },
   {
@@ -206,13 +240,20 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       known,
-      { watch: ['-bar@6', '+bar@100', restart] },
-      { list: ['101', 'foo@5'] },
+      { watch: ['-bar version 6', '+bar version 100', restart] },
+      { list: ['101', 'foo version 5'] },
       { watch: [] },
     ],
     told: [
-      ...['add bar@100', 'gone bar@6', 'tombstone bar, last known bar@100'],
-      ...['tombstone baz, last known baz@7', 'update foo@5 to 5'],
+      ...[
+        'onAdd(bar version 100, false)',
+        'onDelete(bar version 6)',
+        'onDelete({ key: bar, lastKnown: bar version 100 })',
+      ],
+      ...[
+        'onDelete({ key: baz, lastKnown: baz version 7 })',
+        'onUpdate(foo version 5, foo version 5)',
+      ],
     ],
   },
   {
@@ -223,14 +264,21 @@ export const informerCases: readonly InformerCase[] = [
     answers: [
       known,
       { watch: [restart] },
-      { list: ['100', 'bar@100', 'foo@5'] },
+      { list: ['100', 'bar version 100', 'foo version 5'] },
       { watch: [restart] },
-      { list: ['101', 'foo@5'] },
+      { list: ['101', 'foo version 5'] },
       { watch: [] },
     ],
     told: [
-      ...['tombstone bar, last known bar@100', 'tombstone baz, last known baz@7'],
-      ...['update bar@6 to 100', 'update foo@5 to 5', 'update foo@5 to 5'],
+      ...[
+        'onDelete({ key: bar, lastKnown: bar version 100 })',
+        'onDelete({ key: baz, lastKnown: baz version 7 })',
+      ],
+      ...[
+        'onUpdate(bar version 6, bar version 100)',
+        'onUpdate(foo version 5, foo version 5)',
+        'onUpdate(foo version 5, foo version 5)',
+      ],
     ],
   },
   {
@@ -238,16 +286,25 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_ReplaceMakesDeletionsReplaced',
       'what stays is told with its new revision',
     ),
-    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@6'] }, { watch: [] }],
-    told: ['gone baz@10', 'tombstone bar, last known bar@6', 'update foo@5 to 6'],
+    answers: [
+      known,
+      { watch: ['-baz version 10', restart] },
+      { list: ['11', 'foo version 6'] },
+      { watch: [] },
+    ],
+    told: [
+      'onDelete(baz version 10)',
+      'onDelete({ key: bar, lastKnown: bar version 6 })',
+      'onUpdate(foo version 5, foo version 6)',
+    ],
   },
   {
     origin: fifoTest(
       'TestDeltaFIFO_DeleteExistingNonPropagated',
       'added and deleted in one breath: both are told',
     ),
-    answers: [{ list: ['4'] }, { watch: ['+foo@5', '-foo@6'] }],
-    told: ['add foo@5', 'gone foo@6'],
+    answers: [{ list: ['4'] }, { watch: ['+foo version 5', '-foo version 6'] }],
+    told: ['onAdd(foo version 5, false)', 'onDelete(foo version 6)'],
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'nothing listed yet'),
@@ -261,7 +318,7 @@ export const informerCases: readonly InformerCase[] = [
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'a list of two, both told'),
-    answers: [{ list: ['2', 'a@1', 'b@2'] }, { watch: [] }],
+    answers: [{ list: ['2', 'a version 1', 'b version 2'] }, { watch: [] }],
     synced: true,
   },
 ];

@@ -60,14 +60,17 @@ describe('the reference agrees with the tests of client-go', () => {
   it('delta_fifo_test.go TestDeltaFIFO_Resync, _ResyncNonExisting: told again is what is there', () => {
     const clock = manualClock(0);
     const told: string[] = [];
-    const { listWatcher } = scripted([{ list: ['7', 'foo@5', 'bar@6'] }, { watch: ['-bar@10'] }]);
+    const { listWatcher } = scripted([
+      { list: ['7', 'foo version 5', 'bar version 6'] },
+      { watch: ['-bar version 10'] },
+    ]);
     const informer = new SharedInformer<Pod>(listWatcher, { clock, resyncMs: 1 });
     informer.poll();
     informer.addEventHandler(recordCalls(told));
     told.length = 0;
     clock.advance(1);
     informer.poll();
-    expect(told).toEqual(['update foo@5 to 5']);
+    expect(told).toEqual(['onUpdate(foo version 5, foo version 5)']);
   });
 });
 

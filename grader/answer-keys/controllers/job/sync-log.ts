@@ -10,7 +10,7 @@ export class SyncLog {
 
   note(writes: readonly Write[], thrown?: unknown): void {
     const lines = writes.map(({ refused, ...write }) =>
-      refused ? `${tell(write)}: refused with ${refused}` : tell(write),
+      refused ? `${tellWrite(write)}: refused with ${refused}` : tellWrite(write),
     );
     if (lines.length === 0) lines.push('writes nothing');
     if (thrown) lines.push(`throws ${thrown}`);
@@ -24,7 +24,8 @@ export class SyncLog {
   }
 }
 
-function tell({ verb, key, body }: Write): string {
+/** A write in the words of the brief. */
+export function tellWrite({ verb, key, body }: Write): string {
   const name = key.replace(/^.*\//, '');
   if (verb === 'create') return `creates the Pod ${name}`;
   if (verb === 'delete') return `deletes the Pod ${name}`;

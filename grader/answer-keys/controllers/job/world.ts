@@ -12,7 +12,7 @@ import {
   type SyncResult,
 } from 'course/kit';
 import { attachCalls, attachTrace, FakeCluster, runBeside, type Write } from '#suite';
-import { SyncLog } from './sync-log.ts';
+import { SyncLog, tellWrite } from './sync-log.ts';
 
 interface Given {
   readonly client: Client;
@@ -154,10 +154,10 @@ export class World {
       .map(({ type, reason }) => `${type}: ${reason}`);
   }
 
-  /** The writes since the last question: `updateStatus default/sum`. */
+  /** The writes since the last question: `writes the status`. */
   writes(): string[] {
-    return this.#writes.splice(0).map(({ verb, key, refused }) => {
-      return `${verb} ${key}${refused ? ` (${refused})` : ''}`;
-    });
+    return this.#writes
+      .splice(0)
+      .map((write) => (write.verb === 'updateStatus' ? 'writes the status' : tellWrite(write)));
   }
 }

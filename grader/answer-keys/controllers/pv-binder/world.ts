@@ -154,5 +154,5 @@ export class World {
 }
 
 function inWords({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
-  return `${verb} ${resource} ${key}${refused ? `, refused ${refused}` : ''}`;
+  return `${verb} ${resource} ${key}${refused ? `, refused with ${refused}` : ''}`;
 }

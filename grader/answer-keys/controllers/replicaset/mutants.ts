@@ -417,4 +417,10 @@ export const mutants: Mutant[] = [
     replicaSet.spec?.selector && { matchLabels: replicaSet.spec.selector.matchLabels ?? {} },`,
     fails: ['Claiming > all of the selector decides, also matchExpressions (rules 3 and 4)'],
   },
+  {
+    name: 'a-pod-without-a-phase-goes-before-a-pending-one',
+    find: "return status?.phase === 'Unknown' ? 1 : 0;",
+    replace: "return status?.phase === 'Unknown' ? 1 : status?.phase ? 0 : -1;",
+    fails: ['Who goes first > an empty node is like none, and no phase is like Pending (rule 11)'],
+  },
 ];

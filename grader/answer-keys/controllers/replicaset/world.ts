@@ -198,14 +198,18 @@ export class World {
     return 'refused' in this.sync();
   }
 
-  /** The writes since the last question, without those of the status, as `delete default/a` or `create web-`. */
+  /** The writes since the last question, without those of the status, as `delete default/a` or `create a Pod of web`. */
   writes(): string[] {
     return this.cluster
       .takeWrites()
       .filter(({ verb }) => verb !== 'updateStatus')
       .map(({ verb, key, refused }) => {
-        const what = verb === 'create' ? key.replace(/^.*\//, '').replace(/-[^-]*$/, '-') : key;
-        return `${verb} ${what}${refused ? ` (${refused})` : ''}`;
+        const name = key.replace(/^.*\//, '').replace(/-[^-]*$/, '');
+        const what =
+          { create: `create a Pod of ${name}`, patch: `change the owner of ${key}` }[
+            verb as string
+          ] ?? `${verb} ${key}`;
+        return refused ? `${what}, refused with ${refused}` : what;
       });
   }
 

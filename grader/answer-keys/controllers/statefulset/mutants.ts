@@ -379,4 +379,10 @@ export const mutants: Mutant[] = [
       'A new template > Parallel waits until the new Pod has been ready for minReadySeconds (rule 13)',
     ],
   },
+  {
+    name: 'trusts-that-a-status-has-a-current-revision',
+    find: '(isKept && set.status?.currentRevision) || updateRevision',
+    replace: 'isKept && set.status ? set.status.currentRevision! : updateRevision',
+    fails: ['A new template > at first, the newest revision is the only one (rule 14)'],
+  },
 ];

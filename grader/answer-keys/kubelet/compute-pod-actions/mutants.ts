@@ -363,4 +363,10 @@ export const mutants: Mutant[] = [
       "if (restartPolicy === 'OnFailure' && status.containers.length > 0 && status.containers.every(hasSucceeded)) return",
     fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
   },
+  {
+    name: 'kills-while-liveness-is-unknown',
+    find: "results('liveness', id) === 'failure'",
+    replace: "(results('liveness', id) ?? 'success') !== 'success'",
+    fails: ['Killing > only a failure of the liveness or startup probe kills (rule 7)'],
+  },
 ];

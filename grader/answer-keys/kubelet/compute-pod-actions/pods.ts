@@ -20,7 +20,13 @@ const runs = {
   'exited 256': { state: 'Exited', exitCode: 256 },
   'exited -1': { state: 'Exited', exitCode: -1 },
   'exited 0 (image changed since)': { state: 'Exited', exitCode: 0, specHash: 'older' },
+  'exited 0 (not alive before)': { state: 'Exited', exitCode: 0 },
+  'created (image changed since)': { state: 'Created', specHash: 'older' },
   unknown: { state: 'Unknown' },
+  'unknown (changed, not alive)': { state: 'Unknown', specHash: 'older' },
+  'running (alive)': { state: 'Running' },
+  'running (liveness unknown)': { state: 'Running' },
+  'running (readiness failed)': { state: 'Running' },
   'running (changed)': { state: 'Running', specHash: 'older' },
   'running (changed, not alive)': { state: 'Running', specHash: 'older' },
   'running (not alive)': { state: 'Running' },
@@ -113,12 +119,19 @@ function runOf(name: string, run: Run, i: number): RuntimeContainer {
   };
 }
 
+/** The result of a probe, by the words in a run that tell it. The first that fits counts. */
+const probeWords = [
+  ['liveness', 'not alive', 'failure'],
+  ['liveness', 'alive', 'success'],
+  ['liveness', 'liveness unknown', 'unknown'],
+  ['readiness', 'readiness failed', 'failure'],
+  ['startup', 'startup failed', 'failure'],
+  ['startup', 'still starting', 'unknown'],
+  ['startup', 'started', 'success'],
+] as const;
+
 function resultOf(type: string, run = '') {
-  if (type === 'liveness') return run.includes('not alive') ? 'failure' : undefined;
-  if (type !== 'startup') return undefined;
-  if (run.includes('startup failed')) return 'failure';
-  if (run === 'running (still starting)') return 'unknown';
-  return run === 'running (started)' ? 'success' : undefined;
+  return probeWords.find(([probe, words]) => probe === type && run.includes(words))?.[2];
 }
 
 function sandboxesOf({ sandboxes: known = ['ready'], removed = 0 }: Scene): RuntimeSandbox[] {
@@ -131,7 +144,7 @@ function sandboxesOf({ sandboxes: known = ['ready'], removed = 0 }: Scene): Runt
 /** Whether the probes have something to tell in this scene. */
 export function isProbed({ init = {}, main = {} }: Scene): boolean {
   const known = Object.values({ ...init, ...main }).flatMap(listed);
-  return known.some((run) => /alive|start/.test(run));
+  return known.some((run) => /live|start|readiness/.test(run));
 }
 
 /** The scene in words, for a failed test. */

@@ -96,11 +96,14 @@ export class World {
     this.cluster.clock.advance(start + seconds * 1000 - this.cluster.clock.now());
   }
 
-  /** The writes since the last question, as `create nodes` or `update leases (409)`. */
+  /** The writes since the last question, as `create nodes` or `update leases, refused with 409`. */
   writes(): string[] {
     return this.cluster
       .takeWrites()
-      .map(({ verb, resource, refused }) => `${verb} ${resource}${refused ? ` (${refused})` : ''}`);
+      .map(
+        ({ verb, resource, refused }) =>
+          `${verb} ${resource}${refused ? `, refused with ${refused}` : ''}`,
+      );
   }
 
   /** The reads since the last question. */

@@ -16,7 +16,7 @@ export function expectPhases(cases: readonly Case[], ended = false): void {
   for (const [i, [scene, phase]] of cases.entries()) {
     const one = found[i]!;
     if ('error' in one) throw one.error;
-    expect(one.value, `${told(scene)}${ended ? '; ended' : ''}`).toBe(phase);
+    expect(one.value, `${told(scene)}${ended ? '; the argument ended is true' : ''}`).toBe(phase);
   }
 }
 

@@ -480,4 +480,10 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
       'old?.status === condition.status && (old.reason !== condition.reason || old.message === condition.message) ?',
     fails: ['The next status > another message is no transition (rules 14, 15)'],
   },
+  {
+    name: 'reads-the-last-end-of-any-container',
+    find: '(waiting && status?.lastState?.terminated)',
+    replace: 'status?.lastState?.terminated',
+    fails: ['Phase > the last end counts only for a container that waits (rules 1, 2)'],
+  },
 ];

@@ -99,7 +99,10 @@ export function told(scene: Scene): string {
   const { policy = 'Always', init = {}, main = { app: null }, isBeingDeleted, app } = scene;
   const part = (containers: Readonly<Record<string, Known>>) =>
     Object.entries(containers)
-      .map(([name, what]) => `${name} ${inWords(what)}`)
+      .map(
+        ([name, what]) =>
+          `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${inWords(what)}`,
+      )
       .join(', ');
   const inits = part(init);
   return [
@@ -116,5 +119,7 @@ export function told(scene: Scene): string {
 /** `ended 1` is `ended with exit code 1`; `waits after 1` is `waits after exit code 1`. */
 function inWords(known: Known): string {
   if (known === null) return 'has no status';
+  if (known === 'says nothing') return 'has a status without a state';
+  if (known === 'says nothing after 1') return 'has no state, only a lastState with exit code 1';
   return known.replace('ended ', 'ended with ').replace(/(?=\d)/, 'exit code ');
 }

@@ -47,12 +47,17 @@ export const life: fc.Arbitrary<Life> = fc
     isSidecar: oneOf([false, false, true]),
     events: fc.array(event, { minLength: 1, maxLength: 14 }),
   })
-  .map((facts) => {
-    const rounds = roundsOf(facts);
-    return { ...facts, rounds, [fc.toStringMethod]: () => told(facts) };
-  });
+  .map(lifeOf);
 
-function told(facts: Omit<Life, 'rounds'>): string {
+/** The rounds of this life. It is told in words where a test fails. */
+export function lifeOf(facts: Omit<Life, 'rounds'>): Life {
+  return Object.assign(
+    { ...facts, rounds: roundsOf(facts) },
+    { [fc.toStringMethod]: () => told(facts) },
+  );
+}
+
+export function told(facts: Omit<Life, 'rounds'>): string {
   const { type, success, failure, delay, never, isSidecar, events } = facts;
   const policy = never ? ', restartPolicy Never' : '';
   return `a ${type} worker (successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}) whose ${isSidecar ? 'sidecar' : 'container'}, not started at first, goes through: ${events.join(', ')}`;

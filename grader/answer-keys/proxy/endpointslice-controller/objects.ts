@@ -184,15 +184,40 @@ export function portsOf({ ports = [] }: Pick<EndpointSlice, 'ports'>): string {
   return ports.map(({ port }) => port).join() || '-';
 }
 
-/** Lines such as `update s1 abc`, sorted. */
+/** `a, b (not ready)`; of very many only the number. */
+export function listPods(pods: readonly Endpoint[]): string {
+  if (pods.length > 50) return `${pods.length} Pods`;
+  const names = pods.map(({ targetRef, conditions }) => {
+    const name = targetRef?.name ?? 'an address without a Pod';
+    return conditions?.ready === false ? `${name} (not ready)` : name;
+  });
+  return names.join(', ') || 'no Pods';
+}
+
+/** The Pods of these slices by the alphabet, since their order is free. */
+export function podsOf(...slices: readonly EndpointSlice[]): string {
+  const nameOf = ({ targetRef }: Endpoint) => targetRef?.name ?? '';
+  const pods = slices.flatMap(({ endpoints = [] }) => endpoints);
+  return listPods(pods.sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)));
+}
+
+/** `update s with a, b`. The port is told unless it is the usual one. */
+export function tellWrite(verb: string, slice: EndpointSlice, name?: string): string {
+  if (verb === 'delete') return `delete ${name}`;
+  const ports = portsOf(slice);
+  const where = { 8080: '', '-': ' and no ports' }[ports] ?? ` on port ${ports}`;
+  return `${verb} ${name ?? 'a slice'} with ${podsOf(slice)}${where}`;
+}
+
+/** The writes, sorted. */
 export function told(
   { create, update, delete: gone }: Changes,
   name = (each: EndpointSlice) => each.metadata?.name,
 ): string[] {
   const lines = [
-    ...create.map((each) => `create ${portsOf(each)} ${lettersOf(each)}`),
-    ...update.map((each) => `update ${name(each)} ${portsOf(each)} ${lettersOf(each)}`),
-    ...gone.map((each) => `delete ${name(each)}`),
+    ...create.map((each) => tellWrite('create', each)),
+    ...update.map((each) => tellWrite('update', each, name(each))),
+    ...gone.map((each) => tellWrite('delete', each, name(each))),
   ];
   return lines.sort();
 }

@@ -6,7 +6,7 @@ import {
   type Target,
 } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls } from '#suite';
-import { empty, endpoints, portsOf, web } from './objects.ts';
+import { empty, endpoints, listPods, portsOf, web } from './objects.ts';
 
 /** Packs the Pods that there are now, given as letters or endpoints. A failure tells the call in words. */
 export function pack(
@@ -15,14 +15,21 @@ export function pack(
   max = 4,
 ): Changes {
   const now = typeof pods === 'string' ? endpoints(pods) : pods;
-  attachCalls(() => [
-    [
-      `packSlices(existing, endpoints, empty, ${max})`,
-      ...slices.map((slice) => `  slice ${slice.metadata.name} lists ${listPods(slice.endpoints)}`),
-      `  Pods now: ${listPods(now)}`,
-    ].join('\n'),
-  ]);
+  attachCalls(() => [tellPacking(slices, now, max)]);
   return packSlices(slices, now, empty, max);
+}
+
+/** A call of `packSlices` in words. */
+export function tellPacking(
+  slices: readonly Stored<EndpointSlice>[],
+  now: readonly Endpoint[],
+  max: number,
+): string {
+  return [
+    `packSlices(existing, endpoints, empty, ${max})`,
+    ...slices.map((slice) => `  slice ${slice.metadata.name} lists ${listPods(slice.endpoints)}`),
+    `  Pods now: ${listPods(now)}`,
+  ].join('\n');
 }
 
 /** Plans the slices of the Service `web` for these Pods. A failure tells the call in words. */
@@ -44,14 +51,4 @@ export function plan(
     ].join('\n'),
   ]);
   return planSlices(web(), 'IPv4', targets, slices, 4);
-}
-
-/** `a, b (not ready)`; of very many only the number. */
-function listPods(pods: readonly Endpoint[]): string {
-  if (pods.length > 50) return `${pods.length} Pods`;
-  const names = pods.map(({ targetRef, conditions }) => {
-    const name = targetRef?.name ?? 'an address without a Pod';
-    return conditions?.ready === false ? `${name} (not ready)` : name;
-  });
-  return names.join(', ') || 'none';
 }

@@ -14,7 +14,7 @@ import {
   type WorkQueue,
 } from 'course/kit';
 import { FakeCluster, runBeside } from '#suite';
-import { lettersOf, node, portsOf } from './objects.ts';
+import { lettersOf, node, portsOf, tellWrite } from './objects.ts';
 
 interface Given {
   readonly client: Client;
@@ -96,12 +96,9 @@ export class World {
 
   writes(): string[] {
     return this.cluster.takeWrites().map(({ verb, key, body, refused }) => {
-      const name = verb === 'create' ? '' : ` ${key.replace(/^default\//, '')}`;
-      const what =
-        verb === 'delete'
-          ? ''
-          : ` ${portsOf(body as object as EndpointSlice)} ${lettersOf(body as object as EndpointSlice)}`;
-      return `${verb}${name}${what}${refused === undefined ? '' : ` (${refused})`}`;
+      const name = verb === 'create' ? undefined : key.replace(/^default\//, '');
+      const what = tellWrite(verb, body as object as EndpointSlice, name);
+      return refused === undefined ? what : `${what}, refused with ${refused}`;
     });
   }
 

@@ -17,17 +17,17 @@ export class Kernel implements RealServers {
   }
 
   addRealServer(address: string, weight: number): void {
-    this.writes.push(`add ${address} ${weight}`);
+    this.writes.push(`addRealServer('${address}', ${weight})`);
     this.#list.unshift({ address, weight, activeConn: 0, inactiveConn: 0 });
   }
 
   updateRealServer(address: string, weight: number): void {
-    this.writes.push(`update ${address} ${weight}`);
+    this.writes.push(`updateRealServer('${address}', ${weight})`);
     this.#list = this.#list.map((one) => (one.address === address ? { ...one, weight } : one));
   }
 
   deleteRealServer(address: string): void {
-    this.writes.push(`delete ${address}`);
+    this.writes.push(`deleteRealServer('${address}')`);
     this.#list = this.#list.filter((one) => one.address !== address);
   }
 }

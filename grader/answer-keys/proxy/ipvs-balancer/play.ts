@@ -3,7 +3,7 @@ import { attachCalls, type BatchStep, callAll } from '#suite';
 import { answersIn, callsOf, countConnections, type Story } from './story.ts';
 
 /** Who got each packet of the story, as the learner's virtual server says. */
-export function play(scheduler: Scheduler, story: Story): string {
+export function play(scheduler: Scheduler, story: Story): unknown[] {
   return playOne(scheduler, story).answers;
 }
 
@@ -15,9 +15,7 @@ export function countAfter(story: Story): Played['connections'] {
 /** A failure tells the story, and what was asked after it. */
 function playOne(scheduler: Scheduler, story: Story, ...asked: string[]): Played {
   const [played] = playAll(scheduler, [story]);
-  attachCalls(() => [
-    [`new VirtualServer('${scheduler}')`, ...tellStory(story), ...asked].join('\n'),
-  ]);
+  attachCalls(() => [[tellPlay(scheduler, story, played!.answers), ...asked].join('\n')]);
   return played!;
 }
 
@@ -42,19 +40,20 @@ export function playAll(scheduler: Scheduler, stories: readonly Story[]): Played
 }
 
 interface Played {
-  readonly answers: string;
+  readonly answers: unknown[];
   readonly connections: Record<string, string>;
 }
 
-/** One call a line. */
-function tellStory(story: Story): string[] {
+/** One call a line, each packet with the answer that it got. */
+export function tellPlay(scheduler: Scheduler, story: Story, answers: readonly unknown[]): string {
+  const left = [...answers];
   const lines = callsOf(story).map(({ method, args }) => {
     const [first, weight] = args;
     if (method !== 'receive')
       return `${method}('${first}'${weight === undefined ? '' : `, ${weight}`})`;
     const { client, flag } = first as { client: string; flag?: string };
-    return `receive({ client: '${client}'${flag ? `, flag: '${flag}'` : ''} })`;
+    return `receive({ client: '${client}'${flag ? `, flag: '${flag}'` : ''} }) -> ${left.shift()}`;
   });
   const shown = lines.length > 30 ? [...lines.slice(0, 10), '...', ...lines.slice(-10)] : lines;
-  return shown.map((line) => `  ${line}`);
+  return [`new VirtualServer('${scheduler}')`, ...shown].join('\n  ');
 }

@@ -38,10 +38,9 @@ function callOf(what: string, whom: string, weight?: string): Call {
   return { method: 'receive', args: [what === 'ACK' ? { client } : { client, flag: what }] };
 }
 
-/** Who got each packet of these calls, in one line; `-` is nobody. */
-export function answersIn(calls: readonly Call[], given: readonly unknown[]): string {
-  const answers = given.filter((_, i) => calls[i]!.method === 'receive');
-  return answers.map((server) => server ?? '-').join(' ');
+/** What each `receive` of these calls gave. */
+export function answersIn(calls: readonly Call[], given: readonly unknown[]): unknown[] {
+  return given.filter((_, i) => calls[i]!.method === 'receive');
 }
 
 /** The connections of each server in the list: `1 active, 2 ended`. */
@@ -55,10 +54,17 @@ export function countConnections(list: readonly RealServer[]): Record<string, st
 }
 
 /** Plays a story on a virtual server on this side of the boundary. */
-export function answersOf(server: Server, story: Story): string {
+export function listAnswers(server: Server, story: Story): unknown[] {
   const calls = callsOf(story);
   const given = calls.map(({ method, args }) =>
     Reflect.apply(Reflect.get(server, method), server, args),
   );
   return answersIn(calls, given);
+}
+
+/** The same in one line, for tables that no learner reads; `-` is nobody. */
+export function answersOf(server: Server, story: Story): string {
+  return listAnswers(server, story)
+    .map((answer) => answer ?? '-')
+    .join(' ');
 }

@@ -61,6 +61,39 @@ export function headlessServices(): void {
     expect(ask(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
   });
 
+  it('an endpoint can have other conditions, but not ready', () => {
+    const endpoints = [{ addresses: ['10.244.1.4'], conditions: { terminating: false } }];
+    const { ask } = nameServer({
+      services: [db],
+      endpointSlices: [{ ...slice('shop/db', ''), endpoints }],
+    });
+    expect(ask(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
+  });
+
+  it('slices can be empty, or belong to a Service with a shorter name', () => {
+    const endpointSlices = [
+      slice('shop/db', ''),
+      slice('shop/d', '10.244.1.9'),
+      slice('shop2/db', '10.244.1.8'),
+      slice('shop/db', '10.244.1.4'),
+    ];
+    expect(nameServer({ services: [db], endpointSlices }).ask(name), 'rule 6').toBe(
+      'NOERROR, A 10.244.1.4',
+    );
+  });
+
+  it('a label can be in several slices, and only the whole label counts', () => {
+    const endpointSlices = [
+      slice('shop/db', '10.244.1.4 db-0, 10.244.1.50, 10.244.1.5'),
+      slice('shop/db', 'fd00::4 db-0'),
+    ];
+    const { ask } = nameServer({ services: [db], endpointSlices });
+    expect(ask(`db-0.${name}`), 'rule 9').toBe('NOERROR, A 10.244.1.4');
+    expect(ask(`db-0.${name}`, 'AAAA'), 'rule 9').toBe('NOERROR, AAAA fd00::4');
+    expect(ask(`10-244-1-5.${name}`), 'rule 9').toBe('NOERROR, A 10.244.1.5');
+    expect(ask(`10-244-1-5.${name}`, 'SRV'), 'rule 4').toBe('NOERROR');
+  });
+
   it('without a ready endpoint, the name does not exist', () => {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4 db-0 sick'),

@@ -11,7 +11,7 @@ export function namedPorts(): void {
     const services = [service('shop/web', '10.96.0.7')];
     const endpointSlices = [slice('shop/web', '10.244.1.4')];
     const { ask } = nameServer({ services, endpointSlices });
-    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 80 ${web}`);
+    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
   it('the port of a Service is not its port on the nodes', () => {
@@ -19,14 +19,14 @@ export function namedPorts(): void {
     const { ask } = nameServer({
       services: [service('shop/web', '10.96.0.7', { type: 'NodePort', ports })],
     });
-    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 80 ${web}`);
+    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
   it('name and protocol choose the port', () => {
     const ports = servicePorts('dns 53 UDP', 'dns 5353 TCP', 'metrics 9153', '99');
     const { ask } = nameServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
-    expect(ask(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 53 ${web}`);
-    expect(ask(`_dns._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV 5353 ${web}`);
+    expect(ask(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 53 target ${web}`);
+    expect(ask(`_dns._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 5353 target ${web}`);
     expect(ask(`_metrics._udp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
     expect(ask(`_dns._tcp.${web}`, 'A'), 'rule 4').toBe('NOERROR');
   });
@@ -39,10 +39,20 @@ export function namedPorts(): void {
       slice('shop/db', '10.244.1.7 db-3', []),
     ];
     const { ask } = nameServer({ services, endpointSlices });
-    const expected = `NOERROR, SRV 8080 10-244-1-5.${db}, SRV 8080 db-0.${db}, SRV 9090 db-2.${db}`;
+    const expected = `NOERROR, SRV port 8080 target 10-244-1-5.${db}, SRV port 8080 target db-0.${db}, SRV port 9090 target db-2.${db}`;
     expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe(expected);
-    const admin = `NOERROR, SRV 9091 db-2.${db}`;
+    const admin = `NOERROR, SRV port 9091 target db-2.${db}`;
     expect(ask(`_admin._tcp.${db}`, 'SRV'), 'rule 11').toBe(admin);
+  });
+
+  it('name and protocol choose the port of a slice, too', () => {
+    const endpointSlices = [slice('shop/db', 'fd00::4', ['dns2 54 UDP', 'dns 53 UDP'])];
+    const { ask } = nameServer({ services: [service('shop/db', 'None')], endpointSlices });
+    expect(ask(`_dns._udp.${db}`, 'SRV'), 'rule 11').toBe(
+      `NOERROR, SRV port 53 target fd00--4.${db}`,
+    );
+    expect(ask(`_dns._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
+    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has it').toBe('NXDOMAIN');
   });
 
   it('Services and slices can be without ports', () => {

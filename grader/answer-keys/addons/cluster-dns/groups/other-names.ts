@@ -32,6 +32,19 @@ export function otherNames(): void {
     expect(ask('fd00--7.shop.pod.cluster.local', 'AAAA'), 'rule 13').toBe('NOERROR, AAAA fd00::7');
   });
 
+  it('addresses with the same digits are other addresses', () => {
+    const { ask } = nameServer({
+      pods: [
+        pod('shop/a', '10.24.41.4'),
+        pod('shop/b', '10.244.1.4'),
+        pod('shop2/c', '10.244.1.5'),
+      ],
+    });
+    expect(ask('10-244-1-4.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.4');
+    expect(ask('10-244-1-4.shop.pod.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
+    expect(ask('10-244-1-5.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
+  });
+
   it('only the podIP counts, whatever state a Pod is in', () => {
     const pods = [
       { ...pod('shop/starting'), status: { phase: 'Pending', podIP: '10.244.1.7' } },

@@ -1,7 +1,7 @@
 import type { Chart, JsonObject } from 'course/kit';
 import { expect, it } from 'vitest';
 import { chartValues } from '#exercise/addons/helm-values';
-import { copyBack } from '#suite';
+import { advise, copyBack } from '#suite';
 
 /** Rules 8 to 11. */
 export function computeValues(): void {
@@ -42,16 +42,44 @@ export function computeValues(): void {
   it('a subchart of which nobody says anything has its own values', () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }), chart('constructor', { size: 2 }));
     const result = chartValues(shop, {});
-    expect(Object.entries(result), 'rule 9').toEqual([
-      ['db', { size: 1, global: {} }],
-      ['constructor', { size: 2, global: {} }],
-    ]);
+    expect(new Map(Object.entries(result)), 'rule 9').toEqual(
+      new Map([
+        ['db', { size: 1, global: {} }],
+        ['constructor', { size: 2, global: {} }],
+      ]),
+    );
   });
 
   it('a subchart gets its values, whatever they say', () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }));
     expect(chartValues(shop, { db: { enabled: false } }), 'rule 9').toEqual({
       db: { size: 1, enabled: false, global: {} },
+    });
+  });
+
+  it('a subchart begins with {} if its field is no table', () => {
+    const shop = chart('shop', { db: { size: 5 } }, chart('db', { size: 1 }));
+    for (const db of [null, false])
+      expect(chartValues(shop, { db }), 'rule 9').toEqual({ db: { size: 1, global: {} } });
+    // A released solution takes texts and lists apart, so this gets advice and passes.
+    const fields = ['off', [1]].flatMap((db) => Object.keys(chartValues(shop, { db }).db ?? {}));
+    if (fields.includes('0'))
+      advise(
+        'If the field of a subchart has a text or a list, your chartValues makes fields of its parts. Ask isObject, and begin with {} if it is no table (rule 9).',
+      );
+  });
+
+  it('only null is removed, also if it comes from a chart', () => {
+    const kept = { zero: 0, no: false, text: '', table: {} };
+    const shop = chart('shop', { a: null, ...kept }, chart('db', { b: null, ...kept }));
+    expect(chartValues(shop, {}), 'rule 11').toEqual({ ...kept, db: { ...kept, global: {} } });
+  });
+
+  it('values and null reach the subchart of a subchart', () => {
+    const disk = chart('disk', { kind: 'ssd', size: 1, global: { zone: 'disk' } });
+    const shop = chart('shop', {}, chart('db', { disk: { size: 2 }, global: { team: 't' } }, disk));
+    expect(chartValues(shop, { db: { disk: { kind: null } } }), 'rules 9 to 11').toEqual({
+      db: { global: { team: 't' }, disk: { size: 2, global: { team: 't', zone: 'disk' } } },
     });
   });
 

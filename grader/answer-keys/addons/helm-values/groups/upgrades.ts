@@ -69,20 +69,36 @@ export function planUpgrades(): void {
     areOthers('rule 12: another group', now!, other!);
   });
 
+  it('groups and kinds that look alike are others, and no namespace is the same as none', () => {
+    const of = (apiVersion: string) => make('Pod', 'web', { apiVersion });
+    areOthers('rule 12: no group', of('v1'), of('apps/v1'));
+    areOthers('rule 12: another group', of('my-apps/v1'), of('apps/v1'));
+    areOthers('rule 12: kind', make('PodSet', 'web'), make('Pod', 'web'));
+    const odd = make('Namespace', 'x', { metadata: { name: 'constructor' } });
+    expect(planUpgrade([], [odd]), 'rule 13').toEqual({ ...nothing, created: [odd] });
+    expect(planUpgrade([odd], [odd]), 'rule 12').toEqual({
+      ...nothing,
+      changed: [{ from: odd, to: odd }],
+    });
+  });
+
   it('the lists keep their order', () => {
     const pods = (names: string) => [...names].map((name) => make('Pod', name));
     const plan = planUpgrade(pods('zbyax'), pods('dxcbae'));
     const namesOf = (objects: readonly ReleaseObject[]) =>
-      objects.map(({ metadata }) => metadata.name).join('');
-    expect(namesOf(plan.created), 'rule 13: created').toBe('dce');
-    expect(namesOf(plan.changed.map(({ to }) => to)), 'rule 13: changed').toBe('xba');
-    expect(namesOf(plan.deleted), 'rule 13: deleted').toBe('zy');
+      objects.map(({ metadata }) => metadata.name);
+    expect(namesOf(plan.created), 'rule 13: created').toEqual(['d', 'c', 'e']);
+    expect(namesOf(plan.changed.map(({ to }) => to)), 'rule 13: changed').toEqual(['x', 'b', 'a']);
+    expect(namesOf(plan.deleted), 'rule 13: deleted').toEqual(['z', 'y']);
   });
 
   it('a release can have many objects', () => {
     const pods = Array.from({ length: 12 }, (_, i) => make('Pod', `web-${i}`));
     const { created, changed, deleted } = planUpgrade(pods, pods);
-    expect([created.length, changed.length, deleted.length], 'rule 13').toEqual([0, 12, 0]);
+    expect(
+      { created: created.length, changed: changed.length, deleted: deleted.length },
+      'rule 13',
+    ).toEqual({ created: 0, changed: 12, deleted: 0 });
   });
 
   it('an object that must be kept is not deleted', () => {

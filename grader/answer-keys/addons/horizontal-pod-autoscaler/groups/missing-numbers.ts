@@ -129,6 +129,48 @@ export function testMissingNumbers(): void {
     expect(replicasForMetric(20, [...busy, starting()], share(50)), why).toBe(20);
   });
 
+  it('the first ratio only chooses the guess, even if it is close to 1', () => {
+    const small = using(undefined, { worstCase: 100 });
+    expect(
+      replicasForMetric(4, [using(480), small, small, small], share(50)),
+      'rule 7: 48 / 50 becomes 19 / 50',
+    ).toBe(2);
+    expect(
+      replicasForMetric(4, [using(500), small, small, small], share(50)),
+      'rule 6: 50 / 50 is not above 1, and becomes 20 / 50',
+    ).toBe(2);
+  });
+
+  it('the guesses are the same for an amount, however large it is', () => {
+    for (const unit of [1, 2 ** 30]) {
+      const target = { type: 'AverageValue', value: 500 * unit } as const;
+      const lost = using(undefined, { worstCase: 700 * unit });
+      expect(
+        replicasForMetric(2, [using(2400 * unit), lost], target),
+        'rule 5: 2400 / 500 becomes 1200 / 500',
+      ).toBe(5);
+      expect(
+        replicasForMetric(5, [using(100 * unit), lost], target),
+        'rule 6: 100 / 500 becomes 400 / 500',
+      ).toBe(2);
+    }
+  });
+
+  it('the Pods that count are multiplied, not current', () => {
+    expect(
+      replicasForMetric(2, [using(900), using(900), using(900)], share(50)),
+      'rule 7: 90 / 50, with 3 Pods',
+    ).toBe(6);
+    expect(
+      replicasForMetric(9, [using(900), using(900)], share(50)),
+      'rules 7 and 3: 4 would be fewer than now',
+    ).toBe(9);
+    expect(
+      replicasForMetric(4, [using(0), starting(0), unknown], share(100)),
+      'rule 6: 0 / 100 becomes 50 / 100, with 2 Pods',
+    ).toBe(1);
+  });
+
   it('the second ratio is multiplied with all Pods that count', () => {
     expect(
       replicasForMetric(3, [starting(100), using(2000), unknown], share(50)),

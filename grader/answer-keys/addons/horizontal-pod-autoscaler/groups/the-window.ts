@@ -54,6 +54,26 @@ export function testTheWindow(): void {
     expect(answers.slice(1), 'rule 11: 5 were there after 60 minutes').toEqual([5, 2]);
   });
 
+  it('a window works at any date', () => {
+    // In these windows, the last 32 bits of the time become a negative number, or begin again at 0.
+    for (const start of [2 ** 31 - minute, Date.UTC(2026, 0), 415 * 2 ** 32 - minute]) {
+      const answers = callAll([
+        { new: ScaleDownWindow, args: [10, start] },
+        ...[5 * minute, 5 * minute + 1].map((later) => ({
+          on: 0,
+          method: 'highest',
+          args: [9, start + later, 5 * minute],
+        })),
+      ]);
+      expect(answers.slice(1), `rule 10: 10 were there at ${start}`).toEqual([10, 9]);
+    }
+  });
+
+  it('several wishes can become too old at once, and a lower one waits behind a higher one', () => {
+    expect(ask(9, [8, 1], [7, 2], [2, 6 * minute]), 'rule 10').toEqual([9, 9, 2]);
+    expect(ask(9, [2, minute], [5, 2 * minute], [1, 6 * minute]), 'rule 10').toEqual([9, 9, 5]);
+  });
+
   it('two wishes at the same time both count', () => {
     expect(ask(5, [2, 0]), 'rule 11: 5 were there at 0').toEqual([5]);
     expect(ask(1, [8, minute], [2, minute]), 'rule 10').toEqual([8, 8]);

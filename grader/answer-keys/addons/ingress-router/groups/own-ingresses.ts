@@ -58,4 +58,10 @@ export function checkOwnIngresses(): void {
     expect(isOwnOf('public2'), `The class public2 names ${controller}`).toBe(false);
     expect(isOwnOf('publi'), 'There is no class publi').toBe(false);
   });
+
+  it('a class can have any name (rule 10)', () => {
+    const shop = ingress('shop', [], { className: 'constructor' });
+    expect(isOwn(shop, classes), 'There is no such class').toBe(false);
+    expect(isOwn(shop, [{ ...classes[0], metadata: { name: 'constructor' } }])).toBe(true);
+  });
 }

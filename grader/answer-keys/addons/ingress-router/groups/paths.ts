@@ -57,6 +57,13 @@ export function checkPaths(): void {
     fits('Prefix', '/', '/100%');
   });
 
+  it('a path is compared as it is written, in all of its parts (rule 6)', () => {
+    refuses('Prefix', '/cart', '/cart%2Fpay');
+    refuses('Prefix', '/a+b', '/aab');
+    fits('Prefix', '/a/b/c/d/e/f', '/a/b/c/d/e/f/g');
+    refuses('Prefix', '/a/b/c/d/e/f', '/a/b/c/d/e/g', '/a/b/c/d/f/e');
+  });
+
   it('every other pathType is treated like Prefix (rule 6)', () => {
     fits('ImplementationSpecific', '/cart', '/cart', '/cart/pay');
     refuses('ImplementationSpecific', '/cart', '/carts');

@@ -88,6 +88,43 @@ export function checkRoute(): void {
     ).toBe('default/blog');
   });
 
+  it('between equal rules or default backends, the age decides, then the name (rules 9 and 12)', () => {
+    for (const line of ['Prefix / web:80', 'default web:80']) {
+      const ingresses = [
+        ingress('a-young', [line], { minute: 2 }),
+        ingress('green', [line], { minute: 1 }),
+        ingress('blue', [line], { minute: 1 }),
+      ];
+      for (const order of [ingresses, ingresses.toReversed()])
+        expect(
+          ask({ ingresses: order }, 'shop.example/')?.ingress,
+          'blue and green are of the same second, and older than a-young',
+        ).toBe('default/blue');
+    }
+  });
+
+  it('the Service of a default backend is found like that of a rule (rules 13 and 14)', () => {
+    const ingresses = [ingress('shop', ['default web:http'], { namespace: 'team' })];
+    const target = { ingress: 'team/shop', service: 'team/web' };
+    const services = [web, serviceIn('team', 'web', 'http:81')];
+    expect(ask({ ingresses, services }, 'shop.example/')).toEqual({ ...target, port: 81 });
+    expect(
+      ask({ ingresses }, 'shop.example/'),
+      'Only the namespace default has a Service web',
+    ).toEqual({ ...target, port: undefined });
+  });
+
+  it('names of Services, namespaces and ports that begin alike are others (rules 13 and 14)', () => {
+    const ingresses = [ingress('shop', ['Prefix / web:http'], { namespace: 'dev' })];
+    const services = [
+      serviceIn('dev2', 'web', 'http:81'),
+      serviceIn('dev', 'web2', 'http:82'),
+      serviceIn('dev', 'we', 'http:83'),
+      serviceIn('dev', 'web', 'http2:84', 'htt:85', 'http:80'),
+    ];
+    expect(ask({ ingresses, services }, 'shop.example/')?.port).toBe(80);
+  });
+
   it('a default backend that is not a Service does not count (rule 12)', () => {
     const resource = { kind: 'Bucket', name: 'pictures' };
     const bucket = ingress('bucket', [], { minute: 1 });

@@ -84,6 +84,37 @@ export function checkSpecificRule(): void {
     expectWinner('a.example/cart', rules, 'Prefix a.example/');
   });
 
+  it('capital letters, the port and the query do not change which rule wins (rules 1, 4 and 8)', () => {
+    const texts = [
+      'Exact shop.example/cart',
+      'Prefix shop.example/cart',
+      'Exact *.example/cart',
+      'Exact /cart',
+    ];
+    const rules = texts.map((text) => rule(text));
+    expectWinner('Shop.Example:8080/cart?to=/pay', rules, texts[0]);
+    expectWinner('Blog.Example:8080/cart?to=/pay', rules, texts[2]);
+  });
+
+  it('with a star or an empty host, the path decides in the same way (rule 8)', () => {
+    for (const host of ['*.example', '']) {
+      const texts = [`Exact ${host}/cart`, `Prefix ${host}/cart`, `Prefix ${host}/`];
+      const rules = texts.map((text) => rule(text));
+      expectWinner('shop.example/cart', rules, texts[0]);
+      expectWinner('shop.example/cart/pay', rules, texts[1]);
+    }
+  });
+
+  it('Prefix is not better than another path type, so the age decides (rules 8 and 9)', () => {
+    const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
+    for (const [old = '', young = ''] of [types, types.toReversed()])
+      expectWinner(
+        'shop.example/cart',
+        [rule(old, owner('z-old', 1)), rule(young, owner('a-young', 2))],
+        old,
+      );
+  });
+
   it('the host counts more than the path (rule 8)', () => {
     expectWinner(
       'shop.example/cart',

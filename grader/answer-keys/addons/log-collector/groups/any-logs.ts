@@ -94,7 +94,7 @@ export function anyLife(): void {
 }
 
 /** What arrives, and how many gaps are counted. */
-function live(world: LogWorld, events: readonly Event[]): unknown[] {
+function live(world: LogWorld, events: readonly Event[]): object {
   for (const event of events) {
     if (typeof event !== 'string') world.write(`${time} stdout ${event[1]}\n`, event[0]);
     else if (event === 'rotate') rotate(world);
@@ -103,7 +103,7 @@ function live(world: LogWorld, events: readonly Event[]): unknown[] {
   }
   world.store.room = Infinity;
   world.collect();
-  return [world.store.sent, world.gaps];
+  return { sent: world.store.sent, gaps: world.gaps };
 }
 
 /** Two files stay, as the kubelet does it with `containerLogMaxFiles: 2`. */

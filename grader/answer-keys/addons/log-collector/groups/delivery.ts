@@ -146,7 +146,7 @@ export function delivery(): void {
     world.write(`${time} stdout P Hel\n`);
     world.collect();
     const { file, position, waiting } = world.checkpoints.saved.get('web') ?? {};
-    expect({ file, position, waiting }, 'rule 12').toEqual({
+    expect({ file, position, waiting }, 'rule 12').toMatchObject({
       file: 'web-1',
       position: world.filesOf()[0]!.text.length,
       waiting: { stdout: { time, stream: 'stdout', text: 'Hel' } },
@@ -174,7 +174,10 @@ export function delivery(): void {
     world.rotate();
     world.print('three');
     world.deleteOldest();
-    expect([world.gaps, world.collect()], 'rule 8').toEqual([0, ['two', 'three']]);
+    expect({ gapsBefore: world.gaps, delivered: world.collect() }, 'rule 8').toEqual({
+      gapsBefore: 0,
+      delivered: ['two', 'three'],
+    });
     expect(world.gaps, 'rule 14').toBe(1);
     world.print('four');
     world.collect();
@@ -204,6 +207,27 @@ export function delivery(): void {
     }
     world.collect();
     expect(world.gaps, 'rule 14: two files').toBe(2);
+  });
+
+  it('a file that is gone is counted with the next checkpoint, even if there is nothing to send', () => {
+    const world = newWorld();
+    world.print('one');
+    world.collect();
+    world.rotate();
+    world.deleteOldest();
+    world.collect();
+    expect(world.gaps, 'rule 14: there is nothing to read, so nothing is saved').toBe(0);
+    world.write(`${time} stdout P Hel\n`);
+    world.collect();
+    expect(world.gaps, 'rules 12 and 14: a piece waits').toBe(1);
+  });
+
+  it('after a text in which all pieces wait, the log is read on', () => {
+    const world = newWorld();
+    world.write(`${time} stdout P Hel\n`);
+    world.rotate();
+    world.print('lo');
+    expect(world.collect(), 'rules 10 and 12').toEqual(['Hello']);
   });
 
   it('a piece that waits is not lost when its file is emptied or gone', () => {

@@ -53,6 +53,18 @@ export function logFormat(): void {
     expect(parseLine(`${time} stdout F:a lo`).full, 'rule 1').toBe(true);
   });
 
+  it('only the first letter of the tag counts, and it is a capital', () => {
+    expect(parseLine(`${time} stdout F:P lo`).full, 'rule 1').toBe(true);
+    expect(parseLine(`${time} stdout P:F Hel`).full, 'rule 1').toBe(false);
+    const line = `${time} stderr p Hel`;
+    expect(parseLine(line), 'rule 3').toEqual(whole(line));
+  });
+
+  it('the text can look like the words before it', () => {
+    const texts = ['F', ' P two', 'stdout F', 'stderr', 'ü 🙂'];
+    expect(readTexts(texts), 'rule 2').toEqual(texts);
+  });
+
   it('the text keeps all its spaces', () => {
     const texts = ['two words', '  at main.js:3  ', '\ttab', ' ', ''];
     const read = readTexts(texts);

@@ -73,6 +73,21 @@ export function longLines(): void {
     ]);
   });
 
+  it('an empty piece waits, too, and a stream can begin one line after the other', () => {
+    expect(
+      joinPieces(pieces('out P a', 'out F b', 'out P c', 'out F d', 'out P'), {}),
+      'rules 4 and 5',
+    ).toEqual({
+      lines: [out('t1', 'ab'), out('t3', 'cd')],
+      waiting: { stdout: out('t5', '') },
+    });
+  });
+
+  it('the first piece gives the time, even if the clock was set back', () => {
+    const { lines } = joinPieces(pieces('out F lo'), { stdout: out('t9', 'Hel') });
+    expect(lines, 'rule 4').toEqual([out('t9', 'Hello')]);
+  });
+
   it('a line that is too long does not wait', () => {
     const piece = (length: number, full = false): LogPiece => ({
       time: 't1',
@@ -82,7 +97,10 @@ export function longLines(): void {
     });
     const lengths = (...given: LogPiece[]) => {
       const { lines, waiting } = joinPieces(given, {});
-      return [lines.map(({ text }) => text.length), waiting.stdout?.text.length];
+      return {
+        lengthsOfLines: lines.map(({ text }) => text.length),
+        lengthThatWaits: waiting.stdout?.text.length,
+      };
     };
     const half = longestLine / 2;
     attachCalls(() => [
@@ -91,18 +109,21 @@ export function longLines(): void {
       'joinPieces(two pieces with 50000 and 50009 characters, {})',
       'joinPieces(a piece with 50000 characters, and a full one with 50009, {})',
     ]);
-    expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character less').toEqual([
-      [],
-      longestLine - 1,
-    ]);
-    expect(lengths(piece(half), piece(half), piece(7)), 'rule 6').toEqual([[longestLine], 7]);
-    expect(lengths(piece(half), piece(half + 9)), 'rule 6: the whole line').toEqual([
-      [longestLine + 9],
-      undefined,
-    ]);
-    expect(lengths(piece(half), piece(half + 9, true)), 'rule 6: full').toEqual([
-      [longestLine + 9],
-      undefined,
-    ]);
+    expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character less').toEqual({
+      lengthsOfLines: [],
+      lengthThatWaits: longestLine - 1,
+    });
+    expect(lengths(piece(half), piece(half), piece(7)), 'rule 6').toEqual({
+      lengthsOfLines: [longestLine],
+      lengthThatWaits: 7,
+    });
+    expect(lengths(piece(half), piece(half + 9)), 'rule 6: the whole line').toEqual({
+      lengthsOfLines: [longestLine + 9],
+      lengthThatWaits: undefined,
+    });
+    expect(lengths(piece(half), piece(half + 9, true)), 'rule 6: full').toEqual({
+      lengthsOfLines: [longestLine + 9],
+      lengthThatWaits: undefined,
+    });
   });
 }

@@ -49,6 +49,20 @@ export function rotation(): void {
     expect(nextPlace(files('a 0', 'b 20'), undefined), 'rule 8').toEqual(place('b', 0));
   });
 
+  it('only the file of the checkpoint is compared with its position', () => {
+    expect(nextPlace(files('a 90', 'b 9'), at('b', 10)), 'rule 9').toEqual(place('b', 0));
+    expect(nextPlace(files('a 9', 'b 90'), at('a', 10)), 'rule 9').toEqual(place('a', 0));
+    expect(nextPlace(files('a 90', 'b 0'), at('b', 10)), 'rule 7: a was read').toBeUndefined();
+    expect(nextPlace(files('b 0', 'c 60'), at('a', 60)), 'rule 8').toEqual(place('c', 0));
+    expect(nextPlace([], at('a', 60)), 'rule 8: no files').toBeUndefined();
+  });
+
+  it('a file can be larger than 4 GiB', () => {
+    expect(nextPlace(files(`a ${2 ** 32 + 1}`), at('a', 2 ** 32)), 'rule 7').toEqual(
+      place('a', 2 ** 32),
+    );
+  });
+
   it('without a checkpoint, begin with the oldest file', () => {
     expect(nextPlace(files('a 90', 'b 20'), undefined), 'rule 8').toEqual(place('a', 0));
   });

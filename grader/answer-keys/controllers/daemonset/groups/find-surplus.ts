@@ -26,6 +26,24 @@ export function findSurplusPods(): void {
     expect(find(true, ended.flat()), 'Both are on one node').toEqual([['Failed', 'Succeeded']]);
   });
 
+  it('if no Pod can stay, each is in the answer once, whatever its state (rule 4)', () => {
+    const pods = [
+      pod('failed', { on: 'n1', phase: 'Failed' }),
+      pod('waiting', { waitsFor: 'n1' }),
+      old,
+    ];
+    expect(find(false, pods, [])).toEqual([['failed', 'old', 'waiting'], []]);
+  });
+
+  it('a Pod without a node stays if all others have ended (rules 5 and 6)', () => {
+    const waiting = pod('waiting', { waitsFor: 'n1', phase: 'Pending' });
+    const ended = [
+      pod('a', { on: 'n1', hour: 1, phase: 'Succeeded' }),
+      pod('b', { waitsFor: 'n1', phase: 'Failed' }),
+    ];
+    expect(find(true, [waiting, ...ended], [])).toEqual([['a', 'b'], []]);
+  });
+
   it('Pods in any other phase can stay (rule 5)', () => {
     const phases = ['Pending', 'Running', 'Unknown', ''];
     const { status: _, ...bare } = pod('new', { on: 'n1' });

@@ -62,6 +62,21 @@ export function planAllPods(): void {
     });
   });
 
+  it('Pods that wait, have ended or are leaving follow the same rules on each node (rules 8 to 10)', () => {
+    const pods = [
+      pod('waiting', { waitsFor: 'n1', hour: 1, phase: 'Pending' }),
+      pod('placed', { on: 'n1' }),
+      pod('done', { on: 'n1', phase: 'Succeeded' }),
+      pod('leaving', { on: 'n1', isLeaving: true }),
+    ];
+    for (const nodes of [[node('n1')], [node('n1', 'NoSchedule')]])
+      expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'waiting'] });
+    for (const nodes of [[otherNode('n1')], [node('n1', 'PreferNoSchedule', 'NoExecute')], []])
+      expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'placed', 'waiting'] });
+    expect(plan([node('n1')], pods.slice(2, 3))).toEqual({ missing: [], surplus: ['done'] });
+    expect(plan([node('n1', 'PreferNoSchedule')], [])).toEqual({ missing: ['n1'], surplus: [] });
+  });
+
   it('the Pods of a node that is gone leave (rule 10)', () => {
     const pods = [
       ...podsOn('n1', 'a'),

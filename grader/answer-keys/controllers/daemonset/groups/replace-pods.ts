@@ -28,6 +28,16 @@ export function replacePods(): void {
     expect(replace(3, 'new a', 'new b down')).toEqual([]);
   });
 
+  it('new Pods that are available use up nothing, and those that are not count wherever they stand (rule 14)', () => {
+    expect(replace(2, 'new a', 'old b', 'new c', 'old d', 'old e')).toEqual(['b', 'd']);
+    expect(replace(2, 'old a', 'old b', 'new c down')).toEqual(['a']);
+    expect(replace(3, 'old a', 'old b', 'new c down', 'old d down')).toEqual(['a', 'd']);
+    expect(replace(10, ...[...'abcdefghijkl'].map((name) => `old ${name}`))).toEqual([
+      ...'abcdefghij',
+    ]);
+    expect(replace(1)).toEqual([]);
+  });
+
   it('a new Pod that is not available yet counts, so the update waits for it (rule 14)', () => {
     const pods = ['new a down', 'old b', 'old c'];
     expect(replace(1, ...pods), 'maxUnavailable is 1').toEqual([]);

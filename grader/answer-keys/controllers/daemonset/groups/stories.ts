@@ -14,7 +14,7 @@ export function tellStories(): void {
     for (let sync = 0; sync < 3; sync++) world.sync();
     world.schedule();
     world.runKubelets();
-    expect(world.pods, 'After three syncs').toEqual(['n1 v1', 'n2 v1', 'n3 v1']);
+    expect(world.pods, 'After three syncs').toEqual(['n1 has v1', 'n2 has v1', 'n3 has v1']);
   });
 
   it('nodes come, go and get taints, and the Pods follow (rules 2, 3, 8 and 10)', () => {
@@ -26,10 +26,10 @@ export function tellStories(): void {
     expect(
       world.pods,
       'n4 came, n3 is gone, n1 has a taint NoSchedule, and n2 has a taint NoExecute',
-    ).toEqual(['n1 v1', 'n4 v1']);
+    ).toEqual(['n1 has v1', 'n4 has v1']);
     world.setNodes(node('n2'));
     world.pass();
-    expect(world.pods, 'n2 has lost its taint').toEqual(['n1 v1', 'n2 v1', 'n4 v1']);
+    expect(world.pods, 'n2 has lost its taint').toEqual(['n1 has v1', 'n2 has v1', 'n4 has v1']);
   });
 
   it('a new version comes to one node after the other (rules 8 and 14)', () => {
@@ -41,13 +41,13 @@ export function tellStories(): void {
       return world.pods.join(', ');
     });
     expect(steps, 'The Pods after each turn of all').toEqual([
-      'n2 v1, n3 v1',
-      'n1 v2, n2 v1, n3 v1',
-      'n1 v2, n3 v1',
-      'n1 v2, n2 v2, n3 v1',
-      'n1 v2, n2 v2',
-      'n1 v2, n2 v2, n3 v2',
-      'n1 v2, n2 v2, n3 v2',
+      'n2 has v1, n3 has v1',
+      'n1 has v2, n2 has v1, n3 has v1',
+      'n1 has v2, n3 has v1',
+      'n1 has v2, n2 has v2, n3 has v1',
+      'n1 has v2, n2 has v2',
+      'n1 has v2, n2 has v2, n3 has v2',
+      'n1 has v2, n2 has v2, n3 has v2',
     ]);
   });
 
@@ -57,11 +57,11 @@ export function tellStories(): void {
     world.isGood = (image) => image !== 'bad';
     world.image = 'bad';
     for (let turn = 0; turn < 6; turn++) world.pass();
-    expect(world.pods).toEqual(['n1 bad (not ready)', 'n2 v1', 'n3 v1']);
+    expect(world.pods).toEqual(['n1 has bad (not ready)', 'n2 has v1', 'n3 has v1']);
     world.image = 'v3';
     world.pass();
-    expect(world.pods, 'v3 is released').toEqual(['n2 v1', 'n3 v1']);
+    expect(world.pods, 'v3 is released').toEqual(['n2 has v1', 'n3 has v1']);
     world.pass();
-    expect(world.pods, 'one turn later').toEqual(['n1 v3', 'n2 v1', 'n3 v1']);
+    expect(world.pods, 'one turn later').toEqual(['n1 has v3', 'n2 has v1', 'n3 has v1']);
   });
 }

@@ -78,7 +78,7 @@ export class Rollout {
   }
 
   story(): string {
-    const begin = `${describeRolling(this.#run.rolling)}; new + old, each size/available:`;
+    const begin = `${describeRolling(this.#run.rolling)}. After each step:`;
     return [begin, ...this.#story].join('\n');
   }
 
@@ -86,7 +86,9 @@ export class Rollout {
     const { most, least } = findLimits(this.#run.rolling);
     const [before, after] = [addUp(this.#young, this.#olds), addUp(young, olds)];
     this.#story.push(
-      [young, ...olds].map(({ size, available }) => `${size}/${available}`).join(' + '),
+      [young, ...olds]
+        .map((each) => `${each.name}: size ${each.size}, ${each.available} available`)
+        .join('; '),
     );
     if (after.sizes > Math.max(most, before.sizes)) this.#broken ||= `more than ${most} Pods`;
     if (after.available < Math.min(least, before.available))

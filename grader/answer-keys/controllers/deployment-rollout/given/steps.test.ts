@@ -20,7 +20,7 @@ const { old, young } = setsFor(10, 13);
 
 /** A cluster with the reference in it. */
 function openWorld(wish: Wish, sets: readonly ReplicaSet[] = [], beginning: Beginning = {}): World {
-  return new World(wish, sets, { Part: DeploymentController, ...beginning });
+  return new World(wish, sets, { Part: DeploymentController, revisions: true, ...beginning });
 }
 
 describe('what a sync does besides the steps of a learner', () => {
@@ -46,7 +46,7 @@ describe('what a sync does besides the steps of a learner', () => {
       apiVersion: 'apps/v1',
       kind: 'ReplicaSet',
     });
-    expect(world.takeSteps()).toEqual(['web-# created, size 3 revision 4']);
+    expect(world.takeSteps()).toEqual(['the new one is created with size 3 revision 4']);
     const created = world.sets().find((each) => imageOf(each) === 'v2');
     const hash = created?.metadata.labels?.['pod-template-hash'];
     const labels = { app: 'web', 'pod-template-hash': hash };
@@ -88,7 +88,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('without room the new one is created empty', () => {
     const world = openWorld({ replicas: 10, surge: 0 }, [old(10, { max: 10 })]);
-    expect(world.step()).toEqual(['web-# created, size 0 revision 2']);
+    expect(world.step()).toEqual(['the new one is created with size 0 revision 2']);
     expect(world.cluster.told, 'nothing was scaled').toEqual([]);
   });
 
@@ -104,8 +104,8 @@ describe('what a sync does besides the steps of a learner', () => {
       back,
       set('second', 10, { desired: 10, max: 13, revision: 2, at: 5 }),
     ]);
-    expect(world.step(), 'its revision').toEqual(['first size 0 revision 3']);
-    expect(world.step(), 'its size').toEqual(['first size 3 revision 3']);
+    expect(world.step(), 'its revision').toEqual(['first gets size 0 revision 3']);
+    expect(world.step(), 'its size').toEqual(['first gets size 3 revision 3']);
   });
 
   it('only ReplicaSets of this Deployment count', () => {
@@ -117,7 +117,7 @@ describe('what a sync does besides the steps of a learner', () => {
     Object.assign(elsewhere.metadata!, { namespace: 'other' });
     server.place('replicasets', elsewhere);
     expect(world.step(), 'another uid, no owner, another namespace').toEqual([
-      'web-# created, size 2 revision 1',
+      'the new one is created with size 2 revision 1',
     ]);
   });
 
@@ -135,7 +135,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const olds = [1, 2, 3].map((revision) => set(`r${revision}`, 0, { revision }));
     const world = openWorld(wish, [...olds, young(10, { revision: 4 })]);
     world.rest();
-    expect(world.takeSteps().sort(), 'the last line').toEqual(['r1 deleted', 'r2 deleted']);
+    expect(world.takeSteps().sort(), 'the last line').toEqual(['r1 is deleted', 'r2 is deleted']);
     expect(world.condition('Progressing')).toBe('True NewReplicaSetAvailable');
   });
 
@@ -164,7 +164,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const [first, ...others] = world.takeSteps();
     expect(first, 'the first is gone already').toMatch(/^r[12] deleted, refused 404$/);
     expect(others, 'the other is deleted').toEqual([
-      first?.startsWith('r1') ? 'r2 deleted' : 'r1 deleted',
+      first?.startsWith('r1') ? 'r2 is deleted' : 'r1 is deleted',
     ]);
     cluster.fail({ verb: 'delete', resource: 'replicasets', error: refusal });
     cluster.server.place('replicasets', owned(set('r0', 0, { revision: 0 })));
@@ -280,7 +280,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const before = openWorld(wish, [unused, young(10, { available: 9 })], { status });
     expect(before.step(), 'it was complete').toEqual([]);
     const now = openWorld(wish, [unused, young(10)], { status: { ...all, availableReplicas: 9 } });
-    expect(now.step(), 'it is complete').toEqual(['r1 deleted']);
+    expect(now.step(), 'it is complete').toEqual(['r1 is deleted']);
   });
 
   it('what the client says to a status comes out, also if the Deployment was changed meanwhile', () => {
@@ -311,7 +311,7 @@ describe('what a sync does besides the steps of a learner', () => {
     };
     expect(placeBoth(reference('other', false), reference('web', true)), 'its own').toEqual([]);
     expect(placeBoth(reference('web', false), reference('other', true)), 'of another').toEqual([
-      'web-# created, size 10 revision 1',
+      'the new one is created with size 10 revision 1',
     ]);
   });
 
@@ -343,8 +343,8 @@ describe('out of turn', () => {
       set('empty', 0, { desired: 3, max: 3 }),
     ]);
     expect(larger.step().sort(), 'both doubled').toEqual([
-      'old size 4 revision 1',
-      'young size 2 revision 2',
+      'old gets size 4 revision 1',
+      'young gets size 2 revision 2',
     ]);
     expect(larger.sync()).toBeUndefined();
     expect(larger.condition('Progressing')).toBe('Unknown DeploymentPaused');
@@ -363,7 +363,10 @@ describe('out of turn', () => {
   it('another number of replicas is dealt with first, in the middle of a rollout', () => {
     const wish = { replicas: 6, surge: 0, unavailable: 1 };
     const world = openWorld(wish, [old(2), young(1)]);
-    expect(world.step().sort()).toEqual(['old size 4 revision 1', 'young size 2 revision 2']);
+    expect(world.step().sort()).toEqual([
+      'old gets size 4 revision 1',
+      'young gets size 2 revision 2',
+    ]);
     const annotations = world.sets().map(({ metadata }) => metadata.annotations);
     for (const each of annotations)
       expect(each, 'the annotations are those of now').toMatchObject({
@@ -371,7 +374,7 @@ describe('out of turn', () => {
         'deployment.kubernetes.io/max-replicas': '6',
       });
     world.report();
-    expect(world.step(), 'then the rollout goes on').toEqual(['old size 3 revision 1']);
+    expect(world.step(), 'then the rollout goes on').toEqual(['old gets size 3 revision 1']);
   });
 
   it('shares are measured by the surge for which the sizes were written', () => {
@@ -383,8 +386,8 @@ describe('out of turn', () => {
       spec.replicas = 20;
     });
     expect(world.step().sort(), '8 · 22 / 13 and 5 · 22 / 13').toEqual([
-      'old size 14 revision 1',
-      'young size 8 revision 2',
+      'old gets size 14 revision 1',
+      'young gets size 8 revision 2',
     ]);
   });
 
@@ -393,27 +396,32 @@ describe('out of turn', () => {
     const done = { desired: 4, max: 4 };
     const world = openWorld(wish, [old(2, done), young(2, { desired: 3, max: 4 })]);
     world.sync();
-    expect(world.takeSteps(), 'its annotations are written').toEqual(['young size 2 revision 2']);
-    expect(world.step()).toEqual(['old size 1 revision 1']);
+    expect(world.takeSteps(), 'its annotations are written').toEqual([
+      'young gets size 2 revision 2',
+    ]);
+    expect(world.step()).toEqual(['old gets size 1 revision 1']);
   });
 
   it('where resizing changes no size, it still writes for which number they are', () => {
     const world = openWorld({ ...three, replicas: 4 }, [old(2), young(1)]);
-    expect(world.step().sort()).toEqual(['old size 2 revision 1', 'young size 1 revision 2']);
-    expect(world.step(), 'then Recreate goes on').toEqual(['old size 0 revision 1']);
+    expect(world.step().sort()).toEqual([
+      'old gets size 2 revision 1',
+      'young gets size 1 revision 2',
+    ]);
+    expect(world.step(), 'then Recreate goes on').toEqual(['old gets size 0 revision 1']);
   });
 
   it('it may be the new ReplicaSet that was meant for another number', () => {
     const sets = [old(2, { desired: 8, max: 4 }), young(2, { desired: 4, max: 4 })];
     expect(openWorld({ replicas: 8, surge: 0 }, sets).step().sort()).toEqual([
-      'old size 4 revision 1',
-      'young size 4 revision 2',
+      'old gets size 4 revision 1',
+      'young gets size 4 revision 2',
     ]);
   });
 
   it('the right size with another annotation is no endless resize', () => {
     const world = openWorld({ replicas: 3, surge: 1 }, [young(3, { desired: 5, max: 6 })]);
-    expect(world.step(), 'its annotations').toEqual(['young size 3 revision 2']);
+    expect(world.step(), 'its annotations').toEqual(['young gets size 3 revision 2']);
     expect(world.step(), 'once').toEqual([]);
   });
 
@@ -421,10 +429,10 @@ describe('out of turn', () => {
     const wish = { replicas: 3, surge: 1, unavailable: 0 };
     const bare = set('old', 3);
     const world = openWorld(wish, [bare, young(0, { desired: 9, max: 9 })]);
-    expect(world.step()).toEqual(['young size 1 revision 2']);
+    expect(world.step()).toEqual(['young gets size 1 revision 2']);
     for (const desired of ['some', 'x9', '9x'])
       expect(openWorld(wish, [set('old', 3, { desired })]).step(), 'no number').toEqual([
-        'web-# created, size 1 revision 1',
+        'the new one is created with size 1 revision 1',
       ]);
   });
 });

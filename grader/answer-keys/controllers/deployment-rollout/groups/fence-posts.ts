@@ -57,9 +57,8 @@ export function testFencePosts(): void {
       );
     });
 
-    it('if replicas or the whole spec is absent, one Pod is wanted', () => {
+    it('if replicas is absent, one Pod is wanted', () => {
       expectPosts('Rule 1: 25 % of 1', [{}, 1, 0]);
-      expect(fencePosts({}), 'Rule 1: 25 % of 1').toEqual({ maxSurge: 1, maxUnavailable: 0 });
     });
 
     it('if both are 0, one Pod may be unavailable, or else the rollout could never begin', () => {

@@ -69,8 +69,21 @@ export function testGrowing(): void {
       expect(askSize(ten, set('young', 0), leaving), 'Rule 4: 13 - 10').toBe(3);
     });
 
+    it('the status of the Deployment and of the new one do not count', () => {
+      const status = { replicas: 20, updatedReplicas: 1, availableReplicas: 1 };
+      const young = set('young', 2, { available: 0, running: 5 });
+      const size = newReplicaSetSize({ ...web(ten), status }, young, [set('old', 8)]);
+      expect(size, 'Rule 4: 2, and 13 - 10 more').toBe(5);
+    });
+
+    it('a percentage is one of the wanted number, and each old one counts', () => {
+      const olds = Array.from({ length: 12 }, (_, i) => set(`old-${i}`, 1));
+      const wish = { replicas: 11, surge: '30%', unavailable: 5 };
+      expect(askSize(wish, set('young', 1), ...olds), 'Rule 4: 1, and 15 - 13 more').toBe(3);
+    });
+
     it('a size that is absent is 1', () => {
-      expect(newReplicaSetSize({}, undefined, [{}]), 'Rule 4: 2 - 1').toBe(1);
+      expect(newReplicaSetSize(web(), undefined, [{}]), 'Rule 4: 2 - 1').toBe(1);
       expect(newReplicaSetSize(web({ replicas: 3, surge: 0 }), {}, [{}]), 'Rule 4: 3 - 1').toBe(2);
     });
 

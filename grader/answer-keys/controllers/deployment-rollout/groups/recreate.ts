@@ -16,19 +16,19 @@ const refusals = [
   [404, 'NotFound'],
   [500, 'InternalError'],
 ] as const;
-const created = ['web-# created, size 3 revision 2'];
+const created = ['the new one is created with size 3'];
 
 /** Recreate. */
 export function testRecreate(): void {
   describe('Recreate', () => {
     it('first all old ones go, and the new one is not even created', () => {
       const world = new World(three, [old(2), set('older', 1, annotated)]);
-      expect(world.step().sort(), 'Rule 13').toEqual(['old size 0 revision 1', 'older size 0']);
+      expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('writing sizes is a step of its own, even if no Pod has to be waited for', () => {
       const world = new World(three, [old(2, { running: 0, available: 0 })]);
-      expect(world.step(), 'Rule 13: only this').toEqual(['old size 0 revision 1']);
+      expect(world.step(), 'Rule 13: only this').toEqual(['old gets size 0']);
       expect(world.step(), 'Rule 13: the next sync goes on').toEqual(created);
     });
 
@@ -121,7 +121,7 @@ export function testRecreate(): void {
       const sameName = podOf('of-an-earlier-old', 'old', 'Running');
       sameName.metadata!.ownerReferences![0]!.uid = 'uid-of-an-earlier-one';
       server.place('pods', sameName);
-      expect(world.step(), 'Rule 15, then rule 9').toEqual(['young size 3 revision 2']);
+      expect(world.step(), 'Rule 15, then rule 9').toEqual(['young gets size 3']);
     });
 
     it('of several owners only the controller counts', () => {
@@ -155,11 +155,22 @@ export function testRecreate(): void {
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
-      expect(world.step(), 'Rule 13: the next version comes').toEqual(['web-# size 0 revision 2']);
+      expect(world.step(), 'Rule 13: the next version comes').toEqual(['the new one gets size 0']);
       const pod = podOf('slow', made!.metadata.name, 'Running');
       pod.metadata!.ownerReferences![0]!.uid = made!.metadata.uid;
       world.cluster.server.place('pods', pod);
       expect(world.step(), 'Rule 15: a Pod of v2 still runs').toEqual([]);
+    });
+
+    it('it waits in any namespace, also behind many Pods that have ended', () => {
+      const wait = { namespace: 'dev', name: 'web', olds: 2, ended: 12 };
+      const steps = takeSteps([
+        { ...wait, last: { phase: 'Running', of: 1 } },
+        { ...wait, last: { phase: 'Running', of: 2 } },
+      ]);
+      const why =
+        'Rule 15: first an old Pod of dev/web runs. Then dev/web is made again, and has none';
+      expect(steps, why).toEqual(['waits', 'creates the new one']);
     });
 
     it('whatever the namespace, the names and the number of Pods', () => {

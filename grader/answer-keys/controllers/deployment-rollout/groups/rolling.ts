@@ -21,28 +21,28 @@ export function testRolling(): void {
   describe('Rolling', () => {
     it('up before down, one step a sync', () => {
       const world = new World(ten, [old(8), young(3)]);
-      expect(world.step(), 'Rule 9: first the new one').toEqual(['young size 5 revision 2']);
+      expect(world.step(), 'Rule 9: first the new one').toEqual(['young gets size 5']);
       expect(world.step(), 'Rule 10: then the old one, 8 + 3 available - 8').toEqual([
-        'old size 5 revision 1',
+        'old gets size 5',
       ]);
     });
 
     it('several old ones can shrink in one step', () => {
       const older = set('older', 2, { ...annotated, at: 1 });
       const world = new World(ten, [old(3), older, young(8)]);
-      expect(world.step().sort(), 'Rule 10').toEqual(['old size 0 revision 1', 'older size 0']);
+      expect(world.step().sort(), 'Rule 10').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('without old ones, the new one still gets its size', () => {
       const world = new World(ten, [young(7)]);
-      expect(world.step(), 'Rule 9').toEqual(['young size 10 revision 2']);
+      expect(world.step(), 'Rule 9').toEqual(['young gets size 10']);
     });
 
     it('a rollout goes on after its deadline', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
       const world = new World(ten, [old(8), young(3)], { status });
       expect(world.step(), 'Rule 9: the status says ProgressDeadlineExceeded').toEqual([
-        'young size 5 revision 2',
+        'young gets size 5',
       ]);
     });
 
@@ -56,11 +56,11 @@ export function testRolling(): void {
       const unused = set('unused', 0, { revision: 0 });
       const shrinking = new World(wish, [unused, old(2, { running: 0, available: 0 }), young(10)]);
       expect(shrinking.step(), 'Rule 11: true, or else `unused` is deleted').toEqual([
-        'old size 0 revision 1',
+        'old gets size 0',
       ]);
       const growing = new World(wish, [unused, young(9, { running: 10, available: 10 })]);
       expect(growing.step(), 'Rule 11: true, or else `unused` is deleted').toEqual([
-        'young size 10 revision 2',
+        'young gets size 10',
       ]);
     });
 
@@ -68,7 +68,7 @@ export function testRolling(): void {
       const unused = set('unused', 0, { revision: 0 });
       const world = new World({ ...ten, revisionHistoryLimit: 0 }, [unused, young(10)]);
       expect(world.step(), 'Rule 11: false, so that `unused` is deleted').toEqual([
-        'unused deleted',
+        'unused is deleted',
       ]);
     });
 
@@ -80,7 +80,7 @@ export function testRolling(): void {
         nameOutcome(() => world.sync()),
         'Rule 12',
       ).toBe('500 InternalError');
-      expect(world.takeSteps(), 'Rule 12').toEqual(['young size 5 revision 2, refused 500']);
+      expect(world.takeSteps(), 'Rule 12').toEqual(['young gets size 5, refused with 500']);
     });
 
     it('a conflict comes out, too: the next sync reads again', () => {
@@ -128,7 +128,8 @@ export function testRolling(): void {
         const rollouts = runs.map((run) => new Rollout(run));
         attachCalls(() => rollouts.map((rollout) => rollout.story()));
         for (let turn = 0; turn < 24; turn++) takeTurn(rollouts, turn);
-        for (const rollout of rollouts) expect(rollout.end(), rollout.story()).toBe('complete');
+        for (const rollout of rollouts)
+          expect(rollout.end(), 'Rules 4 to 8: how it ends').toBe('complete');
       });
       fc.assert(property, { numRuns: 1 });
     });

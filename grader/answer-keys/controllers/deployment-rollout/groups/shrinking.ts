@@ -49,6 +49,41 @@ export function testShrinking(): void {
       });
     });
 
+    it('a Pod that is ready is not available yet', () => {
+      const young = set('young', 5, { ready: 5, available: 1 });
+      expect(askSizes(ten, young, set('old', 8)), 'Rule 6: the budget is 8 + 1 - 8').toEqual({
+        old: 7,
+      });
+      const olds = [set('a', 5, { at: 1 }), set('b', 5, { at: 2, ready: 5, available: 3 })];
+      expect(askSizes(ten, set('young', 0), ...olds), 'Rule 7: b loses 2').toEqual({ a: 5, b: 3 });
+    });
+
+    it('a budget below 0 makes no old one larger', () => {
+      const sizes = askSizes(ten, set('young', 1), set('old', 5, { available: 3 }));
+      expect(sizes, 'Rule 6: the budget is 5 + 1 - 8').toEqual({ old: 5 });
+    });
+
+    it('only the size says how many Pods are not available', () => {
+      const olds = [set('a', 5, { at: 1 }), set('b', 5, { at: 2, running: 8 })];
+      expect(askSizes(ten, set('young', 0), ...olds), 'Rule 7: none; rule 8: 10 - 8').toEqual({
+        a: 3,
+        b: 5,
+      });
+    });
+
+    it('if no Pod must be available, all old ones go at once', () => {
+      for (const wish of [{ replicas: 0 }, { replicas: 3, unavailable: '120%' }]) {
+        const olds = [set('a', 0, { at: 1 }), set('b', 3, { at: 2, available: 2 })];
+        expect(askSizes(wish, set('young', 0), ...olds), 'Rules 7 and 8').toEqual({ a: 0, b: 0 });
+      }
+    });
+
+    it('rule 8 has a number of its own, which can be more than the budget', () => {
+      const olds = [set('a', 5, { at: 1, available: 7, running: 7 }), set('b', 4, { at: 2 })];
+      const why = 'Rule 6: the budget is 9 + 0 - 8; rule 8: 11 - 8';
+      expect(askSizes(ten, set('young', 0), ...olds), why).toEqual({ a: 2, b: 4 });
+    });
+
     it('Pods that are on their way out are no room: sizes make the budget', () => {
       const leaving = set('old', 8, { available: 10, running: 10 });
       const sizes = askSizes(ten, set('young', 0), leaving);

@@ -24,7 +24,9 @@ export function testAbsentOwners(): void {
 
   it('if one owner is left, only the references to the others go (rule 8)', () => {
     const w = world({ b: {}, d: {}, pod: { owners: ['a', '!b', 'c', 'd'] } });
-    expect(w.look('pod'), 'b and d are there').toEqual(['owners of pod: b [blocked], d']);
+    expect(w.look('pod'), 'b and d are there').toEqual([
+      'owners of pod: b [blockOwnerDeletion], d',
+    ]);
     expect(w.look('pod'), 'at the second look').toEqual([]);
   });
 
@@ -32,7 +34,7 @@ export function testAbsentOwners(): void {
     const w = world({ b: {}, x: { owners: ['!^a', 'b'] }, y: { owners: ['a', '!^b'] } });
     expect(w.look('x'), 'its controller is gone, but b is there').toEqual(['owners of x: b']);
     expect(w.look('y'), 'its controller is there, but a is gone').toEqual([
-      'owners of y: b [blocked] [controller]',
+      'owners of y: b [blockOwnerDeletion] [controller]',
     ]);
   });
 

@@ -84,6 +84,29 @@ export function testForeground(): void {
     expect(w.look('set'), 'a waits, b is solid').toEqual(['owners of set: b']);
   });
 
+  it('each owner counts, wherever its reference stands (rules 8, 9 and 11)', () => {
+    const look = (...owners: string[]) =>
+      world({ a: waiting, b: {}, set: { owners }, pod: { owners: ['set'] } }).look('set');
+    expect(look('gone', 'a', 'b'), 'only b is solid').toEqual(['owners of set: b']);
+    expect(look('b', '^a'), 'b is solid, and its controller waits').toEqual(['owners of set: b']);
+    expect(look('a', '^gone'), 'a waits, and its controller is gone').toEqual([
+      'delete set (Foreground)',
+    ]);
+  });
+
+  it('two ways lead to one object, and it goes with the second (rules 8 to 11)', () => {
+    const w = world({
+      a: {},
+      b: { owners: ['!a'] },
+      c: { owners: ['!a'] },
+      d: { owners: ['!b', '!c'] },
+    });
+    w.settle();
+    w.delete('a', 'Foreground');
+    w.settle();
+    expect(w.left()).toEqual([]);
+  });
+
   it('in a cycle, the object first stops blocking its owners (rule 12)', () => {
     const w = world({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!a', '!gone', 'lost'] } });
     expect(w.look('b'), 'a waits, and it is both owner and dependent of b').toEqual([
@@ -151,8 +174,8 @@ export function testForeground(): void {
     w.settle();
     expect(w.left(), 'something still holds pod-2').toEqual([
       'deployment (being deleted; finalizers: foregroundDeletion)',
-      'set (owners: deployment [blocked]; being deleted; finalizers: foregroundDeletion)',
-      'pod-2 (owners: set [blocked]; being deleted; finalizers: x/y)',
+      'set (owners: deployment [blockOwnerDeletion]; being deleted; finalizers: foregroundDeletion)',
+      'pod-2 (owners: set [blockOwnerDeletion]; being deleted; finalizers: x/y)',
     ]);
     w.remove('pod-2');
     expect(w.settle(), 'pod-2 is gone').toEqual([
@@ -167,7 +190,7 @@ export function testForeground(): void {
     w.settle();
     w.delete('a', 'Foreground');
     w.settle();
-    expect(w.left()).toEqual(['b', 'pod (owners: b [blocked])']);
+    expect(w.left()).toEqual(['b', 'pod (owners: b [blockOwnerDeletion])']);
   });
 
   it('a cycle of three goes as a whole', () => {

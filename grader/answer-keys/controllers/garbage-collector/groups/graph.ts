@@ -13,16 +13,22 @@ function makeGraph(owners: Readonly<Record<string, readonly string[]>>): Ownersh
 export function testGraph(): void {
   it('it knows both directions (rules 4 and 5)', () => {
     const graph = makeGraph({ pod: ['set'] });
-    expect([graph.ownersOf('pod'), graph.dependentsOf('set')]).toEqual([['set'], ['pod']]);
+    expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('set') }).toEqual({
+      owners: ['set'],
+      dependents: ['pod'],
+    });
   });
 
   it('an object without owners or dependents has none (rule 5)', () => {
     const graph = makeGraph({ set: [], pod: ['set'] });
-    expect([graph.ownersOf('set'), graph.dependentsOf('pod')]).toEqual([[], []]);
-    expect([graph.ownersOf('x'), graph.dependentsOf('x')], 'nobody has told of x').toEqual([
-      [],
-      [],
-    ]);
+    expect({ owners: graph.ownersOf('set'), dependents: graph.dependentsOf('pod') }).toEqual({
+      owners: [],
+      dependents: [],
+    });
+    expect(
+      { owners: graph.ownersOf('x'), dependents: graph.dependentsOf('x') },
+      'nobody has told of x',
+    ).toEqual({ owners: [], dependents: [] });
   });
 
   it('an object can have several owners, and an owner several dependents (rule 5)', () => {
@@ -45,12 +51,17 @@ export function testGraph(): void {
     const dependents = ['a', 'b', 'c'].map((uid) => graph.dependentsOf(uid));
     expect(dependents, 'the dependents of a, b and c').toEqual([['y'], ['x'], ['x']]);
     graph.setOwners('x', []);
-    expect([graph.ownersOf('x'), graph.dependentsOf('b')], 'then none').toEqual([[], []]);
+    expect(
+      { owners: graph.ownersOf('x'), dependents: graph.dependentsOf('b') },
+      'then none',
+    ).toEqual({ owners: [], dependents: [] });
   });
 
   it('the owners of an owner do not count (rule 5)', () => {
     const graph = makeGraph({ set: ['deployment'], pod: ['set'] });
-    expect([graph.ownersOf('pod'), graph.dependentsOf('deployment')]).toEqual([['set'], ['set']]);
+    expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('deployment') }).toEqual(
+      { owners: ['set'], dependents: ['set'] },
+    );
   });
 
   it('an owner that goes keeps its dependents in the graph (rules 4 and 5)', () => {
@@ -61,22 +72,31 @@ export function testGraph(): void {
 
   it('objects can own each other (rule 5)', () => {
     const graph = makeGraph({ a: ['b'], b: ['a'] });
-    expect([graph.ownersOf('a'), graph.dependentsOf('a')]).toEqual([['b'], ['b']]);
+    expect({ owners: graph.ownersOf('a'), dependents: graph.dependentsOf('a') }).toEqual({
+      owners: ['b'],
+      dependents: ['b'],
+    });
   });
 
   it('an owner that is named twice is there once (rule 5)', () => {
     const graph = makeGraph({ x: ['a', 'a'] });
-    expect([graph.ownersOf('x'), graph.dependentsOf('a')]).toEqual([['a'], ['x']]);
+    expect({ owners: graph.ownersOf('x'), dependents: graph.dependentsOf('a') }).toEqual({
+      owners: ['a'],
+      dependents: ['x'],
+    });
     graph.setOwners('x', []);
     expect(graph.dependentsOf('a'), 'x has no owners any more').toEqual([]);
   });
 
   it('any text can be a uid', () => {
     const graph = makeGraph({ constructor: ['__proto__'] });
-    expect([graph.ownersOf('constructor'), graph.dependentsOf('__proto__')]).toEqual([
-      ['__proto__'],
-      ['constructor'],
-    ]);
-    expect([graph.ownersOf('toString'), graph.dependentsOf('toString')]).toEqual([[], []]);
+    expect({
+      owners: graph.ownersOf('constructor'),
+      dependents: graph.dependentsOf('__proto__'),
+    }).toEqual({ owners: ['__proto__'], dependents: ['constructor'] });
+    expect({
+      owners: graph.ownersOf('toString'),
+      dependents: graph.dependentsOf('toString'),
+    }).toEqual({ owners: [], dependents: [] });
   });
 }

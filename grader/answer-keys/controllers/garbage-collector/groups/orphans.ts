@@ -21,7 +21,7 @@ export function testOrphans(): void {
   it('their other owners stay, even if they are gone (rule 13)', () => {
     const w = world({ a: orphaning, x: { owners: ['!^b', '!a', 'c'] } });
     expect(w.look('a')).toEqual([
-      'owners of x: b [blocked] [controller], c',
+      'owners of x: b [blockOwnerDeletion] [controller], c',
       'finalizers of a: none',
     ]);
   });
@@ -52,6 +52,16 @@ export function testOrphans(): void {
       x: { owners: ['b'] },
     });
     expect(w.look('a')).toEqual(['finalizers of a: x/y']);
+  });
+
+  it('an orphan still goes with its other owner (rules 9 and 13)', () => {
+    const w = world({ a: {}, b: {}, x: { owners: ['a', 'b'] }, y: { owners: ['a'] } });
+    w.settle();
+    w.delete('a', 'Orphan');
+    w.settle();
+    w.delete('b');
+    w.settle();
+    expect(w.left()).toEqual(['y']);
   });
 
   it('if a dependent cannot forget its owner, the owner stays (rule 14)', () => {
@@ -91,7 +101,7 @@ export function testOrphans(): void {
     w.settle();
     w.delete('deployment', 'Orphan');
     w.settle();
-    expect(w.left()).toEqual(['set', 'pod (owners: set [blocked])']);
+    expect(w.left()).toEqual(['set', 'pod (owners: set [blockOwnerDeletion])']);
   });
 
   it('whatever the family, and whatever you delete', () => {

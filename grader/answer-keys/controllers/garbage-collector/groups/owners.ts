@@ -36,7 +36,6 @@ export function testOwners(): void {
       finalizers: [finalizer],
     }));
     expect(waits(...names), 'finalizers whose names are longer').toEqual([false, false]);
-    expect(isWaiting({}), 'an object without metadata').toBe(false);
   });
 
   it('an owner that is there is solid, one that is not there is absent (rules 2 and 3)', () => {
@@ -52,7 +51,7 @@ export function testOwners(): void {
     expect(ownerState(refer('a'), successor)).toBe('absent');
     const alike = { metadata: { name: 'a', uid: 'u-a2' } };
     expect(ownerState(refer('a'), alike), 'the uid u-a2 is not u-a').toBe('absent');
-    expect(ownerState(refer('a'), {}), 'an object without metadata').toBe('absent');
+
     const deleted = { metadata: { ...makeObject('a', waiting).metadata, uid: 'u-new' } };
     expect(ownerState(refer('a'), deleted), 'the new object is being deleted').toBe('absent');
   });

@@ -69,12 +69,11 @@ function describeChanges(all: readonly Change[]): string {
 function replayLines(lines: readonly string[]): string[] {
   const known = new Map<string, string>();
   for (const line of lines) {
-    const [, kind = '', about = '', revision = ''] =
-      /^(\w+) (.+?)[@,].*?(\d+)( initial)?$/.exec(line) ?? [];
-    const wrong = kind === 'add' ? known.has(about) : !known.has(about);
+    const [, about = '', revision = ''] = /([\w/]+) version (\d+)\D*$/.exec(line) ?? [];
+    const wrong = line.startsWith('onAdd') === known.has(about);
     if (wrong) return [`"${line}", when ${known.has(about) ? 'it was known' : 'nobody knew it'}`];
-    if (kind === 'add' || kind === 'update') known.set(about, revision);
+    if (!line.startsWith('onDelete')) known.set(about, revision);
     else known.delete(about);
   }
-  return [...known].map(([about, revision]) => `${about}@${revision}`).sort();
+  return [...known].map(([about, revision]) => `${about} version ${revision}`).sort();
 }

@@ -11,15 +11,19 @@ export function checkFirstList(): void {
     const { informer, heard } = makeInformer('d/a', 'd/b');
     informer.poll();
     expect(heard.sort(), 'What the handler heard, rule 1').toEqual([
-      'add d/a@1 initial',
-      'add d/b@2 initial',
+      'onAdd(d/a version 1, true)',
+      'onAdd(d/b version 2, true)',
     ]);
   });
 
   it('the objects are in the cache, as they came', () => {
     const { informer } = makeInformer('d/a', 'd/b', 'n1');
     informer.poll();
-    expect(describePods(informer.list()), 'list(), rule 1').toEqual(['d/a@1', 'd/b@2', 'n1@3']);
+    expect(describePods(informer.list()), 'list(), rule 1').toEqual([
+      'd/a version 1',
+      'd/b version 2',
+      'n1 version 3',
+    ]);
     expect(informer.get('d', 'b'), "get('d', 'b'), rule 1").toEqual(makePod('d/b', 2));
     expect(informer.get('', 'n1'), "get('', 'n1'), rule 1").toEqual(makePod('n1', 3));
   });
@@ -40,8 +44,8 @@ export function checkFirstList(): void {
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
     expect(late.sort(), 'What the late handler heard, rule 3').toEqual([
-      'add d/a@1 initial',
-      'add d/b@2 initial',
+      'onAdd(d/a version 1, true)',
+      'onAdd(d/b version 2, true)',
     ]);
     expect(heard, 'The first handler hears nothing again, rule 3').toEqual([]);
   });
@@ -71,8 +75,8 @@ export function checkFirstList(): void {
     informer.poll();
     informer.addEventHandler({});
     expect({ heard, second }, 'What both handlers heard, rules 1 and 4').toEqual({
-      heard: ['add d/a@1 initial'],
-      second: ['add d/a@1 initial'],
+      heard: ['onAdd(d/a version 1, true)'],
+      second: ['onAdd(d/a version 1, true)'],
     });
   });
 }
@@ -85,26 +89,60 @@ export function checkWatch(): void {
     server.remove('d/b');
     informer.poll();
     expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
-      'add d/c@3',
-      'update d/a@1 to 4',
-      'gone d/b@5',
+      'onAdd(d/c version 3, false)',
+      'onUpdate(d/a version 1, d/a version 4)',
+      'onDelete(d/b version 5)',
     ]);
-    expect(describePods(informer.list()), 'The cache, rules 5 and 6').toEqual(['d/a@4', 'd/c@3']);
+    expect(describePods(informer.list()), 'The cache, rules 5 and 6').toEqual([
+      'd/a version 4',
+      'd/c version 3',
+    ]);
   });
 
   it('ADDED of an object that is in the cache is an update', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     server.tell({ type: 'ADDED', object: makePod('d/a', 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual(['update d/a@1 to 4']);
+    expect(heard, 'What the handler heard, rule 5').toEqual([
+      'onUpdate(d/a version 1, d/a version 4)',
+    ]);
+  });
+
+  it('an object that comes back after its deletion is an add', () => {
+    const { informer, server, heard } = makeSyncedInformer('d/a');
+    server.remove('d/a');
+    server.put('d/a');
+    informer.poll();
+    expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
+      'onDelete(d/a version 2)',
+      'onAdd(d/a version 3, false)',
+    ]);
+  });
+
+  it('an event is only about the object with this whole key', () => {
+    const { informer, server, heard } = makeSyncedInformer('d/a', 'd/a2');
+    server.put('d2/a');
+    server.put('constructor');
+    server.remove('d/a');
+    informer.poll();
+    expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
+      'onAdd(d2/a version 3, false)',
+      'onAdd(constructor version 4, false)',
+      'onDelete(d/a version 5)',
+    ]);
+    expect(describePods(informer.list()), 'The cache, rules 5 and 6').toEqual([
+      'constructor version 4',
+      'd/a2 version 2',
+      'd2/a version 3',
+    ]);
   });
 
   it('MODIFIED of an object that is not in the cache is an add', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.tell({ type: 'MODIFIED', object: makePod('d/x', 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual(['add d/x@4']);
-    expect(describePods(informer.list()), 'The cache, rule 5').toEqual(['d/x@4']);
+    expect(heard, 'What the handler heard, rule 5').toEqual(['onAdd(d/x version 4, false)']);
+    expect(describePods(informer.list()), 'The cache, rule 5').toEqual(['d/x version 4']);
   });
 
   it('an event that comes twice is an update to the same state', () => {
@@ -113,8 +151,8 @@ export function checkWatch(): void {
     server.tell(event, event);
     informer.poll();
     expect(heard, 'What the handler heard, rule 5').toEqual([
-      'update d/a@1 to 4',
-      'update d/a@4 to 4',
+      'onUpdate(d/a version 1, d/a version 4)',
+      'onUpdate(d/a version 4, d/a version 4)',
     ]);
   });
 
@@ -123,7 +161,7 @@ export function checkWatch(): void {
     for (const key of ['d/a', 'd/a', 'd/x'])
       server.tell({ type: 'DELETED', object: makePod(key, 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 6').toEqual(['gone d/a@4']);
+    expect(heard, 'What the handler heard, rule 6').toEqual(['onDelete(d/a version 4)']);
   });
 
   it('another uid under the same key is an update, if no deletion was seen', () => {
@@ -132,8 +170,8 @@ export function checkWatch(): void {
     server.tell({ type: 'ADDED', object: makePod('d/a', 4, 'u2') });
     informer.poll();
     expect(heard, 'What the handler heard, rule 5').toEqual([
-      'add d/a@1',
-      'update d/a@1 to 4, uid u1 to u2',
+      'onAdd(d/a version 1, false)',
+      'onUpdate(d/a version 1, d/a version 4), uid u1 to u2',
     ]);
   });
 
@@ -142,7 +180,10 @@ export function checkWatch(): void {
     server.put('d/a', 'u1');
     server.tell({ type: 'DELETED', object: makePod('d/a', 4, 'u2') });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 6').toEqual(['add d/a@1', 'gone d/a@4']);
+    expect(heard, 'What the handler heard, rule 6').toEqual([
+      'onAdd(d/a version 1, false)',
+      'onDelete(d/a version 4)',
+    ]);
     expect(informer.list(), 'The cache, rule 6').toEqual([]);
   });
 
@@ -157,8 +198,8 @@ export function checkWatch(): void {
     clock.advance(1000);
     informer.poll();
     expect(heard, 'A list, and a resync after 1000 ms: rule 5').toEqual([
-      'add d/a@1 initial',
-      'update d/a@1 to 1',
+      'onAdd(d/a version 1, true)',
+      'onUpdate(d/a version 1, d/a version 1)',
     ]);
   });
 
@@ -185,9 +226,9 @@ export function checkWatch(): void {
     informer.poll();
     expect(gone, 'A handler with onDelete alone, rule 4').toEqual(['d/a']);
     expect(heard, 'A handler with all methods').toEqual([
-      'update d/a@1 to 2',
-      'add d/b@3',
-      'gone d/a@4',
+      'onUpdate(d/a version 1, d/a version 2)',
+      'onAdd(d/b version 3, false)',
+      'onDelete(d/a version 4)',
     ]);
   });
 }

@@ -13,12 +13,12 @@ export function checkWholeList(): void {
     attachCalls(() => ['informer.poll(), with a list of d/a, which has a deletionTimestamp']);
     server.putObject(pod);
     informer.poll();
-    expect(heard, 'What the handler heard, rule 1').toEqual(['add d/a@1 initial']);
+    expect(heard, 'What the handler heard, rule 1').toEqual(['onAdd(d/a version 1, true)']);
     expect(informer.get('d', 'a'), "get('d', 'a'), rule 1").toEqual(pod);
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
     expect(late, 'What a handler heard that came after the list, rule 3').toEqual([
-      'add d/a@1 initial',
+      'onAdd(d/a version 1, true)',
     ]);
   });
 }
@@ -27,9 +27,9 @@ export function checkWholeEvents(): void {
   it('an object that is being deleted stays until the event DELETED', () => {
     const { informer, server, heard } = makeSyncedInformer();
     attachCalls(() => [
-      'the watch tells ADDED of d/a@1',
-      'the watch tells MODIFIED of d/a@2, with a deletionTimestamp and a finalizer',
-      'the watch tells DELETED of d/a@3, with a deletionTimestamp and a finalizer',
+      'the watch tells ADDED of d/a version 1',
+      'the watch tells MODIFIED of d/a version 2, with a deletionTimestamp and a finalizer',
+      'the watch tells DELETED of d/a version 3, with a deletionTimestamp and a finalizer',
       'informer.poll()',
     ]);
     server.tell(
@@ -39,15 +39,19 @@ export function checkWholeEvents(): void {
     );
     informer.poll();
     const why = 'What the handler heard, rules 5 and 6';
-    expect(heard, why).toEqual(['add d/a@1', 'update d/a@1 to 2', 'gone d/a@3']);
+    expect(heard, why).toEqual([
+      'onAdd(d/a version 1, false)',
+      'onUpdate(d/a version 1, d/a version 2)',
+      'onDelete(d/a version 3)',
+    ]);
   });
 
   it('a field that the object has lost is gone from the cache, too', () => {
     const { informer, server } = makeSyncedInformer();
     const bare = makePod('d/a', 2, 'u1');
     attachCalls(() => [
-      'the watch tells ADDED of d/a@1, with labels, a spec and a status',
-      'the watch tells MODIFIED of d/a@2, without them',
+      'the watch tells ADDED of d/a version 1, with labels, a spec and a status',
+      'the watch tells MODIFIED of d/a version 2, without them',
       'informer.poll()',
     ]);
     server.putObject(makeRunningPod('d/a', 1));
@@ -62,9 +66,9 @@ export function checkWholeEvents(): void {
       server.tell({ type: 'MODIFIED', object: makePod('d/a', revision) });
     informer.poll();
     expect(heard, 'What the handler heard, rule 5').toEqual([
-      'add d/a@9',
-      'update d/a@9 to 10',
-      'update d/a@10 to 4',
+      'onAdd(d/a version 9, false)',
+      'onUpdate(d/a version 9, d/a version 10)',
+      'onUpdate(d/a version 10, d/a version 4)',
     ]);
   });
 }

@@ -64,6 +64,26 @@ export function checkQueue(): void {
     expectAnswers(queue, [get, get, get], ['b', 'a', nothing], 'Rule 11');
   });
 
+  it('a key that has come back is like any other', () => {
+    const comeBack = [add('a'), get, add('a'), done('a')];
+    const ask = (calls: QueueCall[], expected: unknown[], why: string) =>
+      expectAnswers(makeQueue(), [...comeBack, ...calls], expected, why);
+    ask([add('a'), length], [1], 'Rule 10');
+    ask([get, done('a'), get], [nothing], 'Rule 12');
+    ask([get, add('a'), get], [nothing], 'Rule 11');
+    ask([get, add('a'), done('a'), get], ['a'], 'Rule 11');
+  });
+
+  it('a key that a worker has does not hold up the others', () => {
+    call(queue, add('a'), get, add('a'), add('a2'), add('b'));
+    expectAnswers(queue, [length, get, get, get], [2, 'a2', 'b', nothing], 'Rules 9 and 11');
+  });
+
+  it('done of a key that waits leaves it in its place', () => {
+    call(queue, get, add('a'), add('b'), done('a'), add('a'));
+    expectAnswers(queue, [get, get, get], ['a', 'b', nothing], 'Rules 10 and 12');
+  });
+
   it('done of one key leaves the others with their workers', () => {
     call(queue, add('a'), add('b'), get, get, add('a'), add('b'), done('b'));
     expectAnswers(queue, [get, get], ['b', nothing], 'Rule 11');

@@ -38,9 +38,11 @@ export function checkLongList(): void {
         { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
       ],
     ]);
-    const told = ending!.heard.filter((line) => line.startsWith('tombstone')).sort();
+    const told = ending!.heard.filter((line) => line.includes('lastKnown')).sort();
     expect(told.length, 'How many Tombstones the handler got, rule 8').toBe(600);
-    expect(told[0], 'The Tombstone of n0, rule 8').toBe('tombstone n0, last known n0@1');
+    expect(told[0], 'The Tombstone of n0, rule 8').toBe(
+      'onDelete({ key: n0, lastKnown: n0 version 1 })',
+    );
   });
 }
 

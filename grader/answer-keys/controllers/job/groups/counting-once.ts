@@ -96,6 +96,36 @@ export function testCountingOnce(): void {
     ).toEqual(counts(0, 1));
   });
 
+  it('for a uid in a list, only the finalizer matters, and not the phase', () => {
+    const before = counts(0, 0, ['a'], ['b']);
+    for (const phase of ['Running', 'Failed']) {
+      const make = (facts: PodFacts) => ['a', 'b'].map((uid) => pod(uid, { phase, ...facts }));
+      expect(look(before, make({})), 'rule 11: both have their finalizer').toEqual(before);
+      expect(look(before, make(free)), 'rule 10: both have lost it').toEqual(counts(1, 1));
+    }
+  });
+
+  it('a Pod without the finalizer of the Job is never noted', () => {
+    const pods = [
+      pod('a', free),
+      pod('b', { ...free, deleted: true }),
+      pod('c', { ...failed, ...free, foreign: true }),
+    ];
+    expect(look(counts(0, 0), pods), 'rule 11').toEqual(counts(0, 0));
+  });
+
+  it('the uids that stay keep their order, in both lists', () => {
+    const pods = [
+      pod('a', succeeded),
+      pod('b', succeeded),
+      ...['c', 'd', 'e'].map((uid) => pod(uid, failed)),
+    ];
+    expect(
+      look(counts(0, 0, ['b', 'x', 'y', 'a'], ['e', 'z', 'd']), pods),
+      'rules 10 and 11',
+    ).toEqual(counts(2, 1, ['b', 'a'], ['e', 'd', 'c']));
+  });
+
   it('any text can be a uid', () => {
     const pods = [pod('__proto__', succeeded)];
     expect(look(counts(0, 0, ['constructor']), pods), 'rules 10 and 11').toEqual(

@@ -45,6 +45,32 @@ export function testHowManyPods(): void {
     expectWanted('rule 1', [{ completions: 3, parallelism: 3 }, { failed: 2, succeeded: 1 }, 2]);
   });
 
+  it('the active Pods do not change the number, however many there are', () => {
+    expectWanted(
+      'rule 1',
+      [{ completions: 9, parallelism: 2 }, { active: 5 }, 2],
+      [{ completions: 12, parallelism: 10 }, { active: 1, succeeded: 3 }, 9],
+    );
+    expectWanted('rule 2', [{ parallelism: 2 }, { active: 5 }, 2]);
+  });
+
+  it('parallelism can be 0', () => {
+    expectWanted(
+      'rules 1 and 2',
+      [{ completions: 3, parallelism: 0 }, {}, 0],
+      [{ parallelism: 0 }, {}, 0],
+      [{ parallelism: 0 }, { active: 2, succeeded: 1 }, 2],
+    );
+  });
+
+  it('the limits of a Job are for endOf, and change nothing here', () => {
+    expectWanted('rule 1', [
+      { completions: 3, backoffLimit: 0, activeDeadlineSeconds: 0 },
+      { failed: 2 },
+      1,
+    ]);
+  });
+
   it('without completions: parallelism until the first success', () => {
     expectWanted(
       'rule 2',
@@ -68,6 +94,7 @@ export function testHowManyPods(): void {
       'rule 3',
       [{ completions: 5, parallelism: 2, suspend: true }, { active: 2 }, 0],
       [{ parallelism: 2, suspend: true }, { active: 1, succeeded: 1 }, 0],
+      [{ parallelism: 2, suspend: true }, {}, 0],
     );
   });
 

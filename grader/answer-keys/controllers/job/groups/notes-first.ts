@@ -17,8 +17,8 @@ export function testNotesFirst(): void {
     const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
     w.sync();
     expect(w.writes(), 'rule 13: a has succeeded. The writes').toEqual([
-      'updateStatus default/sum',
-      'patch default/a',
+      'writes the status',
+      'removes the finalizer of a',
     ]);
     expect(w.status.uncountedTerminatedPods, 'The status').toEqual({ succeeded: ['a'] });
     expect(w.held, 'Pods with a finalizer').toEqual(['b']);
@@ -80,7 +80,7 @@ export function testNotesFirst(): void {
     const w = world({ ...five, status: { succeeded: 1 } }, pods);
     w.sync();
     expect(w.writes(), 'rule 13: a was counted long ago, and b is active. The writes').toEqual([
-      'updateStatus default/sum',
+      'writes the status',
     ]);
   });
 
@@ -93,10 +93,10 @@ export function testNotesFirst(): void {
       );
       w.sync();
       w.sync();
-      expect([w.held, w.status.succeeded], 'Still held, and counted, two syncs later').toEqual([
-        ['b'],
-        1,
-      ]);
+      expect(
+        { withFinalizer: w.held, succeeded: w.status.succeeded },
+        'Still held, and counted, two syncs later',
+      ).toEqual({ withFinalizer: ['b'], succeeded: 1 });
     }
   });
 
@@ -127,7 +127,10 @@ export function testNotesFirst(): void {
     w.end(w.active[0]!, 'Failed');
     w.pass(60);
     expect(w.active, 'A minute after the second failure, with backoffLimit 1').toEqual([]);
-    expect([w.status.failed, w.conditions.at(-1)]).toEqual([2, 'Failed: BackoffLimitExceeded']);
+    expect({ failed: w.status.failed, lastCondition: w.conditions.at(-1) }).toEqual({
+      failed: 2,
+      lastCondition: 'Failed: BackoffLimitExceeded',
+    });
   });
 
   it('Pods disappear as soon as they can, and the counts never go back', () => {
@@ -138,10 +141,10 @@ export function testNotesFirst(): void {
       w.end(name, 'Succeeded');
       w.cluster.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
       w.pass(1);
-      expect([w.pods.length, w.status.succeeded], `Pods left, and counted, after ${done}`).toEqual([
-        done < 4 ? 1 : 0,
-        done,
-      ]);
+      expect(
+        { pods: w.pods.length, succeeded: w.status.succeeded },
+        `Pods left, and counted, after ${done}`,
+      ).toEqual({ pods: done < 4 ? 1 : 0, succeeded: done });
     }
   });
 
@@ -164,9 +167,13 @@ export function testNotesFirst(): void {
           w.pass(30);
           const when = `${done ? 'after' : 'before'} its write number ${nth} to ${resource}`;
           expect(
-            [w.status.succeeded, w.pods.length, w.conditions.at(-1)],
+            {
+              succeeded: w.status.succeeded,
+              pods: w.pods.length,
+              lastCondition: w.conditions.at(-1),
+            },
             `3 Pods succeed. The controller stops ${when}, and another one goes on`,
-          ).toEqual([3, 3, 'Complete: CompletionsReached']);
+          ).toEqual({ succeeded: 3, pods: 3, lastCondition: 'Complete: CompletionsReached' });
         }
   });
 }

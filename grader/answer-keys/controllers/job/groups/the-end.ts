@@ -51,6 +51,21 @@ export function testTheEnd(): void {
     expectEnd('rule 8', [{ completions: 0 }, {}, 'CompletionsReached']);
   });
 
+  it('each rule looks only at its own numbers', () => {
+    expectEnd(
+      'rules 6 to 8',
+      [{ completions: 3, backoffLimit: 2 }, { succeeded: 3, failed: 2 }, 'CompletionsReached'],
+      [{ completions: 3 }, { succeeded: 2, failed: 1 }],
+      [{ completions: 0 }, { active: 1 }],
+      [{ parallelism: 3 }, { succeeded: 2 }, 'CompletionsReached'],
+      [{ parallelism: 0 }, {}],
+      [{ backoffLimit: 0 }, { succeeded: 1, failed: 1 }, 'BackoffLimitExceeded'],
+      [{ activeDeadlineSeconds: 20 }, {}, 'DeadlineExceeded', 20_000],
+      [{ activeDeadlineSeconds: 20 }, { succeeded: 1 }, 'CompletionsReached', 19_999],
+      [{ activeDeadlineSeconds: 2 ** 31 - 1 }, {}],
+    );
+  });
+
   it('failed when more Pods have failed than backoffLimit allows', () => {
     expectEnd(
       'rule 6',

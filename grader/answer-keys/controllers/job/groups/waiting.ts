@@ -49,6 +49,17 @@ export function testWaiting(): void {
     expectRetry('rule 5', ['the latest is the second of three', failed(1000, 9000, 5000), 49_000]);
   });
 
+  it('times are numbers of any size', () => {
+    const today = Date.UTC(2025, 0);
+    expectRetry(
+      'rules 4 and 5',
+      ['10000 is later than 9000', failed(10_000, 9000), 30_000],
+      ['the last success is at 10000', [...succeeded(10_000, 9000), ...failed(9500)], 0],
+      ['a failure at 0', failed(0), 10_000],
+      ['times of today', [...failed(today + 1000), ...succeeded(today)], today + 11_000],
+    );
+  });
+
   it('only failures after the last success count', () => {
     expectRetry(
       'rule 4',

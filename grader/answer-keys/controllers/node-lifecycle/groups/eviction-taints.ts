@@ -36,10 +36,10 @@ export function evictionTaints(): void {
     world.monitor(10);
     world.beat('True', 'n2', 'n3');
     world.monitor(55);
-    expect([world.tainted('n1', 'n2', 'n3'), world.taints('n1')]).toEqual([
-      ['n1'],
-      ['not-ready:NoExecute'],
-    ]);
+    expect({ tainted: world.tainted('n1', 'n2', 'n3'), taints: world.taints('n1') }).toEqual({
+      tainted: ['n1'],
+      taints: ['not-ready:NoExecute'],
+    });
     world.beat('False', 'n2');
     world.monitor(61);
     expect(world.taints('n1'), 'rule 13: n1 is silent now').toEqual(['unreachable:NoExecute']);

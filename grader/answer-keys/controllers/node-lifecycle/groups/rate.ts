@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { TaintQueue } from '#exercise/controllers/node-lifecycle';
-import { batchAll, callAll, seed } from '#suite';
+import { attachCalls, batchAll, callAll, seed } from '#suite';
 import { BucketModel, type QueueCall } from '../model.ts';
 import { ms } from '../objects.ts';
 
@@ -43,6 +43,43 @@ export function rate(): void {
   it('who is removed does not come, and uses no turn', () => {
     const calls = [...add('a', 'b'), ['remove', 'a'], ['remove', 'x'], next(0), next(10)] as Call[];
     expect(listNext(...calls), 'rule 8; what each next gave').toEqual(['b', undefined]);
+  });
+
+  it('remove takes out only this name, which can then wait again at the end', () => {
+    const calls: Call[] = [
+      ...add('n10', 'n1', 'n2'),
+      ['remove', 'n1'],
+      ...add('n1'),
+      next(0),
+      next(10),
+      next(20),
+      next(30),
+    ];
+    expect(listNext(...calls), 'rule 8; what each next gave').toEqual([
+      'n10',
+      'n2',
+      'n1',
+      undefined,
+    ]);
+  });
+
+  it('a queue that was empty for a moment still waits for its turn', () => {
+    const calls: Call[] = [
+      ...add('a'),
+      next(0),
+      ...add('b'),
+      ['remove', 'b'],
+      next(1),
+      ...add('c'),
+      next(9),
+      next(10),
+    ];
+    expect(listNext(...calls), 'rule 9; what each next gave').toEqual([
+      'a',
+      undefined,
+      undefined,
+      'c',
+    ]);
   });
 
   it('while nobody waits no turn is used up', () => {
@@ -118,6 +155,34 @@ export function rate(): void {
     expect(listNext(...calls), 'rule 11; what each next gave').toEqual([undefined, undefined, 'a']);
   });
 
+  it('each change of the rate counts, also while no name waits', () => {
+    const why = 'rule 11; what each next gave';
+    const begun = [rate(0.01, 0), rate(0.1, 1), ...add('a'), next(1)];
+    expect(listNext(...begun), why).toEqual(['a']);
+    const twice = [
+      ...add('a'),
+      next(0),
+      rate(0.01, 5),
+      rate(0.1, 6),
+      ...add('b'),
+      next(15),
+      next(16),
+    ];
+    expect(listNext(...twice), why).toEqual(['a', undefined, 'b']);
+    const stopped = [
+      rate(0, 0),
+      ...add('a'),
+      rate(0, 50),
+      next(60),
+      rate(0.01, 100),
+      next(199),
+      next(200),
+    ];
+    expect(listNext(...stopped), why).toEqual([undefined, undefined, 'a']);
+    const later = [...add('a', 'b'), next(0), rate(0.01, 50), next(50)];
+    expect(listNext(...later), why).toEqual(['a', 'b']);
+  });
+
   it('a turn comes neither earlier nor later', () => {
     const calls = [...add('a', 'b'), rate(0.01, 0), next(0), next(99.999), next(100)];
     expect(listNext(...calls), 'rule 9; what each next gave').toEqual(['a', undefined, 'b']);
@@ -137,10 +202,10 @@ export function rate(): void {
     fc.assert(
       fc.property(casesOf(history, 30), (histories) => {
         for (const [i, got] of runAll(histories).entries()) {
-          const [expected, timed] = [runModel(histories[i]!), histories[i]!];
+          const expected = runModel(histories[i]!);
           const wrong = got.findIndex((each, call) => each !== expected[call]);
-          const story = timed.slice(0, wrong + 1).map(([s, each]) => `+${s} s ${each.join(' ')}`);
-          expect(got[wrong], `rules 8 to 11: ${story.join(', ')}`).toBe(expected[wrong]);
+          attachCalls(() => tellHistory(histories[i]!.slice(0, wrong + 1)));
+          expect(got[wrong], 'rules 8 to 11: what the last call gave').toBe(expected[wrong]);
         }
       }),
       { seed: seed(), numRuns: 1 },
@@ -159,6 +224,14 @@ const anyCall: fc.Arbitrary<QueueCall> = fc.oneof(
   fc.tuple(fc.constant('next' as const)),
   fc.tuple(fc.constant('next' as const)),
 );
+
+function tellHistory(history: History): string[] {
+  let now = 0;
+  return history.map(([seconds, call]) => {
+    now += seconds;
+    return `${call[0]}(${argumentsOf(call, ms(now)).join(', ')})  // at ${now} s`;
+  });
+}
 
 function runModel(history: History): unknown[] {
   const model = new BucketModel();

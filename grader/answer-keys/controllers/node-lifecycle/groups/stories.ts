@@ -32,7 +32,10 @@ export function stories(): void {
       'unreachable:NoExecute',
       'unreachable:NoSchedule',
     ]);
-    expect([world.podReady('web'), world.pods()], 'at 60 s').toEqual(['False', ['agent', 'web']]);
+    expect({ readyOfWeb: world.podReady('web'), pods: world.pods() }, 'at 60 s').toEqual({
+      readyOfWeb: 'False',
+      pods: ['agent', 'web'],
+    });
     pass(world, ['n2'], 100, 150, 200, 250, 300, 350);
     world.cluster.run(9_999, world.lifecycle, world.eviction);
     expect(world.pods(), 'a millisecond before 360 s').toEqual(['agent', 'web']);
@@ -45,7 +48,10 @@ export function stories(): void {
     pass(world, ['n2'], 30, 60, 100, 150, 200, 250, 300, 350);
     world.beat('True', 'n1');
     pass(world, ['n1', 'n2'], 355);
-    expect([world.taints('n1'), world.ready('n1')], 'at 355 s').toEqual([[], 'True']);
+    expect({ taints: world.taints('n1'), readyOfN1: world.ready('n1') }, 'at 355 s').toEqual({
+      taints: [],
+      readyOfN1: 'True',
+    });
     world.cluster.run(10_000, world.lifecycle, world.eviction);
     expect(world.pods(), 'at 365 s').toEqual(['agent', 'web']);
   });
@@ -53,7 +59,13 @@ export function stories(): void {
   it('no node reaches the apiserver: the controller does not clear the cluster', () => {
     const world = cluster();
     pass(world, [], 60, 100, 200, 400);
-    expect([world.ready('n1'), world.ready('n2')], 'at 400 s').toEqual(['Unknown', 'Unknown']);
-    expect([world.tainted('n1', 'n2'), world.pods()], 'at 400 s').toEqual([[], ['agent', 'web']]);
+    expect({ readyOfN1: world.ready('n1'), readyOfN2: world.ready('n2') }, 'at 400 s').toEqual({
+      readyOfN1: 'Unknown',
+      readyOfN2: 'Unknown',
+    });
+    expect({ tainted: world.tainted('n1', 'n2'), pods: world.pods() }, 'at 400 s').toEqual({
+      tainted: [],
+      pods: ['agent', 'web'],
+    });
   });
 }

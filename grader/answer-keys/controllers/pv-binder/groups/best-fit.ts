@@ -30,6 +30,16 @@ export function testBestFit(): void {
       expect(findAll([data, small], [data, []])).toEqual(['none', 'none']);
     });
 
+    it('a volume that cannot serve the claim is passed over, however well it fits (rules 4 and 6)', () => {
+      const volumes = [
+        volume('read', '3Gi', { modes: ['ROX'] }),
+        volume('block', '3Gi', { mode: 'Block' }),
+        volume('tiny', '1Gi'),
+        volume('right', '9Gi', { modes: ['RWO', 'ROX'] }),
+      ];
+      expect(find(data, volumes)).toBe('right');
+    });
+
     it('a volume that belongs to another claim is not free, whatever its status says (rule 4)', () => {
       const other = { name: 'other', uid: 'uid-other' };
       const volumes = [

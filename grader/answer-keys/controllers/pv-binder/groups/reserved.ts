@@ -73,6 +73,34 @@ export function testReserved(): void {
       expect(find(data, [...volumes, second]), 'Two volumes are reserved').toBe('second');
     });
 
+    it('a reserved volume must have the access modes and the volumeMode, too (rule 8)', () => {
+      for (const facts of [{ modes: ['ROX'] }, { mode: 'Block' }] as const) {
+        const volumes = [
+          volume('reserved', '5Gi', { claim: ofData, ...facts }),
+          volume('free', '9Gi'),
+        ];
+        expect(findAll([data, volumes], [data, volumes, true])).toEqual(['free', 'none']);
+      }
+    });
+
+    it('a volume that is reserved for a similar claim is neither reserved nor free (rules 4, 7 and 10)', () => {
+      const others = [
+        { name: 'data', uid: 'uid-old' },
+        { name: 'data', namespace: 'dev' },
+        { name: 'data2' },
+      ];
+      for (const other of others) {
+        const volumes = [volume('theirs', '3Gi', { claim: other }), volume('free', '9Gi')];
+        expect(findAll([data, volumes], [data, volumes, true])).toEqual(['free', 'none']);
+      }
+    });
+
+    it('the class of a reserved volume does not matter, also if the claim waits or names it (rules 8 to 10)', () => {
+      const volumes = [volume('disk', '5Gi', { claim: ofData, type: 'fast' })];
+      const named = claim('data', '3Gi', { on: 'disk' });
+      expect(findAll([data, volumes, true], [named, volumes])).toEqual(['disk', 'disk']);
+    });
+
     it('a claim that names a volume takes no other one (rule 9)', () => {
       const volumes = [volume('small', '3Gi'), volume('wanted', '9Gi')];
       const begun = [...volumes, volume('begun', '5Gi', { claim: ofData })];

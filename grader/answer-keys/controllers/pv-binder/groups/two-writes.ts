@@ -67,7 +67,7 @@ export function testTwoWrites(): void {
       const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
       w.fail({ verb: 'update', resource: 'persistentvolumes', error: failed });
       expect(w.sync()).toBe('etcd is away');
-      expect(w.writes()).toEqual(['update persistentvolumes disk, refused 500']);
+      expect(w.writes()).toEqual(['update persistentvolumes disk, refused with 500']);
       expect(w.claims()).toEqual({ data: 'Pending' });
     });
 
@@ -162,7 +162,7 @@ export function testTwoWrites(): void {
       expect(w.sync()).toBe(error.message);
       expect(w.writes()).toEqual([
         'update persistentvolumes disk',
-        'update persistentvolumeclaims default/data, refused 409',
+        'update persistentvolumeclaims default/data, refused with 409',
       ]);
       expect(w.sync(), 'The next sync').toBe('done');
       expect(w.claims()).toEqual({ data: 'Bound on disk' });

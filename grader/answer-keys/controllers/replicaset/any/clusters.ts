@@ -98,9 +98,9 @@ export function syncAll(world: World): string[] {
   });
 }
 
-/** Which of its equal Pods are deleted is not asked: `patch default/a, 2 times delete`. */
+/** Which of its equal Pods are deleted is not asked: `change the owner of default/a, 2 times delete`. */
 function countWrites(writes: readonly string[]): string {
-  const patches = writes.filter((each) => each.startsWith('patch')).sort();
+  const patches = writes.filter((each) => each.startsWith('change')).sort();
   const counts = ['create', 'delete'].map((verb) => {
     const count = writes.filter((each) => each.startsWith(verb)).length;
     return `${count} times ${verb}`;

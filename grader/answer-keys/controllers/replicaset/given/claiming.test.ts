@@ -72,7 +72,10 @@ describe('Pods are adopted and let go', () => {
     const w = world({ replicaSets: [web(1)], pods: orphans });
     w.server.delete('pods', 'default', 'a');
     w.expect(w.sync()).toEqual({ result: undefined });
-    w.expect(w.writes().toSorted()).toEqual(['patch default/a (404)', 'patch default/b']);
+    w.expect(w.writes().toSorted()).toEqual([
+      'change the owner of default/a, refused with 404',
+      'change the owner of default/b',
+    ]);
     w.expect(w.status()?.replicas).toBe(1);
   });
 
@@ -83,7 +86,10 @@ describe('Pods are adopted and let go', () => {
       w.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
     w.server.place('pods', own('b', { uid: 'u-new' }));
     w.expect(w.sync()).toEqual({ result: undefined });
-    w.expect(w.writes().toSorted()).toEqual(['patch default/a (404)', 'patch default/b (422)']);
+    w.expect(w.writes().toSorted()).toEqual([
+      'change the owner of default/a, refused with 404',
+      'change the owner of default/b, refused with 422',
+    ]);
     w.expect(w.controllers()).toEqual({ b: 'u-web' });
   });
 

@@ -66,7 +66,7 @@ export function testCounting(): void {
       const strays = own('b', { labels: { app: 'x' } });
       const w = world({ replicaSets: [web(1)], pods: [own('a'), strays] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/b']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
       w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
       w.expect(w.status()?.replicas).toBe(1);
     });
@@ -75,9 +75,26 @@ export function testCounting(): void {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
       const w = world({ replicaSets: [web(2)], pods: [own('a'), orphan] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/b']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
       const [, b] = w.pods();
       expect(b?.metadata.ownerReferences).toEqual([mine]);
+      w.expect(w.status()?.replicas).toBe(2);
+    });
+
+    it('a Pod that has not started is claimed like any other (rules 3 and 4)', () => {
+      const waits = { phase: 'Pending', node: '' };
+      const pods = [
+        own('a', waits),
+        pod('b', { ...waits, labels: { app: 'web' } }),
+        own('c', { ...waits, labels: { app: 'x' } }),
+      ];
+      const w = world({ replicaSets: [web(2)], pods });
+      w.sync();
+      w.expect(w.controllers(), 'The controller of each Pod').toEqual({
+        a: 'u-web',
+        b: 'u-web',
+        c: undefined,
+      });
       w.expect(w.status()?.replicas).toBe(2);
     });
 
@@ -104,7 +121,7 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(2)], pods: [a, b] });
       w.sync();
       w.expect(w.writes(), 'Both have another owner, which does not control them').toEqual([
-        'patch default/b',
+        'change the owner of default/b',
       ]);
       w.expect(w.status()?.replicas).toBe(2);
     });
@@ -113,11 +130,17 @@ export function testCounting(): void {
       const [a, b] = [own('a'), own('b', { owner: owner('u-web2', 'web2') })];
       const { controller: _no, ...formerly } = mine;
       a.metadata = { ...a.metadata, ownerReferences: [formerly, other] };
-      const w = world({ replicaSets: [web(0)], pods: [a, b] });
+      const w = world({
+        replicaSets: [web(0)],
+        pods: [a, b, own('c', { owner: owner('u-we', 'we') })],
+      });
       w.sync();
       // How many Pods web wants is a later step.
       const writes = w.writes().filter((write) => !write.startsWith('create'));
-      w.expect(writes, 'web owns a, but u-other controls it. b belongs to web2').toEqual([]);
+      w.expect(
+        writes,
+        'web owns a, but u-other controls it. b belongs to web2, and c to we',
+      ).toEqual([]);
     });
 
     it('a Pod that is not active is left alone (rule 2)', () => {

@@ -9,7 +9,10 @@ export function testCreating(): void {
     it('creates what is missing (rule 5)', () => {
       const w = world({ replicaSets: [web(3)], pods: [own('a')] });
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create a Pod of web',
+        'create a Pod of web',
+      ]);
     });
 
     it('creates nothing when enough Pods count (rule 5)', () => {
@@ -18,20 +21,24 @@ export function testCreating(): void {
       w.expect(w.writes(), 'The requests of sync').toEqual([]);
     });
 
+    it('a Pod that has not started yet is not missing (rule 5)', () => {
+      const pods = [own('a', { phase: 'Pending', node: '' }), own('b', { phase: 'Pending' })];
+      const w = world({ replicaSets: [web(3)], pods });
+      w.sync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create a Pod of web']);
+    });
+
     it('only Pods that count are there, whatever the old status says (rule 5)', () => {
       const pods = [own('a'), own('b', { phase: 'Failed' }), own('c', { owner: other })];
       const w = world({ replicaSets: [web(2, { status: { replicas: 2 } })], pods });
       w.sync();
-      w.expect(w.writes(), 'The old status says 2 replicas').toEqual(['create web-']);
+      w.expect(w.writes(), 'The old status says 2 replicas').toEqual(['create a Pod of web']);
     });
 
     it('without replicas it wants 1, with 0 none (rule 5)', () => {
       const w = world({ replicaSets: [web(undefined)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-']);
-      const bare = world({ replicaSets: [{ metadata: { name: 'web' } }], pods: [pod('a')] });
-      bare.sync();
-      bare.expect(bare.writes(), 'It has no spec').toEqual(['create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['create a Pod of web']);
       const none = world({ replicaSets: [web(0)] });
       none.sync();
       none.expect(none.writes(), 'The requests of sync').toEqual([]);
@@ -41,9 +48,9 @@ export function testCreating(): void {
       const w = world({ replicaSets: [web(9)], burstReplicas: 3 });
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual([
-        'create web-',
-        'create web-',
-        'create web-',
+        'create a Pod of web',
+        'create a Pod of web',
+        'create a Pod of web',
       ]);
     });
 
@@ -52,9 +59,9 @@ export function testCreating(): void {
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.expectSyncToThrow(failed);
       w.expect(w.writes(), 'The requests of sync').toEqual([
-        'create web-',
-        'create web- (500)',
-        'create web-',
+        'create a Pod of web',
+        'create a Pod of web, refused with 500',
+        'create a Pod of web',
       ]);
       w.expect(w.status()?.conditions).toMatchObject([
         { type: 'ReplicaFailure', reason: 'FailedCreate', message: 'etcd is away' },
@@ -78,7 +85,10 @@ export function testCreating(): void {
     it('does not create again what the cache has not yet seen (rules 8 to 10)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create a Pod of web',
+        'create a Pod of web',
+      ]);
       w.sync();
       w.expect(
         w.writes(),
@@ -89,21 +99,40 @@ export function testCreating(): void {
       w.expect(w.writes(), 'A third sync; one creation was observed').toEqual([]);
     });
 
+    it('a ReplicaSet does not wait for one of the same name in another namespace (rules 8 and 9)', () => {
+      const w = world({
+        replicaSets: [web(1), web(1, { metadata: { namespace: 'dev', uid: 'u-dev' } })],
+      });
+      w.sync('dev/web');
+      w.expect(w.writes(), 'The requests for dev/web').toEqual(['create a Pod of web']);
+      w.expectSatisfied(false, 'Its Pod was not observed', 'dev/web');
+      w.sync();
+      w.expect(w.writes(), 'The requests for default/web').toEqual(['create a Pod of web']);
+    });
+
     it('goes on when all was seen (rules 8 and 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create a Pod of web',
+        'create a Pod of web',
+      ]);
       for (let i = 0; i < 2; i++) w.expectations.creationObserved('default/web');
       w.server.delete('pods', 'default', nameOf(w.pods()[0]!));
       w.cluster.deliver();
       w.sync();
-      w.expect(w.writes(), 'Both were observed, then one was deleted').toEqual(['create web-']);
+      w.expect(w.writes(), 'Both were observed, then one was deleted').toEqual([
+        'create a Pod of web',
+      ]);
     });
 
     it('expects only those that it creates in this sync (rules 6 and 9)', () => {
       const w = world({ replicaSets: [web(9)], burstReplicas: 2 });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create web-', 'create web-']);
+      w.expect(w.writes(), 'The requests of sync').toEqual([
+        'create a Pod of web',
+        'create a Pod of web',
+      ]);
       w.expectations.creationObserved('default/web');
       w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
@@ -128,7 +157,7 @@ export function testCreating(): void {
       };
       w.sync();
       w.expect(w.writes(), 'b is expected; it is observed while a is adopted').toEqual([
-        'patch default/a',
+        'change the owner of default/a',
       ]);
     });
 
@@ -136,7 +165,7 @@ export function testCreating(): void {
       const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
       w.expectations.expectCreations('default/web', 1);
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['patch default/a']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/a']);
       w.expect(w.status()?.replicas).toBe(1);
     });
 

@@ -10,9 +10,9 @@ export function testDeleting(): void {
       const pods = [own('a', { ready: hoursAgo(1) }), own('b'), own('c', { phase: 'Pending' })];
       const w = world({ replicaSets: [web(1)], pods });
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
-        'delete default/c',
+      w.expect(w.writes().sort(), 'The requests of sync').toEqual([
         'delete default/b',
+        'delete default/c',
       ]);
     });
 
@@ -21,6 +21,25 @@ export function testDeleting(): void {
       const w = world({ replicaSets: [web(2)], pods });
       w.sync();
       w.expect(w.writes(), 'No Pod has a node').toHaveLength(1);
+    });
+
+    it('without replicas, one Pod stays (rules 5 and 13)', () => {
+      const w = world({
+        replicaSets: [web(undefined)],
+        pods: [own('a'), own('b', { phase: 'Pending' })],
+      });
+      w.sync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/b']);
+    });
+
+    it('deletes only Pods that count (rules 2 and 13)', () => {
+      const others = [
+        own('b', { phase: 'Failed' }),
+        own('c', { phase: 'Pending', owner: owner('u-other', 'other') }),
+      ];
+      const w = world({ replicaSets: [web(0)], pods: [own('a'), ...others] });
+      w.sync();
+      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a']);
     });
 
     it('at most burstReplicas in one sync (rule 6)', () => {
@@ -94,7 +113,7 @@ export function testDeleting(): void {
       w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
       w.expectSyncToThrow(failed);
       const [refused, done = ''] = w.writes();
-      w.expect(refused ?? '', 'The first request of sync').toMatch(/\(500\)$/);
+      w.expect(refused ?? '', 'The first request of sync').toMatch(/refused with 500$/);
       w.expect(done, 'The second request of sync').toMatch(/^delete default/);
       w.expect(w.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
       w.expectSatisfied(false, 'The other one was not observed yet');
@@ -130,7 +149,7 @@ export function testDeleting(): void {
       const w = world({ replicaSets: [web(0)], pods: [own('a')] });
       w.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a (404)']);
+      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a, refused with 404']);
       w.expectSatisfied(true, 'The delete finds no Pod');
     });
   });

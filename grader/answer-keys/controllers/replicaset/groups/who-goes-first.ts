@@ -84,11 +84,49 @@ export function testWhoGoesFirst(): void {
       expectFirst(ready('2-hours', { ready: hoursAgo(2) }), ready('5-hours'));
     });
 
+    it('if both have the same answer, the next question decides, whatever this answer is (rule 11)', () => {
+      const [cheap, dear] = [{ cost: '-1' }, { cost: '1' }];
+      expectFirst(
+        pod('Pending', { phase: 'Pending', ...dear }),
+        pod('Running', { phase: 'Running', ...cheap }),
+      );
+      expectFirst(
+        pod('cheap', { phase: 'Pending', ...cheap }),
+        pod('dear', { phase: 'Pending', ...dear }),
+      );
+      for (const phase of ['Pending', 'Unknown', 'Running']) {
+        expectFirst(running('unready', { phase, ...dear }), ready('ready', { phase, ...cheap }));
+        expectFirst(running('cheap', { phase, ...cheap }), running('dear', { phase, ...dear }));
+      }
+    });
+
+    it('an empty node is like none, and no phase is like Pending (rule 11)', () => {
+      for (const facts of [{ node: '' }, { phase: 'Pending' }]) {
+        expectFirst(pod('cheap', facts), pod('costs-1', { cost: '1' }));
+        expectFirst(pod('cheap'), pod('costs-1', { ...facts, cost: '1' }));
+      }
+    });
+
     it('only active Pods crowd a node (rule 11)', () => {
       const ended = ['Failed', 'Succeeded'].map((phase) => running(phase, { phase, node: 'n2' }));
       const leaving = running('leaving', { deleted: secondsAgo(1), node: 'n2' });
       const related = [...ended, leaving, pod('starts', { phase: 'Pending', node: 'n1' })];
       expectFirst(ready('crowded'), ready('alone', { node: 'n2' }), related);
+    });
+
+    it('all that comparePodWorth knows counts: a negative cost, restarts, the time of creation (rule 11)', () => {
+      expectFirst(
+        ready('costs-minus-1', { cost: '-1' }),
+        ready('costs-nothing', { ready: hoursAgo(1) }),
+      );
+      expectFirst(
+        ready('restarted', { restarts: [0, 2], uid: 'u2' }),
+        ready('steady', { restarts: [1], uid: 'u1' }),
+      );
+      expectFirst(
+        ready('young', { created: hoursAgo(6), uid: 'u2' }),
+        ready('old', { created: hoursAgo(99), uid: 'u1' }),
+      );
     });
 
     it('gives as many as asked for, in order, or all there are (rule 12)', () => {

@@ -48,6 +48,25 @@ export function testCreating(): void {
       expect(askPlan({ replicas: 12 }, readyPods(10))).toEqual(create(10));
     });
 
+    it('it begins at the first wanted ordinal (rules 2, 7 and 8)', () => {
+      const set = { replicas: 2, ordinals: { start: 9 } };
+      expect(askPlan({ ...set, podManagementPolicy: 'OrderedReady' }, {})).toEqual(create(9));
+      expect(askPlan(set, { 9: 'ready', 10: 'succeeded' })).toEqual(remove(10));
+      expect(sorted(askPlan({ ...set, podManagementPolicy: 'Parallel' }, {}))).toEqual(
+        create(9, 10),
+      );
+    });
+
+    it('the next Pod waits for minReadySeconds, too (rules 6 and 7)', () => {
+      const plan = askPlan({ replicas: 2, minReadySeconds: 7200 }, { 0: 'ready' });
+      expect(plan, 'web-0 has been ready for 3600 seconds').toEqual(wait);
+    });
+
+    it('the revision of a Pod makes no difference here (rule 7)', () => {
+      expect(askPlan({ replicas: 2 }, { 0: 'old ready' })).toEqual(create(1));
+      expect(askPlan({ replicas: 2 }, { 0: 'old starting' })).toEqual(wait);
+    });
+
     it('Parallel works on all ordinals at once (rule 8)', () => {
       const parallel = { replicas: 6, podManagementPolicy: 'Parallel' };
       expect(sorted(askPlan(parallel, {}))).toEqual(create(0, 1, 2, 3, 4, 5));
@@ -57,6 +76,11 @@ export function testCreating(): void {
       expect(sorted(askPlan({ ...parallel, replicas: 12 }, {}))).toEqual(create(...twelve));
       const ended: Pods = { ...readyPods(6), 4: 'failed' };
       expect(askPlan(parallel, ended), 'There is nothing to create').toEqual(remove(4));
+    });
+
+    it('Parallel can create and delete as many in one plan (rule 8)', () => {
+      const set = { replicas: 2, podManagementPolicy: 'Parallel' };
+      expect(askPlan(set, { 0: 'failed' })).toEqual({ create: [1], delete: [0] });
     });
   });
 }

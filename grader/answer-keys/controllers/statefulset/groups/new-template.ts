@@ -35,6 +35,17 @@ export function testNewTemplate(): void {
       expect(askPlan(set, { ...pods, 2: 'ready' })).toEqual(remove(1));
     });
 
+    it('each new Pod that is not available stops the update, also further down (rule 13)', () => {
+      const set = { replicas: 3, ...parallel };
+      for (const state of ['pending', 'unknown', 'ending', 'old ending'] as const)
+        expect(askPlan(set, { 0: 'old ready', 1: state, 2: 'ready' })).toEqual(wait);
+    });
+
+    it('without replicas one Pod is replaced, and with 0 none (rules 2 and 12)', () => {
+      expect(askPlan({}, { 0: 'old ready' })).toEqual(remove(0));
+      expect(askPlan({ replicas: 0 }, {})).toEqual(wait);
+    });
+
     it('ordinals are numbers, so 10 is replaced before 9 (rule 12)', () => {
       const set = { replicas: 2, ordinals: { start: 9 } };
       expect(askPlan(set, { 9: 'old ready', 10: 'old ready' })).toEqual(remove(10));
@@ -112,9 +123,20 @@ export function testNewTemplate(): void {
       expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
     });
 
+    it('an empty rollingUpdate is like the partition 0 (rule 11)', () => {
+      for (const set of [partition(0), { updateStrategy: { rollingUpdate: {} } }]) {
+        expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
+        expect(askPlan({ ...set, ordinals: { start: 9 } }, { 9: 'old ready' })).toEqual(remove(9));
+      }
+    });
+
     it('OnDelete leaves the old Pods to you (rule 11)', () => {
       const set = { replicas: 1, updateStrategy: { type: 'OnDelete' } };
       expect(askPlan(set, { 0: 'old ready' })).toEqual(wait);
+      const updateStrategy = { type: 'OnDelete', rollingUpdate: { partition: 1 } };
+      expect(
+        askPlan({ replicas: 2, updateStrategy, ...parallel }, { 0: 'old ready', 1: 'old ready' }),
+      ).toEqual(wait);
     });
 
     it('a new Pod is made from the newest revision, or from the one that its ordinal keeps (rule 14)', () => {
@@ -131,6 +153,10 @@ export function testNewTemplate(): void {
     it('at first, the newest revision is the only one (rule 14)', () => {
       const { status: _, ...set } = web(4, partition(2));
       expect(revisionFor(set, 0, revisions.new), 'web has no status yet').toBe(revisions.new);
+      const begun = { ...set, status: { replicas: 0 } };
+      expect(revisionFor(begun, 0, revisions.new), 'web.status has no currentRevision yet').toBe(
+        revisions.new,
+      );
     });
 
     testAnySet();

@@ -46,6 +46,16 @@ export function testScalingDown(): void {
       expect(askPlan(moved, readyPods(4))).toEqual(remove(1));
     });
 
+    it('Pods can be too many on both sides, and with gaps between them (rules 9 and 10)', () => {
+      const set = { ordinals: { start: 1 } };
+      const pods = { 0: 'unknown', 1: 'ready', 3: 'failed', 10: 'succeeded' } as const;
+      expect(askPlan(set, readyPods(2))).toEqual(remove(0));
+      expect(askPlan(set, pods)).toEqual(remove(10));
+      expect(sorted(askPlan({ ...set, podManagementPolicy: 'Parallel' }, pods))).toEqual(
+        remove(0, 3, 10),
+      );
+    });
+
     it('Parallel deletes all of them at once, but each only once (rule 10)', () => {
       const parallel = { replicas: 1, podManagementPolicy: 'Parallel' };
       const pods = { 0: 'starting', 1: 'ready', 2: 'ending', 3: 'ready' } as const;

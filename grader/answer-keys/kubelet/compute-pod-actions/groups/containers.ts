@@ -75,6 +75,15 @@ export function testContainers(): void {
       ]);
     });
 
+    it('a Pod that is over keeps its attempt, too (rule 4)', () => {
+      expectActions([
+        [
+          { policy: 'Never', removed: 3, main: { app: 'exited 0' } },
+          { killPod: true, attempt: 3 },
+        ],
+      ]);
+    });
+
     it('when nothing goes on and nothing is to be started, the Pod is over (rule 4)', () => {
       expectActions([
         [{ policy: 'Never', main: { app: 'exited 0', log: 'exited 1' } }, { killPod: true }],

@@ -56,6 +56,21 @@ export function testInitContainers(): void {
       ]);
     });
 
+    it('only the newest run of the last one that has a run counts (rules 12 to 14)', () => {
+      const policy = 'Never';
+      expectActions([
+        [{ policy, init: { one: 'exited 1', two: 'exited 0' }, main }, { start: ['app', 'log'] }],
+        [{ policy, init: { one: 'running', two: 'created' }, main }, { start: ['two'] }],
+        [{ policy, init: { one: ['exited 0', 'exited 1'], two: null }, main }, { start: ['two'] }],
+        [{ policy, init: { one: ['running', 'exited 1'], two: null }, main }, {}],
+        [
+          { policy, removed: 3, init: { one: ['exited 1', 'exited 0'] }, main },
+          { killPod: true, attempt: 3 },
+        ],
+        [{ init: { one: 'exited 0', on: null }, main }, { start: ['on'] }],
+      ]);
+    });
+
     it('while a container runs, they have all done their work (rule 11)', () => {
       const init = { one: null, two: null };
       expectActions([

@@ -71,6 +71,35 @@ export function testKilling(): void {
       expectActions(underAll(main, {}));
     });
 
+    it('only a failure of the liveness or startup probe kills (rule 7)', () => {
+      const runs = [
+        'running (alive)',
+        'running (liveness unknown)',
+        'running (readiness failed)',
+      ] as const;
+      expectActions(runs.flatMap((app) => underAll({ app }, {})));
+    });
+
+    it('image and probes matter only for a run that is Running (rules 1, 2, 5 to 7)', () => {
+      const kill = [{ id: 'app-new', reason: 'Unknown' }] as const;
+      expectActions([
+        ...underAll({ app: 'created (image changed since)' }, { start: ['app'] }),
+        ...underAll({ app: 'unknown (changed, not alive)' }, { kill, start: ['app'] }),
+        [{ policy: 'OnFailure', main: { app: 'exited 0 (not alive before)', log: 'running' } }, {}],
+      ]);
+    });
+
+    it('each container is killed for a reason of its own, by its newest run (rules 5 to 7)', () => {
+      const kill = [
+        { id: 'app-new', reason: 'Unknown' },
+        { id: 'log-new', reason: 'LivenessProbe' },
+      ] as const;
+      expectActions([
+        [{ main: { app: 'unknown', log: 'running (not alive)' } }, { kill, start: ['app', 'log'] }],
+        [{ main: { app: ['running', 'running (changed, not alive)'] } }, {}],
+      ]);
+    });
+
     it('a Pod of which the last container is killed for good is over (rules 4, 7)', () => {
       expectActions([
         [{ policy: 'Never', main: { app: 'running (not alive)' } }, { killPod: true }],

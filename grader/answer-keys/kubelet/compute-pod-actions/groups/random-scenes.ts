@@ -31,12 +31,46 @@ const scene: fc.Arbitrary<Scene> = fc.record({
   main: containers(['app', 'app2', 'ap'], 1),
 });
 
-/** Finds what the fixed cases have missed. */
+/** Where a run can be in a Pod, by the rules that decide there. */
+const places: Readonly<Record<string, (run: Runs) => Scene>> = {
+  'the only container (rules 1 to 7)': (app) => ({ main: { app } }),
+  'a container whose sandbox is lost (rules 9, 10)': (app) => ({
+    sandboxes: ['not ready'],
+    main: { app },
+  }),
+  'a container after an init container without a run (rules 11, 12)': (app) => ({
+    init: { one: null },
+    main: { log: null, app },
+  }),
+  'an init container (rules 12 to 14)': (one) => ({
+    init: { side: null, one },
+    main: { app: null },
+  }),
+  'a sidecar that is next (rule 15)': (side) => ({
+    init: { side, two: null },
+    main: { app: null },
+  }),
+  'a sidecar beside a container that has ended (rules 15, 16)': (side) => ({
+    init: { side, two: 'exited 0' },
+    main: { app: 'exited 1' },
+  }),
+};
+
+function expectAsReference(scenes: readonly Scene[]): void {
+  expectActions(scenes.map((one) => [one, reference(...argumentsOf(one))]));
+}
+
+/** Finds what the cases of the other tests have missed. */
 export function testRandomScenes(): void {
-  it('random Pods, as they can be seen after any accident (rules 1 to 16)', () => {
-    const property = fc.property(casesOf(scene, 50), (scenes) => {
-      expectActions(scenes.map((one) => [one, reference(...argumentsOf(one))]));
+  for (const [place, sceneWith] of Object.entries(places))
+    it(`each state of ${place}`, () => {
+      const policies = ['OnFailure', 'Never'] as const;
+      expectAsReference(
+        policies.flatMap((policy) => allRuns.map((run) => ({ ...sceneWith(run), policy }))),
+      );
     });
-    fc.assert(property, { numRuns: 1 });
+
+  it('random Pods, as they can be seen after any accident (rules 1 to 16)', () => {
+    fc.assert(fc.property(casesOf(scene, 50), expectAsReference), { numRuns: 1 });
   });
 }

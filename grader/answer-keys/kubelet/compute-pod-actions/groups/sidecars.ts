@@ -56,6 +56,18 @@ export function testSidecars(): void {
       ]);
     });
 
+    it('those after the current one must wait (rule 15)', () => {
+      expectActions([
+        [{ init: { one: 'running', side: null }, main }, {}],
+        [{ init: { one: 'exited 1', side: null }, main }, { start: ['one'] }],
+        [{ init: { one: 'exited 0', side: null, sidekick: null }, main }, { start: ['side'] }],
+        [
+          { init: { side: null, sidekick: 'exited 1', side3: null }, main },
+          { start: ['side', 'sidekick'] },
+        ],
+      ]);
+    });
+
     it('once a container runs, or was made, all of them are (rules 11, 15)', () => {
       const init = { side: 'running', two: null, sidekick: null } as const;
       expectActions([

@@ -1,5 +1,6 @@
 import { apiResources, conflict, formatMicroTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { advise } from '#suite';
 import { start, type World } from '../world.ts';
 import { down, world } from './set-up.ts';
 
@@ -64,9 +65,14 @@ function renewalTests(): void {
     }
     const writes = w.writes();
     const count = (verb: string) => writes.filter((each) => each === verb).length;
-    expect(
-      ['create nodes', 'updateStatus nodes', 'create leases', 'update leases'].map(count),
-    ).toEqual([1, 3, 1, 89]);
+    const expected = {
+      'create nodes': 1,
+      'updateStatus nodes': 3,
+      'create leases': 1,
+      'update leases': 89,
+    };
+    const counted = Object.fromEntries(Object.keys(expected).map((verb) => [verb, count(verb)]));
+    expect(counted, 'How often each request was sent').toEqual(expected);
   });
 }
 
@@ -81,7 +87,7 @@ function refusalTests(): void {
     expect(w.heartbeat.renewLease(), 'What renewLease gives').toBe(true);
     expect(w.requests()).toEqual({
       reads: ['get leases'],
-      writes: ['update leases (409)', 'update leases'],
+      writes: ['update leases, refused with 409', 'update leases'],
     });
     expect(w.lease().metadata.labels, 'What the other client wrote').toEqual({ a: 'b' });
     expect(findRenewTime(w), 'The renewTime of the Lease').toBe(formatMicroTime(start + 10_000));
@@ -93,7 +99,7 @@ function refusalTests(): void {
     w.cluster.server.delete('leases', 'kube-node-lease', 'n1');
     w.writes();
     expect(w.heartbeat.renewLease(), 'What renewLease gives').toBe(true);
-    expect(w.writes()).toEqual(['update leases (404)', 'create leases']);
+    expect(w.writes()).toEqual(['update leases, refused with 404', 'create leases']);
   });
 
   it('belongs to the Node that exists now, even if it is a new one (rule 12)', () => {
@@ -116,7 +122,7 @@ function refusalTests(): void {
       w.writes();
       w.cluster.fail({ verb: 'update', resource: 'leases', error });
       expect(w.heartbeat.renewLease(), `All are refused: ${error.reason}`).toBe(false);
-      expect(w.writes()).toEqual(Array(5).fill(`update leases (${error.code})`));
+      expect(w.writes()).toEqual(Array(5).fill(`update leases, refused with ${error.code}`));
       w.cluster.heal();
       for (const nth of [1, 2, 3, 4])
         w.cluster.fail({ verb: 'update', resource: 'leases', nth, error });
@@ -134,27 +140,53 @@ function refusalTests(): void {
     w.heartbeat.renewLease();
     const creates = w.writes().filter((write) => write.startsWith('create'));
     expect(creates, 'Another client created it after the first read').toEqual([
-      'create leases (409)',
+      'create leases, refused with 409',
     ]);
     expect(findRenewTime(w), 'After two calls').toBe(formatMicroTime(start));
+  });
+
+  it('a refused create is tried again (rule 14)', () => {
+    const w = world().place();
+    w.cluster.fail({ verb: 'create', resource: 'leases', nth: 1, error: down });
+    // Released solutions wait for the next call, so this gets advice and passes.
+    if (w.heartbeat.renewLease()) return;
+    advise(
+      'If the apiserver refuses to create the Lease, your renewLease gives up at once. Begin again with reading, up to five times (rule 14).',
+    );
+    expect(w.heartbeat.renewLease(), 'What the next call gives').toBe(true);
   });
 
   it('gives false as long as the apiserver fails, and works again later (rules 12 and 14)', () => {
     const w = world().place();
     w.unreadable.set('leases', down);
-    expect([w.heartbeat.renewLease(), w.writes()], 'No Lease is read').toEqual([false, []]);
+    expect(
+      { renewLease: w.heartbeat.renewLease(), writes: w.writes() },
+      'No Lease is read',
+    ).toEqual({ renewLease: false, writes: [] });
     w.unreadable.clear();
     w.cluster.fail({ verb: 'create', resource: 'leases', error: down });
-    expect([w.heartbeat.renewLease(), w.hasLease()], 'No Lease is created').toEqual([false, false]);
+    expect(
+      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      'No Lease is created',
+    ).toEqual({ renewLease: false, leaseExists: false });
     w.cluster.heal();
     w.unreadable.set('nodes', down);
-    expect([w.heartbeat.renewLease(), w.hasLease()], 'No Node is read').toEqual([false, false]);
+    expect(
+      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      'No Node is read',
+    ).toEqual({ renewLease: false, leaseExists: false });
     w.unreadable.clear();
-    expect([w.heartbeat.renewLease(), w.hasLease()], 'All is well').toEqual([true, true]);
+    expect(
+      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      'All is well',
+    ).toEqual({ renewLease: true, leaseExists: true });
   });
 
   it('without its Node there is no Lease (rule 12)', () => {
     const w = world();
-    expect([w.heartbeat.renewLease(), w.hasLease()]).toEqual([false, false]);
+    expect({ renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() }).toEqual({
+      renewLease: false,
+      leaseExists: false,
+    });
   });
 }

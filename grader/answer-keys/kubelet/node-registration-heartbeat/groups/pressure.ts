@@ -79,6 +79,18 @@ function pressureTests(): void {
     ]);
   });
 
+  it('several pressures can be seen at once, and one that has ended can begin again (rule 3)', () => {
+    const both: PressureType[] = ['DiskPressure', 'MemoryPressure'];
+    const reported = reportAll(
+      [both, 0],
+      [both, 1000],
+      [[], 6 * minute],
+      [memory, 7 * minute],
+      [[], 8 * minute],
+    );
+    expect(reported).toEqual([both, both, [], memory, memory]);
+  });
+
   it('the arguments are not changed (rule 4)', () => {
     const before = { ...observePressures({}, memory, start).memory };
     const { args } = copyBack(observePressures, before, ['DiskPressure'], start + 1);

@@ -28,7 +28,7 @@ function registeringTests(): void {
     const metadata = { name: 'n1', labels: { 'kubernetes.io/os': 'x', team: 'a' } };
     const w = world().place({ metadata, spec: { taints: [{ key: 'old', effect: 'NoExecute' }] } });
     expect(w.heartbeat.register(), 'What register gives').toBe(true);
-    expect(w.writes()).toEqual(['create nodes (409)', 'update nodes']);
+    expect(w.writes()).toEqual(['create nodes, refused with 409', 'update nodes']);
     expect(w.node()).toMatchObject({
       metadata: { labels: { 'kubernetes.io/os': 'linux', team: 'a' } },
       spec: { taints: [{ key: 'old', effect: 'NoExecute' }] },
@@ -38,7 +38,7 @@ function registeringTests(): void {
   it('does not write a Node that is right (rule 6)', () => {
     const w = world().place({ metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } } });
     expect(w.heartbeat.register(), 'What register gives').toBe(true);
-    expect(w.writes()).toEqual(['create nodes (409)']);
+    expect(w.writes()).toEqual(['create nodes, refused with 409']);
   });
 
   it('gives false if create is refused, and begins again at the next call (rule 7)', () => {
@@ -49,7 +49,7 @@ function registeringTests(): void {
       const first = { register: w.heartbeat.register(), reads: w.reads() };
       expect(first, `create is refused: ${error.reason}`).toEqual({ register: false, reads: [] });
       expect(w.heartbeat.register(), 'The next call').toBe(true);
-      expect(w.writes()).toEqual([`create nodes (${error.code})`, 'create nodes']);
+      expect(w.writes()).toEqual([`create nodes, refused with ${error.code}`, 'create nodes']);
     }
   });
 

@@ -168,7 +168,7 @@ function refusalTests(): void {
     const theirs = { metadata: { name: 'n1' }, status: { phase: 'Theirs' } };
     w.afterRead.set('nodes', () => w.cluster.server.updateStatus('nodes', theirs));
     expect(w.heartbeat.syncStatus(), 'What syncStatus gives').toBe(true);
-    expect(w.writes()).toEqual(['updateStatus nodes (409)', 'updateStatus nodes']);
+    expect(w.writes()).toEqual(['updateStatus nodes, refused with 409', 'updateStatus nodes']);
     expect(w.status().phase, 'status.phase').toBe('Theirs');
     expect(w.looks, 'So often it looked at the machine').toBe(1);
   });
@@ -179,7 +179,7 @@ function refusalTests(): void {
     expect(w.heartbeat.syncStatus(), 'What syncStatus gives').toBe(false);
     expect(w.requests()).toEqual({
       reads: Array(5).fill('get nodes'),
-      writes: Array(5).fill('updateStatus nodes (500)'),
+      writes: Array(5).fill('updateStatus nodes, refused with 500'),
     });
     w.cluster.heal();
     for (const nth of [1, 2, 3, 4])
@@ -209,7 +209,7 @@ function refusalTests(): void {
     const w = world();
     w.cluster.fail({ verb: 'create', resource: 'nodes', error: down });
     expect(w.heartbeat.syncStatus(), 'What syncStatus gives').toBe(false);
-    expect(w.requests()).toEqual({ reads: [], writes: ['create nodes (500)'] });
+    expect(w.requests()).toEqual({ reads: [], writes: ['create nodes, refused with 500'] });
     expect(w.looks, 'So often it looked at the machine').toBe(0);
     w.cluster.heal();
     expect(w.heartbeat.syncStatus(), 'What syncStatus gives').toBe(true);

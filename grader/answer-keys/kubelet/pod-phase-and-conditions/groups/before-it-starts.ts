@@ -44,6 +44,24 @@ export function testBeforeItStarts(): void {
       ]);
     });
 
+    it('one that has stopped in another way leaves the phase to the containers (rules 7, 8)', () => {
+      expectPhases([
+        [{ policy: 'OnFailure', init: { init: 'ended 1' }, main: { app: 'runs' } }, 'Running'],
+        [
+          { policy: 'OnFailure', init: { init: 'waits after 1' }, main: { app: 'ended 0' } },
+          'Succeeded',
+        ],
+        [{ policy: 'Never', init: { init: 'waits after 0' }, main: { app: 'runs' } }, 'Running'],
+      ]);
+      expectPhases([[{ init: { init: 'ended 1' }, main: { app: 'ended 0' } }, 'Succeeded']], true);
+    });
+
+    it('each init container counts, not only the first or the last (rule 8)', () => {
+      expectPhases([
+        [{ init: { a: 'ended 0', b: 'waits', c: 'ended 0' }, main: { app: 'runs' } }, 'Pending'],
+      ]);
+    });
+
     it('also when the Pod was stopped for good (rules 6 to 8)', () => {
       expectPhases(
         [

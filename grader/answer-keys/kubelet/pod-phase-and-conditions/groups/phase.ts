@@ -40,6 +40,10 @@ export function testPhase(): void {
       ]);
     });
 
+    it('the last end counts only for a container that waits (rules 1, 2)', () => {
+      expectPhases(underAll({ app: 'runs', log: 'says nothing after 1' }, 'Pending'));
+    });
+
     it('only the state and the last end say whether a container has started (rules 1 to 3)', () => {
       const pulling = { state: { waiting: { reason: 'ImagePullBackOff' } } };
       expectPhases([

@@ -59,6 +59,21 @@ export function testSidecars(): void {
       expectPhases([[{ init: { side: 'ended 1' }, main: { app: 'ended 0' } }, 'Succeeded']], true);
     });
 
+    it('each state of an init container and of a sidecar, under each policy (rules 7 to 10)', () => {
+      const scenes = (['Always', 'OnFailure', 'Never'] as const).flatMap((policy) =>
+        allKnown.flatMap((known): Scene[] => [
+          { policy, init: { init: known, side: 'ended 1' }, main: { app: 'ended 0' } },
+          { policy, init: { side: 'ended 0', side2: known }, main: { app: 'runs' } },
+          { policy, init: { side: known, side2: 'ended 0' }, main: { app: 'waits after 1' } },
+        ]),
+      );
+      for (const ended of [false, true])
+        expectPhases(
+          scenes.map((scene) => [scene, phaseOf(scene, ended)]),
+          ended,
+        );
+    });
+
     it('an init container is a sidecar by its own policy, not by that of the Pod', () => {
       const pod = podOf({
         policy: 'Always',
@@ -110,5 +125,5 @@ const anyPod: fc.Arbitrary<Asked> = fc
   });
 
 function describePod({ scene, ended }: Asked): string {
-  return `${told(scene)}${ended ? '; ended' : ''}`;
+  return `${told(scene)}${ended ? '; the argument ended is true' : ''}`;
 }

@@ -27,7 +27,10 @@ function firstResultTests(): void {
     it(`the first result of a ${type} worker is ${first} (rule 1)`, () => {
       const worker = new ProbeWorker(type, containerWith(type));
       worker.tick(podWith(open(type)), later, probe(new Error('no answer')).ask);
-      expect([worker.containerID, worker.result]).toEqual(['a', first]);
+      expect({ containerID: worker.containerID, result: worker.result }).toEqual({
+        containerID: 'a',
+        result: first,
+      });
     });
 
   it('the first result does not depend on what the status says (rule 1)', () => {
@@ -39,7 +42,10 @@ function firstResultTests(): void {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S])).toEqual([S]);
     worker.tick(podWith({ id: 'b' }), later, probe(new Error('no answer')).ask);
-    expect([worker.containerID, worker.result]).toEqual(['b', F]);
+    expect({ containerID: worker.containerID, result: worker.result }).toEqual({
+      containerID: 'b',
+      result: F,
+    });
   });
 }
 
@@ -111,12 +117,13 @@ function noAnswerTests(): void {
     const worker = new ProbeWorker('readiness', container);
     const { ask } = probe(S, F, new Error('no route to host'), F);
     const seen = [];
-    for (let i = 0; i < 4; i += 1) seen.push([worker.tick(podWith(), later, ask), worker.result]);
+    for (let i = 0; i < 4; i += 1)
+      seen.push({ tick: worker.tick(podWith(), later, ask), result: worker.result });
     expect(seen, 'Answers: success, failure, none, failure').toEqual([
-      [true, S],
-      [true, S],
-      [true, S],
-      [true, F],
+      { tick: true, result: S },
+      { tick: true, result: S },
+      { tick: true, result: S },
+      { tick: true, result: F },
     ]);
   });
 

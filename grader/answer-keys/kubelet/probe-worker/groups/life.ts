@@ -26,7 +26,10 @@ function stoppedTests(): void {
     const { ask, asked } = probe(S);
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     worker.tick(podWith({ state: terminated }), later, ask);
-    expect([asked.times, worker.result]).toEqual([0, F]);
+    expect({ timesAsked: asked.times, result: worker.result }).toEqual({
+      timesAsked: 0,
+      result: F,
+    });
   });
 
   it('this is so for every worker and every state that is not running (rules 7 and 8)', () => {
@@ -41,7 +44,7 @@ function stoppedTests(): void {
             { on: 0, get: 'result' },
           ]);
           expect(goesOn, what).toBe(true);
-          expect([asked.times, result], what).toEqual([0, F]);
+          expect({ timesAsked: asked.times, result }, what).toEqual({ timesAsked: 0, result: F });
         }
   });
 
@@ -50,7 +53,10 @@ function stoppedTests(): void {
       const { ask, asked } = probe(S);
       const worker = new ProbeWorker('readiness', containerWith('readiness'));
       expect(worker.tick(podWith({ phase }), later, ask), phase).toBe(false);
-      expect([asked.times, worker.containerID, worker.result], phase).toEqual([0, '', undefined]);
+      expect(
+        { timesAsked: asked.times, containerID: worker.containerID, result: worker.result },
+        phase,
+      ).toEqual({ timesAsked: 0, containerID: '', result: undefined });
       const goesOn = worker.tick({ status: { phase } }, later, ask);
       expect(goesOn, `${phase}, and the container has no status`).toBe(false);
     }
@@ -92,7 +98,10 @@ function stoppedTests(): void {
   it('a new container that has crashed already is known, and has failed (rules 1 and 7)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     worker.tick(podWith({ id: 'b', state: waiting }), later, probe(S).ask);
-    expect([worker.containerID, worker.result]).toEqual(['b', F]);
+    expect({ containerID: worker.containerID, result: worker.result }).toEqual({
+      containerID: 'b',
+      result: F,
+    });
   });
 }
 
@@ -104,14 +113,20 @@ function deletedTests(): void {
       const seen = open(type);
       worker.tick(podWith(seen), later, ask);
       expect(worker.tick(podWith({ ...seen, deleted: true }), later, ask), type).toBe(false);
-      expect([asked.times, worker.result], type).toEqual([1, S]);
+      expect({ timesAsked: asked.times, result: worker.result }, type).toEqual({
+        timesAsked: 1,
+        result: S,
+      });
     }
   });
 
   it('a deletion counts also when the time to end is over (rule 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = { ...podWith(), metadata: { deletionTimestamp: formatTime(start) } };
-    expect([worker.tick(pod, later, probe(F).ask), worker.result]).toEqual([false, S]);
+    expect({ tick: worker.tick(pod, later, probe(F).ask), result: worker.result }).toEqual({
+      tick: false,
+      result: S,
+    });
   });
 
   it('while a Pod is being deleted, it can become unready (rule 9)', () => {
@@ -127,21 +142,24 @@ function deletedTests(): void {
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
       const delayed = podWith({ ...open(type), deleted: true });
       expect(
-        [worker.tick(delayed, start, probe(F).ask), worker.result],
+        { tick: worker.tick(delayed, start, probe(F).ask), result: worker.result },
         `${type}, 0 of 10 seconds`,
-      ).toEqual([false, S]);
+      ).toEqual({ tick: false, result: S });
       const other = new ProbeWorker(type, containerWith(type));
       const shut = podWith({ started: type === 'startup', deleted: true });
       expect(
-        [other.tick(shut, later, probe(F).ask), other.result],
+        { tick: other.tick(shut, later, probe(F).ask), result: other.result },
         `${type}, ${type === 'startup' ? 'started' : 'not started'}`,
-      ).toEqual([false, S]);
+      ).toEqual({ tick: false, result: S });
     }
   });
 
   it('if a Pod is being deleted, a container that has stopped has failed all the same (rules 7 and 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = podWith({ deleted: true, state: terminated });
-    expect([worker.tick(pod, later, probe(S).ask), worker.result]).toEqual([true, F]);
+    expect({ tick: worker.tick(pod, later, probe(S).ask), result: worker.result }).toEqual({
+      tick: true,
+      result: F,
+    });
   });
 }

@@ -22,7 +22,10 @@ function holdingTests(): void {
       const pod = podWith(open(type));
       for (let i = 0; i < 3; i += 1)
         expect(worker.tick(pod, later + i * 3_600_000, ask), `tick ${i + 1} of 3`).toBe(true);
-      expect([asked.times, worker.result], 'After three ticks').toEqual([1, F]);
+      expect({ timesAsked: asked.times, result: worker.result }, 'After three ticks').toEqual({
+        timesAsked: 1,
+        result: F,
+      });
     });
 
   it('a startup worker does not ask again after its success (rules 10 and 11)', () => {
@@ -31,9 +34,15 @@ function holdingTests(): void {
     const pod = podWith({ started: false });
     for (let i = 0; i < 3; i += 1)
       expect(worker.tick(pod, later, ask), `tick ${i + 1} of 3`).toBe(true);
-    expect([asked.times, worker.result], 'After three ticks').toEqual([1, S]);
+    expect({ timesAsked: asked.times, result: worker.result }, 'After three ticks').toEqual({
+      timesAsked: 1,
+      result: S,
+    });
     worker.tick(podWith({ id: 'b', started: false }), later, ask);
-    expect([asked.times, worker.result], 'The next container').toEqual([2, F]);
+    expect({ timesAsked: asked.times, result: worker.result }, 'The next container').toEqual({
+      timesAsked: 2,
+      result: F,
+    });
   });
 
   it('a liveness worker goes on after a success, a readiness worker after any answer (rule 10)', () => {
@@ -63,9 +72,15 @@ function endOfHoldTests(): void {
     for (let i = 0; i < 3; i += 1) worker.tick(podWith(), later, ask);
     const next = podWith({ id: 'b' });
     worker.tick(next, later, ask);
-    expect([asked.times, worker.result], 'After one failure of the next').toEqual([3, S]);
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      'After one failure of the next',
+    ).toEqual({ timesAsked: 3, result: S });
     worker.tick(next, later, ask);
-    expect([asked.times, worker.result], 'After two failures of the next').toEqual([4, F]);
+    expect(
+      { timesAsked: asked.times, result: worker.result },
+      'After two failures of the next',
+    ).toEqual({ timesAsked: 4, result: F });
   });
 
   it('a container needs two minutes to start, then hangs, and the next one starts (rules 1 to 11)', () => {
@@ -79,19 +94,17 @@ function endOfHoldTests(): void {
     ];
     const times = Array.from({ length: 12 }, (_, i) => start + i * 10_000);
     callAll(times.flatMap((now) => tickBoth(podWith({ started: false }), now)));
-    expect([startup.result, liveness.result, asked.times], 'Two minutes without success').toEqual([
-      'unknown',
-      S,
-      0,
-    ]);
+    expect(
+      { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
+      'Two minutes without success',
+    ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
     startup.tick(podWith({ started: false }), start + 120_000, probe(S).ask);
     expect(startup.result, 'It has started').toBe(S);
     expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'It hangs').toEqual([S, S, S, F]);
     callAll(tickBoth(podWith({ id: 'b', started: false }), later));
-    expect([startup.result, liveness.result, asked.times], 'The next one starts').toEqual([
-      'unknown',
-      S,
-      0,
-    ]);
+    expect(
+      { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
+      'The next one starts',
+    ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
   });
 }

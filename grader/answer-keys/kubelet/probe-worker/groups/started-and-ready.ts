@@ -30,42 +30,63 @@ function startedAndReadyTests(): void {
   const flags = (types: ProbeType[], results: Parameters<typeof believing>[0], state = running) => {
     const probes = Object.fromEntries(types.map((type) => [`${type}Probe`, {}]));
     const found = withProbeResults({ name: 'app', ...probes }, status(state), believing(results));
-    return [found.started, found.ready];
+    return { started: found.started, ready: found.ready };
   };
 
   it('a running container without probes is started and ready (rules 12 and 13)', () => {
-    expect(flags([], {})).toEqual([true, true]);
-    expect(flags([], {}, { running: {} }), 'Without startedAt').toEqual([true, true]);
+    expect(flags([], {})).toEqual({ started: true, ready: true });
+    expect(flags([], {}, { running: {} }), 'Without startedAt').toEqual({
+      started: true,
+      ready: true,
+    });
   });
 
   it('a container that does not run is neither (rules 12 and 13)', () => {
     const all = { startup: S, readiness: S } as const;
-    expect(flags([], {}, waiting), 'Without probes').toEqual([false, false]);
-    expect(flags(['startup', 'readiness'], all, terminated)).toEqual([false, false]);
+    expect(flags([], {}, waiting), 'Without probes').toEqual({ started: false, ready: false });
+    expect(flags(['startup', 'readiness'], all, terminated)).toEqual({
+      started: false,
+      ready: false,
+    });
     const done = { terminated: { exitCode: 0 } };
-    expect(flags([], {}, done), 'Exit code 0').toEqual([false, false]);
+    expect(flags([], {}, done), 'Exit code 0').toEqual({ started: false, ready: false });
     const { state: _, ...stateless } = status();
     const found = withProbeResults({ name: 'app' }, stateless, believing({}));
-    expect([found.started, found.ready], 'No state').toEqual([false, false]);
+    expect({ started: found.started, ready: found.ready }, 'No state').toEqual({
+      started: false,
+      ready: false,
+    });
   });
 
   it('with a startup probe it is started by a success, not before (rule 12)', () => {
-    expect(flags(['startup'], { startup: S }), 'success').toEqual([true, true]);
-    expect(flags(['startup'], { startup: 'unknown' }), 'unknown').toEqual([false, false]);
-    expect(flags(['startup'], { startup: F }), 'failure').toEqual([false, false]);
-    expect(flags(['startup'], {}), 'nothing known').toEqual([false, false]);
+    expect(flags(['startup'], { startup: S }), 'success').toEqual({ started: true, ready: true });
+    expect(flags(['startup'], { startup: 'unknown' }), 'unknown').toEqual({
+      started: false,
+      ready: false,
+    });
+    expect(flags(['startup'], { startup: F }), 'failure').toEqual({ started: false, ready: false });
+    expect(flags(['startup'], {}), 'nothing known').toEqual({ started: false, ready: false });
   });
 
   it('with a readiness probe it is ready by a success, not before (rule 13)', () => {
-    expect(flags(['readiness'], { readiness: S }), 'success').toEqual([true, true]);
-    expect(flags(['readiness'], { readiness: F }), 'failure').toEqual([true, false]);
-    expect(flags(['readiness'], {}), 'nothing known').toEqual([true, false]);
+    expect(flags(['readiness'], { readiness: S }), 'success').toEqual({
+      started: true,
+      ready: true,
+    });
+    expect(flags(['readiness'], { readiness: F }), 'failure').toEqual({
+      started: true,
+      ready: false,
+    });
+    expect(flags(['readiness'], {}), 'nothing known').toEqual({ started: true, ready: false });
   });
 
   it('without a start it is not ready, and liveness does not count (rule 13)', () => {
     const unstarted = { startup: 'unknown', readiness: S } as const;
-    expect(flags(['startup', 'readiness'], unstarted)).toEqual([false, false]);
-    expect(flags(['liveness'], { liveness: F }), 'A failed liveness probe').toEqual([true, true]);
+    expect(flags(['startup', 'readiness'], unstarted)).toEqual({ started: false, ready: false });
+    expect(flags(['liveness'], { liveness: F }), 'A failed liveness probe').toEqual({
+      started: true,
+      ready: true,
+    });
   });
 
   it('all other fields stay, and the argument is not changed (rule 13)', () => {

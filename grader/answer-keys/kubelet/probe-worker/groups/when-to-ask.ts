@@ -19,9 +19,15 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10, failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
     expect(worker.tick(podWith(), start + 5_000, ask), 'tick after 5 of 10 seconds').toBe(true);
-    expect([asked.times, worker.result], 'After 5 of 10 seconds').toEqual([0, S]);
+    expect({ timesAsked: asked.times, result: worker.result }, 'After 5 of 10 seconds').toEqual({
+      timesAsked: 0,
+      result: S,
+    });
     worker.tick(podWith(), start + 15_000, ask);
-    expect([asked.times, worker.result], 'After 15 seconds').toEqual([1, F]);
+    expect({ timesAsked: asked.times, result: worker.result }, 'After 15 seconds').toEqual({
+      timesAsked: 1,
+      result: F,
+    });
   });
 
   it('asks at exactly the end of the initial delay (rule 4)', () => {
@@ -32,6 +38,15 @@ function delayTests(): void {
     expect(asked.times, 'After 9.999 of 10 seconds').toBe(0);
     worker.tick(podWith(), start + 10_000, ask);
     expect(asked.times, 'After 10 seconds').toBe(1);
+  });
+
+  it('startup and readiness have their delay, too (rule 4)', () => {
+    for (const type of ['startup', 'readiness'] as const) {
+      const { ask, asked } = probe(S);
+      const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
+      worker.tick(podWith(open(type)), start + 9_000, ask);
+      expect(asked.times, `How often ${type} asked after 9 of 10 seconds`).toBe(0);
+    }
   });
 
   it('the delay counts from the start of each container (rule 4)', () => {
@@ -114,6 +129,9 @@ function startedTests(): void {
     worker.tick(podWith({ started: false }), later, ask);
     expect(asked.times, 'Not started').toBe(1);
     expect(worker.tick(podWith(), later, ask), 'tick of a started container').toBe(true);
-    expect([asked.times, worker.result], 'Started').toEqual([1, 'unknown']);
+    expect({ timesAsked: asked.times, result: worker.result }, 'Started').toEqual({
+      timesAsked: 1,
+      result: 'unknown',
+    });
   });
 }

@@ -1,7 +1,7 @@
 import type { EndpointSlice, Stored } from 'course/kit';
 import fc from 'fast-check';
 import type { Changes } from '#exercise/proxy/endpointslice-controller';
-import { slice, thinSlice } from '../objects.ts';
+import { endpoints, listPods, podsOf, slice, thinSlice } from '../objects.ts';
 
 const letters = [...'abcdefghijklmnop'];
 
@@ -32,10 +32,10 @@ export const anyPods: fc.Arbitrary<AnyPods> = fc
     return { max, slices: slices.filter((listed) => listed !== ''), now };
   });
 
-/** `Slices: ab, c. Pods now: aCd (a capital letter: not ready now). At most 3 in a slice.` */
+/** `Slices: [a, b], [c]. Pods now: a, c (not ready). At most 3 in a slice.` */
 export function describePods({ max, slices, now }: AnyPods): string {
-  const pods = `Pods now: ${now || 'none'} (a capital letter: not ready now)`;
-  return `Slices: ${slices.join(', ') || 'none'}. ${pods}. At most ${max} in a slice.`;
+  const listed = slices.map((each) => `[${listPods(endpoints(each))}]`).join(', ');
+  return `Slices: ${listed || 'none'}. Pods now: ${listPods(endpoints(now))}. At most ${max} in a slice.`;
 }
 
 /** Its slices, called `s0`, `s1` and so on. */
@@ -65,13 +65,7 @@ export function applyChanges(
   return [...kept.map((each) => written.get(each.metadata.name) ?? each), ...created];
 }
 
-/** The letters of all Pods that are then listed, sorted. */
+/** All Pods that are then listed. */
 export function listAfterwards(before: readonly Stored<EndpointSlice>[], changes: Changes): string {
-  const names = applyChanges(before, changes)
-    .flatMap(({ endpoints }) => endpoints)
-    .map(({ targetRef, conditions }) => {
-      const name = targetRef?.name ?? '?';
-      return conditions?.ready ? name : name.toUpperCase();
-    });
-  return names.sort().join('');
+  return podsOf(...applyChanges(before, changes));
 }

@@ -21,7 +21,10 @@ describe('Planning', () => {
 
   it('different ports, different slices', () => {
     const list = [...targets('a'), ...targets('b', on9090), ...targets('c')];
-    expect(planned(list)).toEqual(['create 8080 ac', 'create 9090 b']);
+    expect(planned(list)).toEqual([
+      'create a slice with a, c',
+      'create a slice with b on port 9090',
+    ]);
   });
 
   it('a new slice is that of newSlice, with its Pods', () => {
@@ -53,7 +56,7 @@ describe('Planning', () => {
   it('each set of ports has its own slices and room', () => {
     const existing = [slice('s', 'a'), slice('t', 'b', { ports: on9090 })];
     const list = [...targets('ac'), ...targets('b', on9090)];
-    expect(planned(list, existing)).toEqual(['update s 8080 ac']);
+    expect(planned(list, existing)).toEqual(['update s with a, c']);
   });
 
   it('max counts for each set of ports', () => {
@@ -63,23 +66,26 @@ describe('Planning', () => {
   });
 
   it('without Pods there is one empty slice', () => {
-    expect(planned([])).toEqual(['create - .']);
+    expect(planned([])).toEqual(['create a slice with no Pods and no ports']);
   });
 
   it('a slice of an older Service of this name goes, unused', () => {
     const existing = [slice('s', 'a', { owner: 'u-old' })];
-    expect(planned(targets('a'), existing)).toEqual(['create 8080 a', 'delete s']);
-    expect(planned([], existing)).toEqual(['create - .', 'delete s']);
+    expect(planned(targets('a'), existing)).toEqual(['create a slice with a', 'delete s']);
+    expect(planned([], existing)).toEqual(['create a slice with no Pods and no ports', 'delete s']);
   });
 
   it('one without any owner is not owned', () => {
     const one = slice('s', 'a');
     const { ownerReferences: _, ...metadata } = one.metadata;
-    expect(planned(targets('a'), [{ ...one, metadata }])).toEqual(['create 8080 a', 'delete s']);
+    expect(planned(targets('a'), [{ ...one, metadata }])).toEqual([
+      'create a slice with a',
+      'delete s',
+    ]);
   });
 
   it('it does not stand in for the empty one either', () => {
     const existing = [slice('s', 'b'), slice('t', '', { ports: [], owner: 'u-old' })];
-    expect(planned([], existing)).toEqual(['delete t', 'update s - .']);
+    expect(planned([], existing)).toEqual(['delete t', 'update s with no Pods and no ports']);
   });
 });

@@ -13,17 +13,17 @@ describe('Looking', () => {
       pod('b', { labels: { app: 'db' } }),
       pod('c', { namespace: 'other' }),
     ];
-    expect(world({ pods }).sync()).toEqual(['create 8080 a']);
+    expect(world({ pods }).sync()).toEqual(['create a slice with a']);
   });
 
   it('leaves out those that have ended or have no address of the family', () => {
     const pods = [pod('a', { phase: 'Failed' }), pod('b', { ips: ['fd00::1'] }), pod('c')];
-    expect(world({ pods }).sync()).toEqual(['create 8080 c']);
+    expect(world({ pods }).sync()).toEqual(['create a slice with c']);
   });
 
   it('a Pod that is not ready, or leaves, is listed and not ready', () => {
     const pods = [pod('a'), pod('b', { ready: 'False' }), pod('c', { leaving: true })];
-    expect(world({ pods }).sync()).toEqual(['create 8080 aBC']);
+    expect(world({ pods }).sync()).toEqual(['create a slice with a, b (not ready), c (not ready)']);
   });
 
   it('different ports, different slices', () => {
@@ -41,7 +41,7 @@ describe('Looking', () => {
 
   it('a headless Service has slices like any other', () => {
     const services = [web({ clusterIP: 'None' })];
-    expect(world({ services, pods: [pod('a')] }).sync()).toEqual(['create 8080 a']);
+    expect(world({ services, pods: [pod('a')] }).sync()).toEqual(['create a slice with a']);
   });
 
   it('a Service without selector is left alone, and so are its slices', () => {
@@ -69,7 +69,7 @@ describe('Looking', () => {
       slice('b', 'x', by('endpointslice.kubernetes.io/managed-by', 'me')),
       slice('c', 'x', { leaving: true }),
     ];
-    expect(world({ slices, pods: [pod('p')] }).sync()).toEqual(['create 8080 p']);
+    expect(world({ slices, pods: [pod('p')] }).sync()).toEqual(['create a slice with p']);
   });
 
   it('plans each family by itself', () => {
@@ -127,15 +127,18 @@ describe('Looking', () => {
 
   it('a Pod whose node nobody knows is left out, and sync throws after its writes', () => {
     const pods = [pod('a'), pod('b', { spec: { nodeName: 'n9' } })];
-    expect(world({ pods }).sync()).toEqual(['create 8080 a', 'throws 404']);
+    expect(world({ pods }).sync()).toEqual(['create a slice with a', 'throws 404']);
     const bare = world({ pods: [pod('a', { spec: { nodeName: '' } })] });
-    expect(bare.sync(), 'no node').toEqual(['create - .', 'throws 404']);
+    expect(bare.sync(), 'no node').toEqual([
+      'create a slice with no Pods and no ports',
+      'throws 404',
+    ]);
   });
 
   it('with publishNotReadyAddresses it is listed', () => {
     const services = [web({ publishNotReadyAddresses: true })];
     const w = world({ services, pods: [pod('a', { spec: { nodeName: 'n9' } })] });
-    expect(w.sync()).toEqual(['create 8080 a']);
+    expect(w.sync()).toEqual(['create a slice with a']);
     expect(w.endpoints().map(({ nodeName }) => nodeName)).toEqual(['n9']);
   });
 });

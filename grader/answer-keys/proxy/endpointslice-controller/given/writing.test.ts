@@ -16,8 +16,8 @@ describe('Writing', () => {
     ];
     const pods = [pod('a'), pod('b'), pod('c', { port: 9090 })];
     expect(world({ slices, pods }).sync()).toEqual([
-      'create 9090 c',
-      'update s 8080 ab',
+      'create a slice with c on port 9090',
+      'update s with a, b',
       'delete old',
     ]);
   });
@@ -27,7 +27,7 @@ describe('Writing', () => {
     const w = world({ slices, pods: [pod('a')] });
     w.cluster.fail({ verb: 'delete', resource: 'endpointslices', nth: 1, error: refusal(404) });
     expect(w.sync().map((line) => line.replace(/ [st]\b/, ''))).toEqual([
-      'create 8080 a',
+      'create a slice with a',
       'delete (404)',
       'delete',
     ]);
@@ -35,9 +35,24 @@ describe('Writing', () => {
 
   it('any other refusal goes through, and nothing more is written', () => {
     const plans = [
-      ['create', ['create 9090 c (500)', 'throws 500']],
-      ['update', ['create 9090 c', 'update s 8080 aB (500)', 'throws 500']],
-      ['delete', ['create 9090 c', 'update s 8080 aB', 'delete old (500)', 'throws 500']],
+      ['create', ['create a slice with c on port 9090, refused with 500', 'throws 500']],
+      [
+        'update',
+        [
+          'create a slice with c on port 9090',
+          'update s with a, b (not ready), refused with 500',
+          'throws 500',
+        ],
+      ],
+      [
+        'delete',
+        [
+          'create a slice with c on port 9090',
+          'update s with a, b (not ready)',
+          'delete old, refused with 500',
+          'throws 500',
+        ],
+      ],
     ] as const;
     for (const [verb, lines] of plans) {
       const slices = [slice('old', 'a', { owner: 'u-old' }), slice('s', 'ab')];
@@ -54,7 +69,7 @@ describe('Writing', () => {
     const stored = server.get('endpointslices', 'default', 's');
     server.update('endpointslices', { ...stored, endpoints: [] });
     expect(w.sync(), 'the slice keeps its resourceVersion: 409').toEqual([
-      'update s 8080 b (409)',
+      'update s with b, refused with 409',
       'throws 409',
     ]);
   });
@@ -104,7 +119,7 @@ describe('Writing', () => {
     const pods = [pod('a'), pod('c', { port: 9090 })];
     const w = world({ services: [web({}, leaving)], slices, pods });
     w.expected.splice(0);
-    expect(w.sync()).toEqual(['update s 8080 a', 'delete old']);
+    expect(w.sync()).toEqual(['update s with a', 'delete old']);
     expect(w.expected, 'nothing is expected').toEqual([]);
   });
 });

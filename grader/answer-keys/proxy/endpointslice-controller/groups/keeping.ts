@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { packSlices } from '#exercise/proxy/endpointslice-controller';
 import { copyBack } from '#suite';
-import { empty, endpoints, lettersOf, reverseFields, thin, thinSlice, told } from '../objects.ts';
+import { empty, endpoints, podsOf, reverseFields, thin, thinSlice, told } from '../objects.ts';
 import { pack } from '../pack.ts';
 
 /** Pods that stay. */
@@ -9,12 +9,34 @@ export function testKeeping(): void {
   describe('Pods that stay', () => {
     it('a Pod that is gone leaves its slice, and no other slice is written', () => {
       const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'd')], 'acd');
-      expect(told(changes), 'Rule 6: b is gone').toEqual(['update s 8080 ac']);
+      expect(told(changes), 'Rule 6: b is gone').toEqual(['update s with a, c']);
     });
 
     it('a Pod that has changed is updated where it is', () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'c')], 'aBc');
-      expect(told(changes), 'Rule 5: b is not ready now').toEqual(['update s 8080 aB']);
+      expect(told(changes), 'Rule 5: b is not ready now').toEqual([
+        'update s with a, b (not ready)',
+      ]);
+    });
+
+    it('each slice is looked at, whatever has happened to those before it', () => {
+      const slices = [
+        thinSlice('s', 'a'),
+        thinSlice('t', 'bc'),
+        thinSlice('u', 'd'),
+        thinSlice('v', 'E'),
+        thinSlice('w', 'f'),
+      ];
+      expect(told(pack(slices, 'Bde')), 'Rules 5 to 7').toEqual([
+        'delete s',
+        'delete w',
+        'update t with b (not ready)',
+        'update v with e',
+      ]);
+      expect(told(pack(slices.slice(0, 2), '')), 'Rule 6: all Pods are gone').toEqual([
+        'delete s',
+        'delete t',
+      ]);
     });
 
     it('a slice that is right is not written', () => {
@@ -50,12 +72,15 @@ export function testKeeping(): void {
       const existing = [thinSlice('s', pods), thinSlice('t', [thin('toString'), thin('b')])];
       const { update, ...others } = pack(existing, [...pods, thin('b')]);
       expect(others, 'Rules 5 to 7').toEqual({ create: [], delete: [] });
-      expect(update.map(lettersOf), 'Rule 6: the Pod toString is gone').toEqual(['b']);
+      expect(
+        update.map((each) => podsOf(each)),
+        'Rule 6: the Pod toString is gone',
+      ).toEqual(['b']);
     });
 
     it('an address without a Pod leaves the slice', () => {
       const existing = [thinSlice('s', [...endpoints('a'), { addresses: ['10.9.9.9'] }])];
-      expect(told(pack(existing, 'a')), 'Rule 6: it has no targetRef').toEqual(['update s 8080 a']);
+      expect(told(pack(existing, 'a')), 'Rule 6: it has no targetRef').toEqual(['update s with a']);
     });
 
     it('a slice in which no Pod is left is deleted', () => {
@@ -81,7 +106,7 @@ export function testKeeping(): void {
     it('a Pod in two slices stays in one of them', () => {
       const { update } = pack([thinSlice('s', 'ab'), thinSlice('t', 'bc')], 'abc');
       expect(update.length, 'Rule 5: one slice loses b. The number of slices to update').toBe(1);
-      expect(lettersOf(update[0]!), 'Rule 5: a or c is left').toMatch(/^[ac]$/);
+      expect(podsOf(update[0]!), 'Rule 5: a or c is left').toMatch(/^[ac]$/);
     });
 
     it('a slice with other labels is written, and keeps its name and resourceVersion', () => {

@@ -2,19 +2,22 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { packSlices } from '#exercise/proxy/endpointslice-controller';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack } from '#suite';
 import { predictSizes } from '../any/model.ts';
-import { anyPods, countChanges, describePods, existing, listAfterwards } from '../any/pods.ts';
+import { anyPods, countChanges, existing, listAfterwards } from '../any/pods.ts';
 import { askEach } from '../ask-each.ts';
-import { empty, endpoints, lettersOf, thinSlice, told } from '../objects.ts';
-import { pack } from '../pack.ts';
+import { empty, endpoints, listPods, podsOf, thinSlice, told } from '../objects.ts';
+import { pack, tellPacking } from '../pack.ts';
 
 /** New Pods. */
 export function testPlacing(): void {
   describe('New Pods', () => {
     it('without a slice, new Pods make a new one', () => {
       const { create } = pack([], 'ab');
-      expect(create.map(lettersOf), 'Rule 10').toEqual(['ab']);
+      expect(
+        create.map((each) => podsOf(each)),
+        'Rule 10',
+      ).toEqual(['a, b']);
       expect({ ...create[0], endpoints: [] }, 'Rule 10: it is like empty').toEqual(empty);
     });
 
@@ -29,15 +32,15 @@ export function testPlacing(): void {
     it('a slice that is written anyway takes the new Pods', () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'cde')], 'acdef');
       expect(told(changes), 'Rule 8: s loses b, so f costs no write there').toEqual([
-        'update s 8080 af',
+        'update s with a, f',
       ]);
     });
 
     it('the fullest of the written slices is filled first', () => {
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdef')];
       expect(told(pack(slices, 'Acdei')), 'Rule 8: t keeps 3 Pods, s keeps 1').toEqual([
-        'update s 8080 A',
-        'update t 8080 cdei',
+        'update s with a (not ready)',
+        'update t with c, d, e, i',
       ]);
       const sizes = pack(slices, 'Acdeij').update.map((slice) => slice.endpoints.length);
       expect(sizes.sort(), 'Rule 8: t has room for one, the other goes into s').toEqual([2, 4]);
@@ -57,23 +60,64 @@ export function testPlacing(): void {
       const changes = pack([thinSlice('s', 'a'), thinSlice('t', 'bc')], 'bCd');
       expect(told(changes), 'Rule 8: only slices in update').toEqual([
         'delete s',
-        'update t 8080 bCd',
+        'update t with b, c (not ready), d',
+      ]);
+    });
+
+    it('what the written slices cannot take goes on to the others', () => {
+      const slices = [thinSlice('s', 'abc'), thinSlice('t', 'de')];
+      const sizes = (pods: string) => countChanges(pack(slices, pods));
+      const why = 'Rules 8 to 10: s must be written anyway. The sizes of the slices to write';
+      expect(sizes('Abcdef'), why).toEqual({ create: [], update: [4], deleted: 0 });
+      expect(sizes('Abcdefgh'), why).toEqual({ create: [], update: [4, 4], deleted: 0 });
+      expect(sizes('Abcdefghi'), why).toEqual({ create: [3], update: [4], deleted: 0 });
+      expect(sizes('Abcdefghij'), why).toEqual({ create: [4], update: [4], deleted: 0 });
+    });
+
+    it('a slice that is written anyway comes before a fuller one, and is written even if it is full', () => {
+      const slices = [thinSlice('s', 'a'), thinSlice('t', 'bcd'), thinSlice('u', 'efgh')];
+      expect(told(pack(slices, 'AbcdEfghI')), 'Rule 8: s and u have changed').toEqual([
+        'update s with a (not ready), i (not ready)',
+        'update u with e (not ready), f, g, h',
+      ]);
+    });
+
+    it('no Pod is lost or listed twice, and no new slice is empty', () => {
+      for (const [pods, max, slices] of [
+        ['abcdefgh', 4, 2],
+        ['abc', 1, 3],
+        ['abcde', 4, 2],
+      ] as const) {
+        const changes = pack([], pods, max);
+        expect(listAfterwards([], changes), 'Rule 10: all Pods in new slices').toBe(
+          listPods(endpoints(pods)),
+        );
+        expect(changes.create.length, 'Rule 10: the number of new slices').toBe(slices);
+      }
+    });
+
+    it('new Pods do not go into a slice whose Pods are all gone', () => {
+      expect(told(pack([thinSlice('s', 'ab')], 'c')), 'Rules 6 and 10').toEqual([
+        'create a slice with c',
+        'delete s',
       ]);
     });
 
     it('other new Pods go together into the fullest untouched slice with room for all', () => {
       const slices = [thinSlice('s', 'a'), thinSlice('t', 'bc'), thinSlice('u', 'def')];
       expect(told(pack(slices, 'abcdefgh')), 'Rule 9: g and h fit into s and t').toEqual([
-        'update t 8080 bcgh',
+        'update t with b, c, g, h',
       ]);
       expect(told(pack(slices, 'abcdefg')), 'Rule 9: g fits into all').toEqual([
-        'update u 8080 defg',
+        'update u with d, e, f, g',
       ]);
     });
 
     it('if no slice has room for all, a new slice is one write instead of two', () => {
       const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'def')], 'abcdefgh');
-      expect(told(changes), 'Rule 10: s and t have room for one each').toEqual(['create 8080 gh']);
+      expect(told(changes), 'Rule 10: s and t have room for one each').toEqual([
+        'create a slice with g, h',
+      ]);
     });
 
     it('after each new slice, the rest can fit into an untouched one', () => {
@@ -86,10 +130,16 @@ export function testPlacing(): void {
 
     it('a slice that is too full keeps its Pods and gets no more', () => {
       const { create, update } = pack([thinSlice('s', 'abcde')], 'Abcdef', 2);
-      const received = [...create, ...update].map(lettersOf).sort();
-      expect(received, 'Rules 5 and 8: 5 Pods, at most 2 in a slice now').toEqual(['Abcde', 'f']);
+      const received = [...create, ...update].map((each) => podsOf(each)).sort();
+      expect(received, 'Rules 5 and 8: 5 Pods, at most 2 in a slice now').toEqual([
+        'a (not ready), b, c, d, e',
+        'f',
+      ]);
       const more = pack([thinSlice('s', 'abcde')], 'Abcdefgh', 4);
-      expect(more.update.map(lettersOf), 'Rule 8: f, g and h do not fit').toEqual(['Abcde']);
+      expect(
+        more.update.map((each) => podsOf(each)),
+        'Rule 8: f, g and h do not fit',
+      ).toEqual(['a (not ready), b, c, d, e']);
     });
 
     it('a slice of another time can have more than 100 Pods', () => {
@@ -114,9 +164,12 @@ export function testPlacing(): void {
     it('ten Pods are more than two', () => {
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdefghijkl')];
       expect(told(pack(slices, 'abcdefghijklm', 12)), 'Rule 9: m fits into both').toEqual([
-        'update t 8080 cdefghijklm',
+        'update t with c, d, e, f, g, h, i, j, k, l, m',
       ]);
-      const both = ['update s 8080 Ab', 'update t 8080 Cdefghijklm'];
+      const both = [
+        'update s with a (not ready), b',
+        'update t with c (not ready), d, e, f, g, h, i, j, k, l, m',
+      ];
       const changes = pack(slices, 'AbCdefghijklm', 12);
       expect(told(changes), 'Rule 8: m fits into both, and both must be written').toEqual(both);
     });
@@ -133,13 +186,13 @@ export function testPlacing(): void {
         const questions = cases.map((one) => [existing(one), endpoints(one.now), empty, one.max]);
         for (const [i, changes] of askEach(packSlices, questions).entries()) {
           const one = cases[i]!;
-          const story = describePods(one);
-          expect(countChanges(changes), `Rules 5 to 10: sizes of slices. ${story}`).toEqual(
+          attachCalls(() => [tellPacking(existing(one), endpoints(one.now), one.max)]);
+          expect(countChanges(changes), 'Rules 5 to 10: the sizes of the slices to write').toEqual(
             predictSizes(one),
           );
           const listed = listAfterwards(existing(one), changes);
-          expect(listed, `Rules 5 to 10: all Pods listed afterwards. ${story}`).toBe(
-            [...one.now].sort().join(''),
+          expect(listed, 'Rules 5 to 10: all Pods that are listed afterwards').toBe(
+            listPods(endpoints(one.now)),
           );
         }
       });

@@ -15,10 +15,10 @@ import { askEach } from '../ask-each.ts';
 import {
   endpoint,
   endpoints,
-  lettersOf,
   on8080,
   on9090,
   pod,
+  podsOf,
   reverseFields,
   slice,
   targets,
@@ -46,8 +46,11 @@ export function testReuse(): void {
     it('new slices that are left over are created', () => {
       const { create, update } = plan(targets('abcdef', on9090), [slice('s', 'a')]);
       const why = 'Rules 11 and 13: 6 Pods need two slices, and one can be reused';
-      expect([create.length, update.length], why).toEqual([1, 1]);
-      expect([...create, ...update].map(lettersOf).join('').length, why).toBe(6);
+      expect({ created: create.length, updated: update.length }, why).toEqual({
+        created: 1,
+        updated: 1,
+      });
+      expect(podsOf(...create, ...update), why).toBe('a, b, c, d, e, f');
     });
 
     it('each unused slice is used if there are enough new ones', () => {
@@ -63,7 +66,10 @@ export function testReuse(): void {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'ef')];
       const changes = plan(targets('ghi'), slices);
       expect(changes.create, 'Rule 11').toEqual([]);
-      expect(changes.update.map(lettersOf), 'Rule 11: one slice is reused').toEqual(['ghi']);
+      expect(
+        changes.update.map((each) => podsOf(each)),
+        'Rule 11: one slice is reused',
+      ).toEqual(['g, h, i']);
       expect(changes.delete, 'Rule 13: the other two are not needed').toHaveLength(2);
       const names = [...changes.update, ...changes.delete].map(({ metadata }) => metadata.name);
       expect(names.sort(), 'Rules 11 and 13: each slice is in one list').toEqual(['s', 't', 'u']);
@@ -78,7 +84,9 @@ export function testReuse(): void {
 
     it('without Pods, one slice becomes the empty one', () => {
       const changes = plan([], [slice('s', 'a')]);
-      expect(told(changes), 'Rule 11: planSlices wants one empty slice').toEqual(['update s - .']);
+      expect(told(changes), 'Rule 11: planSlices wants one empty slice').toEqual([
+        'update s with no Pods and no ports',
+      ]);
     });
 
     it('a slice that is already like the new one is not written', () => {
@@ -95,7 +103,9 @@ export function testReuse(): void {
       });
       const labels = { ...webLabels, team: 'a' };
       const other = plan([], [slice('s', '', { ports: [], labels })]);
-      expect(told(other), 'Rule 12: s has another label').toEqual(['update s - .']);
+      expect(told(other), 'Rule 12: s has another label').toEqual([
+        'update s with no Pods and no ports',
+      ]);
     });
 
     it('the arguments are not changed', () => {
@@ -130,7 +140,7 @@ export function testReuse(): void {
       const stored = server.get('endpointslices', 'default', 's');
       server.update('endpointslices', { ...stored, endpoints: [] });
       expect(world.sync(), 'Rule 11: rewriteSlice keeps the old resourceVersion').toEqual([
-        'update s 8080 b (409)',
+        'update s with b, refused with 409',
         'throws 409',
       ]);
     });

@@ -2,9 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { VirtualServer as Reference } from '#reference/proxy/ipvs-balancer';
+import { attachCalls } from '#suite';
 import { anyStory } from '../any-story.ts';
-import { countAfter, play, playAll } from '../play.ts';
-import { answersOf, countConnections } from '../story.ts';
+import { countAfter, play, playAll, tellPlay } from '../play.ts';
+import { countConnections, listAnswers } from '../story.ts';
 
 /** Connections. */
 export function testConnections(): void {
@@ -14,22 +15,34 @@ export function testConnections(): void {
 
     it('a connection stays with its server', () => {
       const received = play('rr', `${two}, SYN 1-2, ACK 2, ACK 1, ACK 1`);
-      expect(received, 'Rule 3: port 1 went to b, and port 2 to a').toBe('b a a b b');
+      expect(received, 'Rule 3: port 1 went to b, and port 2 to a').toEqual([
+        'b',
+        'a',
+        'a',
+        'b',
+        'b',
+      ]);
     });
 
     it('a SYN that is repeated changes nothing', () => {
       const received = play('rr', `${two}, SYN 1, SYN 1, SYN 2`);
-      expect(received, 'Rule 3: the connection has not ended').toBe('b b a');
+      expect(received, 'Rule 3: the connection has not ended').toEqual(['b', 'b', 'a']);
     });
 
     it('with weight 0 a server keeps its connections and gets no new ones', () => {
       const received = play('rr', `${two}, SYN 1, update b 0, SYN 2-3, ACK 1, FIN 1`);
-      expect(received, 'Rule 3: port 1 stays with b').toBe('b a a b b');
+      expect(received, 'Rule 3: port 1 stays with b').toEqual(['b', 'a', 'a', 'b', 'b']);
     });
 
     it('after a FIN the packets still go to the same server', () => {
       const received = play('rr', `${two}, SYN 1, FIN 1, ACK 1, FIN 1, expire 1, ACK 1`);
-      expect(received, 'Rule 4: until the connection expires').toBe('b b b b -');
+      expect(received, 'Rule 4: until the connection expires').toEqual([
+        'b',
+        'b',
+        'b',
+        'b',
+        undefined,
+      ]);
     });
 
     it('after a FIN a connection counts as ended', () => {
@@ -52,7 +65,12 @@ export function testConnections(): void {
 
     it('a SYN after the FIN opens a new connection', () => {
       const story = `${two}, SYN 1, FIN 1, SYN 1`;
-      expect(play('rr', `${story}, ACK 1`), 'Rule 5: it is the turn of a').toBe('b b a a');
+      expect(play('rr', `${story}, ACK 1`), 'Rule 5: it is the turn of a').toEqual([
+        'b',
+        'b',
+        'a',
+        'a',
+      ]);
       expect(countAfter(story), 'Rule 5: the old connection is deleted').toEqual({
         b: '0 active, 0 ended',
         a: '1 active, 0 ended',
@@ -61,41 +79,108 @@ export function testConnections(): void {
 
     it('a SYN for a server with weight 0 opens a new connection', () => {
       const received = play('rr', `${two}, SYN 1, update b 0, SYN 1, ACK 1`);
-      expect(received, 'Rule 5: b should leave').toBe('b a a');
+      expect(received, 'Rule 5: b should leave').toEqual(['b', 'a', 'a']);
     });
 
     it('if no server can be chosen, the old connection is deleted all the same', () => {
       const received = play('rr', 'add a 1, SYN 1, FIN 1, update a 0, SYN 1, ACK 1');
-      expect(received, 'Rule 5: a has weight 0, and the client is unknown now').toBe('a a - -');
+      expect(received, 'Rule 5: a has weight 0, and the client is unknown now').toEqual([
+        'a',
+        'a',
+        undefined,
+        undefined,
+      ]);
     });
 
     it('the first packet for a deleted server deletes its connection', () => {
       const ack = play('rr', `${two}, SYN 1, delete b, ACK 1, add b 1, ACK 1`);
-      expect(ack, 'Rule 6: also if b is added again later').toBe('b - -');
+      expect(ack, 'Rule 6: also if b is added again later').toEqual(['b', undefined, undefined]);
       const fin = play('rr', `${two}, SYN 1, delete b, FIN 1, add b 1, ACK 1`);
-      expect(fin, 'Rule 6: also if the first packet is a FIN').toBe('b - -');
+      expect(fin, 'Rule 6: also if the first packet is a FIN').toEqual(['b', undefined, undefined]);
       const syn = play('rr', `${two}, SYN 1, delete b, SYN 1, ACK 1`);
-      expect(syn, 'Rule 6: a SYN opens a new connection').toBe('b a a');
+      expect(syn, 'Rule 6: a SYN opens a new connection').toEqual(['b', 'a', 'a']);
     });
 
     it('a server that is added again in time finds its connections', () => {
       const received = play('rr', `${two}, SYN 1, delete b, add b 1, ACK 1`);
-      expect(received, 'Rule 3: b is in the list when the packet comes').toBe('b b');
+      expect(received, 'Rule 3: b is in the list when the packet comes').toEqual(['b', 'b']);
+    });
+
+    it('a connection that has ended follows the same rules', () => {
+      const ended = `${two}, SYN 1, FIN 1`;
+      expect(
+        play('rr', `${ended}, update b 0, ACK 1, FIN 1`),
+        'Rules 3 and 4: b has the weight 0',
+      ).toEqual(['b', 'b', 'b', 'b']);
+      expect(
+        play('rr', `${ended}, delete b, ACK 1, add b 1, ACK 1`),
+        'Rule 6: b is deleted',
+      ).toEqual(['b', 'b', undefined, undefined]);
+      expect(play('rr', `${ended}, delete b, SYN 1, ACK 1`), 'Rule 6: b is deleted').toEqual([
+        'b',
+        'b',
+        'a',
+        'a',
+      ]);
+    });
+
+    it('a SYN deletes the old connection, even if no server is left', () => {
+      const deleted = play('rr', 'add a 1, SYN 1, delete a, SYN 1, add a 1, ACK 1');
+      expect(deleted, 'Rule 6: the client is unknown when a is back').toEqual([
+        'a',
+        undefined,
+        undefined,
+      ]);
+      const leaving = play('rr', 'add a 1, SYN 1, update a 0, SYN 1, ACK 1');
+      expect(leaving, 'Rule 5: also if the connection has not ended').toEqual([
+        'a',
+        undefined,
+        undefined,
+      ]);
+    });
+
+    it('a new connection can go to the same server, and has not ended', () => {
+      expect(countAfter('add a 1, SYN 1, FIN 1, SYN 1'), 'Rule 5').toEqual({
+        a: '1 active, 0 ended',
+      });
+    });
+
+    it('only the weight 0 matters, and only as long as the server has it', () => {
+      expect(play('rr', 'add a 1, add b 3, SYN 1, SYN 1'), 'Rule 3: b has the weight 3').toEqual([
+        'b',
+        'b',
+      ]);
+      const back = play('rr', `${two}, SYN 1, update b 0, ACK 1, update b 2, SYN 1`);
+      expect(back, 'Rule 3: b has the weight 2 at the end').toEqual(['b', 'b', 'b']);
+    });
+
+    it('a packet changes only the connection of its own client', () => {
+      const story = 'add a 1, SYN 10.1.0.1:1, SYN 10.1.0.2:1, FIN 10.1.0.1:1';
+      expect(countAfter(story), 'Rule 4').toEqual({ a: '1 active, 1 ended' });
+      const other = play('rr', 'add a 1, SYN 1-2, delete a, ACK 1, add a 1, ACK 2');
+      expect(other, 'Rule 6: a is back before port 2 sends a packet').toEqual([
+        'a',
+        'a',
+        undefined,
+        'a',
+      ]);
     });
 
     it('servers can have addresses that begin alike', () => {
       const story = 'add 10.4.0.7:8080 1, add 10.4.0.7:80 1, SYN 1, delete 10.4.0.7:80, ACK 1';
       const why = 'Rule 6: the server with the port 80 is deleted, not the one with 8080';
-      expect(play('rr', story), why).toBe('10.4.0.7:80 -');
+      expect(play('rr', story), why).toEqual(['10.4.0.7:80', undefined]);
     });
 
     it('whatever happens', () => {
       const property = fc.property(casesOf(anyStory, 50), (stories) => {
         for (const [i, { answers, connections }] of playAll('rr', stories).entries()) {
           const story = stories[i]!;
+          attachCalls(() => [tellPlay('rr', story, answers)]);
           const reference = new Reference('rr');
-          const expected = answersOf(reference, story);
-          expect(answers, 'Rules 1 to 6: who gets each packet').toBe(expected);
+          expect(answers, 'Rules 1 to 6: who gets each packet').toEqual(
+            listAnswers(reference, story),
+          );
           const why = 'Rules 4 to 6: the connections of each server at the end';
           expect(connections, why).toEqual(countConnections(reference.realServers));
         }

@@ -21,15 +21,15 @@ export function testKubeProxy(): void {
   describe('kube-proxy', () => {
     it('new endpoints are added with weight 1', () => {
       const received = writesFor([{ address: 'a', activeConn: 1 }], 'a', 'b');
-      expect(received, 'Rule 9: a is in the list, b is not').toEqual(['add b 1']);
+      expect(received, 'Rule 9: a is in the list, b is not').toEqual(["addRealServer('b', 1)"]);
     });
 
     it('new endpoints are added in the order of toSorted()', () => {
       const received = writesFor([], '10.0.0.9:80', '10.0.0.1:80', '10.0.0.10:80');
       expect(received, 'Rule 9: in the order of texts').toEqual([
-        'add 10.0.0.10:80 1',
-        'add 10.0.0.1:80 1',
-        'add 10.0.0.9:80 1',
+        "addRealServer('10.0.0.10:80', 1)",
+        "addRealServer('10.0.0.1:80', 1)",
+        "addRealServer('10.0.0.9:80', 1)",
       ]);
     });
 
@@ -41,39 +41,44 @@ export function testKubeProxy(): void {
     it('an endpoint that was about to leave is deleted and added again', () => {
       const leaving = { address: 'b', weight: 0, activeConn: 1 };
       expect(writesFor([leaving], 'c', 'b', 'a'), 'Rule 10: b has weight 0').toEqual([
-        'add a 1',
-        'delete b',
-        'add b 1',
-        'add c 1',
+        "addRealServer('a', 1)",
+        "deleteRealServer('b')",
+        "addRealServer('b', 1)",
+        "addRealServer('c', 1)",
       ]);
     });
 
     it('a server that is no endpoint any more is deleted after the new ones are added', () => {
       const received = writesFor([{ address: 'a' }], 'b');
-      expect(received, 'Rule 11: a has no connections').toEqual(['add b 1', 'delete a']);
+      expect(received, 'Rule 11: a has no connections').toEqual([
+        "addRealServer('b', 1)",
+        "deleteRealServer('a')",
+      ]);
     });
 
     it('a server goes even if its address is the beginning of an endpoint', () => {
       const received = writesFor([{ address: '10.0.0.1:80' }], '10.0.0.1:8080');
       expect(received, 'Rules 9 and 11: only the port is different').toEqual([
-        'add 10.0.0.1:8080 1',
-        'delete 10.0.0.1:80',
+        "addRealServer('10.0.0.1:8080', 1)",
+        "deleteRealServer('10.0.0.1:80')",
       ]);
       const reverse = writesFor([{ address: '10.0.0.1:8080' }], '10.0.0.1:80');
       expect(reverse, 'Rules 9 and 11: the other way round').toEqual([
-        'add 10.0.0.1:80 1',
-        'delete 10.0.0.1:8080',
+        "addRealServer('10.0.0.1:80', 1)",
+        "deleteRealServer('10.0.0.1:8080')",
       ]);
     });
 
     it('a server with connections gets weight 0, even if all of them have ended', () => {
       const why = 'Rule 12: a has a connection';
-      expect(writesFor([{ address: 'a', activeConn: 1 }]), why).toEqual(['update a 0']);
+      expect(writesFor([{ address: 'a', activeConn: 1 }]), why).toEqual([
+        "updateRealServer('a', 0)",
+      ]);
       expect(writesFor([{ address: 'a', inactiveConn: 1 }]), `${why} that has ended`).toEqual([
-        'update a 0',
+        "updateRealServer('a', 0)",
       ]);
       const both = writesFor([{ address: 'a', activeConn: 1, inactiveConn: 1 }]);
-      expect(both, 'Rule 12: a has one of each').toEqual(['update a 0']);
+      expect(both, 'Rule 12: a has one of each').toEqual(["updateRealServer('a', 0)"]);
     });
 
     it('each of several servers leaves in its own way', () => {
@@ -81,7 +86,13 @@ export function testKubeProxy(): void {
         ...['a', 'b', 'c'].map((address, i) => ({ address, weight: i + 1, activeConn: 1 })),
         ...['d', 'e'].map((address) => ({ address })),
       ];
-      const expected = ['delete d', 'delete e', 'update a 0', 'update b 0', 'update c 0'];
+      const expected = [
+        "deleteRealServer('d')",
+        "deleteRealServer('e')",
+        "updateRealServer('a', 0)",
+        "updateRealServer('b', 0)",
+        "updateRealServer('c', 0)",
+      ];
       const why = 'Rules 11 and 12: a, b and c have connections, d and e have none';
       expect(writesFor(servers).sort(), why).toEqual(expected);
     });
@@ -93,7 +104,7 @@ export function testKubeProxy(): void {
 
     it('after its last connection a server is deleted', () => {
       const received = writesFor([{ address: 'a', weight: 0 }]);
-      expect(received, 'Rule 11: a has no connection any more').toEqual(['delete a']);
+      expect(received, 'Rule 11: a has no connection any more').toEqual(["deleteRealServer('a')"]);
     });
 
     it('a rollout cuts no connection, and no new one goes to a Pod that leaves', () => {

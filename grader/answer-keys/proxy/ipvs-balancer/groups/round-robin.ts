@@ -6,48 +6,107 @@ export function testRoundRobin(): void {
   describe('Round robin', () => {
     it('each server in its turn, from the front of the list', () => {
       const received = play('rr', 'add a 1, add b 1, add c 1, SYN 1-5');
-      expect(received, 'Rule 1: the list is c, b, a').toBe('c b a c b');
+      expect(received, 'Rule 1: the list is c, b, a').toEqual(['c', 'b', 'a', 'c', 'b']);
     });
 
     it('a server with weight 0 is passed over, other weights make no difference', () => {
       const received = play('rr', 'add a 5, add b 0, add c 1, SYN 1-4');
-      expect(received, 'Rule 1: a weighs 5, b 0, c 1').toBe('c a c a');
+      expect(received, 'Rule 1: a weighs 5, b 0, c 1').toEqual(['c', 'a', 'c', 'a']);
     });
 
     it('one server gets all connections', () => {
       const received = play('rr', 'add a 1, add b 0, SYN 1-3');
-      expect(received, 'Rule 1: after the end of the list comes the last choice again').toBe(
-        'a a a',
-      );
+      expect(received, 'Rule 1: after the end of the list comes the last choice again').toEqual([
+        'a',
+        'a',
+        'a',
+      ]);
+    });
+
+    it('several servers with weight 0 are passed over, also at both ends of the list', () => {
+      const received = play('rr', 'add a 0, add b 1, add c 1, add d 0, add e 0, SYN 1-4');
+      expect(received, 'Rule 1: the list is e, d, c, b, a').toEqual(['c', 'b', 'c', 'b']);
     });
 
     it('if no server can be chosen, the connection goes nowhere', () => {
       const received = play('rr', 'SYN 1, add a 0, add b 0, SYN 2');
-      expect(received, 'Rule 2: an empty list; only weights of 0').toBe('- -');
+      expect(received, 'Rule 2: an empty list; only weights of 0').toEqual([undefined, undefined]);
     });
 
     it('if no server can be chosen, the last choice stays', () => {
       const none = 'update a 0, update b 0, update c 0, SYN 3, update a 1, update b 1, update c 1';
       const received = play('rr', `add a 1, add b 1, add c 1, SYN 1-2, ${none}, SYN 4`);
-      expect(received, 'Rule 2: b was the last choice, so a is next').toBe('c b - a');
+      expect(received, 'Rule 2: b was the last choice, so a is next').toEqual([
+        'c',
+        'b',
+        undefined,
+        'a',
+      ]);
     });
 
     it('servers that come and go do not move the turn', () => {
       const all = 'add a 1, add b 1, add c 1, add d 1, SYN 1-2';
       const why = 'Rule 1: the last choice was c';
-      expect(play('rr', `${all}, add e 1, SYN 3-6`), `${why}, and e is new`).toBe('d c b a e d');
-      expect(play('rr', `${all}, delete d, SYN 3`), `${why}, and d is deleted`).toBe('d c b');
-      expect(play('rr', `${all}, delete c, SYN 3`), `${why}, and c is deleted`).toBe('d c b');
-      expect(play('rr', `${all}, update d 0, SYN 3`), `${why}, and d has weight 0`).toBe('d c b');
+      expect(play('rr', `${all}, add e 1, SYN 3-6`), `${why}, and e is new`).toEqual([
+        'd',
+        'c',
+        'b',
+        'a',
+        'e',
+        'd',
+      ]);
+      expect(play('rr', `${all}, delete d, SYN 3`), `${why}, and d is deleted`).toEqual([
+        'd',
+        'c',
+        'b',
+      ]);
+      expect(play('rr', `${all}, delete c, SYN 3`), `${why}, and c is deleted`).toEqual([
+        'd',
+        'c',
+        'b',
+      ]);
+      expect(play('rr', `${all}, update d 0, SYN 3`), `${why}, and d has weight 0`).toEqual([
+        'd',
+        'c',
+        'b',
+      ]);
+    });
+
+    it('the turn stays right if the last choice is the first in the list, or a later server goes', () => {
+      const three = 'add a 1, add b 1, add c 1, SYN 1';
+      const why = 'Rule 1: the last choice was c';
+      expect(play('rr', `${three}, add d 1, SYN 2`), `${why}, and d is new`).toEqual(['c', 'b']);
+      expect(play('rr', `${three}, delete a, SYN 2`), `${why}, and a is deleted`).toEqual([
+        'c',
+        'b',
+      ]);
+      expect(
+        play('rr', `${three}, delete c, add d 1, SYN 2`),
+        'Rule 1: c is deleted, so the turn is at the front',
+      ).toEqual(['c', 'd']);
     });
 
     it('each of twelve servers has its turn', () => {
       const letters = [...'lkjihgfedcba'];
       const received = play('rr', `${letters.map((each) => `add ${each} 1`).join(', ')}, SYN 1-13`);
-      expect(received, 'Rule 1: the list is a to l').toBe('a b c d e f g h i j k l a');
+      expect(received, 'Rule 1: the list is a to l').toEqual([
+        'a',
+        'b',
+        'c',
+        'd',
+        'e',
+        'f',
+        'g',
+        'h',
+        'i',
+        'j',
+        'k',
+        'l',
+        'a',
+      ]);
       const leaving = letters.slice(1).map((each) => `add ${each} 0`);
       const why = 'Rule 1: of twelve servers, only the last one has a weight above 0';
-      expect(play('rr', `add l 1, ${leaving.join(', ')}, SYN 1-2`), why).toBe('l l');
+      expect(play('rr', `add l 1, ${leaving.join(', ')}, SYN 1-2`), why).toEqual(['l', 'l']);
     });
   });
 }

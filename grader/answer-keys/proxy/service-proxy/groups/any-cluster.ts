@@ -33,6 +33,26 @@ const service = fc.record({
   fates: fc.array(fate, { maxLength: 4 }),
 });
 
+/** Endpoints in each place, with each way from outside. */
+const examples: readonly Omit<Plan, 'name' | 'clusterIP'>[] = [
+  '10.180.0.9 here ready, 10.180.0.10 here ready, 10.180.2.1 elsewhere ready',
+  '10.180.0.9 here leaving, 10.180.2.1 elsewhere ready',
+  '10.180.0.9 here sick, 10.180.2.1 elsewhere leaving',
+  '10.180.0.9 here ready',
+  '10.180.0.9 here gone',
+].flatMap((endpoints) => [
+  { endpoints, nodePort: 30_080 },
+  {
+    endpoints,
+    affinitySeconds: 60,
+    externalIPs: ['1.2.3.4', '5.6.7.8'],
+    ports: [
+      { name: 'dns', port: 53, protocol: 'UDP' },
+      { name: 'dns-tcp', port: 53, target: 5353 },
+    ],
+  },
+]);
+
 type Cluster = readonly Plan[];
 
 /** Services of one name in several namespaces. */
@@ -61,6 +81,13 @@ const cluster: fc.Arbitrary<Cluster> = fc
 /** Only on this node: what the rules of the brief say, read off the list of endpoints without any chain. */
 export function testAnyCluster(): void {
   describe('Only on this node', () => {
+    for (const internal of ['Cluster', 'Local'] as const)
+      for (const external of ['Cluster', 'Local'] as const)
+        it(`internalPolicy ${internal} and externalPolicy ${external} work together (rules 6 to 13)`, () => {
+          for (const plan of examples)
+            checkCluster([{ name: 'web', clusterIP: '172.30.0.1', internal, external, ...plan }]);
+        });
+
     it('whatever the Services: every packet ends where the rules say', () => {
       fc.assert(fc.property(cluster, checkCluster), { numRuns: 40 });
     });

@@ -200,6 +200,19 @@ export function testEndpoints(): void {
       expect(ends.length, 'Rule 4: how many of fifty endpoints get packets?').toBe(50);
     });
 
+    it('new clients are shared in the same way with affinity, and in the chain SVL', () => {
+      expectShares(send(balanced(4, 60).rules), 'Rule 4: with affinity', addresses(4), '25%');
+      expectShares(
+        send(balanced(4, undefined, chains.svl).rules),
+        'Rule 4: SVL',
+        addresses(4),
+        '25%',
+      );
+      expectEnd(send(balanced(1, 60).rules), 'Rule 4: one endpoint, with affinity', [
+        'to 10.180.0.1:80',
+      ]);
+    });
+
     it('with affinity, a client comes to the same endpoint again', () => {
       for (const chain of [chains.svc, chains.svl]) {
         const made = balanced(3, 60, chain);
