@@ -43,7 +43,7 @@ export interface InformerCase {
 
 const eight = [0, 1, 2, 3, 4, 5, 6, 7].map((i) => `pod-${i}@${i}`);
 const four = eight.slice(0, 4);
-const known = { list: ['7', 'foo version 5', 'bar version 6', 'baz version 7'] } as const;
+const known = { list: ['7', 'foo@5', 'bar@6', 'baz@7'] } as const;
 const restart = 410;
 
 export const informerCases: readonly InformerCase[] = [
@@ -54,11 +54,11 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       { list: ['1'] },
-      { watch: ['+foo version 2', '+bar version 3', 'closed'] },
-      { watch: ['+baz version 4', '+qux version 5', '+zoo version 6'] },
+      { watch: ['+foo@2', '+bar@3', 'closed'] },
+      { watch: ['+baz@4', '+qux@5', '+zoo@6'] },
     ],
     requests: ['list 0', 'watch 1', 'watch 3'],
-    cache: ['bar version 3', 'baz version 4', 'foo version 2', 'qux version 5', 'zoo version 6'],
+    cache: ['bar@3', 'baz@4', 'foo@2', 'qux@5', 'zoo@6'],
   },
   {
     origin: reflectorTest(
@@ -67,37 +67,29 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       { list: ['1'] },
-      { watch: ['+foo version 2', '+bar version 3', restart] },
-      { list: ['3', 'foo version 2', 'bar version 3'] },
-      { watch: ['-foo version 4', '+qux version 5'] },
+      { watch: ['+foo@2', '+bar@3', restart] },
+      { list: ['3', 'foo@2', 'bar@3'] },
+      { watch: ['-foo@4', '+qux@5'] },
     ],
     requests: ['list 0', 'watch 1', 'list 3', 'watch 3'],
-    cache: ['bar version 3', 'qux version 5'],
+    cache: ['bar@3', 'qux@5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
       'a list that fails leaves the store',
     ),
-    answers: [
-      { list: ['5', 'bar version 3', 'qux version 5'] },
-      { watch: [restart] },
-      { list: 500 },
-    ],
+    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: [restart] }, { list: 500 }],
     requests: ['list 0', 'watch 5', 'list 5'],
-    cache: ['bar version 3', 'qux version 5'],
+    cache: ['bar@3', 'qux@5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
       'a watch that fails leaves the store',
     ),
-    answers: [
-      { list: ['5', 'bar version 3', 'qux version 5'] },
-      { watch: 500 },
-      { watch: ['+baz version 6'] },
-    ],
-    cache: ['bar version 3', 'baz version 6', 'qux version 5'],
+    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: 500 }, { watch: ['+baz@6'] }],
+    cache: ['bar@3', 'baz@6', 'qux@5'],
   },
   {
     origin: reflectorTest(
@@ -105,22 +97,19 @@ export const informerCases: readonly InformerCase[] = [
       'events change the store; the last one gives the revision',
     ),
     answers: [
-      { list: ['9', 'foo version 1', 'bar version 1'] },
-      { watch: ['-foo version 10', '~bar version 55', '+baz version 32', 'closed'] },
+      { list: ['9', 'foo@1', 'bar@1'] },
+      { watch: ['-foo@10', '~bar@55', '+baz@32', 'closed'] },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 9', 'watch 32'],
-    cache: ['bar version 55', 'baz version 32'],
+    cache: ['bar@55', 'baz@32'],
   },
   ...(['10', '20', '30', '40'] as const).map((revision, i) => ({
     origin: reflectorTest('TestReflectorResourceVersionUpdate', `revision after ${i + 1} events`),
     answers: [
       { list: ['10'] as const },
       {
-        watch: [
-          ...['+x version 10', '~x version 20', '=30', '-x version 40'].slice(0, i + 1),
-          'closed',
-        ],
+        watch: [...['+x@10', '~x@20', '=30', '-x@40'].slice(0, i + 1), 'closed'],
       },
       { watch: [] },
     ],
@@ -186,9 +175,9 @@ export const informerCases: readonly InformerCase[] = [
       'changes that only the new list shows, told to a listener that resyncs',
     ],
     answers: [
-      { list: ['2', 'pod1 version 1', 'pod2 version 2'] },
+      { list: ['2', 'pod1@1', 'pod2@2'] },
       { watch: [restart] },
-      { list: ['4', 'pod1 version 1', 'pod2 version 4', 'pod3 version 3'] },
+      { list: ['4', 'pod1@1', 'pod2@4', 'pod3@3'] },
       { watch: [] },
     ],
     told: [
@@ -202,12 +191,7 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_ReplaceMakesDeletions',
       'a deletion that was seen, one that was not',
     ),
-    answers: [
-      known,
-      { watch: ['-baz version 10', restart] },
-      { list: ['11', 'foo version 5'] },
-      { watch: [] },
-    ],
+    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
     told: [
       'onDelete(baz version 10)',
       'onDelete({ key: bar, lastKnown: bar version 6 })',
@@ -219,12 +203,7 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_ReplaceMakesDeletions',
       'an addition of what is known, then it is gone',
     ),
-    answers: [
-      known,
-      { watch: ['+baz version 10', restart] },
-      { list: ['11', 'foo version 5'] },
-      { watch: [] },
-    ],
+    answers: [known, { watch: ['+baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
     told: [
       ...[
         'onDelete({ key: bar, lastKnown: bar version 6 })',
@@ -240,8 +219,8 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [
       known,
-      { watch: ['-bar version 6', '+bar version 100', restart] },
-      { list: ['101', 'foo version 5'] },
+      { watch: ['-bar@6', '+bar@100', restart] },
+      { list: ['101', 'foo@5'] },
       { watch: [] },
     ],
     told: [
@@ -264,9 +243,9 @@ export const informerCases: readonly InformerCase[] = [
     answers: [
       known,
       { watch: [restart] },
-      { list: ['100', 'bar version 100', 'foo version 5'] },
+      { list: ['100', 'bar@100', 'foo@5'] },
       { watch: [restart] },
-      { list: ['101', 'foo version 5'] },
+      { list: ['101', 'foo@5'] },
       { watch: [] },
     ],
     told: [
@@ -286,12 +265,7 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_ReplaceMakesDeletionsReplaced',
       'what stays is told with its new revision',
     ),
-    answers: [
-      known,
-      { watch: ['-baz version 10', restart] },
-      { list: ['11', 'foo version 6'] },
-      { watch: [] },
-    ],
+    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@6'] }, { watch: [] }],
     told: [
       'onDelete(baz version 10)',
       'onDelete({ key: bar, lastKnown: bar version 6 })',
@@ -303,7 +277,7 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_DeleteExistingNonPropagated',
       'added and deleted in one breath: both are told',
     ),
-    answers: [{ list: ['4'] }, { watch: ['+foo version 5', '-foo version 6'] }],
+    answers: [{ list: ['4'] }, { watch: ['+foo@5', '-foo@6'] }],
     told: ['onAdd(foo version 5, false)', 'onDelete(foo version 6)'],
   },
   {
@@ -318,7 +292,7 @@ export const informerCases: readonly InformerCase[] = [
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'a list of two, both told'),
-    answers: [{ list: ['2', 'a version 1', 'b version 2'] }, { watch: [] }],
+    answers: [{ list: ['2', 'a@1', 'b@2'] }, { watch: [] }],
     synced: true,
   },
 ];

@@ -60,10 +60,7 @@ describe('the reference agrees with the tests of client-go', () => {
   it('delta_fifo_test.go TestDeltaFIFO_Resync, _ResyncNonExisting: told again is what is there', () => {
     const clock = manualClock(0);
     const told: string[] = [];
-    const { listWatcher } = scripted([
-      { list: ['7', 'foo version 5', 'bar version 6'] },
-      { watch: ['-bar version 10'] },
-    ]);
+    const { listWatcher } = scripted([{ list: ['7', 'foo@5', 'bar@6'] }, { watch: ['-bar@10'] }]);
     const informer = new SharedInformer<Pod>(listWatcher, { clock, resyncMs: 1 });
     informer.poll();
     informer.addEventHandler(recordCalls(told));
@@ -118,8 +115,9 @@ function runInformer(answers: readonly Answer[]) {
   do tryToPoll(informer);
   while (left() > 0);
   const synced = informer.hasSynced();
-  const later = told.filter((line) => !line.endsWith(' initial')).sort();
-  return { requests, told: later, synced, cache: describePods(informer.list()) };
+  const later = told.filter((line) => !line.endsWith(', true)')).sort();
+  const cache = describePods(informer.list()).map((pod) => pod.replace(' version ', '@'));
+  return { requests, told: later, synced, cache };
 }
 
 function tryToPoll(informer: SharedInformer<Pod>): void {

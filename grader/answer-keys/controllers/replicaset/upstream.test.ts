@@ -79,7 +79,7 @@ describe('the reference agrees with the tests of Kubernetes', () => {
       const world = new World(ReplicaSetController, { replicaSets, pods });
       world.sync();
       expect(world.status()?.replicas).toBe(claimed);
-      expect(world.writes().filter((each) => each.startsWith('patch'))).toHaveLength(patches);
+      expect(world.writes().filter((each) => each.startsWith('change'))).toHaveLength(patches);
     });
 
   for (const { origin, replicas, running, quota, creates, deletes } of syncCases)

@@ -1,11 +1,13 @@
 import type { PodActions } from 'course/kit';
 import { expect } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
-import { batch, quiet } from '#suite';
+import { attachCalls, batch, quiet } from '#suite';
 import { comparable, type Expected } from './actions.ts';
 import { argumentsOf, isProbed, type Scene, told } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
+
+const call = 'computePodActions(pod, status, results)';
 
 export type Case = readonly [scene: Scene, expected: Expected];
 
@@ -25,12 +27,16 @@ export function expectActions(cases: readonly Case[]): void {
   );
   for (const [i, [scene, expected]] of cases.entries()) {
     const one = found[i]!;
-    if ('error' in one) throw one.error;
+    if ('error' in one) {
+      attachCalls(() => [[call, ...told(scene).split('\n')].join('\n  ')]);
+      throw one.error;
+    }
     try {
       const actions = one.value as PodActions;
       expect(comparable(actions, expected), told(scene)).toEqual(comparable(expected, actions));
     } catch (failure) {
       if (isProbed(scene)) computePodActions(...argumentsOf(scene));
+      else attachCalls(() => [call]);
       throw failure;
     }
   }

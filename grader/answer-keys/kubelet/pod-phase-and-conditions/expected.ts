@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
-import { batch } from '#suite';
+import { attachCalls, batch } from '#suite';
 import { podOf, type Scene, told } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
@@ -15,6 +15,8 @@ export function expectPhases(cases: readonly Case[], ended = false): void {
   );
   for (const [i, [scene, phase]] of cases.entries()) {
     const one = found[i]!;
+    const call = `podPhase(pod, ${ended})`;
+    attachCalls(() => ['error' in one ? `${call}\n  ${told(scene)}` : call]);
     if ('error' in one) throw one.error;
     expect(one.value, `${told(scene)}${ended ? '; the argument ended is true' : ''}`).toBe(phase);
   }

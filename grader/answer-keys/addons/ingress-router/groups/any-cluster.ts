@@ -5,7 +5,8 @@ import { casesOf } from '#cases';
 import { route } from '#exercise/addons/ingress-router';
 import { objectNames, oneOf } from '#lifelike';
 import * as reference from '#reference/addons/ingress-router';
-import { callAll } from '#suite';
+import { attachCalls, callAll } from '#suite';
+import { tellRoute } from '../ask-route.ts';
 import { classes, ingress, request, serviceIn } from '../objects.ts';
 
 /** What `ingress` of the objects is given, and what clients ask for. */
@@ -79,10 +80,10 @@ export function checkAnyCluster(): void {
         return requests.map((text) => [objects, request(text)] as const);
       });
       const targets = callAll(asked.map((args) => ({ on: route, args })));
-      for (const [i, args] of asked.entries())
-        expect(targets[i], `The request is for ${args[1].host}${args[1].path}`).toEqual(
-          reference.route(...args),
-        );
+      for (const [i, args] of asked.entries()) {
+        attachCalls(() => [tellRoute(...args)]);
+        expect(targets[i], 'Rules 1 to 14').toEqual(reference.route(...args));
+      }
     });
     fc.assert(property, { numRuns: 1 });
   });

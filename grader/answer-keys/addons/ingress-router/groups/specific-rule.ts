@@ -1,17 +1,21 @@
 import { expect, it } from 'vitest';
 import { findRule, type Rule } from '#exercise/addons/ingress-router';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack } from '#suite';
 import { owner, request, rule } from '../objects.ts';
 
 /** Checks which rule wins. */
 export function checkSpecificRule(): void {
   /** Who wins among these, in this order and in the opposite one? */
   const expectWinner = (asked: string, rules: readonly Rule[], winner: string | undefined) => {
-    for (const order of [rules, rules.toReversed()])
-      expect(
-        findRule(order, request(asked))?.service.name,
-        `The request is for ${asked}. The rules are ${order.map(({ service }) => service.name).join(', ')}`,
-      ).toBe(winner);
+    for (const order of [rules, rules.toReversed()]) {
+      const { host, path } = request(asked);
+      const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
+      const told = order.map(
+        ({ service, ingress }) => `${service.name}, of the Ingress ${ingress.metadata?.name}`,
+      );
+      attachCalls(() => [[call, ...told].join('\n  ')]);
+      expect(findRule(order, { host, path })?.service.name, 'The rule that wins').toBe(winner);
+    }
   };
 
   it('the longer path wins, whatever the order of the rules (rule 8)', () => {

@@ -162,7 +162,7 @@ describe('what a sync does besides the steps of a learner', () => {
     });
     expect(nameOutcome(() => world.sync())).toBe('nothing was thrown');
     const [first, ...others] = world.takeSteps();
-    expect(first, 'the first is gone already').toMatch(/^r[12] deleted, refused 404$/);
+    expect(first, 'the first is gone already').toMatch(/^r[12] is deleted, refused with 404$/);
     expect(others, 'the other is deleted').toEqual([
       first?.startsWith('r1') ? 'r2 is deleted' : 'r1 is deleted',
     ]);

@@ -1,19 +1,32 @@
 import type { Node } from 'course/kit';
 import { expect, it } from 'vitest';
 import { observe } from '#exercise/controllers/node-lifecycle';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack } from '#suite';
 import { condition, lease, ms, node, stamp, start } from '../objects.ts';
 
-type Look = readonly [seconds: number, node: Node, leaseRenewed?: number];
+type Look = readonly [seconds: number, node: Node, leaseRenewed?: number | undefined];
 
 /** Looks at a node again and again; the seconds at which its last heartbeat was noticed, after each look. */
 function noticed(...looks: Look[]): number[] {
   let seen: ReturnType<typeof observe> | undefined;
+  const calls: string[] = [];
+  attachCalls(() => calls);
   return looks.map(([seconds, seenNode, renewed]) => {
+    calls.push(tellLook([seconds, seenNode, renewed], seen !== undefined));
     const held = renewed === undefined ? undefined : lease('n1', renewed);
     seen = observe(seen, seenNode, held, ms(seconds));
     return (seen.at - start) / 1000;
   });
+}
+
+/** A call of `observe`, with the stamps that can be a heartbeat. */
+function tellLook([seconds, { status }, renewed]: Look, hasSeen: boolean): string {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return [
+    `observe(${hasSeen ? 'seen' : 'undefined'}, n1, ${renewed === undefined ? 'undefined' : 'lease'}, now)  // at ${seconds} s`,
+    ready ? `Ready ${ready.status}, lastHeartbeatTime ${ready.lastHeartbeatTime}` : 'no Ready',
+    ...(renewed === undefined ? [] : [`renewTime ${stamp(renewed)}`]),
+  ].join('\n  ');
 }
 
 /** What the numbers in a failure are. */

@@ -99,7 +99,10 @@ describe('Pods are adopted and let go', () => {
     w.fail({ verb: 'patch', resource: 'pods', nth: 1, error: failed });
     w.expect(w.sync()).toEqual({ refused: failed });
     const writes = w.writes().map((each) => each.replace(/default.[ab]/, 'a Pod'));
-    expect(writes, 'Nothing is created').toEqual(['patch a Pod (500)', 'patch a Pod']);
+    expect(writes, 'Nothing is created').toEqual([
+      'change the owner of a Pod, refused with 500',
+      'change the owner of a Pod',
+    ]);
     w.expect(w.status(), 'The status is not written').toBeUndefined();
   });
 

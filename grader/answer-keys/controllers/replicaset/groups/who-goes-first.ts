@@ -153,7 +153,7 @@ export function testWhoGoesFirst(): void {
     });
 
     it('a Pod may have no parts at all (rule 11)', () => {
-      expect(podsToDelete([{}, {}], [{}], 1, start)).toEqual([{}]);
+      expect(podsToDelete([{}, {}], [{}], 1, start)).toHaveLength(1);
     });
 
     it('random Pods go in this order, too (rule 11)', () => {

@@ -28,7 +28,7 @@ describe('Writing', () => {
     w.cluster.fail({ verb: 'delete', resource: 'endpointslices', nth: 1, error: refusal(404) });
     expect(w.sync().map((line) => line.replace(/ [st]\b/, ''))).toEqual([
       'create a slice with a',
-      'delete (404)',
+      'delete, refused with 404',
       'delete',
     ]);
   });
@@ -95,7 +95,7 @@ describe('Writing', () => {
     w.cluster.deliver('pods');
     expect(w.sync(), 'still').toEqual([]);
     expect(w.step(), 'now it is there').toEqual([
-      expect.stringMatching(/^update web-\S+ 8080 ab$/),
+      expect.stringMatching(/^update web-\S+ with a, b$/),
     ]);
   });
 
