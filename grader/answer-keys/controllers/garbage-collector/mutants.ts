@@ -432,4 +432,25 @@ export const mutants: Mutant[] = [
       'Foreground > an owner waits for a dependent that blocks it, and then it goes (rule 10)',
     ],
   },
+  {
+    name: 'trusts-in-metadata-for-the-finalizers',
+    find: 'metadata?.finalizers',
+    replace: 'metadata.finalizers',
+    fails: [],
+    equivalent: 'the apiserver stores no object without metadata',
+  },
+  {
+    name: 'trusts-in-metadata-for-the-deletion',
+    find: 'metadata?.deletionTimestamp',
+    replace: 'metadata.deletionTimestamp',
+    fails: [],
+    equivalent: 'the apiserver stores no object without metadata',
+  },
+  {
+    name: 'trusts-in-metadata-for-the-uid',
+    find: 'found?.metadata?.uid',
+    replace: 'found?.metadata.uid',
+    fails: [],
+    equivalent: 'the apiserver stores no object without metadata',
+  },
 ];
