@@ -108,7 +108,9 @@ export const informerCases: readonly InformerCase[] = [
     origin: reflectorTest('TestReflectorResourceVersionUpdate', `revision after ${i + 1} events`),
     answers: [
       { list: ['10'] as const },
-      { watch: [...['+x@10', '~x@20', '=30', '-x@40'].slice(0, i + 1), 'closed'] },
+      {
+        watch: [...['+x@10', '~x@20', '=30', '-x@40'].slice(0, i + 1), 'closed'],
+      },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 10', `watch ${revision}`],
@@ -178,7 +180,11 @@ export const informerCases: readonly InformerCase[] = [
       { list: ['4', 'pod1@1', 'pod2@4', 'pod3@3'] },
       { watch: [] },
     ],
-    told: ['add pod3@3', 'update pod1@1 to 1', 'update pod2@2 to 4'],
+    told: [
+      'onAdd(pod3 version 3, false)',
+      'onUpdate(pod1 version 1, pod1 version 1)',
+      'onUpdate(pod2 version 2, pod2 version 4)',
+    ],
   },
   {
     origin: fifoTest(
@@ -186,7 +192,11 @@ export const informerCases: readonly InformerCase[] = [
       'a deletion that was seen, one that was not',
     ),
     answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
-    told: ['gone baz@10', 'tombstone bar, last known bar@6', 'update foo@5 to 5'],
+    told: [
+      'onDelete(baz version 10)',
+      'onDelete({ key: bar, lastKnown: bar version 6 })',
+      'onUpdate(foo version 5, foo version 5)',
+    ],
   },
   {
     origin: fifoTest(
@@ -195,8 +205,11 @@ export const informerCases: readonly InformerCase[] = [
     ),
     answers: [known, { watch: ['+baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
     told: [
-      ...['tombstone bar, last known bar@6', 'tombstone baz, last known baz@10'],
-      ...['update baz@7 to 10', 'update foo@5 to 5'],
+      ...[
+        'onDelete({ key: bar, lastKnown: bar version 6 })',
+        'onDelete({ key: baz, lastKnown: baz version 10 })',
+      ],
+      ...['onUpdate(baz version 7, baz version 10)', 'onUpdate(foo version 5, foo version 5)'],
     ],
   },
   {
@@ -211,8 +224,15 @@ export const informerCases: readonly InformerCase[] = [
       { watch: [] },
     ],
     told: [
-      ...['add bar@100', 'gone bar@6', 'tombstone bar, last known bar@100'],
-      ...['tombstone baz, last known baz@7', 'update foo@5 to 5'],
+      ...[
+        'onAdd(bar version 100, false)',
+        'onDelete(bar version 6)',
+        'onDelete({ key: bar, lastKnown: bar version 100 })',
+      ],
+      ...[
+        'onDelete({ key: baz, lastKnown: baz version 7 })',
+        'onUpdate(foo version 5, foo version 5)',
+      ],
     ],
   },
   {
@@ -229,8 +249,15 @@ export const informerCases: readonly InformerCase[] = [
       { watch: [] },
     ],
     told: [
-      ...['tombstone bar, last known bar@100', 'tombstone baz, last known baz@7'],
-      ...['update bar@6 to 100', 'update foo@5 to 5', 'update foo@5 to 5'],
+      ...[
+        'onDelete({ key: bar, lastKnown: bar version 100 })',
+        'onDelete({ key: baz, lastKnown: baz version 7 })',
+      ],
+      ...[
+        'onUpdate(bar version 6, bar version 100)',
+        'onUpdate(foo version 5, foo version 5)',
+        'onUpdate(foo version 5, foo version 5)',
+      ],
     ],
   },
   {
@@ -239,7 +266,11 @@ export const informerCases: readonly InformerCase[] = [
       'what stays is told with its new revision',
     ),
     answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@6'] }, { watch: [] }],
-    told: ['gone baz@10', 'tombstone bar, last known bar@6', 'update foo@5 to 6'],
+    told: [
+      'onDelete(baz version 10)',
+      'onDelete({ key: bar, lastKnown: bar version 6 })',
+      'onUpdate(foo version 5, foo version 6)',
+    ],
   },
   {
     origin: fifoTest(
@@ -247,7 +278,7 @@ export const informerCases: readonly InformerCase[] = [
       'added and deleted in one breath: both are told',
     ),
     answers: [{ list: ['4'] }, { watch: ['+foo@5', '-foo@6'] }],
-    told: ['add foo@5', 'gone foo@6'],
+    told: ['onAdd(foo version 5, false)', 'onDelete(foo version 6)'],
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'nothing listed yet'),

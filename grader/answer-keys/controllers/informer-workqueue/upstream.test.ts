@@ -67,7 +67,7 @@ describe('the reference agrees with the tests of client-go', () => {
     told.length = 0;
     clock.advance(1);
     informer.poll();
-    expect(told).toEqual(['update foo@5 to 5']);
+    expect(told).toEqual(['onUpdate(foo version 5, foo version 5)']);
   });
 });
 
@@ -115,8 +115,9 @@ function runInformer(answers: readonly Answer[]) {
   do tryToPoll(informer);
   while (left() > 0);
   const synced = informer.hasSynced();
-  const later = told.filter((line) => !line.endsWith(' initial')).sort();
-  return { requests, told: later, synced, cache: describePods(informer.list()) };
+  const later = told.filter((line) => !line.endsWith(', true)')).sort();
+  const cache = describePods(informer.list()).map((pod) => pod.replace(' version ', '@'));
+  return { requests, told: later, synced, cache };
 }
 
 function tryToPoll(informer: SharedInformer<Pod>): void {

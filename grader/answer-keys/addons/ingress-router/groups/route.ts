@@ -2,6 +2,7 @@ import type { Service } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type RouterObjects, route, type Target } from '#exercise/addons/ingress-router';
 import { copyBack } from '#suite';
+import { askRoute } from '../ask-route.ts';
 import { classes, ingress, request, service, serviceIn } from '../objects.ts';
 
 const web = service('web', 'http:80', 'admin:8080');
@@ -10,7 +11,7 @@ const old = service('old', 'http:80');
 /** Checks where requests go. */
 export function checkRoute(): void {
   const ask = (objects: Partial<RouterObjects>, asked: string): Target | undefined =>
-    route({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
+    askRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
 
   it('a request goes to the Service of the most specific rule (rule 11)', () => {
     const ingresses = [
@@ -86,6 +87,43 @@ export function checkRoute(): void {
       ask({ ingresses }, 'shop.example/help')?.ingress,
       'No rule fits, and blog is older than shop',
     ).toBe('default/blog');
+  });
+
+  it('between equal rules or default backends, the age decides, then the name (rules 9 and 12)', () => {
+    for (const line of ['Prefix / web:80', 'default web:80']) {
+      const ingresses = [
+        ingress('a-young', [line], { minute: 2 }),
+        ingress('green', [line], { minute: 1 }),
+        ingress('blue', [line], { minute: 1 }),
+      ];
+      for (const order of [ingresses, ingresses.toReversed()])
+        expect(
+          ask({ ingresses: order }, 'shop.example/')?.ingress,
+          'blue and green are of the same second, and older than a-young',
+        ).toBe('default/blue');
+    }
+  });
+
+  it('the Service of a default backend is found like that of a rule (rules 13 and 14)', () => {
+    const ingresses = [ingress('shop', ['default web:http'], { namespace: 'team' })];
+    const target = { ingress: 'team/shop', service: 'team/web' };
+    const services = [web, serviceIn('team', 'web', 'http:81')];
+    expect(ask({ ingresses, services }, 'shop.example/')).toEqual({ ...target, port: 81 });
+    expect(
+      ask({ ingresses }, 'shop.example/'),
+      'Only the namespace default has a Service web',
+    ).toEqual({ ...target, port: undefined });
+  });
+
+  it('names of Services, namespaces and ports that begin alike are others (rules 13 and 14)', () => {
+    const ingresses = [ingress('shop', ['Prefix / web:http'], { namespace: 'dev' })];
+    const services = [
+      serviceIn('dev2', 'web', 'http:81'),
+      serviceIn('dev', 'web2', 'http:82'),
+      serviceIn('dev', 'we', 'http:83'),
+      serviceIn('dev', 'web', 'http2:84', 'htt:85', 'http:80'),
+    ];
+    expect(ask({ ingresses, services }, 'shop.example/')?.port).toBe(80);
   });
 
   it('a default backend that is not a Service does not count (rule 12)', () => {

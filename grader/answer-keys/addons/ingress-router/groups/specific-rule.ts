@@ -1,17 +1,21 @@
 import { expect, it } from 'vitest';
 import { findRule, type Rule } from '#exercise/addons/ingress-router';
-import { copyBack } from '#suite';
+import { attachCalls, copyBack } from '#suite';
 import { owner, request, rule } from '../objects.ts';
 
 /** Checks which rule wins. */
 export function checkSpecificRule(): void {
   /** Who wins among these, in this order and in the opposite one? */
   const expectWinner = (asked: string, rules: readonly Rule[], winner: string | undefined) => {
-    for (const order of [rules, rules.toReversed()])
-      expect(
-        findRule(order, request(asked))?.service.name,
-        `The request is for ${asked}. The rules are ${order.map(({ service }) => service.name).join(', ')}`,
-      ).toBe(winner);
+    for (const order of [rules, rules.toReversed()]) {
+      const { host, path } = request(asked);
+      const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
+      const told = order.map(
+        ({ service, ingress }) => `${service.name}, of the Ingress ${ingress.metadata?.name}`,
+      );
+      attachCalls(() => [[call, ...told].join('\n  ')]);
+      expect(findRule(order, { host, path })?.service.name, 'The rule that wins').toBe(winner);
+    }
   };
 
   it('the longer path wins, whatever the order of the rules (rule 8)', () => {
@@ -82,6 +86,37 @@ export function checkSpecificRule(): void {
   it('a whole host is better, even if it is short (rule 8)', () => {
     const rules = [rule('Prefix a.example/'), rule('Prefix *.example/cart')];
     expectWinner('a.example/cart', rules, 'Prefix a.example/');
+  });
+
+  it('capital letters, the port and the query do not change which rule wins (rules 1, 4 and 8)', () => {
+    const texts = [
+      'Exact shop.example/cart',
+      'Prefix shop.example/cart',
+      'Exact *.example/cart',
+      'Exact /cart',
+    ];
+    const rules = texts.map((text) => rule(text));
+    expectWinner('Shop.Example:8080/cart?to=/pay', rules, texts[0]);
+    expectWinner('Blog.Example:8080/cart?to=/pay', rules, texts[2]);
+  });
+
+  it('with a star or an empty host, the path decides in the same way (rule 8)', () => {
+    for (const host of ['*.example', '']) {
+      const texts = [`Exact ${host}/cart`, `Prefix ${host}/cart`, `Prefix ${host}/`];
+      const rules = texts.map((text) => rule(text));
+      expectWinner('shop.example/cart', rules, texts[0]);
+      expectWinner('shop.example/cart/pay', rules, texts[1]);
+    }
+  });
+
+  it('Prefix is not better than another path type, so the age decides (rules 8 and 9)', () => {
+    const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
+    for (const [old = '', young = ''] of [types, types.toReversed()])
+      expectWinner(
+        'shop.example/cart',
+        [rule(old, owner('z-old', 1)), rule(young, owner('a-young', 2))],
+        old,
+      );
   });
 
   it('the host counts more than the path (rule 8)', () => {

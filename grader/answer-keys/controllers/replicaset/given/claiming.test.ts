@@ -72,7 +72,10 @@ describe('Pods are adopted and let go', () => {
     const w = world({ replicaSets: [web(1)], pods: orphans });
     w.server.delete('pods', 'default', 'a');
     w.expect(w.sync()).toEqual({ result: undefined });
-    w.expect(w.writes().toSorted()).toEqual(['patch default/a (404)', 'patch default/b']);
+    w.expect(w.writes().toSorted()).toEqual([
+      'change the owner of default/a, refused with 404',
+      'change the owner of default/b',
+    ]);
     w.expect(w.status()?.replicas).toBe(1);
   });
 
@@ -83,7 +86,10 @@ describe('Pods are adopted and let go', () => {
       w.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
     w.server.place('pods', own('b', { uid: 'u-new' }));
     w.expect(w.sync()).toEqual({ result: undefined });
-    w.expect(w.writes().toSorted()).toEqual(['patch default/a (404)', 'patch default/b (422)']);
+    w.expect(w.writes().toSorted()).toEqual([
+      'change the owner of default/a, refused with 404',
+      'change the owner of default/b, refused with 422',
+    ]);
     w.expect(w.controllers()).toEqual({ b: 'u-web' });
   });
 
@@ -93,7 +99,10 @@ describe('Pods are adopted and let go', () => {
     w.fail({ verb: 'patch', resource: 'pods', nth: 1, error: failed });
     w.expect(w.sync()).toEqual({ refused: failed });
     const writes = w.writes().map((each) => each.replace(/default.[ab]/, 'a Pod'));
-    expect(writes, 'Nothing is created').toEqual(['patch a Pod (500)', 'patch a Pod']);
+    expect(writes, 'Nothing is created').toEqual([
+      'change the owner of a Pod, refused with 500',
+      'change the owner of a Pod',
+    ]);
     w.expect(w.status(), 'The status is not written').toBeUndefined();
   });
 
