@@ -9,15 +9,19 @@ export function expectRefusals(rule: string, ...texts: string[]): void {
     texts.map((text) => [text]),
   );
   for (const [i, text] of texts.entries())
-    expect(verdict(answers[i]!), `${rule}: the text ${JSON.stringify(text)}`).toEqual({
-      refused: text,
-    });
+    expect(verdict(answers[i]!), `${rule}: the text ${JSON.stringify(text)}`).toEqual(
+      refusalOf(text),
+    );
 }
 
 /** The text that a SelectorSyntaxError quotes; for a call that returns, what it returned. */
 function verdict(answer: ReturnType<typeof batch>[number]): unknown {
-  if (!('error' in answer)) return { returned: answer.value };
+  if (!('error' in answer)) return answer.value;
   const { name, text } = answer.error as Error & { text?: string };
   if (name !== 'SelectorSyntaxError') throw answer.error;
-  return { refused: text };
+  return refusalOf(text);
+}
+
+function refusalOf(text: string | undefined): string {
+  return `a SelectorSyntaxError for: ${text}`;
 }

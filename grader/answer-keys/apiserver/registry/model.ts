@@ -71,9 +71,13 @@ export function argsOf({ namespace, size, resourceVersion }: View) {
 
 /** The request in a line. */
 export function toldAct(act: Act): string {
-  const { do: verb, name, ...rest } = act;
-  const fields = Object.entries(rest).filter(([, value]) => value !== undefined);
-  return [verb, name, ...fields.map(([field, value]) => `${field}=${value}`)].join(' ');
+  const facts = [
+    'size' in act && `size ${act.size}`,
+    'held' in act && (act.held ? 'a finalizer' : 'no finalizer'),
+    'grace' in act && act.grace !== undefined && `gracePeriodSeconds ${act.grace}`,
+    'version' in act && act.version && `resourceVersion ${act.version}`,
+  ].filter(Boolean);
+  return `${act.do} ${act.name}${facts.length > 0 ? ` with ${facts.join(', ')}` : ''}`;
 }
 
 /** The call that makes the request. */
@@ -134,10 +138,10 @@ interface Entry {
 
 function line({ name, generation, version, size, status, held, grace }: Entry): string {
   return [
-    `${name} generation ${generation} version ${version} size ${size}`,
-    `status ${status ?? 'none'}`,
-    held ? 'held' : 'free',
-    grace === undefined ? 'wanted' : `ends in ${grace} s`,
+    `${name}: generation ${generation}, resourceVersion ${version}, spec.size ${size}`,
+    status === undefined ? 'no status' : `status.size ${status}`,
+    held ? 'a finalizer' : 'no finalizer',
+    grace === undefined ? 'not being deleted' : `being deleted in ${grace} s`,
   ].join(', ');
 }
 
@@ -211,9 +215,9 @@ export class Model {
   }
 }
 
-const someVersion = /version \S+/;
+const someVersion = /resourceVersion [^,]+/;
 
 /** Leaves out of a line which version the object has. */
 export function anyVersion(text: string): string {
-  return text.replace(someVersion, 'some version');
+  return text.replace(someVersion, 'any resourceVersion');
 }

@@ -20,6 +20,7 @@ import { matches, parseSelector } from '#reference/apiserver/label-selectors';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { txn } from '#reference/etcd/txn-cas-cad';
 import { WatchHub } from '#reference/etcd/watch';
+import { requireWellFormed } from '../../etcd/txn-cas-cad/server.ts';
 
 /** More requests than any test needs. An endless loop is easier to understand as an error than as time that ran out. */
 const patience = 120;
@@ -75,7 +76,7 @@ export class Etcd extends EtcdServer {
 
   override txn(request: TxnRequest): TxnResponse {
     this.#arrived();
-    requireOperations(request);
+    requireWellFormed(request);
     this.#meanwhile.shift()?.();
     const answer = super.txn(request);
     this.#brokenConditions = answer.succeeded ? undefined : request.compare;
@@ -107,13 +108,6 @@ export class Etcd extends EtcdServer {
     this.cancelled += 1;
     super.cancel(watchId);
   }
-}
-
-/** What the type checker would have said; etcd itself could not even read such a request. */
-function requireOperations({ success, failure }: TxnRequest): void {
-  for (const { op } of [...success, ...failure])
-    if (!['put', 'range', 'deleteRange'].includes(op))
-      throw new TypeError(`etcd.txn got an operation with the op ${JSON.stringify(op)}`);
 }
 
 export const deployments: ResourceStrategy = { resource: apiResources.deployments };

@@ -1,4 +1,10 @@
-import { EtcdError, type EtcdErrorCode, type KeyValue } from 'course/kit';
+import {
+  compareBytes,
+  EtcdError,
+  type EtcdErrorCode,
+  type KeyValue,
+  type KeyValueEvent,
+} from 'course/kit';
 import { expect } from 'vitest';
 
 interface Found {
@@ -19,6 +25,22 @@ export function expectValues(found: Found, values: string[], what = 'Values foun
     found.kvs.map(({ value }) => value),
     what,
   ).toEqual(values);
+}
+
+/** The same events, with the deletions of one revision sorted by key: the brief leaves their order open. */
+export function sortDeletions(events: readonly KeyValueEvent[]): KeyValueEvent[] {
+  const runs: KeyValueEvent[][] = [];
+  for (const event of events) {
+    const run = runs.at(-1);
+    if (
+      event.type === 'DELETE' &&
+      run?.[0]?.type === 'DELETE' &&
+      run[0].kv.modRevision === event.kv.modRevision
+    )
+      run.push(event);
+    else runs.push([event]);
+  }
+  return runs.flatMap((run) => run.sort((a, b) => compareBytes(a.kv.key, b.kv.key)));
 }
 
 /** Expects a refusal and compares codes, because that is what the learner writes. */

@@ -368,4 +368,10 @@ export const mutants: Mutant[] = [
       'Reading the changes > a long history is read as a whole, and compacted as a whole (rule 13)',
     ],
   },
+  {
+    name: 'takes-an-empty-value-for-a-deletion-in-changes',
+    find: "kv.version === 0 ? 'DELETE'",
+    replace: "kv.value === '' ? 'DELETE'",
+    fails: ['Reading the changes > a put of an empty value is no deletion (rule 13)'],
+  },
 ];

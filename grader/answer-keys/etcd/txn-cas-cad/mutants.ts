@@ -420,4 +420,13 @@ export const mutants: Mutant[] = [
       'const claims = foundIn(answer).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
     fails: ['The queue for a lock > revisions are numbers, not texts: 9 comes before 10'],
   },
+  {
+    name: 'compares-the-value-only-in-the-first-attempt',
+    find: '  for (;;) {\n    const value = change(current?.value);\n    if (current && ',
+    replace:
+      '  for (let round = 0; ; round++) {\n    const value = change(current?.value);\n    if (round === 0 && current && ',
+    fails: [
+      'Read, change, write > if another client has just written the same value, nothing is left to write',
+    ],
+  },
 ];

@@ -55,15 +55,17 @@ const results: unknown[] = ['=', '!=', '>', '<'];
 const operations: unknown[] = ['put', 'range', 'deleteRange'];
 
 /** What the type checker would have said; etcd itself could not even read such a request. */
-function requireWellFormed(request: TxnRequest): void {
+export function requireWellFormed(request: TxnRequest): void {
   for (const list of ['compare', 'success', 'failure'] as const)
     if (!Array.isArray(request?.[list]))
       throw new TypeError(
         `etcd.txn got a request in which ${list} is no list; all three lists are needed, each may be empty`,
       );
-  for (const { target, result } of request.compare) {
+  for (const { target, result, than } of request.compare) {
     requireOneOf(targets, target, 'a condition with the target');
     requireOneOf(results, result, 'a condition with the result');
+    if (than === undefined)
+      throw new TypeError('etcd.txn got a condition without `than`, the value to compare with');
   }
   for (const { op } of [...request.success, ...request.failure])
     requireOneOf(operations, op, 'an operation with the op');

@@ -98,8 +98,10 @@ export function line({ type, kv }: KeyValueEvent): string {
   return `${type} ${what} at ${kv.modRevision}`;
 }
 
-/** The same with what was there before: `PUT a=y at 3, was x of 2`. */
+/** The same with what was there before: `PUT a=y at 3, with prevKv a=x at 2`. */
 export function lineWithPrevious(event: KeyValueEvent): string {
   const { prevKv } = event;
-  return prevKv ? `${line(event)}, was ${prevKv.value} of ${prevKv.modRevision}` : line(event);
+  return prevKv
+    ? `${line(event)}, with prevKv ${prevKv.key}=${prevKv.value} at ${prevKv.modRevision}`
+    : line(event);
 }

@@ -411,4 +411,29 @@ export const mutants: Mutant[] = [
       '      const used = ((findProtected as any).used ??= new WeakMap());\n      left[i] = (used.get(budget) ?? left[i]) - 1;\n      used.set(budget, left[i]);\n',
     fails: ['Protected Pods > each call begins with the whole budget (rule 4)'],
   },
+  {
+    name: 'counts-budgets-by-their-names',
+    find: 'left[i]! -= 1;\n      if (left[i]! < 0) isProtected = true;',
+    replace:
+      'const first = budgets.findIndex(({ metadata }) => metadata?.name === budget.metadata?.name);\n      left[first]! -= 1;\n      if (left[first]! < 0) isProtected = true;',
+    fails: [
+      'Protected Pods > budgets of the same name in two namespaces are two budgets (rules 4 and 5)',
+    ],
+  },
+  {
+    name: 'highest-priority-is-at-least-0',
+    find: 'priorityOf(first) - priorityOf(second)',
+    replace: 'Math.max(0, priorityOf(first)) - Math.max(0, priorityOf(second))',
+    fails: [
+      'The node where it hurts least > priorities can be 0, negative or absent (rules 12 and 13)',
+    ],
+  },
+  {
+    name: 'asks-the-budgets-again-about-the-victims',
+    find: 'victims.filter((each) => safe.includes(each)).length',
+    replace: 'findProtected(victims, budgets).length',
+    fails: [
+      'Victims > a victim stays protected, even if the Pod that used up the budget can stay (rule 10)',
+    ],
+  },
 ];

@@ -22,7 +22,7 @@ export function started(name: string, priority: number, minute: number): Pod {
 }
 
 /** A Pod that is being deleted because the scheduler needed its place. */
-export function preempted(name: string, priority: number): Pod {
+export function preempted(name: string, priority?: number): Pod {
   const reason = 'PreemptionByScheduler';
   const conditions = [{ type: 'DisruptionTarget', status: 'True', reason }];
   return leaving(pod(name, priority, { conditions }));
@@ -66,7 +66,9 @@ export function candidate(nodeName: string, victims: Pod[], violations = 0): Can
 
 /** A candidate with the names of its victims: what a test compares, because it is short. */
 export function shorten(answer: Candidate | undefined) {
-  return answer && { ...answer, victims: answer.victims.map(nameOf) };
+  if (!answer) return answer;
+  const { nodeName, victims, violations } = answer;
+  return { nodeName, victims: victims.map(nameOf), violations };
 }
 
 export function nameOf({ metadata }: Pod): string {

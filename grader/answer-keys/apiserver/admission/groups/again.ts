@@ -17,7 +17,7 @@ export function checkAgain(): void {
       again,
     );
     const object = changeObject([limits, plugins.adding('sidecar')], creating());
-    expect(plugins.asked).toEqual([
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
       'limits sees no labels',
       'sidecar sees limits',
       'limits sees limits and sidecar',
@@ -30,21 +30,32 @@ export function checkAgain(): void {
     const name = 'team.example.com';
     const chain = [plugins.adding('a', { ...again, name }), plugins.adding('b', { name })];
     changeObject(chain, creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'b sees a', 'a sees a and b']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees a',
+      'a sees a and b',
+    ]);
   });
 
   it('by default, a plugin sees the object once (rule 4)', () => {
     const plugins = new Plugins();
     const never = plugins.adding('b', { reinvocationPolicy: 'Never' });
     changeObject([plugins.adding('a'), never, plugins.adding('c')], creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'b sees a', 'c sees a and b']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees a',
+      'c sees a and b',
+    ]);
   });
 
   it('a plugin does not see its own changes again (rule 4)', () => {
     const plugins = new Plugins();
     const same = plugins.changing('same', (labels) => labels);
     changeObject([plugins.adding('a', again), same], creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'same sees a']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'same sees a',
+    ]);
   });
 
   it('an object with its labels in another order is the same object (rule 4)', () => {
@@ -53,14 +64,21 @@ export function checkAgain(): void {
       Object.fromEntries(Object.entries(labels).reverse()),
     );
     changeObject([plugins.adding('a', again), turn], creating({ b: 'x' }));
-    expect(plugins.asked).toEqual(['a sees b', 'turn sees b and a']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees b',
+      'turn sees b and a',
+    ]);
   });
 
   it('a plugin sees the object again if another one has undone its change (rule 4)', () => {
     const plugins = new Plugins();
     const undo = plugins.changing('undo', () => ({}));
     const object = changeObject([plugins.adding('a', again), undo], creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'undo sees a', 'a sees no labels']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'undo sees a',
+      'a sees no labels',
+    ]);
     expect(labelsOf(object)).toEqual({ a: 'yes' });
   });
 
@@ -79,7 +97,11 @@ export function checkAgain(): void {
     const plugins = new Plugins();
     const [first, last] = [plugins.adding('a', again), plugins.adding('b', again)];
     changeObject([first, last], creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'b sees a', 'a sees a and b']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees a',
+      'a sees a and b',
+    ]);
   });
 
   it('two plugins that disagree are asked twice, and no more (rules 4 and 5)', () => {
@@ -91,6 +113,78 @@ export function checkAgain(): void {
     expect(labelsOf(object)).toEqual({ sure: 'no' });
   });
 
+  it('a change in the second round makes a later plugin see the object again (rule 4)', () => {
+    const plugins = new Plugins();
+    const reacts = plugins.changing(
+      'a',
+      (labels) => ('b' in labels ? { ...labels, a: 'yes' } : labels),
+      again,
+    );
+    changeObject([reacts, plugins.adding('b', again)], creating());
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees no labels',
+      'a sees b',
+      'b sees b and a',
+    ]);
+  });
+
+  it('a plugin that has changed nothing is asked again, too (rule 4)', () => {
+    const plugins = new Plugins();
+    changeObject(
+      [plugins.changing('same', (labels) => labels, again), plugins.adding('b')],
+      creating(),
+    );
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'same sees no labels',
+      'b sees no labels',
+      'same sees b',
+    ]);
+  });
+
+  it('a plugin is not asked again if later changes have undone each other (rule 4)', () => {
+    const plugins = new Plugins();
+    const undo = plugins.changing('undo', ({ b: _, ...others }) => others);
+    changeObject([plugins.adding('a', again), plugins.adding('b'), undo], creating());
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees a',
+      'undo sees a and b',
+    ]);
+  });
+
+  it('a plugin is not asked again if the second round has brought its object back (rule 4)', () => {
+    const plugins = new Plugins();
+    const clean = plugins.changing('clean', () => ({}), again);
+    changeObject(
+      [clean, plugins.changing('same', (labels) => labels, again), plugins.adding('c')],
+      creating(),
+    );
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'clean sees no labels',
+      'same sees no labels',
+      'c sees no labels',
+      'clean sees c',
+    ]);
+  });
+
+  it('the second round has the order of the first, and passes over the other plugins (rule 4)', () => {
+    const plugins = new Plugins();
+    changeObject(
+      [
+        plugins.adding('a', again),
+        plugins.adding('b'),
+        plugins.adding('c', again),
+        plugins.adding('d'),
+      ],
+      creating(),
+    );
+    expect(plugins.asked.slice(4), 'The second round').toEqual([
+      'a sees a and b and c and d',
+      'c sees a and b and c and d',
+    ]);
+  });
+
   it('a plugin that had no say in the first round has none in the second (rule 4)', () => {
     const plugins = new Plugins();
     const late = plugins.adding('late', {
@@ -98,7 +192,9 @@ export function checkAgain(): void {
       handles: ({ object = {} }) => 'b' in labelsOf(object),
     });
     const object = changeObject([late, plugins.adding('b')], creating());
-    expect(plugins.asked).toEqual(['b sees no labels']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'b sees no labels',
+    ]);
     expect(labelsOf(object)).toEqual({ b: 'yes' });
   });
 
@@ -109,7 +205,10 @@ export function checkAgain(): void {
       handles: ({ object = {} }) => !('b' in labelsOf(object)),
     });
     changeObject([early, plugins.adding('b')], creating());
-    expect(plugins.asked).toEqual(['a sees no labels', 'b sees a']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'b sees a',
+    ]);
   });
 
   it('random chains', () => {
@@ -117,7 +216,9 @@ export function checkAgain(): void {
       const [plugins, model] = [new Plugins(), new Plugins()];
       const object = changeObject(buildChain(links, plugins), creating({ a: '1' }));
       expect(labelsOf(object)).toEqual(follow(buildChain(links, model)));
-      expect(plugins.asked).toEqual(model.asked);
+      expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual(
+        model.asked,
+      );
     });
     fc.assert(property, { numRuns: 40 });
   });

@@ -9,14 +9,20 @@ export function checkChecks(): void {
     const chain = [plugins.refusing('secret')];
     expect(() => checkObject(chain, creating({ secret: 'x' }))).toThrow('no secret');
     expect(checkObject(chain, creating({ team: 'x' }))).toBeUndefined();
-    expect(plugins.asked).toEqual(['no-secret sees secret', 'no-secret sees team']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'no-secret sees secret',
+      'no-secret sees team',
+    ]);
   });
 
   it('after a refusal, no other plugin is asked (rule 7)', () => {
     const plugins = new Plugins();
     const chain = [plugins.refusing('a'), plugins.refusing('b'), plugins.refusing('c')];
     expect(() => checkObject(chain, creating({ b: 'x', c: 'x' }))).toThrow('no b');
-    expect(plugins.asked).toEqual(['no-a sees b and c', 'no-b sees b and c']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'no-a sees b and c',
+      'no-b sees b and c',
+    ]);
   });
 
   it('only plugins that check and that handle the request are asked (rule 6)', () => {
@@ -25,7 +31,9 @@ export function checkChecks(): void {
     const both = plugins.silent('both', { handles: () => false });
     const chain = [other, both, plugins.adding('x'), plugins.refusing('y')];
     checkObject(chain, creating({ team: 'x' }));
-    expect(plugins.asked).toEqual(['no-y sees team']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'no-y sees team',
+    ]);
   });
 
   it('plugins with the same name are all asked (rule 6)', () => {
@@ -48,6 +56,9 @@ export function checkChecks(): void {
     const chain = [plugins.refusing('team')];
     checkObject(chain, { ...request, operation: 'DELETE' });
     checkObject(chain, { ...request, operation: 'CONNECT' });
-    expect(plugins.asked).toEqual(['no-team sees no labels', 'no-team sees no labels']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'no-team sees no labels',
+      'no-team sees no labels',
+    ]);
   });
 }

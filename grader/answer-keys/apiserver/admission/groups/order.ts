@@ -8,7 +8,10 @@ export function checkOrder(): void {
   it('each plugin changes the object that the one before it left (rules 1 and 3)', () => {
     const plugins = new Plugins();
     const object = changeObject([plugins.adding('team'), plugins.adding('cost')], creating());
-    expect(plugins.asked).toEqual(['team sees no labels', 'cost sees team']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'team sees no labels',
+      'cost sees team',
+    ]);
     expect(labelsOf(object)).toEqual({ team: 'yes', cost: 'yes' });
   });
 
@@ -31,7 +34,9 @@ export function checkOrder(): void {
     const plugins = new Plugins();
     const other = plugins.adding('other', { handles: () => false });
     const object = changeObject([other, plugins.adding('team')], creating());
-    expect(plugins.asked).toEqual(['team sees no labels']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'team sees no labels',
+    ]);
     expect(labelsOf(object)).toEqual({ team: 'yes' });
   });
 
@@ -44,13 +49,18 @@ export function checkOrder(): void {
       handles: ({ object = {} }) => !('new' in labelsOf(object)),
     });
     changeObject([plugins.adding('new'), onlyNew, onlyPlain], creating());
-    expect(plugins.asked).toEqual(['new sees no labels', 'late sees new']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'new sees no labels',
+      'late sees new',
+    ]);
   });
 
   it('a plugin that only checks is not asked here (rule 2)', () => {
     const plugins = new Plugins();
     changeObject([plugins.refusing('team'), plugins.adding('team')], creating({ team: 'x' }));
-    expect(plugins.asked).toEqual(['team sees team']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'team sees team',
+    ]);
   });
 
   it('a plugin also sees who asks, and for what (rule 1)', () => {
@@ -77,6 +87,8 @@ export function checkOrder(): void {
     });
     const change = () => changeObject([strict, plugins.adding('team')], creating());
     expect(change).toThrow('not on Sundays');
-    expect(plugins.asked).toEqual(['strict sees no labels']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'strict sees no labels',
+    ]);
   });
 }

@@ -14,7 +14,11 @@ export function checkSilence(): void {
     expect(refusal(() => checkObject(chain, creating()))).toEqual([500, message]);
     const strict = plugins.silent('strict', { failurePolicy: 'Fail' });
     expect(refusal(() => checkObject([strict], creating()))?.[0]).toBe(500);
-    expect(plugins.asked).toEqual(['team.example.com', 'team.example.com', 'strict']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'team.example.com is asked',
+      'team.example.com is asked',
+      'strict is asked',
+    ]);
   });
 
   it('the silence of other plugins means nothing (rule 9)', () => {
@@ -34,7 +38,11 @@ export function checkSilence(): void {
       reinvocationPolicy: 'IfNeeded',
     });
     changeObject([down, plugins.adding('b')], creating());
-    expect(plugins.asked).toEqual(['down', 'b sees no labels', 'down']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'down is asked',
+      'b sees no labels',
+      'down is asked',
+    ]);
   });
 
   it('a plugin that is silent in the second round changes nothing more (rule 9)', () => {
@@ -48,8 +56,41 @@ export function checkSilence(): void {
       { failurePolicy: 'Ignore', reinvocationPolicy: 'IfNeeded' },
     );
     const object = changeObject([slow, plugins.adding('b')], creating());
-    expect(plugins.asked).toEqual(['slow sees no labels', 'b sees slow', 'slow sees slow and b']);
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'slow sees no labels',
+      'b sees slow',
+      'slow sees slow and b',
+    ]);
     expect(labelsOf(object)).toEqual({ slow: 'yes', b: 'yes' });
+  });
+
+  it('a plugin that must answer must also answer in the second round (rule 9)', () => {
+    const plugins = new Plugins();
+    const slow = plugins.changing(
+      'slow',
+      (labels) => {
+        if ('b' in labels) throw new NoAnswerError('too slow');
+        return labels;
+      },
+      { reinvocationPolicy: 'IfNeeded' },
+    );
+    expect(
+      refusal(() => changeObject([slow, plugins.adding('b')], creating()))?.[0],
+      'The code of the error',
+    ).toBe(500);
+  });
+
+  it('a silent plugin is not asked again if the object has not changed (rules 4 and 9)', () => {
+    const plugins = new Plugins();
+    const down = plugins.silent('down', {
+      failurePolicy: 'Ignore',
+      reinvocationPolicy: 'IfNeeded',
+    });
+    changeObject([plugins.adding('a'), down], creating());
+    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+      'a sees no labels',
+      'down is asked',
+    ]);
   });
 
   it('a refusal counts, even if the silence of the plugin would not (rules 7, 9 and 10)', () => {
@@ -74,7 +115,7 @@ export function checkSilence(): void {
     for (const sideEffects of ['Some', 'Unknown'] as const) {
       const chain = [plugins.adding('a', { sideEffects, failurePolicy: 'Ignore' })];
       expect(refusal(() => changeObject(chain, dry))).toEqual([400, message]);
-      expect(plugins.asked).toEqual([]);
+      expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([]);
     }
     const chain = [plugins.refusing('a', { name: 'a', sideEffects: 'Some' })];
     expect(refusal(() => checkObject(chain, dry))).toEqual([400, message]);
@@ -93,10 +134,29 @@ export function checkSilence(): void {
       changeObject([chain(plugins)], creating({}, { dryRun }));
       return plugins.asked.length;
     };
-    expect(asked((plugins) => plugins.adding('a'), true)).toBe(1);
-    expect(asked((plugins) => plugins.adding('a', { sideEffects: 'None' }), true)).toBe(1);
-    expect(asked((plugins) => plugins.adding('a', { sideEffects: 'NoneOnDryRun' }), true)).toBe(1);
-    expect(asked((plugins) => plugins.adding('a', { sideEffects: 'Some' }), false)).toBe(1);
+    expect(
+      asked((plugins) => plugins.adding('a'), true),
+      'How often the plugin was asked',
+    ).toBe(1);
+    expect(
+      asked((plugins) => plugins.adding('a', { sideEffects: 'None' }), true),
+      'How often the plugin was asked',
+    ).toBe(1);
+    expect(
+      asked((plugins) => plugins.adding('a', { sideEffects: 'NoneOnDryRun' }), true),
+      'How often the plugin was asked',
+    ).toBe(1);
+    expect(
+      asked((plugins) => plugins.adding('a', { sideEffects: 'Some' }), false),
+      'How often the plugin was asked',
+    ).toBe(1);
+  });
+
+  it('a plugin without the method does not disturb a dry run (rule 8)', () => {
+    const plugins = new Plugins();
+    const dry = creating({}, { dryRun: true });
+    expect(changeObject([plugins.refusing('a', { sideEffects: 'Some' })], dry)).toEqual(dry.object);
+    expect(checkObject([plugins.adding('a', { sideEffects: 'Some' })], dry)).toBeUndefined();
   });
 
   it('a plugin that has no say does not disturb a dry run (rule 8)', () => {

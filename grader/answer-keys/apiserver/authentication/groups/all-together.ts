@@ -87,6 +87,44 @@ export function allTogether(): void {
     expect(asking(badCertificate)).toMatchObject({ name: 'system:bootstrap:abcdef' });
   });
 
+  it('a wrong credential alone gets a 401, even where anonymous is allowed (rules 7 and 16)', () => {
+    const wrongOnes = {
+      'a forged certificate': { headers: {}, clientCertificate: forged },
+      'the certificate of a server': { headers: {}, clientCertificate: certificates.server },
+      'a token that no authenticator knows': { headers: bearer('nonsense') },
+      'an expired token': { headers: bearer(token(claims({ exp: 1 }))) },
+      'the token of another issuer': { headers: bearer(token(claims({ iss: 'x' }))) },
+      'a wrong bootstrap token': { headers: bearer(bootstrapToken.replace('0', 'x')) },
+    };
+    for (const [what, credentials] of Object.entries(wrongOnes))
+      expect(asking(credentials), what).toBe(unauthorized);
+  });
+
+  it('a header without a bearer token is no credential (rules 9 and 16)', () => {
+    for (const header of ['Basic YTpi', 'Bearer ']) {
+      const headers = { authorization: [header] };
+      expect(nameOf(asking({ headers })), JSON.stringify(header)).toBe('system:anonymous');
+      expect(asking({ headers, clientCertificate: forged }), 'with a forged certificate').toBe(
+        unauthorized,
+      );
+    }
+  });
+
+  it('a right credential needs neither anonymous nor bootstrap tokens (rule 16)', () => {
+    const strict = { anonymous: false, bootstrapSecrets: undefined };
+    expect(nameOf(asking({ headers: {}, clientCertificate: ann }, strict))).toBe('ann');
+    expect(nameOf(asking({ headers: bearer(token(claims())) }, strict))).toBe(web.name);
+  });
+
+  it('a certificate also goes before the token of a service account (rule 16)', () => {
+    const headers = bearer(token(claims()));
+    expect(nameOf(asking({ headers, clientCertificate: ann }))).toBe('ann');
+    expect(
+      nameOf(asking({ headers, clientCertificate: forged })),
+      'the certificate is forged',
+    ).toBe(web.name);
+  });
+
   it('a bootstrap token is wrong when it has ended, and where none is taken (rules 10 and 16)', () => {
     const machine = { headers: bearer(bootstrapToken) };
     expect(asking(machine, {}, now + 60_000), 'it has ended').toBe(unauthorized);

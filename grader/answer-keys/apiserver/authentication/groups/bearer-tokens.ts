@@ -20,46 +20,58 @@ export function bearerTokens(): void {
   function bearer(...values: string[]) {
     const { one, asked } = tokens();
     const headers = values.length > 0 ? { authorization: values } : {};
-    return { ends: ending(() => authenticateBearer([one], { headers }, now)), asked };
+    return {
+      answer: ending(() => authenticateBearer([one], { headers }, now)),
+      tokensAsked: asked,
+    };
   }
 
   it('the token stands after the word Bearer (rule 8)', () => {
-    expect(bearer('Bearer good')).toEqual({ ends: user('ann'), asked: ['good'] });
+    expect(bearer('Bearer good')).toEqual({ answer: user('ann'), tokensAsked: ['good'] });
   });
 
   it('the word may be written in any case, the token not (rule 8)', () => {
     for (const header of ['bearer good', 'BEARER good', 'bEaReR good'])
-      expect(bearer(header).ends, header).toEqual(user('ann'));
-    expect(bearer('Bearer GOOD')).toEqual({ ends: wrong, asked: ['GOOD'] });
+      expect(bearer(header).answer, header).toEqual(user('ann'));
+    expect(bearer('Bearer GOOD')).toEqual({ answer: wrong, tokensAsked: ['GOOD'] });
   });
 
   it('only the first value of the header counts (rule 8)', () => {
-    expect(bearer('Bearer good', 'Bearer bad').ends).toEqual(user('ann'));
-    expect(bearer('Basic YTpi', 'Bearer good').ends).toBeUndefined();
-    expect(bearer('Bearer', 'good').ends).toBeUndefined();
+    expect(bearer('Bearer good', 'Bearer bad').answer).toEqual(user('ann'));
+    expect(bearer('Basic YTpi', 'Bearer good').answer).toBeUndefined();
+    expect(bearer('Bearer', 'good').answer).toBeUndefined();
   });
 
   it('the authenticators get the whole token (rule 10)', () => {
     for (const text of ['good2', 'good~x', 'good==', 'good.'.repeat(800)])
-      expect(bearer(`Bearer ${text}`), text.slice(0, 10)).toEqual({ ends: wrong, asked: [text] });
+      expect(bearer(`Bearer ${text}`), text.slice(0, 10)).toEqual({
+        answer: wrong,
+        tokensAsked: [text],
+      });
   });
 
   it('no header is no credential (rule 9)', () => {
-    expect(bearer()).toEqual({ ends: undefined, asked: [] });
+    expect(bearer()).toEqual({ answer: undefined, tokensAsked: [] });
   });
 
   it('another scheme is no credential (rule 9)', () => {
     for (const header of ['Basic YTpi', 'bear good', 'Forbearer good', 'Bearer: good', 'good', ''])
-      expect(bearer(header), JSON.stringify(header)).toEqual({ ends: undefined, asked: [] });
+      expect(bearer(header), JSON.stringify(header)).toEqual({
+        answer: undefined,
+        tokensAsked: [],
+      });
   });
 
   it('no token, or an empty one, is no credential (rule 9)', () => {
     for (const header of ['Bearer', 'Bearer '])
-      expect(bearer(header), JSON.stringify(header)).toEqual({ ends: undefined, asked: [] });
+      expect(bearer(header), JSON.stringify(header)).toEqual({
+        answer: undefined,
+        tokensAsked: [],
+      });
   });
 
   it('a token that nobody knows is wrong (rule 10)', () => {
-    expect(bearer('Bearer nonsense')).toEqual({ ends: wrong, asked: ['nonsense'] });
+    expect(bearer('Bearer nonsense')).toEqual({ answer: wrong, tokensAsked: ['nonsense'] });
     const headers = { authorization: ['Bearer good'] };
     expect(
       ending(() => authenticateBearer([], { headers }, now)),

@@ -39,6 +39,25 @@ export function readKeysAndValues(): void {
     ]);
   });
 
+  it('keys and values stay as they are written', () => {
+    expect(parseSelector('example.com/App=Web,constructor=016'), 'rule 7').toEqual([
+      requirement('constructor', '=', '016'),
+      requirement('example.com/App', '=', 'Web'),
+    ]);
+  });
+
+  it('each kind of requirement can stand before a comma', () => {
+    expect(parseSelector('!a,b,c>1,d<2,e!=x,in,notin'), 'rules 6, 7 and 9').toEqual([
+      requirement('a', '!'),
+      requirement('b', 'exists'),
+      requirement('c', 'gt', '1'),
+      requirement('d', 'lt', '2'),
+      requirement('e', '!=', 'x'),
+      requirement('in', 'exists'),
+      requirement('notin', 'exists'),
+    ]);
+  });
+
   it('in and notin are ordinary words where a key or a value is expected', () => {
     const read = (text: string) => expect(parseSelector(text), `rule 9: ${text}`);
     read('in=notin').toEqual([requirement('in', '=', 'notin')]);

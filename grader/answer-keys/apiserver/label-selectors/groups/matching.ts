@@ -102,6 +102,37 @@ export function matchLabels(): void {
     }
   });
 
+  it('each operator can be asked about an object without labels', () => {
+    for (const operator of ['=', '==', 'in', 'gt', 'lt', 'notin'] as const)
+      expect(
+        matches([requirement('cores', operator, '4')], undefined),
+        `rules 1 to 4: ${operator}`,
+      ).toBe(operator === 'notin');
+  });
+
+  it('an empty value is compared like any other', () => {
+    expectAnswers([
+      ['rule 2: != with an empty label', { app: '' }, requirement('app', '!=', ''), false],
+      [
+        'rule 2: notin with an empty label',
+        { app: '' },
+        requirement('app', 'notin', 'a', ''),
+        false,
+      ],
+      ['rule 2: in with an empty label', { app: '' }, requirement('app', 'in', 'a', ''), true],
+      ['rule 2: an empty label is not web', { app: '' }, requirement('app', '!=', 'web'), true],
+      ['rule 2: web is not empty', { app: 'web' }, requirement('app', '=', ''), false],
+    ]);
+  });
+
+  it('gt and lt are false the other way round, and ignore zeros in front', () => {
+    expectAnswers([
+      ['rule 4: 3 > 4', { cores: '3' }, requirement('cores', 'gt', '4'), false],
+      ['rule 4: 016 > 15', { cores: '016' }, requirement('cores', 'gt', '15'), true],
+      ['rule 4: 016 < 100', { cores: '016' }, requirement('cores', 'lt', '100'), true],
+    ]);
+  });
+
   it('keys and values are whole texts, and capitals count', () => {
     const long = 'a'.repeat(62);
     const keys = [...namesLike('app').slice(1), 'App', 'example.com/app', `${long}.io/app`];

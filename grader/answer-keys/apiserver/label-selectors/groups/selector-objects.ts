@@ -135,6 +135,25 @@ export function readObjects(): void {
     }
   });
 
+  it('matchesSelector knows each operator, and each entry must hold', () => {
+    const cases: [LabelSelector, boolean][] = [
+      [expressions(['app', 'In', 'db', 'web']), true],
+      [expressions(['app', 'In', 'db']), false],
+      [expressions(['app', 'NotIn', 'db', 'web']), false],
+      [expressions(['tier', 'Exists']), true],
+      [expressions(['constructor', 'Exists']), false],
+      [expressions(['constructor', 'DoesNotExist']), true],
+      [expressions(['app', 'Exists'], ['tier', 'DoesNotExist']), false],
+      [expressions(['app', 'In', 'db'], ['app', 'In', 'web']), false],
+      [{ matchLabels: { app: 'web', tier: 'db' } }, false],
+      [{ matchLabels: { app: 'db' }, ...expressions(['app', 'In', 'web']) }, false],
+    ];
+    for (const [selector, answer] of cases)
+      expect(matchesSelector(selector, { app: 'web', tier: '' }), 'rules 1 to 3 and 14').toBe(
+        answer,
+      );
+  });
+
   it('an object without labels matches a selector that only excludes', () => {
     const selector = expressions(['tier', 'NotIn', 'test'], ['canary', 'DoesNotExist']);
     expect(matchesSelector(selector, undefined), 'rules 1 to 3: there are no labels').toBe(true);

@@ -41,6 +41,18 @@ export function readSets(): void {
       read('rule 12', text).toEqual([requirement('x', 'in', '', 'a')]);
   });
 
+  it('each set has only its own values, and numbers in it are texts', () => {
+    read('rule 11', 'a in (4,016,16),b notin (y,x,y)').toEqual([
+      requirement('a', 'in', '016', '16', '4'),
+      requirement('b', 'notin', 'x', 'y'),
+    ]);
+  });
+
+  it('several values can be left out', () => {
+    read('rule 12', 'x in (,)').toEqual([requirement('x', 'in', '')]);
+    read('rule 12', 'x in (,,a)').toEqual([requirement('x', 'in', '', 'a')]);
+  });
+
   it('in and notin may be values, and keys, of a set', () => {
     read('rule 9', 'a in (in,notin)').toEqual([requirement('a', 'in', 'in', 'notin')]);
     read('rule 9', 'in in (in)').toEqual([requirement('in', 'in', 'in')]);

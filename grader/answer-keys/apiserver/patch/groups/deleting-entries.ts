@@ -57,6 +57,32 @@ export function deleteEntries(): void {
     });
   });
 
+  it('entries next to each other can be deleted, and so can the last one', () => {
+    const patch = { containers: ['web', 'log'].map((name) => ({ name, $patch: 'delete' })) };
+    const after = strategicMergePatch({ containers: [web, web, log] }, patch, schema);
+    expect(after, 'rule 11: delete web and log').toEqual({ containers: [] });
+  });
+
+  it('an entry with $patch is not added to an empty list', () => {
+    const patch = { containers: [{ name: 'log', $patch: 'delete' }, web] };
+    expect(strategicMergePatch({ containers: [] }, patch, schema), 'rule 12').toEqual({
+      containers: [web],
+    });
+  });
+
+  it('an entry after a deleted one is merged with the right old entry', () => {
+    const patch = {
+      containers: [
+        { name: 'web', $patch: 'delete' },
+        { name: 'log', tty: true },
+      ],
+    };
+    const after = strategicMergePatch({ containers: [web, log, { name: 'mesh' }] }, patch, schema);
+    expect(after, 'rule 11: delete web, change log').toEqual({
+      containers: [{ ...log, tty: true }, { name: 'mesh' }],
+    });
+  });
+
   it('an entry that is deleted and added has nothing from the old one', () => {
     const added = { name: 'web', tty: true };
     const deleted = { name: 'web', $patch: 'delete' };

@@ -117,6 +117,25 @@ export function mergeByFields(): void {
     expect(strategicMergePatch(old, patch, schema), 'rule 8: replaced').toEqual(expected);
   });
 
+  it('a plain value takes the place of an object, and null removes an object or a list', () => {
+    const schema = makeSchema({ c: plainList });
+    const object = { a: { x: 1 }, b: { x: 1 }, c: ['x'], d: 0, e: '', f: true };
+    const patch = { a: '', b: null, c: null, d: null, e: {}, f: false };
+    expect(strategicMergePatch(object, patch, schema), 'rules 5 and 8').toEqual({
+      a: '',
+      e: {},
+      f: false,
+    });
+  });
+
+  it('an object stays when its last field is removed, or if the patch is empty', () => {
+    const object = { labels: { app: 'web' }, spec: { paused: true } };
+    expect(strategicMergePatch(object, { labels: { app: null }, spec: {} }), 'rule 6').toEqual({
+      labels: {},
+      spec: { paused: true },
+    });
+  });
+
   it('a list and an object do not merge', () => {
     const schema = makeSchema({ a: plainList });
     expect(strategicMergePatch({ a: { b: 1 } }, { a: ['x'] }, schema), 'rule 8').toEqual({

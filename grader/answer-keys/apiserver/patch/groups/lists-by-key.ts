@@ -57,6 +57,22 @@ export function mergeByKey(): void {
     expect(after, 'rule 10: the container new').toEqual([{ name: 'new', image: 'new:1' }, web]);
   });
 
+  it('an entry that is added does not disturb those that are merged after it', () => {
+    const patch = { containers: [{ name: 'a' }, { name: 'b' }, { name: 'log', tty: true }] };
+    const after = strategicMergePatch({ containers: [log] }, patch, containers);
+    expect(after, 'rules 9 and 10: add a and b, change log').toEqual({
+      containers: [{ name: 'a' }, { name: 'b' }, { ...log, tty: true }],
+    });
+  });
+
+  it('an empty list, or an entry with only its key, changes nothing', () => {
+    const object = { containers: [web, log] };
+    for (const entries of [[], [{ name: 'web' }]])
+      expect(strategicMergePatch(object, { containers: entries }, containers), 'rule 9').toEqual(
+        object,
+      );
+  });
+
   it('each list has its own key, which can be a number', () => {
     const schema = makeSchema({ ports: listBy('containerPort') });
     const http = { containerPort: 80, name: 'http' };

@@ -64,6 +64,19 @@ export function mergeSimply(): void {
       });
   });
 
+  it('a plain value takes the place of an object, and null removes an object or a list', () => {
+    const target = { a: { x: 1 }, b: { x: 1 }, c: ['x'], d: 0, e: '' };
+    expect(mergePatch(target, { a: '', b: null, c: null, d: null, e: {} }), 'rules 1 to 3').toEqual(
+      { a: '', e: {} },
+    );
+  });
+
+  it('an object stays when its last field is removed', () => {
+    expect(mergePatch({ labels: { app: 'web' } }, { labels: { app: null } }), 'rule 2').toEqual({
+      labels: {},
+    });
+  });
+
   it('a target that is no object counts as {}', () => {
     for (const target of [undefined, null, 'text', ['x']])
       expect(mergePatch(target, { a: 1, b: null }), 'rule 2: target').toEqual({ a: 1 });

@@ -152,6 +152,61 @@ export function namespaces(): void {
     expect(answers(world, account('prod'), inDev), 'rule 7: prod/ci').toEqual([false]);
   });
 
+  it('in a ClusterRoleBinding, a service account without a namespace is no user', () => {
+    const world = {
+      clusterRoles: [clusterRole('view', reader)],
+      clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'ServiceAccount ci')],
+    };
+    expect(
+      answers(world, user('system:serviceaccount:dev:ci'), inDev),
+      'rule 7: dev/ci asks in dev',
+    ).toEqual([false]);
+  });
+
+  it('the namespace of a service account is that of the binding, also with a ClusterRole', () => {
+    const world = {
+      clusterRoles: [clusterRole('view', reader)],
+      roleBindings: [bind('dev', 'read', 'ClusterRole view', 'ServiceAccount ci')],
+    };
+    expect(answers(world, user('system:serviceaccount:dev:ci'), inDev), 'rules 7 and 14').toEqual([
+      true,
+    ]);
+  });
+
+  it('a RoleBinding counts only for its subjects, and each of them counts', () => {
+    const world = {
+      roles: [role('dev', 'reader', reader)],
+      roleBindings: [
+        bind('dev', 'lost', 'Role lost', 'User ann'),
+        bind('dev', 'none', 'Role reader'),
+        bind('dev', 'read', 'Role reader', 'User bob', 'Group devs'),
+      ],
+    };
+    expect(answers(world, ann, inDev), 'rules 8 and 9: ann, of devs').toEqual([true]);
+    expect(answers(world, user('eve'), inDev), 'rule 8: eve').toEqual([false]);
+  });
+
+  it('Roles of the same name in two namespaces have their own rules', () => {
+    const world = {
+      roles: [role('prod', 'team', allow('list', 'jobs')), role('dev', 'team', reader)],
+      roleBindings: ['prod', 'dev'].map((at) => bind(at, 'team', 'Role team', 'User ann')),
+    };
+    expect(answers(world, ann, inProd, inDev), 'rule 14: get a Pod in prod, and in dev').toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it('the reason names a RoleBinding, too', () => {
+    const graded = authorizer({
+      roles: [role('dev', 'reader', reader)],
+      roleBindings: [bind('dev', 'read', 'Role reader', 'User ann')],
+    });
+    expect(graded.authorize(by(ann, inDev)).reason, 'rule 11').toBe(
+      'RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"',
+    );
+  });
+
   it('an account of another namespace can have rights in this one', () => {
     const world = {
       roles: [role('dev', 'reader', reader)],

@@ -117,6 +117,35 @@ export function resources(): void {
     refuses('rule 5: other parts', rule, { ...named, resource: 'jobs' });
   });
 
+  it('resource names also restrict a rule with *', () => {
+    const rule = allow('*', '*', { apiGroups: ['*'], resourceNames: ['web'] });
+    refuses(
+      'rule 5: another name',
+      rule,
+      request('get', 'pods', { name: 'db' }),
+      request('get', 'pods/log', { name: 'db' }),
+    );
+    const logs = allow('get', '*/log', { resourceNames: ['web'] });
+    refuses('rule 5: another name', logs, request('get', 'pods/log', { name: 'db' }));
+  });
+
+  it('* in one list does not stand for the other lists', () => {
+    const inApps = request('get', 'pods/log', { apiGroup: 'apps' });
+    refuses('rule 2: another group', allow('*', '* */log'), inApps);
+    refuses('rule 2: another verb', allow('list', '* */log', { apiGroups: ['*'] }), inApps);
+    refuses('rule 2: another resource', allow('*', 'jobs', { apiGroups: ['*'] }), inApps);
+  });
+
+  it('a subresource belongs to its resource, and its entry can stand anywhere', () => {
+    refuses('rule 3: jobs/log', allow('get', 'jobs/log pods'), request('get', 'pods/log'));
+    allows(
+      'rule 4: the last entry',
+      allow('get', 'pods */scale */log'),
+      request('get', 'pods/log'),
+      request('get', 'pods'),
+    );
+  });
+
   it('an empty list of names restricts nothing', () => {
     const rule = allow('get list', 'pods', { resourceNames: [] });
     const named = request('get', 'pods', { name: 'web' });

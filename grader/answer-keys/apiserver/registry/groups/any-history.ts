@@ -42,7 +42,7 @@ export function anyHistory(): void {
         const expected = model.run(act);
         const got = outcomeOf(outcomes[i]);
         expect(
-          expected.includes('some version') ? anyVersion(got) : got,
+          expected.includes('any resourceVersion') ? anyVersion(got) : got,
           `${story(history, i)}\nThe last one gives`,
         ).toBe(expected);
       }

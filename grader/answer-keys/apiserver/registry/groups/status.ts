@@ -51,6 +51,13 @@ export function status(): void {
     expect(updated).toMatchObject({ data: { key: 'stored' }, status: { ready: 1 } });
   });
 
+  it('an object that is being deleted stays so, with its finalizers (rule 7)', () => {
+    const leaving = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
+    seed({ metadata: { name: 'old', ...leaving } });
+    const updated = registry.updateStatus({ ...named('old'), status: { ready: 0 } });
+    expect(updated).toMatchObject({ metadata: leaving, status: { ready: 0 } });
+  });
+
   it('the new status replaces all of the old one (rule 7)', () => {
     registry.updateStatus({ ...web(), status: { ready: 1, message: 'starting' } });
     const updated = registry.updateStatus({ ...web(), status: { ready: 2 } });

@@ -2,7 +2,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, callAll, countLeft } from '#suite';
 import { ForgetfulEtcd } from '../forgetful-etcd.ts';
-import { deployments, expectRefused, named, refused, web, webKey } from '../world.ts';
+import { deployments, expectRefused, named, nodes, pods, refused, web, webKey } from '../world.ts';
 import { createAll, etcd, holdWeb, over, registryOf, seed } from './set-up.ts';
 
 /** Rules 4 and 5: what an update and a delete refuse, and what they leave alone. */
@@ -38,6 +38,33 @@ export function update(): void {
     expect(registry.get('default', 'web'), 'web in default').toEqual(first);
     registry.update(web(8, { namespace: '' }));
     expect(registry.get('default', 'web').spec, 'web in default').toEqual({ replicas: 8 });
+  });
+
+  it('an object without a namespace can be updated and deleted (rules 4 and 6)', () => {
+    const registry = registryOf(nodes);
+    registry.create(named('n1'));
+    registry.update(named('n1', { zone: 'a' }));
+    expect(registry.get('', 'n1').metadata.labels, 'The labels of n1').toEqual({ zone: 'a' });
+    registry.delete('', 'n1');
+    expectRefused(() => registry.get('', 'n1'), 'NotFound', 'get after the delete');
+  });
+
+  it('the resourceVersion is that of the object, whatever else etcd has written (rules 4 to 6)', () => {
+    const { registry, first } = holdWeb();
+    seed(named('b'));
+    expect(registry.update(first), 'An update without a difference').toEqual(first);
+    const { metadata } = registry.update({ ...first, spec: { replicas: 2 } });
+    expect(metadata.resourceVersion, 'web was at 2, and etcd at 3').toBe('4');
+  });
+
+  it('a resourceVersion that is too new is 409, too (rule 4)', () => {
+    const { registry } = holdWeb();
+    seed(named('b'));
+    expectRefused(
+      () => registry.update(web(2, { resourceVersion: '3' })),
+      'Conflict',
+      'update from version 3, while web is at 2',
+    );
   });
 
   it('a stale resourceVersion is 409 Conflict, and nothing is written (rule 4)', () => {
@@ -128,6 +155,26 @@ export function update(): void {
       annotations: '4',
       ownerReferences: '5',
       finalizers: '6',
+    });
+  });
+
+  it('a second delete is written only if it shortens the grace period (rules 5 and 6)', () => {
+    const registry = registryOf(pods);
+    registry.create(named('p'));
+    const remove = (options = {}) => registry.delete('default', 'p', options)?.metadata;
+    const first = { deletionGracePeriodSeconds: 20, generation: 2, resourceVersion: '3' };
+    expect(remove({ gracePeriodSeconds: 20 }), 'The first delete').toMatchObject(first);
+    expect(remove(), 'A delete without a period').toMatchObject(first);
+    expect(remove({ gracePeriodSeconds: 30 }), 'A delete with a longer period').toMatchObject(
+      first,
+    );
+    expect(registry.update(named('p')).metadata, 'An update without a difference').toMatchObject(
+      first,
+    );
+    expect(remove({ gracePeriodSeconds: 10 }), 'A delete with a shorter period').toMatchObject({
+      deletionGracePeriodSeconds: 10,
+      generation: 2,
+      resourceVersion: '4',
     });
   });
 

@@ -14,11 +14,11 @@ export function watchChanges(): void {
       registry.update(object);
     registry.delete('default', 'a');
     expect(brief(watch.drain())).toEqual([
-      'ADDED a 3',
-      'MODIFIED a 4',
-      'DELETED a 5',
-      'ADDED a 7',
-      'DELETED a 8',
+      'ADDED a, resourceVersion 3',
+      'MODIFIED a, resourceVersion 4',
+      'DELETED a, resourceVersion 5',
+      'ADDED a, resourceVersion 7',
+      'DELETED a, resourceVersion 8',
     ]);
   });
 
@@ -43,12 +43,12 @@ export function watchChanges(): void {
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
     const watch = registry.watch('', { labelSelector: 'app=x' });
     registry.delete('default', 'b');
-    expect(brief(watch.drain())).toEqual(['ADDED a 2']);
+    expect(brief(watch.drain())).toEqual(['ADDED a, resourceVersion 2']);
     registry.delete('default', 'a');
-    expect(brief(watch.drain())).toEqual(['DELETED a 5']);
+    expect(brief(watch.drain())).toEqual(['DELETED a, resourceVersion 5']);
     seed(named('c'), named('d'));
     const one = registry.watch('', { fieldSelector: 'metadata.name=d' });
-    expect(brief(one.drain()), 'With a fieldSelector').toEqual(['ADDED d 7']);
+    expect(brief(one.drain()), 'With a fieldSelector').toEqual(['ADDED d, resourceVersion 7']);
   });
 
   it('an update that removes the object is told once, as DELETED (rule 11)', () => {
@@ -57,7 +57,49 @@ export function watchChanges(): void {
     const watch = registry.watch('', { resourceVersion: '2' });
     registry.delete('default', 'a');
     registry.update(named('a'));
-    expect(brief(watch.drain())).toEqual(['MODIFIED a 3', 'DELETED a 4']);
+    expect(brief(watch.drain())).toEqual([
+      'MODIFIED a, resourceVersion 3',
+      'DELETED a, resourceVersion 4',
+    ]);
+  });
+
+  it('an object that is made again under its name is ADDED again (rule 11)', () => {
+    const registry = registryOf();
+    seed(web());
+    etcd.deleteRange(webKey);
+    seed(web());
+    expect(brief(registry.watch('', { resourceVersion: '2' }).drain())).toEqual([
+      'DELETED web, resourceVersion 3',
+      'ADDED web, resourceVersion 4',
+    ]);
+  });
+
+  it('objects of the same name in two namespaces are told one by one (rule 11)', () => {
+    const registry = registryOf();
+    seed(named('web', {}, 'dev'));
+    const watch = registry.watch();
+    seed(named('web', {}, 'prod'));
+    expect(brief(watch.drain()), 'web in dev, and then web in prod').toEqual([
+      'ADDED web, resourceVersion 2',
+      'ADDED web, resourceVersion 3',
+    ]);
+  });
+
+  it('a watch has both a namespace and a selector (rules 8, 10 and 11)', () => {
+    const registry = registryOf();
+    const seedThree = (name: string) =>
+      seed(
+        named(name, { app: 'x' }, 'dev'),
+        named(name, { app: 'x' }, 'prod'),
+        named(`${name}2`, { app: 'y' }, 'dev'),
+      );
+    seedThree('a');
+    const watch = registry.watch('dev', { labelSelector: 'app=x' });
+    seedThree('b');
+    expect(brief(watch.drain())).toEqual([
+      'ADDED a, resourceVersion 2',
+      'ADDED b, resourceVersion 5',
+    ]);
   });
 
   it('a watch tells of all names, from the first to the last in the order of keys (rule 8)', () => {
@@ -65,8 +107,13 @@ export function watchChanges(): void {
     const all = registry.watch('', { resourceVersion: '1' });
     const one = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
     seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
-    expect(brief(all.drain()), 'The watch of all').toEqual(['ADDED 0 2', 'ADDED zoo 3']);
-    expect(brief(one.drain()), 'The watch of the name zoo').toEqual(['ADDED zoo 3']);
+    expect(brief(all.drain()), 'The watch of all').toEqual([
+      'ADDED 0, resourceVersion 2',
+      'ADDED zoo, resourceVersion 3',
+    ]);
+    expect(brief(one.drain()), 'The watch of the name zoo').toEqual([
+      'ADDED zoo, resourceVersion 3',
+    ]);
   });
 
   it('every change after the version is told, of whatever part (rules 9 and 11)', () => {
@@ -80,10 +127,10 @@ export function watchChanges(): void {
     for (const metadata of [{}, ...parts]) etcd.put(webKey, JSON.stringify(web(1, metadata)));
     const told = registry.watch('', { resourceVersion: '1' }).drain();
     expect(brief(told)).toEqual([
-      'ADDED web 2',
-      'MODIFIED web 3',
-      'MODIFIED web 4',
-      'MODIFIED web 5',
+      'ADDED web, resourceVersion 2',
+      'MODIFIED web, resourceVersion 3',
+      'MODIFIED web, resourceVersion 4',
+      'MODIFIED web, resourceVersion 5',
     ]);
   });
 
@@ -94,16 +141,16 @@ export function watchChanges(): void {
     const [all, some] = [registry.watch(), registry.watch('', { labelSelector: 'app=x' })];
     registry.update(web(1, { ...leaving, labels: { app: 'x' } }));
     expect(brief(all.drain()), 'The watch without a selector').toEqual([
-      'ADDED web 2',
-      'MODIFIED web 3',
+      'ADDED web, resourceVersion 2',
+      'MODIFIED web, resourceVersion 3',
     ]);
-    expect(brief(some.drain()), 'The watch of app=x').toEqual(['ADDED web 3']);
+    expect(brief(some.drain()), 'The watch of app=x').toEqual(['ADDED web, resourceVersion 3']);
   });
 
   it('a fieldSelector counts before the change, too (rule 11)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
     for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));
-    expect(brief(watch.drain())).toEqual(['ADDED web 4']);
+    expect(brief(watch.drain())).toEqual(['ADDED web, resourceVersion 4']);
   });
 }

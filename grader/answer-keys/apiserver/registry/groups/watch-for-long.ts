@@ -53,24 +53,28 @@ export function watchForLong(): void {
     ]);
     expect(watch.drain(), 'The same revision again').toEqual([]);
     seed(named('a'));
-    expect(brief(watch.drain()), 'An event tells the revision too').toEqual(['ADDED a 3']);
+    expect(brief(watch.drain()), 'An event tells the revision too').toEqual([
+      'ADDED a, resourceVersion 3',
+    ]);
     expect(watch.drain(), 'Nothing has happened since').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
-    expect(brief(watch.drain())).toEqual(['BOOKMARK 4']);
+    expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 4']);
   });
 
   it('a watch that began with a list has bookmarks, too (rules 8 and 10)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
-    expect(brief(watch.drain())).toEqual(['BOOKMARK 2']);
+    expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
   });
 
   it('without the option there are no bookmarks (rule 8)', () => {
     const registry = registryOf();
-    const watch = registry.watch('', { resourceVersion: '1' });
+    const watches = [{}, { allowWatchBookmarks: false }].map((options) =>
+      registry.watch('', { resourceVersion: '1', ...options }),
+    );
     etcd.put('/registry/pods/default/p', '{}');
-    expect(watch.drain()).toEqual([]);
+    for (const watch of watches) expect(watch.drain()).toEqual([]);
   });
 
   it('an informer lists, watches, loses its place, and lists again', () => {

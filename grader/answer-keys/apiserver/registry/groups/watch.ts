@@ -30,9 +30,9 @@ export function watch(): void {
     expect(
       brief(watch.drain()),
       'The watch is from resourceVersion 2, so its first change is that at 3',
-    ).toEqual(['ADDED b 3', 'DELETED a 4']);
+    ).toEqual(['ADDED b, resourceVersion 3', 'DELETED a, resourceVersion 4']);
     seed(named('c'));
-    expect(brief(watch.drain())).toEqual(['ADDED c 5']);
+    expect(brief(watch.drain())).toEqual(['ADDED c, resourceVersion 5']);
   });
 
   it('a watch without a resourceVersion begins with the objects that exist (rule 10)', () => {
@@ -46,9 +46,9 @@ export function watch(): void {
       const now = registry.get('default', 'b').metadata.resourceVersion;
       const before = Number(now) === 5 ? 3 : Number(now) - 1;
       expect(told, `watch with ${JSON.stringify(options)}`).toEqual([
-        'ADDED a 4',
-        `ADDED b ${before}`,
-        `MODIFIED b ${now}`,
+        'ADDED a, resourceVersion 4',
+        `ADDED b, resourceVersion ${before}`,
+        `MODIFIED b, resourceVersion ${now}`,
       ]);
     }
   });
@@ -61,7 +61,7 @@ export function watch(): void {
     expect(
       brief(watch.drain()),
       'Somebody creates b, at revision 3, as soon as etcd has answered your first question',
-    ).toEqual(['ADDED a 2', 'ADDED b 3']);
+    ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
   });
 
   it('a client that waits misses nothing and hears nothing twice (rule 9)', () => {
@@ -69,11 +69,14 @@ export function watch(): void {
     const { metadata } = registry.list();
     const [one, two] = [1, 2].map(() => registry.watch('', { ...metadata }));
     seed(named('a'));
-    expect(brief(one?.drain() ?? [])).toEqual(['ADDED a 2']);
+    expect(brief(one?.drain() ?? [])).toEqual(['ADDED a, resourceVersion 2']);
     expect(brief(one?.drain() ?? []), 'A second drain').toEqual([]);
     seed(named('b'));
-    expect(brief(two?.drain() ?? []), 'Another watch').toEqual(['ADDED a 2', 'ADDED b 3']);
-    expect(brief(one?.drain() ?? [])).toEqual(['ADDED b 3']);
+    expect(brief(two?.drain() ?? []), 'Another watch').toEqual([
+      'ADDED a, resourceVersion 2',
+      'ADDED b, resourceVersion 3',
+    ]);
+    expect(brief(one?.drain() ?? [])).toEqual(['ADDED b, resourceVersion 3']);
     expect(one?.ended(), 'ended()').toBe(false);
   });
 
@@ -86,8 +89,12 @@ export function watch(): void {
       etcd.put(`/registry/${other}/x/p`, '{"metadata":{"name":"p"}}');
     for (const [i, [x, all]] of watches.entries()) {
       const how = `watch with ${JSON.stringify(ways[i])}`;
-      expect(brief(x?.drain() ?? []), how).toEqual(['ADDED a 2']);
-      expect(brief(all?.drain() ?? []), how).toEqual(['ADDED a 2', 'ADDED b 3', 'ADDED c 4']);
+      expect(brief(x?.drain() ?? []), how).toEqual(['ADDED a, resourceVersion 2']);
+      expect(brief(all?.drain() ?? []), how).toEqual([
+        'ADDED a, resourceVersion 2',
+        'ADDED b, resourceVersion 3',
+        'ADDED c, resourceVersion 4',
+      ]);
     }
   });
 
@@ -117,6 +124,6 @@ export function watch(): void {
     registry.update({ ...created, spec: { replicas: 2 } });
     expectRefused(() => registry.update(created), 'Conflict', 'A second write from one version');
     const watch = registry.watch('', { resourceVersion: created.metadata.resourceVersion });
-    expect(brief(watch.drain())).toEqual(['MODIFIED web 4294967299']);
+    expect(brief(watch.drain())).toEqual(['MODIFIED web, resourceVersion 4294967299']);
   });
 }

@@ -105,6 +105,36 @@ export function readRequests(): void {
     expectParts('rule 8', 'GET /apis/batch/v1/watch/jobs', jobs);
   });
 
+  it('after watch in the path, the query and the method do not change the verb', () => {
+    expectParts('rule 8', 'GET /api/v1/watch/pods?watch=false', { verb: 'watch' });
+    expectParts('rule 8', 'OPTIONS /api/v1/watch/pods', { verb: 'watch' });
+    const status = {
+      verb: 'watch',
+      namespace: 'shop',
+      resource: 'namespaces',
+      name: 'shop',
+      subresource: 'status',
+    };
+    expectParts('rule 8', 'POST /api/v1/watch/namespaces/shop/status', status);
+  });
+
+  it('only the whole word watch counts, and only once', () => {
+    expectParts('rule 8', 'GET /api/v1/watches/a', { verb: 'get', resource: 'watches', name: 'a' });
+    expectParts('rule 8', 'GET /api/v1/watch/nodes/watch', { resource: 'nodes', name: 'watch' });
+    expectParts('rule 8', 'GET /api/v1/watch/pods', { path: '/api/v1/watch/pods' });
+  });
+
+  it('a method without a verb still asks for a resource', () => {
+    const parts = { isResourceRequest: true, verb: '', resource: 'pods', name: '' };
+    expectParts('rules 4 and 9', 'OPTIONS /api/v1/pods?fieldSelector=metadata.name%3Dweb', parts);
+  });
+
+  it('watch in the query does not change a request with a name, or for no resource', () => {
+    expectParts('rule 6', 'GET /api/v1/nodes/n1?watch=true', { verb: 'get', name: 'n1' });
+    expectParts('rule 6', 'GET /api/v1/namespaces/shop?watch=true', { verb: 'get', name: 'shop' });
+    expectPath('GET /healthz?watch=true');
+  });
+
   it('watch at another place is a name like others', () => {
     const inside = { verb: 'list', namespace: 'watch', resource: 'pods' };
     expectParts('rule 8', 'GET /api/v1/namespaces/watch/pods', inside);
@@ -115,6 +145,7 @@ export function readRequests(): void {
     const url = '/api/v1/namespaces/shop/pods?fieldSelector=metadata.name%3Dweb';
     const parts = { namespace: 'shop', resource: 'pods', name: 'web' };
     expectParts('rule 9', `GET ${url}`, { ...parts, verb: 'list' });
+    expectParts('rule 9', `HEAD ${url}&watch=0`, { ...parts, verb: 'list' });
     expectParts('rule 9', `GET ${url}&watch=true`, { ...parts, verb: 'watch' });
     const shop = 'GET /api/v1/namespaces?fieldSelector=metadata.name%3D%3Dshop';
     expectParts('rule 9', shop, { verb: 'list', name: 'shop', namespace: '' });
@@ -142,6 +173,7 @@ export function readRequests(): void {
     const query = '?fieldSelector=metadata.name%3Dweb';
     const all = { verb: 'deletecollection', name: '' };
     expectParts('rule 9', `DELETE /api/v1/pods${query}`, all);
+    expectParts('rule 9', `POST /api/v1/pods${query}`, { verb: 'create', name: '' });
     const one = { verb: 'get', name: 'db' };
     expectParts('rule 9', `GET /api/v1/namespaces/shop/pods/db${query}`, one);
   });

@@ -39,9 +39,15 @@ export function findVerbs(): void {
     expectVerb('rule 4', ['POST', 'web'], 'create');
   });
 
+  it('without a name, PUT and PATCH keep their verbs', () => {
+    expectVerb('rule 5', ['PUT', ''], 'update');
+    expectVerb('rule 5', ['PATCH', ''], 'patch');
+  });
+
   it('watch makes a watch of a list', () => {
     expectVerb('rule 6', ['GET', '', 'true'], 'watch');
     expectVerb('rule 6', ['GET', '', '1'], 'watch');
+    expectVerb('rule 6', ['HEAD', '', 'true'], 'watch');
   });
 
   it('watch=false and watch=0 mean no', () => {
@@ -59,5 +65,6 @@ export function findVerbs(): void {
     expectVerb('rule 6', ['GET', 'web', 'true'], 'get');
     expectVerb('rule 6', ['DELETE', '', 'true'], 'deletecollection');
     expectVerb('rule 6', ['POST', '', 'true'], 'create');
+    expectVerb('rule 6', ['OPTIONS', '', 'true'], '');
   });
 }

@@ -89,6 +89,14 @@ export function checkTimeToLive(): void {
     expect(lessor.timeToLive(7, 0), 'rule 5').toEqual({ id: 7, ttl: -1, grantedTtl: 0, keys: [] });
   });
 
+  it('each lease has its own time, counted from its own grant', () => {
+    const { lessor } = makeLeader();
+    lessor.grant(1, 10, 0);
+    lessor.grant(2 ** 32 + 1, 5, 3000);
+    expect(lessor.timeToLive(1, 4000).ttl, 'Granted for 10 s at 0, rule 4').toBe(6);
+    expect(lessor.timeToLive(2 ** 32 + 1, 4000).ttl, 'Granted for 5 s at 3000, rule 4').toBe(4);
+  });
+
   it('timeToLive only looks: the time goes on', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 10, 0);

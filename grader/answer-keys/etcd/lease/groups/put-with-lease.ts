@@ -121,6 +121,25 @@ export function checkPut(): void {
     expect(store.revision, 'The revision of the store after the refused puts').toBe(1);
   });
 
+  it('ignoreLease together with a lease is refused, also if the key has this lease', () => {
+    const { leased } = makeLeasedStore();
+    leased.put('a', 'x', { lease: 7 });
+    const put = () => leased.put('a', 'y', { lease: 7, ignoreLease: true });
+    expectRefused(put, 'LeaseProvided', 'A put with lease 7 and ignoreLease');
+  });
+
+  it('a put with ignoreLease gives prevKv only if the caller asks for it', () => {
+    const { leased } = makeLeasedStore();
+    leased.put('a', 'x', { lease: 7 });
+    expect(leased.put('a', 'y', { ignoreLease: true }), 'It was not asked for').toEqual({
+      revision: 3,
+    });
+    expect(
+      leased.put('a', 'z', { ignoreLease: true, prevKv: true }).prevKv,
+      'It was asked for',
+    ).toMatchObject({ value: 'y', lease: 7 });
+  });
+
   it('a key can be put on a lease that has run out, until it is revoked', () => {
     const { leased, lessor } = makeLeasedStore();
     lessor.expired(10_000);
@@ -153,6 +172,28 @@ export function checkDelete(): void {
     store.put('a', 'a new key');
     lessor.revoke(7);
     expect(store.range('a').count, 'Is the new "a" in the store? It has no lease').toBe(1);
+  });
+
+  it('a deletion of one key takes only this key off its lease', () => {
+    const { leased, lessor } = makeLeasedStore();
+    for (const key of ['a', 'ab']) leased.put(key, 'x', { lease: 7 });
+    expect(leased.deleteRange('a', { prevKv: false }), 'prevKvs were not asked for').toEqual({
+      revision: 4,
+      deleted: 1,
+    });
+    expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 17').toEqual(['ab']);
+  });
+
+  it('deleted keys leave their leases also if the caller asks for prevKvs', () => {
+    const { leased, lessor } = makeLeasedStore();
+    lessor.grant(8, 10, 0);
+    leased.put('a', 'x', { lease: 7 });
+    leased.put('b', 'x');
+    leased.put('c', 'x', { lease: 8 });
+    leased.deleteRange('a', { rangeEnd: 'z', prevKv: true });
+    expect([lessor.leaseOf('a'), lessor.leaseOf('c')], 'leaseOf "a" and "c", rule 17').toEqual([
+      0, 0,
+    ]);
   });
 
   it('a range of many keys leaves its lease as a whole', () => {
@@ -207,6 +248,15 @@ export function checkWrite(): void {
     expect(txn.end(), 'The rest of the write goes on').toBe(3);
     expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7').toEqual(['b']);
     expect(store.range('b').kvs, 'What the store has').toMatchObject([{ value: 'x', lease: 7 }]);
+  });
+
+  it('in a write, ignoreLease finds a key that the write has just made', () => {
+    const { leased, lessor } = makeLeasedStore();
+    const txn = leased.write();
+    txn.put('a', 'x', { lease: 7 });
+    txn.put('a', 'y', { ignoreLease: true });
+    txn.end();
+    expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(7);
   });
 
   it('in a write, ignoreLease sees what the write has already changed', () => {

@@ -127,6 +127,21 @@ export function checkAttach(): void {
     expect(lessor.timeToLive(8, 0).keys, 'Keys of lease 8, rule 6').toEqual(['a']);
   });
 
+  it('a key that is attached to its lease again is on it once', () => {
+    const { lessor } = makeTwoLeases();
+    lessor.attach('a', 7);
+    lessor.attach('a', 7);
+    expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 6').toEqual(['a']);
+  });
+
+  it('the keys of other leases stay on them after a revoke', () => {
+    const { lessor } = makeTwoLeases();
+    lessor.attach('a', 7);
+    lessor.attach('a', 8);
+    lessor.revoke(7);
+    expect(lessor.leaseOf('a'), 'leaseOf("a"), which has moved to lease 8, rule 9').toBe(8);
+  });
+
   it('a key that leaves its lease is not deleted with it', () => {
     const parts = makeTwoLeases();
     const { lessor, store } = parts;

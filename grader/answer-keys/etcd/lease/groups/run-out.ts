@@ -36,6 +36,17 @@ export function checkExpired(): void {
     expect(lessor.expired(11_000), 'A new lease 7, granted for 5 s at 6000').toEqual([7]);
   });
 
+  it('a lease that has run out keeps its id and its keys until revoke', () => {
+    const { lessor } = makeLeader();
+    lessor.grant(7, 5, 0);
+    lessor.attach('a', 7);
+    expectRefused(() => lessor.grant(7, 5, 9000), 'LeaseExist', 'A grant of id 7 at 9000');
+    expect(lessor.timeToLive(7, 9000), 'rules 4 and 10').toMatchObject({
+      grantedTtl: 5,
+      keys: ['a'],
+    });
+  });
+
   it('on a follower, nothing runs out', () => {
     const { lessor } = makeFollower();
     lessor.grant(7, 5, 0);
@@ -77,6 +88,14 @@ export function checkKeepAlive(): void {
     expect(lessor.keepAlive(8, 4999), 'One millisecond is left').toEqual({ id: 8, ttl: 5 });
     expectRefused(() => lessor.keepAlive(7, 5000), 'LeaseNotFound', 'keepAlive(7, 5000)');
     expect(lessor.expired(5000), 'It was refused, so 7 has still run out').toEqual([7]);
+  });
+
+  it('a keepAlive that comes too late does not end the lease', () => {
+    const { lessor } = makeLeader();
+    lessor.grant(7, 5, 0);
+    lessor.attach('a', 7);
+    expectRefused(() => lessor.keepAlive(7, 9000), 'LeaseNotFound', 'keepAlive(7, 9000)');
+    expect(lessor.leaseOf('a'), 'leaseOf("a"), because a refused call changes nothing').toBe(7);
   });
 
   it('keepAlive is refused for a lease that does not exist', () => {

@@ -74,6 +74,64 @@ export function testCompaction(): void {
     expect(store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
   });
 
+  it('a key that is deleted at the compacted revision stays gone (rules 10 and 12)', () => {
+    const store = makeStore(put('a', 'x'), deleteRange('a'), compact(3));
+    expectKeys(store.range('a'), [], 'Keys after the compaction');
+    expect(store.versionCount, 'versionCount: only the deletion can stay').toBeLessThanOrEqual(1);
+    expect(store.put('b', 'x'), 'The next put').toEqual({ revision: 4 });
+  });
+
+  it('a key that was deleted and put again keeps its second life (rule 12)', () => {
+    for (const revision of [3, 4]) {
+      const store = makeStore(put('a', 'x'), deleteRange('a'), put('a', 'y'), compact(revision));
+      expect(store.range('a').kvs, `a after compact(${revision})`).toMatchObject([
+        { value: 'y', createRevision: 4, version: 1 },
+      ]);
+    }
+  });
+
+  it('a key with an empty value stays, and so does its lease (rule 12)', () => {
+    const store = makeStore(put('a', '', { lease: 7 }), put('b', 'x'), compact(3));
+    expect(store.range('a').kvs).toMatchObject([{ value: '', lease: 7 }]);
+  });
+
+  it('a second compaction also drops what the first one has kept (rule 12)', () => {
+    const store = makeStore(
+      ...putKeys('a', 'b', 'c'),
+      compact(4),
+      put('a', 'new'),
+      deleteRange('b'),
+      put('d', 'x'),
+      compact(7),
+    );
+    expect(store.versionCount, 'versionCount: one change each of a, c and d').toBe(3);
+    expectKeys(
+      store.range('a', { rangeEnd: fromKey }),
+      ['a', 'c', 'd'],
+      'Keys after both compactions',
+    );
+  });
+
+  it('a compacted revision is refused for each key, also if it has not changed or does not exist (rule 10)', () => {
+    const store = makeStore(...putKeys('a', 'b', 'b'), compact(4));
+    for (const key of ['a', 'c'])
+      expectRefused(
+        () => store.range(key, { revision: 3 }),
+        'Compacted',
+        `A range of ${key} at revision 3`,
+      );
+    expectKeys(store.range('a', { revision: 0 }), ['a'], 'Keys at revision 0, the present');
+  });
+
+  it('what a compaction has kept can be replaced and deleted (rule 10)', () => {
+    const store = makeStore(put('a', 'x'), put('b', 'y'), put('c', 'z'), compact(4));
+    expect(store.put('a', 'new', { prevKv: true }).prevKv).toMatchObject({
+      value: 'x',
+      modRevision: 2,
+    });
+    expect(store.deleteRange('b')).toEqual({ revision: 6, deleted: 1 });
+  });
+
   it('compactRevision is 0 at first, then that of the last compaction (rule 10)', () => {
     const store = makeStore(...putKeys('a', 'b'));
     expect(store.compactRevision, 'compactRevision before any compaction').toBe(0);

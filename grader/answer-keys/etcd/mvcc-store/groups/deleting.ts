@@ -56,6 +56,44 @@ export function testDeleting(): void {
     expect(store.put('c', 'y')).toEqual({ revision: 4 });
   });
 
+  it('without rangeEnd, only the key itself is deleted (rule 7)', () => {
+    const store = makeStore(...putKeys('a', 'a/', 'a/b', 'A'), deleteRange('a'));
+    expectKeys(store.range('A', { rangeEnd: fromKey }), ['A', 'a/', 'a/b'], 'Keys left');
+  });
+
+  it('a range that does not end after its key deletes nothing (rule 7)', () => {
+    const store = makeStore(...putKeys('a', 'b'));
+    for (const rangeEnd of ['a', 'b'])
+      expect(store.deleteRange('b', { rangeEnd })).toEqual({ revision: 3, deleted: 0 });
+  });
+
+  it('each key of a range counts once, and only if it exists now (rules 7 and 9)', () => {
+    const store = makeStore(put('a', 'old'), put('a', ''), put('b', 'x'), deleteRange('b'));
+    expect(store.deleteRange('a', { rangeEnd: 'c', prevKv: true })).toMatchObject({
+      revision: 6,
+      deleted: 1,
+      prevKvs: [{ key: 'a', value: '', version: 2 }],
+    });
+  });
+
+  it('each life of a key can be read, and so can the time between them (rule 8)', () => {
+    const store = makeStore(
+      put('a', 'x'),
+      deleteRange('a'),
+      put('b', 'x'),
+      put('a', 'y'),
+      put('a', 'z'),
+      deleteRange('a'),
+    );
+    const at = (revision: number) => store.range('a', { revision }).kvs;
+    expect(at(2), 'a in its first life').toMatchObject([{ value: 'x', createRevision: 2 }]);
+    expect(at(4), 'a between its lives').toEqual([]);
+    expect(at(6), 'a in its second life').toMatchObject([
+      { value: 'z', createRevision: 5, version: 2 },
+    ]);
+    expect(at(7), 'a after its second deletion').toEqual([]);
+  });
+
   it('a key is gone at the revision of its deletion and there one revision earlier (rule 8)', () => {
     const store = makeStore(
       ...putKeys('a', 'b'),

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { MvccStore } from '#exercise/etcd/mvcc-store';
 import { batch, batchAll } from '#suite';
-import { expectRefused } from '../expectations.ts';
+import { expectRefused, sortDeletions } from '../expectations.ts';
 import { anyHistory } from '../histories.ts';
 import {
   callInRow,
@@ -41,7 +41,7 @@ export function testReadingChanges(): void {
       deleteRange('a', { rangeEnd: fromKey }),
     );
     const gone = { value: '', createRevision: 0, modRevision: 4, version: 0, lease: 0 };
-    expect(store.changes(4)).toEqual([
+    expect(sortDeletions(store.changes(4)), 'The changes, in any order').toEqual([
       { type: 'DELETE', kv: { key: 'a', ...gone } },
       { type: 'DELETE', kv: { key: 'b', ...gone } },
     ]);
@@ -69,6 +69,29 @@ export function testReadingChanges(): void {
     expect(store.changes(2), 'Changes of a write that put a twice').toMatchObject([
       { type: 'PUT', kv: { key: 'a', value: 'x', modRevision: 2, version: 1 } },
       { type: 'PUT', kv: { key: 'a', value: 'y', modRevision: 2, version: 2 } },
+    ]);
+  });
+
+  it('a put of an empty value is no deletion (rule 13)', () => {
+    const store = makeStore(put('a', ''));
+    expect(store.changes(1)).toMatchObject([{ type: 'PUT', kv: { key: 'a', version: 1 } }]);
+  });
+
+  it('a key that does not exist gets no deletion (rules 7 and 13)', () => {
+    const store = makeStore(
+      ...putKeys('a', 'b'),
+      deleteRange('a'),
+      deleteRange('a', { rangeEnd: 'c' }),
+    );
+    expect(store.changes(5)).toMatchObject([{ type: 'DELETE', kv: { key: 'b' } }]);
+  });
+
+  it('a compaction keeps the later changes, in their order (rules 12 and 13)', () => {
+    const store = makeStore(...putKeys('a', 'b', 'b'), deleteRange('a'), put('b', 'y'), compact(3));
+    expect(store.changes(4)).toMatchObject([
+      { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
+      { type: 'DELETE', kv: { key: 'a', modRevision: 5 } },
+      { type: 'PUT', kv: { key: 'b', modRevision: 6 } },
     ]);
   });
 
@@ -137,7 +160,10 @@ export function testReadingChanges(): void {
 function expectModelAnswers(history: readonly Operation[]): void {
   const model = new Model();
   const steps = [{ new: MvccStore }, ...stepsOn(0, history), { on: 0, get: 'versionCount' }];
-  const answers = batchAll(steps).slice(1).map(outcome);
+  const answers = batchAll(steps)
+    .slice(1)
+    .map(outcome)
+    .map((answer) => (Array.isArray(answer) ? sortDeletions(answer) : answer));
   const count = answers.pop();
   const expected = history.map((operation) => model.run(operation));
   try {

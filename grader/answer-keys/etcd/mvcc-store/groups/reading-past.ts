@@ -75,6 +75,15 @@ export function testReadingPast(): void {
     expectRefused(ahead, 'FutureRev', "A range at a revision above the store's");
   });
 
+  it('a revision in the future is refused even if no key is found (rule 6)', () => {
+    const store = makeStore(put('a', 'x'));
+    expectRefused(
+      () => store.range('b', { revision: 3 }),
+      'FutureRev',
+      'A range of b, which was never put, at revision 3',
+    );
+  });
+
   it('the first of many versions can still be read (rule 5)', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));

@@ -92,6 +92,27 @@ export function leading(): void {
     expectStanding(node, { vote: 1 }, 'The vote of a candidate that has lost');
   });
 
+  it('a follower keeps its vote when it hears from the leader', () => {
+    const node = follower({}, voteRequest(2, 1), heartbeat(3, 1));
+    expectStanding(
+      node,
+      { vote: 2, leader: 3 },
+      'After a vote for node 2, and a heartbeat of node 3',
+    );
+    expectStanding(follower({}, heartbeat(3, 1)), { vote: 0 }, 'After a heartbeat alone, rule 12');
+  });
+
+  it('a request for a vote does not make a follower forget its leader', () => {
+    const node = follower(
+      {},
+      voteRequest(3, 1),
+      heartbeat(3, 1),
+      voteRequest(2, 1),
+      voteRequest(3, 1),
+    );
+    expectStanding(node, { vote: 3, leader: 3 }, 'After two late requests of term 1, rule 4');
+  });
+
   it('late votes do not make a candidate leader that follows another', () => {
     const node = candidate({}, heartbeat(3, 1));
     const gave = give(node, granted(2, 1), granted(3, 1)).flat();

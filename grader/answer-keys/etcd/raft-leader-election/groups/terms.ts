@@ -21,6 +21,7 @@ import {
   type Standing,
   ticksWith,
   voteRequest,
+  votersOf,
 } from '../nodes.ts';
 import { kindsOf } from '../sent.ts';
 import { expectNewWait, expectOldWait } from '../waits.ts';
@@ -81,8 +82,27 @@ export function terms(): void {
     expectInEachRole(2, [voteRequest(2, 5)], [answer(2, 5, true)], {
       role: 'follower',
       term: 5,
+      vote: 0,
       leader: 0,
     });
+  });
+
+  it('in a newer term, a follower forgets its leader', () => {
+    for (const message of [voteRequest(2, 2), refused(2, 2)])
+      expectStanding(
+        follower({}, heartbeat(3, 1), message),
+        { term: 2, leader: 0 },
+        `After a heartbeat of term 1 and a ${message.type} of term 2, rule 13`,
+      );
+  });
+
+  it('a leader that has stepped down wins again only with new votes', () => {
+    const node = leader({ voters: votersOf(5) }, heartbeat(2, 2), ...pass(patience), granted(2, 3));
+    expectStanding(
+      node,
+      { role: 'candidate', term: 3 },
+      'With two of five votes in term 3, rule 9',
+    );
   });
 
   it('a new term has a new vote', () => {

@@ -74,6 +74,15 @@ export function votes(): void {
     expectStanding(node, { role: 'candidate', vote: 1 }, 'After refusing node 2');
   });
 
+  it('a vote does not make the candidate the leader', () => {
+    expectStanding(follower({}, voteRequest(3, 1)), { leader: 0 }, 'After voting for node 3');
+  });
+
+  it('a node with an empty log votes for a candidate with entries', () => {
+    const request = voteRequest(3, 1, { lastIndex: 2, lastTerm: 1 });
+    expect(follower().step(request), 'rule 5').toEqual([answer(3, 1, false)]);
+  });
+
   it('a candidate whose log is at least as up to date gets the vote: the later last term, or else the longer log', () => {
     expectVotes(true);
   });

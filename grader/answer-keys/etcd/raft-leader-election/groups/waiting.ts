@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { seed } from '#suite';
 import { live } from '../lives.ts';
 import {
   candidate,
@@ -47,6 +46,16 @@ export function waiting(): void {
   it('a new node is a follower of term 0 that has not voted and knows no leader', () => {
     const fresh = { role: 'follower', term: 0, vote: 0, leader: 0 };
     expect(standing(start()), 'What a new node says of itself').toEqual(fresh);
+  });
+
+  it('a node with another id asks the others, and votes for itself', () => {
+    const node = start({ id: 2 });
+    const asked = byReceiver(give(node, ...pass(patience)).flat());
+    expect(asked, 'The requests of node 2, rule 2').toMatchObject([
+      { from: 2, to: 1 },
+      { from: 2, to: 3 },
+    ]);
+    expectStanding(node, { role: 'candidate', vote: 2 }, 'Node 2 after its election timeout');
   });
 
   it('after a restart a node has its term and its vote, and goes on with the next term', () => {
@@ -97,7 +106,7 @@ export function waiting(): void {
   });
 
   it('each election has a new timeout', () => {
-    const [gave] = leaveAlone([seed() + 7], 560);
+    const [gave] = leaveAlone([8], 560);
     const what =
       'Ticks that one node waited before its elections, of which there were many in 560 ticks';
     expect(inOrder(waitsBetween(ticksOf(gave!))), what).toEqual(spread);

@@ -114,6 +114,11 @@ export function winning(): void {
     expect(node.role, `Role of node 1 of three after the vote of ${long}, rule 7`).toBe('leader');
   });
 
+  it('a node with another id wins in the same way', () => {
+    const node = candidate({ id: 2 }, { ...granted(1, 1), to: 2 });
+    expectStanding(node, { role: 'leader', leader: 2 }, 'Node 2 after the vote of node 1, rule 7');
+  });
+
   it('votes of an earlier election do not count in the next', () => {
     const node = candidate({ voters: votersOf(5) }, granted(2, 1), ...pass(patience));
     const { term } = standing(node);

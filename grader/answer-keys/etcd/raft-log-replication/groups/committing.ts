@@ -71,6 +71,24 @@ export function committing(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual([...logOf(2, 4), empty(3, 5)]);
   });
 
+  it('an answer that does not move the commit index gets a MsgApp only for its sender', () => {
+    const node = startLeader(logOf(2, 4));
+    expectMessages(
+      node.step(accept(2)),
+      [app({ index: 2, logTerm: 4, entries: [empty(3, 5)] })],
+      'Sent when two of three have entry 2, which is of term 4, rules 11 and 15',
+    );
+  });
+
+  it('answers of a stranger, and answers to a former leader, commit nothing', () => {
+    const node = startLeader();
+    node.step(accept(1, { from: 9 }));
+    expect(node.commit, 'Commit index after an answer of node 9, which is no voter').toBe(0);
+    node.becomeFollower(6, 0);
+    expectMessages(node.step(accept(1, { term: 6 })), [], 'Sent by a node that does not lead');
+    expect(node.commit, 'Commit index of a node that does not lead').toBe(0);
+  });
+
   it('several entries can be committed together', () => {
     const node = startLeader();
     node.propose('x');

@@ -27,6 +27,15 @@ export function followerCommits(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual(logOf(1, 1, 3));
   });
 
+  it('an append whose entries are all there commits, too', () => {
+    const node = startFollower(logOf(5, 5, 5));
+    node.step(app({ index: 0, logTerm: 0, entries: logOf(5, 5), commit: 3 }));
+    expect(
+      node.commit,
+      'Commit index when the message reaches 2 and the leader is at 3, rule 5',
+    ).toBe(2);
+  });
+
   it('it never falls', () => {
     const node = startFollower(logOf(5, 5, 5), 2);
     node.step(app({ index: 3, logTerm: 5, commit: 1 }));

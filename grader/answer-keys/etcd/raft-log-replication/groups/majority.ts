@@ -38,6 +38,19 @@ export function majority(): void {
     expect(committedIndex([1, 2, 3, 4], match(9, 8, 3, 2)), 'Of four at 9, 8, 3 and 2').toBe(3);
   });
 
+  it('voters at the same index count one by one', () => {
+    expect(committedIndex([1, 2, 3], match(7, 7, 3)), 'Of three at 7, 7 and 3').toBe(7);
+    expect(
+      committedIndex([1, 2, 3, 4, 5], match(2, 2, 2, 8, 9)),
+      'Of five at 2, 2, 2, 8 and 9',
+    ).toBe(2);
+    expect(committedIndex([1, 2, 3], match(0, 0, 4)), 'Of three at 0, 0 and 4').toBe(0);
+  });
+
+  it('of six voters it is the fourth highest', () => {
+    expect(committedIndex([1, 2, 3, 4, 5, 6], match(6, 5, 4, 3, 2, 1)), 'Of six at 1 to 6').toBe(3);
+  });
+
   it('a single voter is a majority', () => {
     expect(committedIndex([1], match(12)), 'Of one at 12').toBe(12);
   });

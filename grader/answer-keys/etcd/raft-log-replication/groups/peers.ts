@@ -50,6 +50,26 @@ export function peers(): void {
     expectMessages(node.step(accept(2)), [], 'Sent because node 2 has taken both entries');
   });
 
+  it('an answer can tell of less than the leader has guessed', () => {
+    const node = ofFive(logOf(1, 1));
+    expectMessages(
+      node.step(accept(1)),
+      [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), empty(3, 5)] })],
+      'Sent because node 2 has taken entry 1 of 3, rule 10',
+    );
+  });
+
+  it('each peer has its own match and next', () => {
+    const node = ofFive(logOf(1));
+    node.step(accept(2));
+    node.step(refuse(1, 0, 0, { from: 4 }));
+    expectMessages(
+      node.step(showLife(3)),
+      [app({ to: 3, index: 1, logTerm: 1, entries: [empty(2, 5)] })],
+      'Sent to node 3, after answers of the nodes 2 and 4',
+    );
+  });
+
   it('an old answer is ignored, also when it tells of less', () => {
     const node = ofFive([]);
     node.propose('x');

@@ -71,9 +71,22 @@ export function testClaims(): void {
   it('whileHeld asks for the claim also if it only reads, or has no operations', () => {
     const anna = claimOf('anna');
     lost('anna');
-    const refused = { succeeded: false, responses: [] };
+    const refused = { succeeded: false };
     expect(whileHeld(server.etcd, anna, [get('report')]), 'rule 16').toMatchObject(refused);
     expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(refused);
+  });
+
+  it('whileHeld is a single request', () => {
+    const anna = claimOf('anna');
+    server.requests = 0;
+    whileHeld(server.etcd, anna, [put('report', 'by anna')]);
+    expect(server.requests, 'Requests made, rule 17').toBe(1);
+  });
+
+  it('a claim still stands when its key has been written again', () => {
+    const anna = claimOf('anna');
+    server.store.put('jobs/anna', 'still here');
+    expect(release(server.etcd, anna), 'The release, rules 15 and 17').toBe(true);
   });
 
   it('a release is a single request', () => {
@@ -93,12 +106,12 @@ export function testClaims(): void {
     lost('anna');
     claimOf('ben');
     const late = [put('report', 'by anna')];
-    expect(whileHeld(server.etcd, anna, late)).toMatchObject({ succeeded: false, responses: [] });
+    expect(whileHeld(server.etcd, anna, late)).toMatchObject({ succeeded: false });
     claimOf('anna');
     expect(
       whileHeld(server.etcd, anna, late),
       'With the lost claim, after anna has queued again',
-    ).toMatchObject({ succeeded: false, responses: [] });
+    ).toMatchObject({ succeeded: false });
     expect(server.store.range('report').count, 'Count of report afterwards').toBe(0);
   });
 

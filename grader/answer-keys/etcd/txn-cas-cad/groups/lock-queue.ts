@@ -184,6 +184,14 @@ export function testLockQueue(): void {
     expect(server.store.range('jobs/ben').kvs[0]?.lease, 'Lease of the key').toBe(lease);
   });
 
+  it('asking again with another lease changes nothing', () => {
+    acquire(server.etcd, 'jobs', 'anna', 7);
+    acquire(server.etcd, 'jobs', 'anna', 8);
+    expect(server.store.range('jobs/anna').kvs, 'The key afterwards, rule 12').toMatchObject([
+      { lease: 7, version: 1 },
+    ]);
+  });
+
   it('to queue is a single request, so that nobody can come between', () => {
     server.meanwhile(() => server.store.put('jobs/ben', ''));
     expect(

@@ -226,6 +226,26 @@ export function testTransactions(): void {
     );
   });
 
+  it('the failure branch is checked, too, if it runs', () => {
+    const asked = request({
+      compare: [present('a')],
+      failure: [put('b'), { op: 'range', key: 'a', revision: 9 }],
+    });
+    expectRefusedWhole(
+      asked,
+      'FutureRev',
+      'A failure branch that puts b, then reads at revision 9,',
+    );
+  });
+
+  it('the failure branch is not checked if success runs', () => {
+    const asked = request({
+      success: [put('b')],
+      failure: [{ op: 'range', key: 'a', revision: 9 }],
+    });
+    expect(txn(hidden, asked), 'rule 4').toMatchObject({ succeeded: true, revision: 2 });
+  });
+
   it('only the branch that runs is asked for its revisions', () => {
     store.put('a', 'x');
     const asked = request({

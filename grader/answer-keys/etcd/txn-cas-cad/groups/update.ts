@@ -136,6 +136,32 @@ export function testUpdate(): void {
     expect(server.store.revision, "The store's revision afterwards").toBe(4);
   });
 
+  it('if another client has just written the same value, nothing is left to write', () => {
+    server.store.put('a', 'old');
+    server.meanwhile(nothing, () => {
+      server.store.put('a', 'new');
+      server.store.put('b', 'x');
+    });
+    expect(
+      updated('a', () => 'new'),
+      'Revision at which the other client wrote a, rule 11',
+    ).toBe(3);
+    expect(server.store.revision, "The store's revision afterwards, rule 11").toBe(4);
+  });
+
+  it('the value that was read first is written if another client has replaced it', () => {
+    server.store.put('a', 'x');
+    server.meanwhile(nothing, () => server.store.put('a', 'theirs'));
+    updated('a', (value) => (value === 'x' ? 'y' : 'x'));
+    expect(valueIn(server, 'a'), 'Value of a afterwards, rules 9 and 11').toBe('x');
+  });
+
+  it('update reads one key, not those that begin alike', () => {
+    server.store.put('web-2', 'x');
+    updated('web', appending('+'));
+    expect(valueIn(server, 'web'), 'Value of web, which did not exist, rule 9').toBe('+');
+  });
+
   it('a value that only looks like the old one is written', () => {
     server.store.put('a', '1e3');
     for (const value of ['1E3', '1E3\n', '1000']) {

@@ -81,6 +81,18 @@ export function checkTooLate(): void {
       );
   });
 
+  it('a startRevision that was in the future can be gone, too (rule 12)', () => {
+    const { hub, store } = makeHub();
+    const id = hub.watch('a', { startRevision: 3, filters: ['noput'], prevKv: true });
+    putTimes(store, 'a', 3);
+    store.compact(4);
+    expectTooLate(
+      hub.drain(id),
+      { watchId: id, revision: 4, compactRevision: 4 },
+      'The watcher needs revision 3 next, and the store is compacted at 4, rule 12',
+    );
+  });
+
   it('a startRevision right after the compaction is in time (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
@@ -122,6 +134,18 @@ export function checkInTime(): void {
     expectNews(hub, id, ['DELETE a at 7'], 'It drained at 6, compacted at 5, rule 13');
   });
 
+  it('a watcher that has all events is in time, even if the present revision is compacted (rule 13)', () => {
+    const { hub, store } = makeHub();
+    const old = hub.watch('a');
+    store.put('a', 'x');
+    hub.drain(old);
+    store.compact(2);
+    const ids = [old, hub.watch('a'), hub.watch('a', { startRevision: 0 })];
+    for (const id of ids) expectNoNews(hub.drain(id), 'The watcher needs revision 3 next');
+    store.put('a', 'y');
+    for (const id of ids) expectNews(hub, id, ['PUT a=y at 3'], 'After one more put, rule 13');
+  });
+
   it('a startRevision in the future is in time (rule 7)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 6 });
@@ -145,6 +169,24 @@ export function checkCancel(): void {
     store.put('a', 'y');
     expectSilence(hub.drain(id), 'After one more put, rule 10');
     expectNews(hub, other, ['PUT a=x at 2', 'PUT a=y at 3'], 'Another watcher goes on');
+  });
+
+  it('after cancel, a watcher is not told that it was too late (rule 10)', () => {
+    const { hub, store } = makeHub();
+    const id = hub.watch('a');
+    putTimes(store, 'a', 3);
+    store.compact(4);
+    hub.cancel(id);
+    expectSilence(hub.drain(id), 'The compaction came before cancel, rule 10');
+  });
+
+  it('cancel ends one watcher, and those after it keep their ids (rule 10)', () => {
+    const { hub, store } = makeHub();
+    const [first, second, third] = [hub.watch('a'), hub.watch('b'), hub.watch('c')];
+    hub.cancel(first);
+    for (const key of ['b', 'c']) store.put(key, 'x');
+    expectNews(hub, second, ['PUT b=x at 2'], 'The watcher of b');
+    expectNews(hub, third, ['PUT c=x at 3'], 'The watcher of c');
   });
 
   it('drain and cancel do nothing if no watcher has the id (rule 11)', () => {

@@ -17,7 +17,7 @@ export function checkLargeStores(): void {
     const past = hub.watch('a', { startRevision: age + 2, prevKv: true });
     const present = hub.watch('a');
     store.put('a', 'y');
-    const news = [`PUT a=x at ${age + 2}`, `PUT a=y at ${age + 3}, was x of ${age + 2}`];
+    const news = [`PUT a=x at ${age + 2}`, `PUT a=y at ${age + 3}, with prevKv a=x at ${age + 2}`];
     expectTold(hub.drain(past), news, 'The watcher with startRevision', lineWithPrevious);
     expectNews(hub, present, [`PUT a=y at ${age + 3}`], 'The watcher without options');
     store.put('a', 'z');

@@ -32,6 +32,15 @@ export function checkReplay(): void {
     expectNews(hub, id, ['PUT a=4 at 5'], 'The second drain');
   });
 
+  it('a startRevision can be the present revision, or the next one', () => {
+    const { hub, store } = makeHub();
+    putTimes(store, 'a', 2);
+    const [present, next] = [3, 4].map((startRevision) => hub.watch('a', { startRevision }));
+    store.put('a', '3');
+    expectNews(hub, present!, ['PUT a=2 at 3', 'PUT a=3 at 4'], 'startRevision 3, rule 6');
+    expectNews(hub, next!, ['PUT a=3 at 4'], 'startRevision 4, rule 6');
+  });
+
   it('a startRevision of 0 means the same as none', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');

@@ -30,6 +30,13 @@ export function checkFilters(): void {
     expectSilence(hub.drain(id), 'Two puts and a deletion, rules 5 and 8');
   });
 
+  it('a put of an empty value is a put, also in the past', () => {
+    const { hub, store } = makeHub();
+    store.put('a', '');
+    const id = hub.watch('a', { startRevision: 2, filters: ['nodelete'] });
+    expectNews(hub, id, ['PUT a= at 2'], 'The put of an empty value, rule 8');
+  });
+
   it('an empty list leaves out nothing', () => {
     const { hub, id } = watchThreeChanges([]);
     expectNews(hub, id, ['PUT a=x at 2', 'DELETE a at 3', 'PUT a=y at 4'], 'rule 8');
@@ -47,7 +54,11 @@ export function checkPreviousValues(): void {
     store.put('a', 'y');
     store.deleteRange('a');
     store.put('a', 'z');
-    const news = ['PUT a=x at 2', 'PUT a=y at 3, was x of 2', 'DELETE a at 4, was y of 3'];
+    const news = [
+      'PUT a=x at 2',
+      'PUT a=y at 3, with prevKv a=x at 2',
+      'DELETE a at 4, with prevKv a=y at 3',
+    ];
     expectPrevious(
       hub,
       id,
@@ -78,7 +89,7 @@ export function checkPreviousValues(): void {
     putTimes(store, 'b', 2);
     const id = hub.watch('a', { ...all, prevKv: true });
     writeTogether(store, ['b', '3'], ['a', null]);
-    const news = ['PUT b=3 at 5, was 2 of 4', 'DELETE a at 5, was x of 2'];
+    const news = ['PUT b=3 at 5, with prevKv b=2 at 4', 'DELETE a at 5, with prevKv a=x at 2'];
     expectPrevious(hub, id, news, 'One write changes a and b, rule 9');
   });
 
@@ -107,7 +118,11 @@ export function checkPreviousValues(): void {
     putTimes(hidden, 'other', 8);
     store.put('web', 'v');
     store.put('web', 'w');
-    const news = ['PUT web1=y at 3, was x of 2', 'PUT web=v at 12', 'PUT web=w at 13, was v of 12'];
+    const news = [
+      'PUT web1=y at 3, with prevKv web1=x at 2',
+      'PUT web=v at 12',
+      'PUT web=w at 13, with prevKv web=v at 12',
+    ];
     expectPrevious(hub, id, news, 'The revisions 4 to 11 changed another key, rule 9');
   });
 
@@ -116,7 +131,12 @@ export function checkPreviousValues(): void {
     putTimes(store, 'a', 3);
     store.compact(3);
     const id = hub.watch('a', { prevKv: true, startRevision: 4 });
-    expectPrevious(hub, id, ['PUT a=3 at 4, was 2 of 3'], 'The store is compacted at 3, rule 9');
+    expectPrevious(
+      hub,
+      id,
+      ['PUT a=3 at 4, with prevKv a=2 at 3'],
+      'The store is compacted at 3, rule 9',
+    );
   });
 
   it('a watcher that does not ask for prevKv does not get it', () => {
@@ -125,8 +145,34 @@ export function checkPreviousValues(): void {
     const asks = hub.watch('a', { prevKv: true });
     const plain = hub.watch('a');
     store.put('a', 'y');
-    expectPrevious(hub, asks, ['PUT a=y at 3, was x of 2'], 'This watcher asks for prevKv');
+    expectPrevious(
+      hub,
+      asks,
+      ['PUT a=y at 3, with prevKv a=x at 2'],
+      'This watcher asks for prevKv',
+    );
     expectPrevious(hub, plain, ['PUT a=y at 3'], 'This watcher does not ask for prevKv');
+  });
+
+  it('prevKv: false means the same as no prevKv', () => {
+    const { hub, store } = makeHub();
+    store.put('a', 'x');
+    const id = hub.watch('a', { prevKv: false });
+    store.put('a', 'y');
+    expectPrevious(hub, id, ['PUT a=y at 3'], 'This watcher has prevKv: false, rule 9');
+  });
+
+  it('each deletion of a range has the prevKv of its own key', () => {
+    const { hub, store } = makeHub();
+    writeTogether(store, ['a', 'x'], ['b', 'y']);
+    store.deleteRange('a', all);
+    const id = hub.watch('a', { ...all, prevKv: true, startRevision: 3 });
+    expectPrevious(
+      hub,
+      id,
+      ['DELETE a at 3, with prevKv a=x at 2', 'DELETE b at 3, with prevKv b=y at 2'],
+      'rule 9',
+    );
   });
 
   it('filters and prevKv work together', () => {
@@ -137,6 +183,11 @@ export function checkPreviousValues(): void {
     expectPrevious(hub, other, ['PUT a=x at 2'], 'Another watcher, which drains in between');
     store.put('a', 'y');
     store.deleteRange('a');
-    expectPrevious(hub, id, ['DELETE a at 4, was y of 3'], 'noput and prevKv, rules 8 and 9');
+    expectPrevious(
+      hub,
+      id,
+      ['DELETE a at 4, with prevKv a=y at 3'],
+      'noput and prevKv, rules 8 and 9',
+    );
   });
 }

@@ -69,6 +69,19 @@ export function filterNodes(): void {
     only({ disk: 'hdd', zone: 'eu-1' }).toEqual(refused);
   });
 
+  it('the required affinity counts without a nodeSelector, and with an empty one', () => {
+    for (const nodeSelector of [undefined, {}]) {
+      const pod = podOn(nodeSelector, allOf(expression('zone', 'In', 'eu-1')));
+      expect(filter(pod, { zone: 'eu-1' }), 'rule 11: it holds').toEqual(accepted);
+      expect(filter(pod, { zone: 'us-1' }), 'rule 11: it does not hold').toEqual(refused);
+    }
+  });
+
+  it('a malformed preference refuses no node', () => {
+    const pod = podPreferring(prefer(10, term(expression('cores', 'Gt', 'many'))));
+    expect(filter(pod, { cores: '8' }), 'rule 11: preferences never refuse').toEqual(accepted);
+  });
+
   it('a required affinity without terms refuses every node', () => {
     const pod = podOn(undefined, anyOf());
     expect(filter(pod, { disk: 'ssd' }), 'rules 6 and 11: no terms').toEqual(refused);

@@ -48,6 +48,17 @@ export function refuseMalformedSelectors(): void {
     expect(matches(anyOf(bad, good), disk), 'rule 9: the malformed term is first').toBe(true);
   });
 
+  it('a term that does not match, before or after a malformed one, does not hide the error', () => {
+    for (const [place, selector] of [
+      anyOf(term(malformed), term(ssd)),
+      anyOf(term(ssd), term(malformed)),
+    ].entries())
+      expect(
+        outcomeOf(() => matches(selector, { disk: 'hdd' })),
+        'rule 9: no term matches',
+      ).toEqual(throwsFor(`nodeSelectorTerms[${place}].matchExpressions[0].values`));
+  });
+
   it('the error names every malformed requirement by its path in the selector as given', () => {
     const badKeys = [expression('two words', 'In'), expression('two words', 'Equals')];
     const selector = anyOf(

@@ -64,6 +64,15 @@ export function matchOneExpression(): void {
     }
   });
 
+  it('Gt and Lt are false the other way round, and In compares texts', () => {
+    expect(holds({ cores: '3' }, 'cores', 'Gt', '4'), 'rule 3: 3 Gt 4').toBe(false);
+    expect(holds({ cores: '016' }, 'cores', 'Gt', '15'), 'rule 3: 016 Gt 15').toBe(true);
+    expect(holds({ cores: '016' }, 'cores', 'In', '16'), 'rule 1: 016 In (16)').toBe(false);
+    expect(holds({ zone: 'eu' }, 'zone', 'In', 'eu-1'), 'rule 1: eu In (eu-1)').toBe(false);
+    expect(holds({ zone: '' }, 'zone', 'NotIn', 'eu-1'), 'rule 1: an empty value').toBe(true);
+    expect(holds({}, 'constructor', 'DoesNotExist'), 'rule 4: no such label').toBe(true);
+  });
+
   it('a node has the label "constructor" only if somebody put it there', () => {
     const acme = { constructor: 'acme' };
     expect(holds({ disk: 'ssd' }, 'constructor', 'Exists'), 'rule 4: no such label').toBe(false);

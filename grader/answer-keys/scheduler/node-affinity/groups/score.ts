@@ -95,6 +95,15 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: sums of 200 and 100').toEqual([100, 50]);
   });
 
+  it('nodes with the same sum have the same score, and a small sum can give 0', () => {
+    const any = prefer(1, term(expression('zone', 'Exists')));
+    expect(scoreNodeAffinity(podPreferring(any), [eu1, us1]), 'rule 14: sums of 1 and 1').toEqual([
+      100, 100,
+    ]);
+    const pod = podPreferring(any, prefer(100, inZone('eu-1')));
+    expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: sums of 101 and 1').toEqual([100, 0]);
+  });
+
   it('an empty preference adds nothing', () => {
     const pod = podPreferring(prefer(50, {}), prefer(10, inZone('eu-1')));
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 6: an empty term').toEqual([100, 0]);

@@ -67,6 +67,19 @@ export function matchTerms(): void {
     expect(matches(anyOf({}, term(ssd)), disk), 'rule 6: another term matches').toBe(true);
   });
 
+  it('each term must hold by itself', () => {
+    const [hdd, small] = [expression('disk', 'In', 'hdd'), expression('size', 'In', 'small')];
+    const mixed = anyOf(term(ssd, large), term(hdd, small));
+    expect(matches(mixed, { disk: 'ssd', size: 'small' }), 'rule 5: half of each term').toBe(false);
+    expect(matches(anyOf(term(ssd), {}), { disk: 'ssd' }), 'rule 6: the empty term is last').toBe(
+      true,
+    );
+    const noFields = anyOf({ matchExpressions: [ssd], matchFields: [] });
+    expect(matches(noFields, { disk: 'ssd' }), 'rule 6: only matchFields is empty').toBe(true);
+    for (const empty of [{ matchExpressions: [] }, { matchFields: [] }])
+      expect(matches(anyOf(empty), { disk: 'ssd' }), 'rule 6: one empty list').toBe(false);
+  });
+
   it('a selector without terms matches nothing', () => {
     expect(matches(anyOf(), { disk: 'ssd' }), 'rule 6: no terms').toBe(false);
   });

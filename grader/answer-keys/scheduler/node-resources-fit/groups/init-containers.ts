@@ -66,6 +66,26 @@ export function checkInitContainers(): void {
     });
   });
 
+  it('all sidecars count together, with or without containers (rule 5)', () => {
+    const inits = [sidecar({ cpu: '1' }), container({ cpu: '100m' }), sidecar({ cpu: '2' })];
+    expect(podRequest(startingPod(inits, { cpu: '4' }))).toEqual({ cpu: 7000 });
+    expect(podRequest(startingPod(inits)), 'A Pod without containers').toEqual({ cpu: 3000 });
+  });
+
+  it('a sidecar runs beside each later init container, whatever they request (rules 4 and 5)', () => {
+    const inits = [
+      sidecar({ cpu: '1', memory: '1Gi' }),
+      container({ cpu: '2' }),
+      container({ cpu: '1', memory: '2Gi' }),
+    ];
+    expect(podRequest(startingPod(inits, {}))).toEqual({ cpu: 3000, memory: 3 * gi });
+  });
+
+  it('an init container has ended when a later sidecar starts (rules 4 and 5)', () => {
+    const inits = [container({ cpu: '3' }), sidecar({ cpu: '1' }), container({ cpu: '1' })];
+    expect(podRequest(startingPod(inits, { cpu: '1' }))).toEqual({ cpu: 3000 });
+  });
+
   it('only restartPolicy Always makes a sidecar (rule 5)', () => {
     const other = { ...container({ cpu: '2' }), restartPolicy: 'OnFailure' } as Container;
     expect(podRequest(startingPod([other], { cpu: '1' }))).toEqual({ cpu: 2000 });

@@ -144,6 +144,40 @@ export function checkRoom(): void {
     ]);
   });
 
+  it('a node can have more Pods than places (rule 10)', () => {
+    const on = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
+    expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([places(2, 1)]);
+  });
+
+  it('a request of 0 fits, also for a resource that is not ordinary (rule 9)', () => {
+    const on = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
+    expect(insufficientResources(pod({ 'example.com/gpu': '0' }), on)).toEqual([]);
+    expect(insufficientResources(pod(), on), 'The new Pod does not name the GPU').toEqual([]);
+  });
+
+  it('each resource has its own sum, and any name (rules 7 and 11)', () => {
+    const [gpu, pages] = ['example.com/gpu', 'hugepages-2Mi'];
+    const on = nodeInfo(
+      { cpu: '4', [gpu]: '2', [pages]: '4' },
+      pod({ [gpu]: '1' }),
+      pod({ [pages]: '3' }),
+      pod({ [gpu]: '1' }),
+    );
+    const rows = insufficientResources(pod({ cpu: '1', [pages]: '2', [gpu]: '1' }), on);
+    expect(sortRows(rows), 'In any order').toEqual([row(gpu, 1, 2, 2), row(pages, 2, 3, 4)]);
+  });
+
+  it('init containers and overhead of the new Pod count (rule 9)', () => {
+    const { spec } = startingPod([container({ cpu: '2' })], { cpu: '1' });
+    const who: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
+    expect(insufficientResources(who, nodeInfo({ cpu: '2' }))).toEqual([row('cpu', 2250, 0, 2000)]);
+  });
+
+  it('a Pod on the node that requests nothing uses nothing (rule 7)', () => {
+    const all = { cpu: '1', memory: '1Gi' };
+    expect(insufficientResources(pod(all), nodeInfo(all, pod({})))).toEqual([]);
+  });
+
   it('all insufficient resources are listed, in order (rules 10 and 11)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
     expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([

@@ -5,7 +5,7 @@ import { scoreLeastAllocated } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import { anyCases, describeCase, nodeOf, podOf, scoreOf } from '../any-pods.ts';
 import { listKindsOf } from '../kinds-of-pods.ts';
-import { nodeInfo, pod } from '../objects.ts';
+import { nodeInfo, pod, startingPod } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Checks how many points each node gets for what would be left on it. */
@@ -137,6 +137,49 @@ export function checkScore(): void {
     expect(scoreLeastAllocated(three, [on], weights), 'The Pod requests no GPU').toEqual([50]);
     const two = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
     expect(scoreLeastAllocated(two, [on], weights), 'The Pod requests 2 of 10 GPUs').toEqual([60]);
+  });
+
+  it('a resource of which the node lists 0 does not count (rule 13)', () => {
+    expect(scoreLeastAllocated(three, [nodeInfo({ cpu: '0', memory: '10000' })])).toEqual([50]);
+  });
+
+  it('a resource that no Pod requests is all left (rules 12 and 13)', () => {
+    const on = nodeInfo({ cpu: '6', 'ephemeral-storage': '1Gi' });
+    expect(
+      scoreLeastAllocated(three, [on], { cpu: 1, 'ephemeral-storage': 1 }),
+      '50 for cpu and 100 for ephemeral-storage',
+    ).toEqual([75]);
+  });
+
+  it('a request of 0 for cpu still counts with the Pods on the node (rules 12 and 13)', () => {
+    const on = nodeInfo({ cpu: '4' }, pod({ cpu: '3' }));
+    expect(scoreLeastAllocated(pod({ cpu: '0' }), [on])).toEqual([25]);
+  });
+
+  it('a resource that is not ordinary counts with its weight, and with the Pods on the node (rules 12 and 13)', () => {
+    const gpus = (count: string) => pod({ cpu: '0', 'example.com/gpu': count });
+    const nodes = [
+      nodeInfo({ cpu: '1', 'example.com/gpu': '10' }, gpus('6')),
+      nodeInfo({ cpu: '1' }),
+    ];
+    expect(
+      scoreLeastAllocated(gpus('2'), nodes, { cpu: 1, 'example.com/gpu': 3 }),
+      'The first node has 100 for cpu and three times 20 for GPUs. The second has no GPUs',
+    ).toEqual([40, 100]);
+  });
+
+  it('init containers and overhead count here, too, with the defaults (rules 12 and 14)', () => {
+    const { spec } = startingPod([{ name: 'proxy', restartPolicy: 'Always' }], { cpu: '100m' });
+    const who: Pod = { spec: { ...spec!, overhead: { cpu: '50m' } } };
+    expect(
+      scoreLeastAllocated(who, [nodeInfo({ cpu: '1' }, who)], { cpu: 1 }),
+      'Each of the two Pods counts with 250m',
+    ).toEqual([50]);
+  });
+
+  it('a node can have more bytes than 32 bits can count (rule 12)', () => {
+    const on = nodeInfo({ memory: '4Ti' }, pod({ memory: '2Ti' }));
+    expect(scoreLeastAllocated(pod({ memory: '1Ti' }), [on])).toEqual([25]);
   });
 
   it('without nodes there are no scores', () => {

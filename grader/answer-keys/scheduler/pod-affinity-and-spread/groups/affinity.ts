@@ -88,6 +88,11 @@ export function checkAffinity(): void {
     ).toEqual({ a: fits, b: fits });
   });
 
+  it('a label with an empty value is a domain, too (rule 2)', () => {
+    const nodes = [node('a', 'zone=', db), node('b', 'zone='), node('c', '')];
+    expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
+  });
+
   it('a Pod that is being deleted still counts (rule 1)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true })), node('b', 'zone=2')];
     expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity });

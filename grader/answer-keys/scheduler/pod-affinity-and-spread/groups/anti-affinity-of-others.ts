@@ -107,6 +107,29 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
+  it('the order of the reasons does not depend on the order of the Pods (rule 9)', () => {
+    const fromCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
+    const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=1', pod('app=cache'))];
+    expect(askAffinity(fromCache, nodes)).toEqual({ a: breaksAntiAffinity, b: breaksAntiAffinity });
+    const toCache = pod('app=web', { affinity: [term('app=cache', 'zone')] });
+    expect(askAffinity(toCache, [node('a', 'zone=1', fromWeb)]), 'There is no cache').toEqual({
+      a: breaksAffinity,
+    });
+  });
+
+  it('the first Pod of a group is kept out, too (rules 4 and 8)', () => {
+    const first = pod('app=web', { affinity: [term('app=web', 'zone')] });
+    const nodes = [node('a', 'zone=1', pod('app=cache'), fromWeb), node('b', 'zone=2')];
+    expect(askAffinity(first, nodes)).toEqual({ a: breaksAntiAffinityOfOthers, b: fits });
+  });
+
+  it('after a term whose label its node lacks, its other terms still count (rules 7 and 8)', () => {
+    const strict = pod('', { antiAffinity: [term('app=web', 'rack'), term('app=web', 'zone')] });
+    expect(askAffinity(web, [node('a', 'zone=', strict)]), 'The value of zone is empty').toEqual({
+      a: breaksAntiAffinityOfOthers,
+    });
+  });
+
   it('random Pods get the right answer on random nodes', () => {
     const answers = {
       affinity: breaksAffinity,

@@ -77,6 +77,34 @@ export function checkAntiAffinity(): void {
     expect(askAffinity(fromDb, nodes)).toEqual({ a: breaksAntiAffinity });
   });
 
+  it('a label with an empty value is a domain, too (rules 6 and 7)', () => {
+    const nodes = [node('a', 'zone=', pod('app=cache'), db), node('b', 'zone='), node('c', '')];
+    expect(askAffinity(fromDb, nodes)).toEqual({
+      a: breaksAntiAffinity,
+      b: breaksAntiAffinity,
+      c: fits,
+    });
+  });
+
+  it('the first Pod of a group must stay away, too (rules 4 and 6)', () => {
+    const who = pod('app=web', {
+      affinity: [term('app=web', 'zone')],
+      antiAffinity: [term('app=db', 'zone')],
+    });
+    expect(askAffinity(who, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
+      a: breaksAntiAffinity,
+      b: fits,
+    });
+  });
+
+  it('a Pod that matches its own term does not keep itself out (rule 6)', () => {
+    const who = pod('app=db', { antiAffinity: [term('app=db', 'zone')] });
+    expect(askAffinity(who, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
+      a: breaksAntiAffinity,
+      b: fits,
+    });
+  });
+
   it('if affinity refuses the node, too, that is the answer (rule 9)', () => {
     const who = pod('app=web', {
       affinity: [term('app=cache', 'zone')],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { askAffinity, breaksAffinity, fits } from '../ask.ts';
-import { node, pod, term } from '../objects.ts';
+import { node, pod, selector, term } from '../objects.ts';
 
 /** Checks that a group of Pods that want to be together can begin, and only then. */
 export function checkFirstPod(): void {
@@ -64,6 +64,35 @@ export function checkFirstPod(): void {
   it('a Pod that counts but is in no domain does not end the exception (rule 4)', () => {
     const nodes = [node('a', '', web), node('b', 'zone=2')];
     expect(askAffinity(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
+  });
+
+  it('a Pod of another namespace does not end the exception (rule 4)', () => {
+    const nodes = [node('a', 'zone=1', pod('app=web', { namespace: 'bank' })), node('b', 'zone=2')];
+    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits });
+  });
+
+  it('a Pod that is being deleted ends the exception, too (rules 1 and 4)', () => {
+    const nodes = [node('a', 'zone=1', pod('app=web', { ending: true })), node('b', 'zone=2')];
+    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: breaksAffinity });
+  });
+
+  it('the label of the last term is enough to end the exception (rule 4)', () => {
+    const who = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
+    const nodes = [node('a', 'rack=1', pod('app=web')), node('b', 'zone=2,rack=2')];
+    expect(askAffinity(who, nodes), 'A web Pod is in rack 1, and in no zone').toEqual({
+      a: breaksAffinity,
+      b: breaksAffinity,
+    });
+  });
+
+  it('a term that selects namespaces can match its own Pod (rule 4)', () => {
+    const who = pod('app=web', {
+      affinity: [term('app=web', 'zone', { namespaceSelector: selector('team=red') })],
+    });
+    expect(
+      askAffinity(who, [node('a', 'zone=1')], { shop: { team: 'red' } }),
+      'shop is of the red team',
+    ).toEqual({ a: fits });
   });
 
   it('a Pod does not match its own term if the term means another namespace (rule 4)', () => {

@@ -70,6 +70,28 @@ export function checkSpreading(): void {
     expect(askSpread(cache, nodes)).toEqual({ a: breaksSpread, b: fits, c: fits });
   });
 
+  it('only Pods that match the selector count (rule 12)', () => {
+    const nodes = [node('a', 'zone=1', pod('app=db'), pod('')), node('b', 'zone=2', web)];
+    expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+  });
+
+  it('if there is only one domain, it is the emptiest (rules 12 and 13)', () => {
+    expect(askSpread(byZone, [node('a', 'zone=1', ...webs(3))])).toEqual({ a: fits });
+  });
+
+  it('a constraint without a selector matches no Pod, and an empty selector matches all (rule 12)', () => {
+    const nodes = [node('a', 'zone=1', web, pod('')), node('b', 'zone=2')];
+    const { labelSelector: _, ...bare } = spread('app', 'zone');
+    expect(askSpread(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
+      a: fits,
+      b: fits,
+    });
+    expect(
+      askSpread(spreadBy(['app', 'zone', { labelSelector: {} }]), nodes),
+      'An empty selector',
+    ).toEqual({ a: breaksSpread, b: fits });
+  });
+
   it('a Pod without constraints, or only with ScheduleAnyway, can go to every node (rule 10)', () => {
     const soft = spreadBy(['app=web', 'zone', { whenUnsatisfiable: 'ScheduleAnyway' }]);
     const nodes = [node('a', 'zone=1', ...webs(5)), node('b', 'zone=2'), node('c', '')];

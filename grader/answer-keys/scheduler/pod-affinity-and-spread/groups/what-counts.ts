@@ -70,6 +70,32 @@ export function checkWhatCounts(): void {
     ).toEqual({ a: breaksSpread, b: lacksSpreadLabel });
   });
 
+  it('the namespace that counts is that of the new Pod (rule 14)', () => {
+    const who = pod('app=web', { namespace: 'bank', spread: [spread('app=web', 'zone')] });
+    const nodes = [
+      node('a', 'zone=1', web, web),
+      node('b', 'zone=2', pod('app=web', { namespace: 'bank' })),
+    ];
+    expect(askSpread(who, nodes)).toEqual({ a: fits, b: breaksSpread });
+  });
+
+  it('a zone without a node that counts has 0 Pods (rules 10 and 15)', () => {
+    const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'rack')] });
+    const nodes = [node('a', 'zone=1', web, web), node('b', 'zone=2')];
+    expect(askSpread(who, nodes), 'No node has a rack').toEqual({
+      a: lacksSpreadLabel,
+      b: lacksSpreadLabel,
+    });
+  });
+
+  it('each constraint has its own maxSkew and minDomains (rules 12 and 13)', () => {
+    const who = pod('app=web', {
+      spread: [spread('app=web', 'zone', { maxSkew: 9, minDomains: 3 }), spread('app=web', 'host')],
+    });
+    const nodes = [node('a', 'zone=1,host=a', web, web), node('b', 'zone=2,host=b', web)];
+    expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: fits });
+  });
+
   it('each constraint counts with its own selector (rule 12)', () => {
     const who = pod('app=web,tier=front', {
       spread: [spread('app=web', 'zone'), spread('tier=front', 'host')],

@@ -108,6 +108,79 @@ export function checkChoice(): void {
     ]);
   });
 
+  it('priorities can be 0, negative or absent (rules 12 and 13)', () => {
+    expectSecondWins([
+      ['Rule 12: -10 is lower than -5', [pod('a', -5)], [pod('b', -10), pod('c', -10)]],
+      ['Rule 12: -1 is lower than 0', [pod('a', 0)], [pod('b', -1), pod('c', -1)]],
+      ['Rule 12: a Pod without a priority has 0', [pod('a', 1)], [pod('b'), pod('c')]],
+      ['Rule 12: 9 is lower than 10', [pod('a', 10)], [pod('b', 9), pod('c', 9)]],
+      [
+        'Rule 13: a victim with the priority 0 adds to the sum',
+        [pod('a', 0), pod('b', 0)],
+        [pod('c', 0)],
+      ],
+      [
+        'Rule 13: all priorities are negative',
+        [pod('a', -5), pod('b', -6)],
+        [pod('c', -5), pod('d', -9)],
+      ],
+      [
+        'Rule 13: the third victims differ',
+        [pod('a', 9), pod('b', 9), pod('c', 2)],
+        [pod('d', 9), pod('e', 9), pod('f', 1)],
+      ],
+    ]);
+  });
+
+  it('a later rule decides only if the earlier ones find no difference (rules 12 to 14)', () => {
+    expectSecondWins([
+      ['Rule 12 comes before rule 14', [started('a', 50, 30)], [started('b', 10, 5)]],
+      [
+        'Rule 13 comes before rule 14',
+        [started('a', 50, 30), started('b', 10, 30)],
+        [started('c', 50, 5)],
+      ],
+      [
+        'Rule 14: the sums are equal',
+        [started('a', 50, 5), pod('b', 20), pod('c', 20)],
+        [started('d', 50, 30), pod('e', 30), pod('f', 10)],
+      ],
+      [
+        'Rule 14: only the first victim counts, even if the second has its priority',
+        [started('a', 10, 5), started('b', 10, 50)],
+        [started('c', 10, 20), started('d', 10, 21)],
+      ],
+      [
+        'Rule 14: a less important victim has run for the longest time',
+        [started('a', 10, 10), started('b', 5, 9)],
+        [started('c', 10, 20), started('d', 5, 1)],
+      ],
+    ]);
+  });
+
+  it('with equal violations, the other rules decide (rules 11 and 12)', () => {
+    const [high, low] = [candidate('n1', [pod('a', 50)], 1), candidate('n2', [pod('b', 10)], 1)];
+    expect(pickNode([high, low])?.nodeName).toBe(low.nodeName);
+  });
+
+  it('each candidate is compared with the best one so far (rules 11 to 15)', () => {
+    const ask = (...priorities: number[]) =>
+      pickNode(priorities.map((each, i) => candidate(`n${i + 1}`, [pod('a', each)])))?.nodeName;
+    expect(ask(30, 10, 20), 'The best one is in the middle').toBe('n2');
+    expect(ask(10, 30, 20), 'The best one is the first').toBe('n1');
+    expect(ask(30, 10, 10), 'The last two are equal').toBe('n2');
+    expect(ask(30), 'There is only one').toBe('n1');
+  });
+
+  it('a candidate that has lost by one rule does not win by a later one (rules 11 and 12)', () => {
+    const all = [
+      candidate('n1', [pod('a', 50)]),
+      candidate('n2', [pod('b', 10)], 1),
+      candidate('n3', [pod('c', 30)]),
+    ];
+    expect(pickNode(all)?.nodeName).toBe('n3');
+  });
+
   it('if all are equal, the first one wins (rule 15)', () => {
     const [one, two] = [candidate('n2', [pod('a', 10)]), candidate('n1', [pod('b', 10)])];
     expect(pickNode([one, two])?.nodeName).toBe(one.nodeName);
@@ -143,6 +216,15 @@ export function checkChoice(): void {
 /** A case in which the second of two candidates hurts less. */
 function preferSecond(why: string, worse: Candidate, better: Candidate) {
   return { why, args: [[worse, better]] as [Candidate[]], expected: better };
+}
+
+/** Expects that the second list of victims hurts less, at both places of the list of candidates. */
+function expectSecondWins(pairs: readonly [why: string, worse: Pod[], better: Pod[]][]): void {
+  for (const [why, worse, better] of pairs) {
+    const both = [candidate('n1', worse), candidate('n2', better)];
+    for (const candidates of [both, both.toReversed()])
+      expect(pickNode(candidates)?.nodeName, why).toBe('n2');
+  }
 }
 
 const anyVictim = fc

@@ -27,6 +27,24 @@ export function checkPermission(): void {
     expect(mayPreempt(waiting, [nodeInfo('n2'), nodeInfo('n1', pod('db', 500))])).toBe(true);
   });
 
+  it('Never also counts for a Pod that has a nominated node (rule 1)', () => {
+    const never = { ...waiting, spec: { ...waiting.spec!, preemptionPolicy: 'Never' } };
+    expect(mayPreempt(never, [nodeInfo('n1')]), 'No victim is left on n1').toBe(false);
+    expect(mayPreempt(never, []), 'n1 is missing').toBe(false);
+  });
+
+  it('the same Pod must be preempted and have the lower priority (rule 2)', () => {
+    const nodes = [nodeInfo('n1', preempted('db', 500), pod('web', 10))];
+    expect(mayPreempt(waiting, nodes), 'db is more important, and web is no victim').toBe(true);
+  });
+
+  it('a priority of 0 is a priority, and a Pod without one has 0 (rule 2)', () => {
+    const plain = pod('shop', undefined, { nominatedNodeName: 'n1' });
+    expect(mayPreempt(plain, [nodeInfo('n1', preempted('old', -1))])).toBe(false);
+    expect(mayPreempt(plain, [nodeInfo('n1', preempted('old', 0))])).toBe(true);
+    expect(mayPreempt(waiting, [nodeInfo('n1', preempted('old'))])).toBe(false);
+  });
+
   it('a victim on another node does not matter (rule 2)', () => {
     const nodes = [nodeInfo('n1', pod('db', 500)), nodeInfo('n10', preempted('old', 10))];
     expect(mayPreempt(waiting, nodes)).toBe(true);

@@ -78,6 +78,55 @@ export function checkProtection(): void {
     expect(namesOf(findProtected(pods, [all, budget('web', 0)]))).toEqual(['web1', 'db1']);
   });
 
+  it('budgets of the same name in two namespaces are two budgets (rules 4 and 5)', () => {
+    const pods = [moveTo('dev', labeled('web1')), moveTo('prod', labeled('web2'))];
+    const ask = (dev: number, prod: number) =>
+      namesOf(
+        findProtected(pods, [
+          moveTo('dev', budget('web', dev)),
+          moveTo('prod', budget('web', prod)),
+        ]),
+      );
+    expect(ask(1, 1), 'Each budget allows one Pod').toEqual([]);
+    expect(ask(0, 2), 'The budget in dev allows none').toEqual(['web1']);
+  });
+
+  it('Pods of the same name in two namespaces are two Pods (rule 6)', () => {
+    const pods = ['dev', 'prod'].map((namespace) => moveTo(namespace, labeled('web1')));
+    const found = findProtected(pods, [moveTo('prod', budget('web', 0))]);
+    expect(
+      found.map(({ metadata }) => metadata?.namespace),
+      'The namespaces of the protected Pods',
+    ).toEqual(['prod']);
+  });
+
+  it('of two budgets for the same Pods, the smaller one decides (rules 5 and 6)', () => {
+    const second = (allowed: number) => ({
+      ...budget('web', allowed),
+      metadata: { name: 'web-too' },
+    });
+    for (const [one, other] of [
+      [1, 2],
+      [2, 1],
+      [1, 1],
+    ] as const)
+      expect(
+        namesOf(findProtected(webs, [budget('web', one), second(other)])),
+        `The budgets allow ${one} and ${other}`,
+      ).toEqual(['web2', 'web3']);
+  });
+
+  it('the Pods are taken and given in their order, whatever their priorities and names are (rule 5)', () => {
+    const pods = [
+      labeled('web3', 10),
+      labeled('web2', 20),
+      labeled('db1', 30),
+      labeled('web1', 40),
+    ];
+    const found = findProtected(pods, [budget('db', 0), budget('web', 1)]);
+    expect(namesOf(found)).toEqual(['web2', 'db1', 'web1']);
+  });
+
   it('without budgets, no Pod is protected', () => {
     expect(findProtected(webs, [])).toEqual([]);
     expect(findProtected([], [budget('web', 0)])).toEqual([]);

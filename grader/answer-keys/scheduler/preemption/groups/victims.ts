@@ -48,6 +48,21 @@ export function checkVictims(): void {
     expect(shorten(selectVictims(pod('shop'), below, [], room(0)))).toEqual(victims('web'));
   });
 
+  it('without Pods of a lower priority there is no answer, even if the new Pod fits (rule 7)', () => {
+    for (const on of [nodeInfo('n1', pod('db', 500)), nodeInfo('n1')])
+      expect(shorten(selectVictims(shop, on, [], room(5)))).toBeUndefined();
+  });
+
+  it('if all Pods can stay, the list of victims is empty (rule 10)', () => {
+    const on = nodeInfo('n1', labeled('web', 50), labeled('db', 10));
+    expect(shorten(selectVictims(shop, on, [budget('db', 0)], room(2)))).toEqual(victims());
+  });
+
+  it('priorities are numbers, and can be 0 or negative (rules 9 and 10)', () => {
+    const on = nodeInfo('n1', pod('a', -5), pod('b', 9), pod('c', -10), pod('d', 0), pod('e', 10));
+    expect(shorten(selectVictims(shop, on, [], room(1)))).toEqual(victims('b', 'd', 'a', 'c'));
+  });
+
   it('if the new Pod does not fit without them, nobody goes (rule 8)', () => {
     const on = nodeInfo('n1', pod('db', 500), pod('web', 50));
     expect(shorten(selectVictims(shop, on, [], room(0)))).toBeUndefined();
@@ -94,6 +109,34 @@ export function checkVictims(): void {
     const on = nodeInfo('n1', labeled('db', 10), labeled('web', 50), labeled('job', 20));
     const answer = selectVictims(shop, on, [budget('db', 0), budget('job', 0)], room(0));
     expect(shorten(answer)).toEqual({ ...victims('web', 'job', 'db'), violations: 2 });
+  });
+
+  it('of the protected Pods, too, the most important one is put back first (rule 9)', () => {
+    const on = nodeInfo('n1', labeled('web1', 10), labeled('web2', 50));
+    const answer = selectVictims(shop, on, [budget('web', 0)], room(1));
+    expect(shorten(answer)).toEqual({ ...victims('web1'), violations: 1 });
+  });
+
+  it('a Pod that cannot go takes nothing from a budget (rule 9)', () => {
+    const on = nodeInfo('n1', labeled('web1', 500), labeled('web2', 50));
+    const answer = selectVictims(shop, on, [budget('web', 1)], room(1));
+    expect(shorten(answer), 'web1 cannot go, so web2 is not protected').toEqual(victims('web2'));
+  });
+
+  it('a victim stays protected, even if the Pod that used up the budget can stay (rule 10)', () => {
+    const on = nodeInfo('n1', labeled('web1', 50), labeled('web2', 10));
+    const answer = selectVictims(shop, on, [budget('web', 1)], room(1, { web2: 2 }));
+    expect(shorten(answer), 'web2 is protected, but too large').toEqual({
+      ...victims('web2'),
+      violations: 1,
+    });
+  });
+
+  it('of victims with equal priorities, the one that has run longer comes first (rule 10)', () => {
+    const old = started('old', 10, 5);
+    const web = { ...started('web', 10, 30), metadata: labeled('web').metadata! };
+    const answer = selectVictims(shop, nodeInfo('n1', web, old), [budget('web', 0)], room(0));
+    expect(shorten(answer)).toEqual({ ...victims('old', 'web'), violations: 1 });
   });
 
   it('a Pod that is being deleted already can be a victim, too (rule 7)', () => {

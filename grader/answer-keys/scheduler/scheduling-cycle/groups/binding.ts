@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pod, room } from '../objects.ts';
+import { likes, pod, room } from '../objects.ts';
 import { placed, World } from '../world.ts';
 
 /** Checks that each assumed Pod is bound once. */
@@ -17,7 +17,16 @@ export function checkBinding(): void {
       placed('dev/b', 'n1'),
       undefined,
     ]);
-    expect(world.bindings).toEqual(['b to n1', 'a to n1', 'dev/b to n1']);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['b to n1', 'a to n1', 'dev/b to n1']);
+  });
+
+  it('each Pod is bound to its own node (rule 11)', () => {
+    const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
+    world.addNodes('n1', 'n2');
+    world.addPods(0, 'web', 'dev/web');
+    for (const now of [5, 5]) world.schedule(now);
+    for (const now of [6, 6]) world.bind(now);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['web to n1', 'dev/web to n2']);
   });
 
   it('if no Pod is assumed, there is nothing to bind (rule 11)', () => {
@@ -25,7 +34,7 @@ export function checkBinding(): void {
     world.addNodes('n1');
     world.addPods(0, 'a');
     expect(world.bind(0)).toBeUndefined();
-    expect(world.bindings).toEqual([]);
+    expect(world.bindings, 'The calls of `bind`').toEqual([]);
   });
 
   it('a Pod whose node is gone is bound all the same: the apiserver decides (rule 11)', () => {
@@ -50,7 +59,7 @@ export function checkBinding(): void {
     expect(world.schedule(600_000)).toBeUndefined();
     world.changePod(pod('a', { nodeName: 'n1' }), 600_001);
     expect(world.bind(600_002)).toBeUndefined();
-    expect(world.bindings).toEqual(['a to n1']);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['a to n1']);
   });
 
   it('a Pod that was made again under its name is bound again, to its new node (rule 11)', () => {
@@ -63,7 +72,7 @@ export function checkBinding(): void {
       world.deletePod('db-0');
       world.deleteNode(nodeName);
     }
-    expect(world.bindings).toEqual(['db-0 to n1', 'db-0 to n2']);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['db-0 to n1', 'db-0 to n2']);
   });
 
   it('a Pod that meanwhile has a node, has ended or is deleted is not bound (rule 11)', () => {
@@ -76,7 +85,7 @@ export function checkBinding(): void {
     world.deletePod('gone');
     world.changePod({ ...pod('ended'), status: { phase: 'Succeeded' } }, 6);
     expect([7, 7].map((now) => world.bind(now))).toEqual([placed('a', 'n1'), undefined]);
-    expect(world.bindings).toEqual(['a to n1']);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['a to n1']);
     expect(world.listPlaces()).toEqual({ n1: ['a'], n2: ['taken'] });
   });
 }

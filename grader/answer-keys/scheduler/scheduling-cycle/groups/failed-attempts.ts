@@ -137,6 +137,29 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(0)).toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
   });
 
+  it('after a failed plugin, the Pod waits for no event, even if another node was refused (rule 9)', () => {
+    const disk: SchedulerPlugin = {
+      name: 'Disk',
+      events: [],
+      filter: () => ({ code: 'Error', reasons: ['timeout'] }),
+    };
+    const world = new World([label, disk]);
+    world.changeNode('n1', { for: 'other' });
+    world.addNodes('n2');
+    world.addPods(0, 'web');
+    world.schedule(0);
+    expect(world.schedule(1000), 'After its back-off').toMatchObject({ reason: 'SchedulerError' });
+  });
+
+  it('the message counts each reason of each node (rule 8)', () => {
+    const world = new World([{ name: 'Full', filter: () => no('No cpu', 'No memory') }]);
+    world.addNodes('n1', 'n2');
+    world.addPods(0, 'web');
+    expect(world.schedule(0)).toEqual(
+      unschedulable('web', '0/2 nodes are available: 2 No cpu, 2 No memory.'),
+    );
+  });
+
   it('any other error is a bug, and is thrown (rule 10)', () => {
     for (const bug of [new RangeError('a bug'), new ApiError({ code: 500, message: 'a bug' })]) {
       const filter = () => {

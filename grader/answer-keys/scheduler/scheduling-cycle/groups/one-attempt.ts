@@ -103,6 +103,20 @@ export function checkOneAttempt(): void {
     expect(seen, 'How many feasible nodes, and how many nodes').toEqual([[2, 3]]);
   });
 
+  it('each Pod gets new scores, which count the assumed Pods (rules 6 and 7)', () => {
+    const emptiest: SchedulerPlugin = {
+      name: 'LikesFewPods',
+      score: (_pod, feasible) => feasible.map(({ pods }) => 50 - 10 * pods.length),
+    };
+    const world = new World([emptiest, likes('LikesN1', { n1: 1 })]);
+    world.addNodes('n1', 'n2');
+    world.addPods(0, 'web', 'dev/web');
+    expect([5, 5].map((now) => world.schedule(now))).toEqual([
+      placed('web', 'n1'),
+      placed('dev/web', 'n2'),
+    ]);
+  });
+
   it('chance decides among equal nodes (rules 4 and 6)', () => {
     const world = new World([]);
     const names = Array.from({ length: 12 }, (_, i) => `p${i}`);

@@ -28,7 +28,7 @@ export function checkRefusedBindings(): void {
       placed('dev/a', 'n1'),
     ]);
     expect(world.bind(1006)).toEqual(placed('dev/a', 'n1'));
-    expect(world.bindings).toEqual(['dev/a to n1', 'dev/a to n1']);
+    expect(world.bindings, 'The calls of `bind`').toEqual(['dev/a to n1', 'dev/a to n1']);
   });
 
   it('the next attempt can choose another node (rules 7 and 13)', () => {
@@ -119,7 +119,12 @@ export function checkRefusedBindings(): void {
     world.addPods(4, 'c');
     for (const now of [5, 1003]) world.schedule(now);
     for (const now of [1004, 1004, 1004]) world.bind(now);
-    expect(world.bindings).toEqual(['a to n1', 'b to n1', 'c to n1', 'a to n1']);
+    expect(world.bindings, 'The calls of `bind`').toEqual([
+      'a to n1',
+      'b to n1',
+      'c to n1',
+      'a to n1',
+    ]);
   });
 
   it('a story: a Deployment grows beyond its cluster, and a node is added', () => {
@@ -141,7 +146,12 @@ export function checkRefusedBindings(): void {
       placed('w4', 'n2'),
     ]);
     for (const now of [1011, 1011]) world.bind(now);
-    expect(world.bindings).toEqual(['w1 to n1', 'w2 to n1', 'w3 to n2', 'w4 to n2']);
+    expect(world.bindings, 'The calls of `bind`').toEqual([
+      'w1 to n1',
+      'w2 to n1',
+      'w3 to n2',
+      'w4 to n2',
+    ]);
   });
 
   it('a story: another scheduler was faster', () => {

@@ -52,6 +52,14 @@ export function checkFilter(): void {
     expect(filterTaints(pod({ key: 'out', operator: 'Exists' }), on)).toEqual(fits);
   });
 
+  it('one toleration must fit as a whole, and it can fit several taints (rule 6)', () => {
+    const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
+    expect(filterTaints(halves, node('a=1:NoSchedule'))).toEqual(refuseFor('a: 1'));
+    const on = node('a=1:NoSchedule', 'constructor:NoExecute');
+    expect(filterTaints(pod({ operator: 'Exists' }), on)).toEqual(fits);
+    expect(filterTaints(pod({ key: 'a', value: '1' }), on)).toEqual(refuseFor('constructor: '));
+  });
+
   it('taints with any other effect refuse no Pod (rule 6)', () => {
     expect(filterTaints(pod(), node('old:PreferNoSchedule'))).toEqual(fits);
     expect(filterTaints(pod(), node('old:NoSleep')), 'An unknown effect').toEqual(fits);

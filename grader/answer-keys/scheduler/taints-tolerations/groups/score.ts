@@ -80,6 +80,26 @@ export function checkScore(): void {
     expect(scoreTaints(general, [node(), node(old)])).toEqual([100, 100]);
   });
 
+  it('a taint that two tolerations fit is left out once, and equal taints count one by one (rule 10)', () => {
+    const who = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
+    expect(
+      scoreTaints(who, [node(old, slow), node(far, far), node()]),
+      'The counts are 1, 2 and 0',
+    ).toEqual([50, 0, 100]);
+  });
+
+  it('the highest count has no tolerated taints, and equal counts score the same (rule 11)', () => {
+    const who = pod({ key: 'old' }, { key: 'slow' });
+    expect(scoreTaints(who, [node(old, slow, far), node(far)]), 'The counts are 1 and 1').toEqual([
+      0, 0,
+    ]);
+  });
+
+  it('a toleration without a key helps, and one for another value does not (rule 10)', () => {
+    const nodes = [node('old=1:PreferNoSchedule'), node('old=2:PreferNoSchedule')];
+    expect(scoreTaints(pod({ value: '1' }), nodes)).toEqual([100, 0]);
+  });
+
   it('taints with any other effect do not count (rule 10)', () => {
     const hard = node('a:NoSchedule', 'b:NoExecute', 'c:NoSchedule');
     expect(scoreTaints(pod(), [hard, node(old), node()])).toEqual([100, 0, 100]);

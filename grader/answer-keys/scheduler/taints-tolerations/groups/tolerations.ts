@@ -118,6 +118,38 @@ export function checkTolerations(): void {
     for (const [i, operator] of operators.entries()) expect(answers[i], operator).toBe(false);
   });
 
+  it('an unknown operator tolerates nothing, even without a key and a value (rule 4)', () => {
+    expect(tolerates({ operator: 'exists' }, 'old:NoSchedule')).toBe(false);
+    expect(tolerates({ key: 'old', operator: 'exists' }, 'old:NoSchedule')).toBe(false);
+  });
+
+  it('an empty toleration fits only taints without a value (rules 1 and 2)', () => {
+    expect(tolerates({}, 'old:NoExecute')).toBe(true);
+    expect(tolerates({}, 'old=yes:NoExecute'), 'The taint has a value').toBe(false);
+    expect(
+      tolerates({ operator: 'Equal', value: '' }, 'old=yes:NoExecute'),
+      'The taint has a value',
+    ).toBe(false);
+  });
+
+  it('values are texts, and only the toleration can leave something open (rules 1 and 2)', () => {
+    expect(tolerates({ key: 'cores', value: '1' }, 'cores=01:NoSchedule'), '1 is not 01').toBe(
+      false,
+    );
+    expect(
+      tolerates({ key: 'old', value: 'yes' }, 'old:NoSchedule'),
+      'The taint has no value',
+    ).toBe(false);
+    expect(
+      tolerates({ key: 'team2', operator: 'Exists' }, 'team:NoSchedule'),
+      'The key of the taint is shorter',
+    ).toBe(false);
+    expect(
+      tolerates({ key: 'old', effect: 'NoSchedule' }, 'old:PreferNoSchedule'),
+      'The effects differ',
+    ).toBe(false);
+  });
+
   it('tolerationSeconds does not matter, not even 0 (rule 5)', () => {
     for (const tolerationSeconds of [0, 300])
       for (const effect of ['NoExecute', 'NoSchedule', ''])
