@@ -8,25 +8,38 @@ import { tellScene } from './scene.ts';
 
 const spreadReason = "node(s) didn't match pod topology spread constraints";
 
-/** The answers of both filters. */
-export const fits: Status = { code: 'Success', reasons: [] };
-export const breaksAffinity = refuse(
-  'UnschedulableAndUnresolvable',
-  "node(s) didn't match pod affinity rules",
-);
-export const breaksAntiAffinity = refuse(
-  'Unschedulable',
-  "node(s) didn't match pod anti-affinity rules",
-);
-export const breaksAntiAffinityOfOthers = refuse(
-  'Unschedulable',
-  "node(s) didn't satisfy existing pods anti-affinity rules",
-);
-export const breaksSpread = refuse('Unschedulable', spreadReason);
-export const lacksSpreadLabel = refuse(
-  'UnschedulableAndUnresolvable',
-  `${spreadReason} (missing required label)`,
-);
+/** The answers of both filters, by their names in the brief. */
+const statuses = {
+  fits: { code: 'Success', reasons: [] },
+  breaksAffinity: refuse('UnschedulableAndUnresolvable', "node(s) didn't match pod affinity rules"),
+  breaksAntiAffinity: refuse('Unschedulable', "node(s) didn't match pod anti-affinity rules"),
+  breaksAntiAffinityOfOthers: refuse(
+    'Unschedulable',
+    "node(s) didn't satisfy existing pods anti-affinity rules",
+  ),
+  breaksSpread: refuse('Unschedulable', spreadReason),
+  lacksSpreadLabel: refuse(
+    'UnschedulableAndUnresolvable',
+    `${spreadReason} (missing required label)`,
+  ),
+};
+
+export type Answer = keyof typeof statuses;
+export const fits = 'fits';
+export const breaksAffinity = 'breaksAffinity';
+export const breaksAntiAffinity = 'breaksAntiAffinity';
+export const breaksAntiAffinityOfOthers = 'breaksAntiAffinityOfOthers';
+export const breaksSpread = 'breaksSpread';
+export const lacksSpreadLabel = 'lacksSpreadLabel';
+
+/** The name of an answer. One that the brief does not know stays as it is. */
+export function nameAnswer(answer: unknown): unknown {
+  const { code, reasons } = (answer ?? {}) as Partial<Status>;
+  const known = Object.entries(statuses).find(
+    ([, status]) => JSON.stringify(status) === JSON.stringify({ code, reasons }),
+  );
+  return known?.[0] ?? answer;
+}
 
 function refuse(code: Status['code'], reason: string): Status {
   return { code, reasons: [reason] };
@@ -60,6 +73,6 @@ function askEach(
     nodeInfos.map(({ node }) => ({ on: filter, args: [pod, node, snapshot] })),
   );
   return Object.fromEntries(
-    answers.map((answer, i) => [nodeInfos[i]!.node.metadata!.name, answer]),
+    answers.map((answer, i) => [nodeInfos[i]!.node.metadata!.name, nameAnswer(answer)]),
   );
 }

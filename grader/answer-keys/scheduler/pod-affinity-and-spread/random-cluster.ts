@@ -1,10 +1,11 @@
-import type { NodeInfo, Pod, PodAffinityTerm, Status, TopologySpreadConstraint } from 'course/kit';
+import type { NodeInfo, Pod, PodAffinityTerm, TopologySpreadConstraint } from 'course/kit';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { casesOf } from '#cases';
 import type { filterPodAffinity, Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 import { namesLike } from '#lifelike';
 import { batch } from '#suite';
+import { type Answer, nameAnswer } from './ask.ts';
 import { node, type PodParts, pod, selector } from './objects.ts';
 import { tellScene } from './scene.ts';
 
@@ -152,7 +153,7 @@ export function anyCases(who: fc.Arbitrary<Pod>): fc.Arbitrary<Case[]> {
 export function expectAnswers(
   filter: typeof filterPodAffinity,
   cases: readonly Case[],
-  answerOf: (who: Pod, info: NodeInfo, snapshot: Snapshot) => Status,
+  answerOf: (who: Pod, info: NodeInfo, snapshot: Snapshot) => Answer,
 ): void {
   const calls = cases.flatMap(({ who, snapshot: seen }) =>
     seen.nodeInfos.map((info) => ({ who, info, seen })),
@@ -164,6 +165,8 @@ export function expectAnswers(
   for (const [i, { who, info, seen }] of calls.entries()) {
     const answer = answers[i]!;
     if ('error' in answer) throw answer.error;
-    expect(answer.value, `On ${info.node.metadata!.name}`).toEqual(answerOf(who, info, seen));
+    expect(nameAnswer(answer.value), `On ${info.node.metadata!.name}`).toEqual(
+      answerOf(who, info, seen),
+    );
   }
 }

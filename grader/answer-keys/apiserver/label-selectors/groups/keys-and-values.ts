@@ -65,6 +65,10 @@ export function readKeysAndValues(): void {
     read('a!=in,!in').toEqual([requirement('a', '!=', 'in'), requirement('in', '!')]);
   });
 
+  it('an empty text has no requirements', () => {
+    expect(parseSelector(''), 'parseSelector (given) does not call your function here').toEqual([]);
+  });
+
   it('a requirement begins with its key', () => {
     expectRefusals('rule 10', '=a', '>1', '(a)', ',x', 'x,', 'x,,y', '!', '!,x', '!!x', '!=a');
   });

@@ -1,18 +1,28 @@
 import type { PolicyRule, RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
 import { ruleAllows } from '#exercise/apiserver/rbac-authorizer';
-import { advise, batch, copyBack } from '#suite';
+import { advise, attachCalls, batch, copyBack } from '#suite';
 import { mistakable } from '../mistakable-rules.ts';
 import { allow, request } from '../objects.ts';
+import { toldRules } from '../sentences.ts';
+
+/** Calls `ruleAllows`. A failure shows this call alone, with the parts of the request that the rules name. */
+function ask(rule: PolicyRule, asked: RequestInfo): boolean {
+  const { verb, apiGroup, resource, subresource, name } = asked;
+  attachCalls(() => [
+    `ruleAllows(rule, request)\n  rule: ${toldRules([rule])}\n  request: verb: ${verb}, apiGroup: '${apiGroup}', resource: ${resource}, subresource: '${subresource}', name: '${name}'`,
+  ]);
+  return ruleAllows(rule, asked);
+}
 
 /** A rule allows these requests. */
 function allows(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(ruleAllows(rule, each), why).toBe(true);
+  for (const each of requests) expect(ask(rule, each), why).toBe(true);
 }
 
 /** A rule does not allow any of these requests. */
 function refuses(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(ruleAllows(rule, each), why).toBe(false);
+  for (const each of requests) expect(ask(rule, each), why).toBe(false);
 }
 
 /** A released solution takes no subresource for one without a name, so this gets advice and passes. */

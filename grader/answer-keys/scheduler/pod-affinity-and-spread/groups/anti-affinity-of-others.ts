@@ -135,7 +135,7 @@ export function checkAntiAffinityOfOthers(): void {
       affinity: breaksAffinity,
       'anti-affinity': breaksAntiAffinity,
       others: breaksAntiAffinityOfOthers,
-    };
+    } as const;
     const property = fc.property(anyCases(choosyPod), (cases) => {
       expectAnswers(filterPodAffinity, cases, (...situation) => {
         const broken = findBrokenAffinity(...situation);

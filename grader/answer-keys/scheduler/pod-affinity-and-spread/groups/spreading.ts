@@ -40,7 +40,7 @@ export function checkSpreading(): void {
     ];
     const open = (maxSkew: number) =>
       Object.entries(askSpread(spreadBy(['app=web', 'zone', { maxSkew }]), nodes))
-        .filter(([, answer]) => (answer as typeof fits).code === 'Success')
+        .filter(([, answer]) => answer === fits)
         .map(([name]) => name);
     const about = (maxSkew: number) => `maxSkew ${maxSkew}; nodes a to d have 2, 1, 0 and 3 Pods`;
     expect(open(1), about(1)).toEqual(['c']);

@@ -109,7 +109,7 @@ export function checkWhatCounts(): void {
   });
 
   it('random Pods get the right answer on random nodes', () => {
-    const answers = { label: lacksSpreadLabel, skew: breaksSpread };
+    const answers = { label: lacksSpreadLabel, skew: breaksSpread } as const;
     const property = fc.property(anyCases(spreadPod), (cases) => {
       expectAnswers(filterTopologySpread, cases, (...situation) => {
         const broken = findBrokenSpread(...situation);
