@@ -5,7 +5,7 @@ import { named } from '../world.ts';
 
 /** Bookmarks, and the end of a watch. */
 export function quietAndLateWatches(): void {
-  /** Events in short: `ADDED web, resourceVersion 2`, with the resourceVersion. */
+  /** Events in short: `ADDED web 2`, with the resourceVersion. */
   const brief = (events: readonly WatchEvent<Unstructured>[]) =>
     events.map(({ type, object }) =>
       type === 'ERROR'
@@ -23,7 +23,7 @@ export function quietAndLateWatches(): void {
     etcd.compact(3);
     seed(named('c'));
     expect(brief(late?.drain() ?? [])).toEqual(['ERROR 410 Expired']);
-    expect(brief(good?.drain() ?? [])).toEqual(['ADDED c, resourceVersion 4']);
+    expect(brief(good?.drain() ?? [])).toEqual(['ADDED c 4']);
     expect([late?.ended(), good?.ended()], 'ended() of the two').toEqual([true, false]);
   });
 
@@ -33,7 +33,7 @@ export function quietAndLateWatches(): void {
     const watch = registry.watch();
     seed(named('b'), named('c'));
     etcd.compact(4);
-    expect(brief(watch.drain())).toEqual(['ADDED a, resourceVersion 2', 'ERROR 410 Expired']);
+    expect(brief(watch.drain())).toEqual(['ADDED a 2', 'ERROR 410 Expired']);
     expect(watch.ended(), 'ended()').toBe(true);
   });
 
@@ -42,7 +42,7 @@ export function quietAndLateWatches(): void {
     const asked = { resourceVersion: '1', labelSelector: 'app=x', allowWatchBookmarks: true };
     const watch = registry.watch('', asked);
     seed(named('a'));
-    expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
+    expect(brief(watch.drain())).toEqual(['BOOKMARK 2']);
   });
 
   it('a bookmark does not pass a change that is still to be told', () => {
@@ -52,8 +52,8 @@ export function quietAndLateWatches(): void {
     hidden.thereupon(() => seed(named('a')));
     const told = [1, 2].flatMap(() => brief(watch.drain()));
     expect(
-      told.filter((line) => line !== 'BOOKMARK, resourceVersion 2'),
+      told.filter((line) => line !== 'BOOKMARK 2'),
       'Two times drain(); after your first question to etcd somebody creates a, at revision 3',
-    ).toEqual(['ADDED a, resourceVersion 3']);
+    ).toEqual(['ADDED a 3']);
   });
 }
