@@ -59,6 +59,14 @@ export function refuseMalformedSelectors(): void {
       ).toEqual(throwsFor(`nodeSelectorTerms[${place}].matchExpressions[0].values`));
   });
 
+  it('too few and too many values are errors, too', () => {
+    for (const asked of [expression('zone', 'NotIn'), expression('disk', 'DoesNotExist', 'ssd')])
+      expect(
+        outcomeOf(() => matches(allOf(asked), {})),
+        `rule 8: ${asked.operator}`,
+      ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[0].values'));
+  });
+
   it('the error names every malformed requirement by its path in the selector as given', () => {
     const badKeys = [expression('two words', 'In'), expression('two words', 'Equals')];
     const selector = anyOf(

@@ -172,6 +172,14 @@ export function checkFailedAttempts(): void {
     }
   });
 
+  it('a Pod that comes back is tried after one that has waited longer (rules 5 and 8)', () => {
+    const world = new World([]);
+    world.addPods(0, 'a', 'b');
+    world.schedule(5);
+    world.addNodes('n1');
+    expect(world.schedule(2000), 'b has waited since 1, and a since 5').toEqual(placed('b', 'n1'));
+  });
+
   it('a Pod that waits lets the others pass (rule 8)', () => {
     const world = new World([label]);
     world.changeNode('n1', { for: 'small' });
