@@ -1,18 +1,28 @@
 import type { PolicyRule, RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
 import { ruleAllows } from '#exercise/apiserver/rbac-authorizer';
-import { advise, batch, copyBack } from '#suite';
+import { advise, attachCalls, batch, copyBack } from '#suite';
 import { mistakable } from '../mistakable-rules.ts';
 import { allow, request } from '../objects.ts';
+import { toldRules } from '../sentences.ts';
+
+/** Calls `ruleAllows`. A failure shows this call alone, with the parts of the request that the rules name. */
+function ask(rule: PolicyRule, asked: RequestInfo): boolean {
+  const { verb, apiGroup, resource, subresource, name } = asked;
+  attachCalls(() => [
+    `ruleAllows(rule, request)\n  rule: ${toldRules([rule])}\n  request: verb: ${verb}, apiGroup: '${apiGroup}', resource: ${resource}, subresource: '${subresource}', name: '${name}'`,
+  ]);
+  return ruleAllows(rule, asked);
+}
 
 /** A rule allows these requests. */
 function allows(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(ruleAllows(rule, each), why).toBe(true);
+  for (const each of requests) expect(ask(rule, each), why).toBe(true);
 }
 
 /** A rule does not allow any of these requests. */
 function refuses(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
-  for (const each of requests) expect(ruleAllows(rule, each), why).toBe(false);
+  for (const each of requests) expect(ask(rule, each), why).toBe(false);
 }
 
 /** A released solution takes no subresource for one without a name, so this gets advice and passes. */
@@ -115,6 +125,35 @@ export function resources(): void {
     const named = request('get', 'pods', { name: 'web' });
     refuses('rule 5: other parts', rule, { ...named, verb: 'delete' });
     refuses('rule 5: other parts', rule, { ...named, resource: 'jobs' });
+  });
+
+  it('resource names also restrict a rule with *', () => {
+    const rule = allow('*', '*', { apiGroups: ['*'], resourceNames: ['web'] });
+    refuses(
+      'rule 5: another name',
+      rule,
+      request('get', 'pods', { name: 'db' }),
+      request('get', 'pods/log', { name: 'db' }),
+    );
+    const logs = allow('get', '*/log', { resourceNames: ['web'] });
+    refuses('rule 5: another name', logs, request('get', 'pods/log', { name: 'db' }));
+  });
+
+  it('* in one list does not stand for the other lists', () => {
+    const inApps = request('get', 'pods/log', { apiGroup: 'apps' });
+    refuses('rule 2: another group', allow('*', '* */log'), inApps);
+    refuses('rule 2: another verb', allow('list', '* */log', { apiGroups: ['*'] }), inApps);
+    refuses('rule 2: another resource', allow('*', 'jobs', { apiGroups: ['*'] }), inApps);
+  });
+
+  it('a subresource belongs to its resource, and its entry can stand anywhere', () => {
+    refuses('rule 3: jobs/log', allow('get', 'jobs/log pods'), request('get', 'pods/log'));
+    allows(
+      'rule 4: the last entry',
+      allow('get', 'pods */scale */log'),
+      request('get', 'pods/log'),
+      request('get', 'pods'),
+    );
   });
 
   it('an empty list of names restricts nothing', () => {

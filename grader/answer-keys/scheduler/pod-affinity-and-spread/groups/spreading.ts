@@ -40,7 +40,7 @@ export function checkSpreading(): void {
     ];
     const open = (maxSkew: number) =>
       Object.entries(askSpread(spreadBy(['app=web', 'zone', { maxSkew }]), nodes))
-        .filter(([, answer]) => (answer as typeof fits).code === 'Success')
+        .filter(([, answer]) => answer === fits)
         .map(([name]) => name);
     const about = (maxSkew: number) => `maxSkew ${maxSkew}; nodes a to d have 2, 1, 0 and 3 Pods`;
     expect(open(1), about(1)).toEqual(['c']);
@@ -68,6 +68,28 @@ export function checkSpreading(): void {
     const cache = pod('app=cache', { spread: [spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', ...webs(2)), node('b', 'zone=2', web), node('c', 'zone=3')];
     expect(askSpread(cache, nodes)).toEqual({ a: breaksSpread, b: fits, c: fits });
+  });
+
+  it('only Pods that match the selector count (rule 12)', () => {
+    const nodes = [node('a', 'zone=1', pod('app=db'), pod('')), node('b', 'zone=2', web)];
+    expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+  });
+
+  it('if there is only one domain, it is the emptiest (rules 12 and 13)', () => {
+    expect(askSpread(byZone, [node('a', 'zone=1', ...webs(3))])).toEqual({ a: fits });
+  });
+
+  it('a constraint without a selector matches no Pod, and an empty selector matches all (rule 12)', () => {
+    const nodes = [node('a', 'zone=1', web, pod('')), node('b', 'zone=2')];
+    const { labelSelector: _, ...bare } = spread('app', 'zone');
+    expect(askSpread(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
+      a: fits,
+      b: fits,
+    });
+    expect(
+      askSpread(spreadBy(['app', 'zone', { labelSelector: {} }]), nodes),
+      'An empty selector',
+    ).toEqual({ a: breaksSpread, b: fits });
   });
 
   it('a Pod without constraints, or only with ScheduleAnyway, can go to every node (rule 10)', () => {
