@@ -1,0 +1,159 @@
+// biome-ignore-all lint/performance/noAccumulatingSpread: a style that must pass
+import {
+  keyOf,
+  matchesLabelSelector,
+  type NodeInfo,
+  type Pod,
+  type PodDisruptionBudget,
+} from 'course/kit';
+
+/** Says whether the new Pod fits on the node if these Pods are there. */
+export type Fits = (pods: readonly Pod[]) => boolean;
+
+/** What it costs to make room on a node. */
+export interface Candidate {
+  readonly nodeName: string;
+  /** The Pods that must go, the most important one first. */
+  readonly victims: readonly Pod[];
+  /** How many of the victims are protected by a PodDisruptionBudget. */
+  readonly violations: number;
+}
+
+/**
+ * Says whether `pod`, which fits nowhere, may push others out. `nodeInfos` are the nodes on which this can help.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go,
+ * PodEligibleToPreemptOthers.
+ */
+export function mayPreempt(pod: Pod, nodeInfos: readonly NodeInfo[]): boolean {
+  const isWaiting = nodeInfos
+    .filter(({ node }) => keyOf(node) === pod.status?.nominatedNodeName)
+    .flatMap(({ pods }) => pods)
+    .some((other) => isPreempted(other) && priorityOf(other) < priorityOf(pod));
+  return !isWaiting && pod.spec?.preemptionPolicy !== 'Never';
+}
+
+/**
+ * Lists those of `pods` whose end would go against a budget, in their order.
+ *
+ * Settled by: the same file, filterPodsWithPDBViolation.
+ */
+export function findProtected(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): Pod[] {
+  const beyond = budgets.flatMap((budget) =>
+    pods
+      .filter((pod) => covers(budget, pod))
+      .slice(Math.max(0, budget.status?.disruptionsAllowed ?? 0)),
+  );
+  return pods.filter((pod) => beyond.includes(pod));
+}
+
+/**
+ * Chooses the Pods that must leave this node so that `pod` fits. Undefined if it cannot fit.
+ *
+ * Settled by: the same file, SelectVictimsOnNode.
+ */
+export function selectVictims(
+  pod: Pod,
+  nodeInfo: NodeInfo,
+  budgets: readonly PodDisruptionBudget[],
+  fits: Fits,
+): Candidate | undefined {
+  const isLower = (other: Pod) => priorityOf(other) < priorityOf(pod);
+  const lower = nodeInfo.pods.filter(isLower).toSorted(byImportance);
+  const safe = Object.freeze(nodeInfo.pods.filter((other) => !isLower(other)));
+  if (!fits(safe) || lower.length === 0) return undefined;
+  const shielded = findProtected(lower, budgets);
+  const staying = [...shielded, ...lower.filter((each) => !shielded.includes(each))].reduce(
+    (kept, each) => {
+      const more = Object.freeze([each, ...kept]);
+      return fits(more) ? more : kept;
+    },
+    safe,
+  );
+  const outcome = {
+    staying,
+    victims: Object.freeze(lower.filter((each) => !staying.includes(each))),
+  };
+  return Object.freeze({
+    ...outcome,
+    nodeName: keyOf(nodeInfo.node),
+    violations: outcome.victims.filter((each) => shielded.includes(each)).length,
+  });
+}
+
+/**
+ * Chooses the node where it hurts least. Undefined if there is no candidate. Each candidate has at least one victim.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
+ */
+export function pickNode(candidates: readonly Candidate[]): Candidate | undefined {
+  return candidates
+    .map((candidate) => Object.freeze({ ...candidate, cost: costOf(candidate) }))
+    .toSorted((a, b) => compareCosts(a.cost, b.cost))
+    .at(0);
+}
+
+// Given, finished: the whole way, and what you can ask about a Pod.
+
+/** Finds out on which node Pods must go for `pod`, and which ones. `fits` says what `Fits` does, for each node. */
+export function preempt(
+  pod: Pod,
+  nodeInfos: readonly NodeInfo[],
+  budgets: readonly PodDisruptionBudget[],
+  fits: (nodeName: string, pods: readonly Pod[]) => boolean,
+): Candidate | undefined {
+  if (!mayPreempt(pod, nodeInfos)) return undefined;
+  const candidates = nodeInfos.flatMap((nodeInfo) => {
+    const nodeName = keyOf(nodeInfo.node);
+    return selectVictims(pod, nodeInfo, budgets, (pods) => fits(nodeName, pods)) ?? [];
+  });
+  return pickNode(candidates.filter(({ victims }) => victims.length > 0));
+}
+
+/** The priority of a Pod. It can be negative. A Pod without one has 0. */
+function priorityOf({ spec }: Pod): number {
+  return spec?.priority ?? 0;
+}
+
+/** When a Pod was started, in milliseconds. One that has not started yet counts as the latest. */
+function startOf({ status }: Pod): number {
+  return status?.startTime ? Date.parse(status.startTime) : Number.MAX_SAFE_INTEGER;
+}
+
+/** For `sort`: the most important Pod comes first. It has the highest priority. Of several, it has run for the longest time. */
+function byImportance(a: Pod, b: Pod): number {
+  return priorityOf(b) - priorityOf(a) || startOf(a) - startOf(b);
+}
+
+/** Is this Pod being deleted because the scheduler needed its place? */
+function isPreempted({ metadata, status }: Pod): boolean {
+  const target = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  return (
+    metadata?.deletionTimestamp !== undefined &&
+    target?.status === 'True' &&
+    target.reason === 'PreemptionByScheduler'
+  );
+}
+
+/** Does this budget count this Pod? It does not count one whose end it has already allowed. */
+function covers({ metadata, spec, status }: PodDisruptionBudget, { metadata: its }: Pod): boolean {
+  const { matchLabels = {}, matchExpressions = [] } = spec?.selector ?? {};
+  const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0;
+  const hasLabels = Object.keys(its?.labels ?? {}).length > 0;
+  if (isEmpty || !hasLabels || metadata?.namespace !== its?.namespace) return false;
+  if (Object.hasOwn(status?.disruptedPods ?? {}, its?.name ?? '')) return false;
+  return matchesLabelSelector(spec?.selector, its?.labels);
+}
+
+const costOf = ({ violations, victims }: Candidate): readonly number[] => [
+  violations,
+  priorityOf(victims[0]!),
+  victims.reduce((sum, victim) => sum + priorityOf(victim) + 2 ** 31, 0),
+  -startOf(victims[0]!),
+];
+
+const compareCosts = ([a, ...as]: readonly number[], [b, ...bs]: readonly number[]): number =>
+  a === undefined ? 0 : a - b! || compareCosts(as, bs);

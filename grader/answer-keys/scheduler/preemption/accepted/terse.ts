@@ -1,0 +1,157 @@
+import {
+  keyOf,
+  matchesLabelSelector,
+  type NodeInfo,
+  type Pod,
+  type PodDisruptionBudget,
+} from 'course/kit';
+
+/** Says whether the new Pod fits on the node if these Pods are there. */
+export type Fits = (pods: readonly Pod[]) => boolean;
+
+/** What it costs to make room on a node. */
+export interface Candidate {
+  readonly nodeName: string;
+  /** The Pods that must go, the most important one first. */
+  readonly victims: readonly Pod[];
+  /** How many of the victims are protected by a PodDisruptionBudget. */
+  readonly violations: number;
+}
+
+/**
+ * Says whether `pod`, which fits nowhere, may push others out. `nodeInfos` are the nodes on which this can help.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go,
+ * PodEligibleToPreemptOthers.
+ */
+export function mayPreempt(pod: Pod, nodeInfos: readonly NodeInfo[]): boolean {
+  if (pod.spec?.preemptionPolicy === 'Never') return false;
+  const name = pod.status?.nominatedNodeName ?? null;
+  for (const info of nodeInfos) {
+    if (keyOf(info.node) !== name) continue;
+    for (const p of info.pods) if (priorityOf(p) < priorityOf(pod) && isPreempted(p)) return false;
+  }
+  return true;
+}
+
+/**
+ * Lists those of `pods` whose end would go against a budget, in their order.
+ *
+ * Settled by: the same file, filterPodsWithPDBViolation.
+ */
+export function findProtected(
+  pods: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+): Pod[] {
+  const hit = new Set<Pod>();
+  for (const b of budgets) {
+    let left = b.status?.disruptionsAllowed ?? 0;
+    for (const p of pods) if (covers(b, p) && --left < 0) hit.add(p);
+  }
+  return pods.filter((p) => hit.has(p));
+}
+
+/**
+ * Chooses the Pods that must leave this node so that `pod` fits. Undefined if it cannot fit.
+ *
+ * Settled by: the same file, SelectVictimsOnNode.
+ */
+export function selectVictims(
+  pod: Pod,
+  nodeInfo: NodeInfo,
+  budgets: readonly PodDisruptionBudget[],
+  fits: Fits,
+): Candidate | undefined {
+  const stay: Pod[] = [],
+    lower: Pod[] = [];
+  for (const p of nodeInfo.pods) (priorityOf(p) < priorityOf(pod) ? lower : stay).push(p);
+  if (!lower.length || !fits(stay)) return;
+  lower.sort(byImportance);
+  const prot = new Set(findProtected(lower, budgets));
+  const victims: Pod[] = [];
+  let violations = 0;
+  for (const p of new Set([...prot, ...lower])) {
+    stay.push(p);
+    if (fits(stay)) continue;
+    stay.pop();
+    victims.push(p);
+    if (prot.has(p)) violations++;
+  }
+  return { nodeName: keyOf(nodeInfo.node), victims: victims.toSorted(byImportance), violations };
+}
+
+/**
+ * Chooses the node where it hurts least. Undefined if there is no candidate. Each candidate has at least one victim.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
+ */
+export function pickNode(candidates: readonly Candidate[]): Candidate | undefined {
+  let best: { c: Candidate; cost: number[] } | null = null;
+  next: for (const c of candidates) {
+    let sum = 0;
+    for (const v of c.victims) sum += priorityOf(v) + 2 ** 31;
+    const cost = [c.violations, priorityOf(c.victims[0]!), sum, -startOf(c.victims[0]!)];
+    best ??= { c, cost };
+    for (let i = 0; i < cost.length; i++) {
+      if (cost[i]! > best.cost[i]!) continue next;
+      if (cost[i]! < best.cost[i]!) {
+        best = { c, cost };
+        continue next;
+      }
+    }
+  }
+  console.log('picked', best?.c.nodeName);
+  return best?.c;
+}
+
+// Given, finished: the whole way, and what you can ask about a Pod.
+
+/** Finds out on which node Pods must go for `pod`, and which ones. `fits` says what `Fits` does, for each node. */
+export function preempt(
+  pod: Pod,
+  nodeInfos: readonly NodeInfo[],
+  budgets: readonly PodDisruptionBudget[],
+  fits: (nodeName: string, pods: readonly Pod[]) => boolean,
+): Candidate | undefined {
+  if (!mayPreempt(pod, nodeInfos)) return undefined;
+  const candidates = nodeInfos.flatMap((nodeInfo) => {
+    const nodeName = keyOf(nodeInfo.node);
+    return selectVictims(pod, nodeInfo, budgets, (pods) => fits(nodeName, pods)) ?? [];
+  });
+  return pickNode(candidates.filter(({ victims }) => victims.length > 0));
+}
+
+/** The priority of a Pod. It can be negative. A Pod without one has 0. */
+function priorityOf({ spec }: Pod): number {
+  return spec?.priority ?? 0;
+}
+
+/** When a Pod was started, in milliseconds. One that has not started yet counts as the latest. */
+function startOf({ status }: Pod): number {
+  return status?.startTime ? Date.parse(status.startTime) : Number.MAX_SAFE_INTEGER;
+}
+
+/** For `sort`: the most important Pod comes first. It has the highest priority. Of several, it has run for the longest time. */
+function byImportance(a: Pod, b: Pod): number {
+  return priorityOf(b) - priorityOf(a) || startOf(a) - startOf(b);
+}
+
+/** Is this Pod being deleted because the scheduler needed its place? */
+function isPreempted({ metadata, status }: Pod): boolean {
+  const target = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  return (
+    metadata?.deletionTimestamp !== undefined &&
+    target?.status === 'True' &&
+    target.reason === 'PreemptionByScheduler'
+  );
+}
+
+/** Does this budget count this Pod? It does not count one whose end it has already allowed. */
+function covers({ metadata, spec, status }: PodDisruptionBudget, { metadata: its }: Pod): boolean {
+  const { matchLabels = {}, matchExpressions = [] } = spec?.selector ?? {};
+  const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0;
+  const hasLabels = Object.keys(its?.labels ?? {}).length > 0;
+  if (isEmpty || !hasLabels || metadata?.namespace !== its?.namespace) return false;
+  if (Object.hasOwn(status?.disruptedPods ?? {}, its?.name ?? '')) return false;
+  return matchesLabelSelector(spec?.selector, its?.labels);
+}
