@@ -100,15 +100,15 @@ export function externalRules(port: ServicePortInfo, usable: Usable, node: Proxy
   const [ext, svc, svl] = (['EXT', 'SVC', 'SVL'] as const).map((prefix) => chainName(prefix, port));
   const entries = destinations.map(({ chain, match }) => rule(chain, [match], ext!));
   const masked = (conditions: readonly string[]) =>
-    [masquerade, svc].map((target) => rule(ext!, conditions, target));
+    [masquerade, svc!].map((target) => rule(ext!, conditions, target));
   if (port.externalPolicy === 'Cluster') return tables([...masked([]), ...entries], []);
   const inside = [
-    rule(ext!, [`-s ${node.clusterCIDR}`], svc),
+    rule(ext!, [`-s ${node.clusterCIDR}`], svc!),
     ...masked(['-m addrtype --src-type LOCAL']),
   ];
   return usable.local.length === 0
     ? tables([...inside, ...entries], refuse('DROP'))
-    : tables([...inside, rule(ext!, [], svl), ...entries], []);
+    : tables([...inside, rule(ext!, [], svl!), ...entries], []);
 }
 
 /**
