@@ -15,36 +15,36 @@ export const mutants: Mutant[] = [
     name: 'votes-for-everyone-who-asks',
     find: free,
     replace: 'const free = true;',
-    fails: ['Votes > it refuses every other candidate of that term', oneLeader],
+    fails: ['Votes > it refuses every other candidate of that term (rule 4)', oneLeader],
   },
   {
     name: 'refuses-the-same-candidate-the-second-time',
     find: free,
     replace: 'const free = this.vote === 0;',
     fails: [
-      'Votes > the same candidate gets its vote again: the first answer may be lost',
-      'Votes > a node that was stopped right after its vote does not vote for another',
+      'Votes > the same candidate gets its vote again: the first answer may be lost (rule 4)',
+      'Votes > a node that was stopped right after its vote does not vote for another (rules 1 and 4)',
     ],
   },
   {
     name: 'does-not-note-whom-it-voted-for',
     find: '      this.vote = from;\n',
     replace: '',
-    fails: ['Votes > a node votes for the first that asks, and says so'],
+    fails: ['Votes > a node votes for the first that asks, and says so (rule 4)'],
   },
   {
     name: 'notes-the-vote-that-it-refuses',
     find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
     replace: '    this.vote = from;\n    if (granted) this.#waited = 0;\n',
-    fails: ['Votes > it refuses every other candidate of that term'],
+    fails: ['Votes > it refuses every other candidate of that term (rule 4)'],
   },
   {
     name: 'forgets-the-vote-on-restart',
     find: 'this.vote = config.hardState?.vote ?? 0;',
     replace: 'this.vote = 0;',
     fails: [
-      'Waiting for a leader > after a restart a node has its term and its vote, and goes on with the next term',
-      'Votes > a node that was stopped right after its vote does not vote for another',
+      'Waiting for a leader > after a restart a node has its term and its vote, and goes on with the next term (rules 1 and 2)',
+      'Votes > a node that was stopped right after its vote does not vote for another (rules 1 and 4)',
       oneLeader,
     ],
   },
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
     replace:
       'const vote = config.hardState?.vote ?? 0;\n    this.vote = vote === config.id ? 0 : vote;',
     fails: [
-      'Votes > a candidate that was stopped is a follower after that, and keeps the vote for itself',
+      'Votes > a candidate that was stopped is a follower after that, and keeps the vote for itself (rules 1 and 4)',
     ],
   },
   {
@@ -62,7 +62,7 @@ export const mutants: Mutant[] = [
     find: 'this.term = config.hardState?.term ?? 0;',
     replace: 'this.term = 0;',
     fails: [
-      'Waiting for a leader > after a restart a node has its term and its vote, and goes on with the next term',
+      'Waiting for a leader > after a restart a node has its term and its vote, and goes on with the next term (rules 1 and 2)',
       oneLeader,
     ],
   },
@@ -70,14 +70,14 @@ export const mutants: Mutant[] = [
     name: 'keeps-its-vote-in-a-new-term',
     find: '    this.vote = 0;\n    this.leader = 0;',
     replace: '    this.leader = 0;',
-    fails: ['Terms > a new term has a new vote'],
+    fails: ['Terms > a new term has a new vote (rule 13)'],
   },
   {
     name: 'compares-the-length-of-logs-before-their-last-terms',
     find: upToDate,
     replace: 'return index > lastIndex || (index === lastIndex && logTerm >= lastTerm);',
     fails: [
-      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log',
+      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log (rule 5)',
     ],
   },
   {
@@ -85,7 +85,7 @@ export const mutants: Mutant[] = [
     find: upToDate,
     replace: 'return index >= lastIndex;',
     fails: [
-      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log',
+      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log (rule 5)',
     ],
   },
   {
@@ -93,7 +93,7 @@ export const mutants: Mutant[] = [
     find: upToDate,
     replace: 'return logTerm >= lastTerm;',
     fails: [
-      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log',
+      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log (rule 5)',
     ],
   },
   {
@@ -101,7 +101,7 @@ export const mutants: Mutant[] = [
     find: 'index >= lastIndex',
     replace: 'index > lastIndex',
     fails: [
-      'Votes > a candidate whose log is at least as up to date gets the vote: the later last term, or else the longer log',
+      'Votes > a candidate whose log is at least as up to date gets the vote: the later last term, or else the longer log (rule 5)',
     ],
   },
   {
@@ -109,7 +109,7 @@ export const mutants: Mutant[] = [
     find: 'free && isUpToDate(request, this.config.log)',
     replace: 'free',
     fails: [
-      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log',
+      'Votes > a candidate whose log is behind is refused: an earlier last term, or else a shorter log (rule 5)',
       'Terms > no leader lacks what a majority has',
       'Terms > a node that was away and has an old log disturbs the others, but cannot win',
     ],
@@ -118,20 +118,20 @@ export const mutants: Mutant[] = [
     name: 'waits-afresh-although-it-refuses',
     find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
     replace: '    if (granted) this.vote = from;\n    this.#waited = 0;\n',
-    fails: ['Votes > a node that refuses its vote goes on with its old wait'],
+    fails: ['Votes > a node that refuses its vote goes on with its old wait (rules 4 and 6)'],
   },
   {
     name: 'goes-on-waiting-after-a-vote',
     find: '      this.vote = from;\n      this.#waited = 0;\n',
     replace: '      this.vote = from;\n',
-    fails: ['Votes > a node that gives its vote starts a new wait'],
+    fails: ['Votes > a node that gives its vote starts a new wait (rule 6)'],
   },
   {
     name: 'goes-on-waiting-when-it-gives-its-vote-again',
     find: '    if (granted) {\n      this.vote = from;\n      this.#waited = 0;\n    }\n',
     replace:
       '    if (granted && this.vote === 0) this.#waited = 0;\n    if (granted) this.vote = from;\n',
-    fails: ['Votes > also when it gives the same candidate its vote again'],
+    fails: ['Votes > also when it gives the same candidate its vote again (rule 6)'],
   },
   {
     name: 'counts-on-from-its-heartbeats-when-it-steps-down',
@@ -145,7 +145,7 @@ export const mutants: Mutant[] = [
     this.term = term;
     this.vote = 0;
     this.leader = 0;`,
-    fails: ['Terms > a leader that steps down waits a whole timeout'],
+    fails: ['Terms > a leader that steps down waits a whole timeout (rule 13)'],
   },
   {
     name: 'waits-afresh-after-any-message',
@@ -153,23 +153,23 @@ export const mutants: Mutant[] = [
     replace:
       '    this.#waited = 0;\n    if (message.term < this.term) return this.#refuseOld(message);',
     fails: [
-      'Winning > no answer lets a follower or a candidate wait longer',
-      'Votes > a node that refuses its vote goes on with its old wait',
-      'Terms > messages of an older term do not start a new wait',
+      'Winning > no answer lets a follower or a candidate wait longer (rules 2 and 9)',
+      'Votes > a node that refuses its vote goes on with its old wait (rules 4 and 6)',
+      'Terms > messages of an older term do not start a new wait (rule 14)',
     ],
   },
   {
     name: 'draws-its-timeout-once-for-all-elections',
     find: `this.#timeout = ${drawn};`,
     replace: `this.#timeout ||= ${drawn};`,
-    fails: ['Waiting for a leader > each election has a new timeout'],
+    fails: ['Waiting for a leader > each election has a new timeout (rule 3)'],
   },
   {
     name: 'waits-the-same-time-as-everybody',
     find: drawn,
     replace: 'electionTick',
     fails: [
-      'Waiting for a leader > the timeout is a number of ticks from electionTick up to, not including, twice as many',
+      'Waiting for a leader > the timeout is a number of ticks from electionTick up to, not including, twice as many (rule 3)',
     ],
   },
   {
@@ -177,7 +177,7 @@ export const mutants: Mutant[] = [
     find: drawn,
     replace: 'electionTick + this.#random.intn(electionTick + 1)',
     fails: [
-      'Waiting for a leader > the timeout is a number of ticks from electionTick up to, not including, twice as many',
+      'Waiting for a leader > the timeout is a number of ticks from electionTick up to, not including, twice as many (rule 3)',
     ],
   },
   {
@@ -185,7 +185,7 @@ export const mutants: Mutant[] = [
     find: 'seededRandom(config.seed)',
     replace: 'seededRandom(config.id)',
     fails: [
-      'Waiting for a leader > the same seed gives the same timeouts, and another seed gives others',
+      'Waiting for a leader > the same seed gives the same timeouts, and another seed gives others (rule 3)',
     ],
   },
   {
@@ -195,8 +195,8 @@ export const mutants: Mutant[] = [
     this.config = { ...config, log: { lastIndex, lastTerm } };
     this.#random = seededRandom(config.seed);`,
     fails: [
-      'Waiting for a leader > the request tells where the log ends at that moment',
-      'Votes > a node looks at its own log as it is when the request arrives',
+      'Waiting for a leader > the request tells where the log ends at that moment (rule 2)',
+      'Votes > a node looks at its own log as it is when the request arrives (rules 4 and 5)',
     ],
   },
   {
@@ -204,27 +204,27 @@ export const mutants: Mutant[] = [
     find: 'this.config.voters.filter((id) => id !== this.config.id)',
     replace: 'this.config.voters',
     fails: [
-      'Waiting for a leader > a follower that hears of no leader asks all others for their votes',
+      'Waiting for a leader > a follower that hears of no leader asks all others for their votes (rule 2)',
     ],
   },
   {
     name: 'does-not-vote-for-itself',
     find: "    this.role = 'candidate';\n    this.vote = id;\n",
     replace: "    this.role = 'candidate';\n",
-    fails: ['Votes > a candidate refuses all others: it has voted for itself', oneLeader],
+    fails: ['Votes > a candidate refuses all others: it has voted for itself (rule 4)', oneLeader],
   },
   {
     name: 'asks-again-in-the-same-term',
     find: 'this.#enterTerm(this.term + 1);',
     replace: "this.#enterTerm(this.role === 'candidate' ? this.term : this.term + 1);",
-    fails: ['Winning > a candidate that nobody answers tries again in the next term'],
+    fails: ['Winning > a candidate that nobody answers tries again in the next term (rule 9)'],
   },
   {
     name: 'takes-half-of-an-even-cluster-for-a-majority',
     find: majority,
     replace: 'return this.#votes.size >= this.config.voters.length / 2;',
     fails: [
-      'Winning > half of an even number is not enough',
+      'Winning > half of an even number is not enough (rule 7)',
       'Terms > two of four are candidates at once and split the votes: nobody wins until the next term',
     ],
   },
@@ -232,65 +232,69 @@ export const mutants: Mutant[] = [
     name: 'wants-a-majority-beside-its-own-vote',
     find: majority,
     replace: 'return this.#votes.size - 1 > this.config.voters.length / 2;',
-    fails: ['Winning > more than half of all nodes make a leader, the candidate itself included'],
+    fails: [
+      'Winning > more than half of all nodes make a leader, the candidate itself included (rule 7)',
+    ],
   },
   {
     name: 'counts-each-answer-of-the-same-node',
     find: 'this.#votes.add(from);',
     replace: 'this.#votes.add(this.#votes.size + 100);',
-    fails: ['Winning > a node that answers several times is one vote'],
+    fails: ['Winning > a node that answers several times is one vote (rule 8)'],
   },
   {
     name: 'counts-refusals-as-votes',
     find: "if (this.role !== 'candidate' || reject) return [];",
     replace: "if (this.role !== 'candidate') return [];\n    void reject;",
-    fails: ['Winning > more than half of all nodes make a leader, the candidate itself included'],
+    fails: [
+      'Winning > more than half of all nodes make a leader, the candidate itself included (rule 7)',
+    ],
   },
   {
     name: 'counts-votes-of-strangers',
     find: 'if (this.config.voters.includes(from)) ',
     replace: '',
-    fails: ['Winning > only voters have a vote'],
+    fails: ['Winning > only voters have a vote (rule 8)'],
   },
   {
     name: 'takes-votes-over-into-the-next-election',
     find: 'this.#votes = new Set([id]);',
     replace: 'this.#votes.add(id);',
-    fails: ['Winning > votes of an earlier election do not count in the next'],
+    fails: ['Winning > votes of an earlier election do not count in the next (rule 9)'],
   },
   {
     name: 'becomes-leader-although-it-follows',
     find: "if (this.role !== 'candidate' || reject) return [];",
     replace: "if (this.role === 'leader' || reject) return [];",
     fails: [
-      'Leading and following > late votes do not make a candidate leader that follows another',
+      'Leading and following > late votes do not make a candidate leader that follows another (rules 8 and 12)',
     ],
   },
   {
     name: 'wins-again-with-each-late-vote',
     find: "if (this.role !== 'candidate' || reject) return [];",
     replace: "if (this.role === 'follower' || reject) return [];",
-    fails: ['Winning > votes that come after the victory change nothing'],
+    fails: ['Winning > votes that come after the victory change nothing (rule 8)'],
   },
   {
     name: 'steps-down-when-a-refusal-comes-late',
     find: "if (this.role !== 'candidate' || reject) return [];",
     replace:
       "if (reject && this.role === 'leader') this.role = 'follower';\n    if (this.role !== 'candidate' || reject) return [];",
-    fails: ['Winning > a refusal that comes after the victory changes nothing'],
+    fails: ['Winning > a refusal that comes after the victory changes nothing (rule 8)'],
   },
   {
     name: 'keeps-quiet-after-its-victory',
     find: '    return this.#sendHeartbeats();\n  }\n\n  #sendHeartbeats',
     replace: '    this.#waited = 0;\n    return [];\n  }\n\n  #sendHeartbeats',
-    fails: ['Winning > the deciding vote makes a leader, which tells all others at once'],
+    fails: ['Winning > the deciding vote makes a leader, which tells all others at once (rule 7)'],
   },
   {
     name: 'sends-heartbeats-at-every-tick',
     find: 'return this.#waited < this.config.heartbeatTick ? [] : this.#sendHeartbeats();',
     replace: 'return this.#sendHeartbeats();',
     fails: [
-      'Leading and following > a leader sends a heartbeat to all others every heartbeatTick ticks',
+      'Leading and following > a leader sends a heartbeat to all others every heartbeatTick ticks (rule 11)',
     ],
   },
   {
@@ -298,7 +302,7 @@ export const mutants: Mutant[] = [
     find: "if (this.role !== 'leader') return this.#waited < this.#timeout ? [] : this.#campaign();",
     replace: `if (this.role !== 'leader' || this.#random.next() < 0.2)
       return this.#waited < this.#timeout && this.role !== 'leader' ? [] : this.#campaign();`,
-    fails: ['Leading and following > a leader stays leader, however long nobody answers'],
+    fails: ['Leading and following > a leader stays leader, however long nobody answers (rule 11)'],
   },
   {
     name: 'stays-candidate-although-another-leads-its-term',
@@ -322,7 +326,7 @@ export const mutants: Mutant[] = [
     name: 'frees-its-vote-when-it-follows',
     find: '    this.leader = leader;\n',
     replace: '    this.leader = leader;\n    this.vote = 0;\n',
-    fails: ['Leading and following > following does not free its vote'],
+    fails: ['Leading and following > following does not free its vote (rule 12)'],
   },
   {
     name: 'does-not-know-whom-it-follows',
@@ -337,7 +341,7 @@ export const mutants: Mutant[] = [
     find: '    this.vote = 0;\n    this.leader = 0;',
     replace: '    this.vote = 0;',
     fails: [
-      'Leading and following > a follower whose leader falls silent forgets it and asks for votes',
+      'Leading and following > a follower whose leader falls silent forgets it and asks for votes (rule 2)',
     ],
   },
   {
@@ -346,7 +350,7 @@ export const mutants: Mutant[] = [
     replace: `const asks = ['MsgVote', 'MsgApp', 'MsgHeartbeat'].includes(message.type);
     if (message.term > this.term && !asks) return [];
     ${newer}`,
-    fails: ['Terms > an answer with a newer term makes the node a follower of that term'],
+    fails: ['Terms > an answer with a newer term makes the node a follower of that term (rule 13)'],
   },
   {
     name: 'enters-a-newer-term-only-to-vote-for-it',
@@ -354,22 +358,22 @@ export const mutants: Mutant[] = [
     replace: `if (message.type === 'MsgVote' && message.term > this.term && !isUpToDate(message, this.config.log))
       return this.#refuseOld(message);
     ${newer}`,
-    fails: ['Terms > a newer term in a vote request counts even if the vote is refused'],
+    fails: ['Terms > a newer term in a vote request counts even if the vote is refused (rule 13)'],
   },
   {
     name: 'goes-on-leading-in-a-newer-term',
     find: "    this.role = 'follower';\n    this.term = term;",
     replace: "    if (this.role !== 'leader') this.role = 'follower';\n    this.term = term;",
-    fails: ['Terms > an answer with a newer term makes the node a follower of that term'],
+    fails: ['Terms > an answer with a newer term makes the node a follower of that term (rule 13)'],
   },
   {
     name: 'takes-messages-of-any-term-as-present',
     find: '    if (message.term < this.term) return this.#refuseOld(message);\n',
     replace: '',
     fails: [
-      'Terms > a candidate of an older term is refused even if it had the vote in that term',
-      'Terms > a leader of an older term is refused and told the present one',
-      'Terms > answers of an older term change nothing',
+      'Terms > a candidate of an older term is refused even if it had the vote in that term (rule 14)',
+      'Terms > a leader of an older term is refused and told the present one (rule 14)',
+      'Terms > answers of an older term change nothing (rule 14)',
     ],
   },
   {
@@ -377,107 +381,111 @@ export const mutants: Mutant[] = [
     find: 'return this.#refuseOld(message);',
     replace: 'return [];',
     fails: [
-      'Terms > a candidate of an older term is refused and told the present one',
-      'Terms > a leader of an older term is refused and told the present one',
+      'Terms > a candidate of an older term is refused and told the present one (rule 14)',
+      'Terms > a leader of an older term is refused and told the present one (rule 14)',
     ],
   },
   {
     name: 'answers-in-the-term-of-the-question',
     find: 'return this.#refuseOld(message);',
     replace: 'return this.#refuseOld(message).map((old) => ({ ...old, term: message.term }));',
-    fails: ['Terms > a candidate of an older term is refused and told the present one'],
+    fails: ['Terms > a candidate of an older term is refused and told the present one (rule 14)'],
   },
   {
     name: 'waits-for-votes-of-nobody',
     find: '    if (this.#hasWon()) return this.#lead();\n    return this.#toOthers',
     replace: '    return this.#toOthers',
-    fails: ['Winning > a node that is alone elects itself, and has nobody to tell'],
+    fails: ['Winning > a node that is alone elects itself, and has nobody to tell (rule 10)'],
   },
   {
     name: 'compares-terms-as-texts',
     find: 'logTerm > lastTerm ||',
     replace: 'String(logTerm) > String(lastTerm) ||',
-    fails: ['Votes > terms and indexes are numbers, not texts: 9 comes before 10'],
+    fails: ['Votes > terms and indexes are numbers, not texts: 9 comes before 10 (rule 5)'],
   },
   {
     name: 'waits-as-long-in-every-cluster',
     find: 'const { electionTick } = this.config;',
     replace: 'const electionTick = 5;',
-    fails: ['Waiting for a leader > each configuration has its own electionTick'],
+    fails: ['Waiting for a leader > each configuration has its own electionTick (rule 3)'],
   },
   {
     name: 'cuts-terms-to-32-bits',
     find: 'this.#enterTerm(this.term + 1)',
     replace: 'this.#enterTerm((this.term + 1) | 0)',
-    fails: ['Terms > terms are numbers, however many digits they have'],
+    fails: ['Terms > terms are numbers, however many digits they have (rules 13 and 14)'],
   },
   {
     name: 'cuts-the-distance-of-terms-to-32-bits',
     find: 'logTerm > lastTerm ||',
     replace: '((logTerm - lastTerm) | 0) > 0 ||',
-    fails: ['Votes > terms and indexes are numbers, not texts: 9 comes before 10'],
+    fails: ['Votes > terms and indexes are numbers, not texts: 9 comes before 10 (rule 5)'],
   },
   {
     name: 'counts-the-nodes-from-1',
     find: 'if (this.config.voters.includes(from))',
     replace: 'if (from <= this.config.voters.length)',
-    fails: ['Winning > the nodes of a cluster can have any numbers'],
+    fails: ['Winning > the nodes of a cluster can have any numbers (rules 7 and 8)'],
   },
   {
     name: 'gives-its-vote-to-the-leader-afterwards',
     find: 'this.vote === 0 || this.vote === from',
     replace: 'this.vote === 0 || this.vote === from || this.leader === from',
-    fails: ['Leading and following > following does not free its vote'],
+    fails: ['Leading and following > following does not free its vote (rule 12)'],
   },
   {
     name: 'sends-heartbeats-as-often-in-every-cluster',
     find: 'this.#waited < this.config.heartbeatTick',
     replace: 'this.#waited < 2',
-    fails: ['Leading and following > each configuration has its own heartbeatTick'],
+    fails: ['Leading and following > each configuration has its own heartbeatTick (rule 11)'],
   },
   {
     name: 'gives-up-its-own-vote-for-a-longer-log',
     find: 'this.vote === 0 || this.vote === from',
     replace: 'this.vote === 0 || this.vote === from || request.index > this.config.log.lastIndex',
-    fails: ['Votes > a candidate refuses all others: it has voted for itself'],
+    fails: ['Votes > a candidate refuses all others: it has voted for itself (rule 4)'],
   },
   {
     name: 'ignores-the-newer-term-of-a-refused-append',
     find: 'if (message.term > this.term)',
     replace: "if (message.term > this.term && !(message.type === 'MsgAppResp' && message.reject))",
-    fails: ['Terms > an answer with a newer term makes the node a follower of that term'],
+    fails: ['Terms > an answer with a newer term makes the node a follower of that term (rule 13)'],
   },
   {
     name: 'counts-votes-as-bits',
     find: 'return this.#votes.size >',
     replace: 'return new Set([...this.#votes].map((id) => 1 << id)).size >',
-    fails: ['Winning > a node with a long id is a node of its own'],
+    fails: ['Winning > a node with a long id is a node of its own (rule 7)'],
   },
   {
     name: 'cuts-its-vote-to-32-bits',
     find: '      this.vote = from;',
     replace: '      this.vote = from | 0;',
-    fails: ['Votes > a vote for a node with a long id is kept as it is, also after a restart'],
+    fails: [
+      'Votes > a vote for a node with a long id is kept as it is, also after a restart (rules 1 and 4)',
+    ],
   },
   {
     name: 'cuts-a-saved-vote-to-32-bits',
     find: 'config.hardState?.vote ?? 0',
     replace: '(config.hardState?.vote ?? 0) | 0',
-    fails: ['Votes > a vote for a node with a long id is kept as it is, also after a restart'],
+    fails: [
+      'Votes > a vote for a node with a long id is kept as it is, also after a restart (rules 1 and 4)',
+    ],
   },
   {
     name: 'tells-the-longest-log-that-it-ever-had',
     find: "    return this.#toOthers({ type: 'MsgVote', index: log.lastIndex, logTerm: log.lastTerm });\n  }\n",
     replace:
       "    this.#longest = Math.max(this.#longest, log.lastIndex);\n    return this.#toOthers({ type: 'MsgVote', index: this.#longest, logTerm: log.lastTerm });\n  }\n  #longest = 0;\n",
-    fails: ['Waiting for a leader > the request tells where the log ends at that moment'],
+    fails: ['Waiting for a leader > the request tells where the log ends at that moment (rule 2)'],
   },
   {
     name: 'limits-the-ticks-between-heartbeats',
     find: 'this.#waited < this.config.heartbeatTick',
     replace: 'this.#waited < Math.min(this.config.heartbeatTick, 5)',
     fails: [
-      'Leading and following > heartbeatTick can be large, and more than half of electionTick',
+      'Leading and following > heartbeatTick can be large, and more than half of electionTick (rule 11)',
     ],
   },
   {
@@ -485,7 +493,7 @@ export const mutants: Mutant[] = [
     find: '  tick(): Message[] {\n',
     replace:
       "  #led = 0;\n  tick(): Message[] {\n    if (this.role === 'leader' && ++this.#led > 100) this.role = 'follower';\n",
-    fails: ['Leading and following > a leader stays leader, however long nobody answers'],
+    fails: ['Leading and following > a leader stays leader, however long nobody answers (rule 11)'],
   },
   {
     name: 'does-not-follow-a-leader-that-is-ahead',
@@ -501,20 +509,22 @@ export const mutants: Mutant[] = [
     find: '  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    const granted = free && isUpToDate(request, this.config.log);',
     replace:
       '  #end?: LogEnd;\n  #answerVote(request: MsgVote): Message {\n    const { from } = request;\n    const free = this.vote === 0 || this.vote === from;\n    this.#end ??= { lastIndex: this.config.log.lastIndex, lastTerm: this.config.log.lastTerm };\n    const granted = free && isUpToDate(request, this.#end);',
-    fails: ['Votes > a node looks at its own log as it is when the request arrives'],
+    fails: [
+      'Votes > a node looks at its own log as it is when the request arrives (rules 4 and 5)',
+    ],
   },
   {
     name: 'gives-up-after-100-elections',
     find: '  #campaign(): Message[] {\n',
     replace:
       '  #elections = 0;\n  #campaign(): Message[] {\n    if (++this.#elections > 100) return [];\n',
-    fails: ['Winning > a candidate never gives up'],
+    fails: ['Winning > a candidate never gives up (rule 9)'],
   },
   {
     name: 'ignores-a-term-that-is-far-ahead',
     find: '    if (message.term > this.term) this',
     replace:
       '    if (message.term > this.term + 100) return [];\n    if (message.term > this.term) this',
-    fails: ['Terms > a node that was away for many terms goes to the present one'],
+    fails: ['Terms > a node that was away for many terms goes to the present one (rule 13)'],
   },
 ];

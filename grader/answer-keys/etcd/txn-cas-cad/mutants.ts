@@ -11,8 +11,8 @@ export const mutants: Mutant[] = [
     find: 'request.compare.every(',
     replace: 'request.compare.some(',
     fails: [
-      'Transactions > without conditions the success branch runs, and each operation has its response',
-      'Transactions > success runs only if all conditions hold',
+      'Transactions > without conditions the success branch runs, and each operation has its response (rules 1 and 2)',
+      'Transactions > success runs only if all conditions hold (rule 1)',
     ],
   },
   {
@@ -20,7 +20,7 @@ export const mutants: Mutant[] = [
     find: 'const operations = succeeded ? request.success : request.failure;',
     replace: 'const operations = succeeded ? request.success : [];',
     fails: [
-      'Transactions > if a condition does not hold the failure branch runs, and it may write too',
+      'Transactions > if a condition does not hold the failure branch runs, and it may write too (rule 1)',
     ],
   },
   {
@@ -29,82 +29,82 @@ export const mutants: Mutant[] = [
     replace:
       "const operations = succeeded ? request.success : request.failure.filter(({ op }) => op === 'range');",
     fails: [
-      'Transactions > if a condition does not hold the failure branch runs, and it may write too',
+      'Transactions > if a condition does not hold the failure branch runs, and it may write too (rule 1)',
     ],
   },
   {
     name: 'looks-at-the-first-key-for-every-condition',
     find: 'store.range(compare.key).kvs[0]',
     replace: 'store.range((request.compare[0] as Compare).key).kvs[0]',
-    fails: ['Transactions > every condition looks at its own key'],
+    fails: ['Transactions > every condition looks at its own key (rule 1)'],
   },
   {
     name: 'makes-a-revision-for-each-operation',
     find: runAll,
     replace: 'operations.map((operation) => runOperation(store, operation))',
-    fails: ['Transactions > all changes share one revision'],
+    fails: ['Transactions > all changes share one revision (rule 2)'],
   },
   {
     name: 'reads-beside-the-write',
     find: runAll,
     replace:
       "operations.map((operation) => runOperation(operation.op === 'range' ? store : write, operation))",
-    fails: ['Transactions > operations run in order, and see what those before them did'],
+    fails: ['Transactions > operations run in order, and see what those before them did (rule 2)'],
   },
   {
     name: 'writes-first-and-reads-afterwards',
     find: runAll,
     replace:
       "[...operations].sort((a, b) => Number(a.op === 'range') - Number(b.op === 'range')).map((operation) => runOperation(write, operation))",
-    fails: ['Transactions > operations run in order, and see what those before them did'],
+    fails: ['Transactions > operations run in order, and see what those before them did (rule 2)'],
   },
   {
     name: 'counts-a-revision-for-each-transaction',
     find: 'return { revision: write.end(), succeeded, responses };',
     replace:
       'const next = store.revision + 1;\n  write.end();\n  return { revision: next, succeeded, responses };',
-    fails: ['Transactions > what changes nothing makes no revision'],
+    fails: ['Transactions > what changes nothing makes no revision (rule 3)'],
   },
   {
     name: 'never-ends-the-write',
     find: 'revision: write.end()',
     replace: 'revision: store.revision',
-    fails: ['Transactions > a write that was opened is ended, once'],
+    fails: ['Transactions > a write that was opened is ended, once (rule 3)'],
   },
   {
     name: 'leaves-a-write-open-that-only-reads',
     find: '{ revision: write.end(), succeeded, responses }',
     replace:
       "{ revision: operations.every(({ op }) => op === 'range') ? store.revision : write.end(), succeeded, responses }",
-    fails: ['Transactions > a write that was opened is ended, once'],
+    fails: ['Transactions > a write that was opened is ended, once (rule 3)'],
   },
   {
     name: 'notices-a-wrong-revision-only-in-the-midst-of-writing',
     find: '  checkRevisions(store, operations);\n',
     replace: '',
     fails: [
-      'Transactions > a range in the future is refused before anything is written',
-      'Transactions > a range in the compacted past is refused before anything is written',
+      'Transactions > a range in the future is refused before anything is written (rule 4)',
+      'Transactions > a range in the compacted past is refused before anything is written (rule 4)',
     ],
   },
   {
     name: 'opens-the-write-before-it-checks',
     find: '  checkRevisions(store, operations);\n  const write = store.write();',
     replace: '  const write = store.write();\n  checkRevisions(store, operations);',
-    fails: ['Transactions > a range in the future is refused before anything is written'],
+    fails: ['Transactions > a range in the future is refused before anything is written (rule 4)'],
   },
   {
     name: 'checks-the-revisions-of-the-branch-that-does-not-run',
     find: 'checkRevisions(store, operations);',
     replace: 'checkRevisions(store, [...request.success, ...request.failure]);',
-    fails: ['Transactions > only the branch that runs is asked for its revisions'],
+    fails: ['Transactions > only the branch that runs is asked for its revisions (rule 4)'],
   },
   {
     name: 'swaps-by-version',
     find: "target: 'mod', result: '=', than: modRevision",
     replace: "target: 'version', result: '=', than: modRevision && 1",
     fails: [
-      'Compare and swap, compare and delete > a key deleted and made again is not the same, though value and version are',
+      'Compare and swap, compare and delete > a key deleted and made again is not the same, though value and version are (rule 5)',
     ],
   },
   {
@@ -112,8 +112,8 @@ export const mutants: Mutant[] = [
     find: "target: 'mod', result: '=', than: modRevision",
     replace: "target: 'create', result: '=', than: modRevision",
     fails: [
-      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead',
-      'Compare and swap, compare and delete > the same value again is not the same version: A, B, A has changed',
+      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
+      'Compare and swap, compare and delete > the same value again is not the same version: A, B, A has changed (rule 5)',
     ],
   },
   {
@@ -121,7 +121,7 @@ export const mutants: Mutant[] = [
     find: '{ succeeded, revision, current: foundIn(answer)[0] }',
     replace: '{ succeeded, revision }',
     fails: [
-      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead',
+      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
     ],
   },
   {
@@ -129,7 +129,7 @@ export const mutants: Mutant[] = [
     find: "same, { op: 'deleteRange', key }",
     replace: "same, { op: 'deleteRange', key, rangeEnd: prefixEnd(key) }",
     fails: [
-      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike',
+      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike (rule 6)',
     ],
   },
   {
@@ -137,7 +137,7 @@ export const mutants: Mutant[] = [
     find: 'current: foundIn(answer)[0]',
     replace: "current: read(etcd, { op: 'range', key: condition.key })",
     fails: [
-      'Compare and swap, compare and delete > each is a single request, so that nobody can come between',
+      'Compare and swap, compare and delete > each is a single request, so that nobody can come between (rule 8)',
     ],
   },
   {
@@ -145,7 +145,7 @@ export const mutants: Mutant[] = [
     find: swap,
     replace: "compareAndSwap(etcd, key, read(etcd, { op: 'range', key })?.modRevision ?? 0, value)",
     fails: [
-      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote',
+      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
     ],
   },
   {
@@ -153,14 +153,14 @@ export const mutants: Mutant[] = [
     find: swap,
     replace:
       "attempt(etcd, { key, target: 'mod', result: '=', than: current?.modRevision ?? 0 }, { op: 'put', key, value, lease: current?.lease ?? 0 })",
-    fails: ['Read, change, write > update attaches the key to no lease, as a swap does'],
+    fails: ['Read, change, write > update attaches the key to no lease, as a swap does (rule 9)'],
   },
   {
     name: 'repeats-the-change-that-it-made-first',
     find: '    const value = change(current?.value);',
     replace: '    const value = change(current?.value);\n    change = () => value;',
     fails: [
-      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote',
+      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
     ],
   },
   {
@@ -168,91 +168,95 @@ export const mutants: Mutant[] = [
     find: '    current = swap.current;',
     replace: "    current = read(etcd, { op: 'range', key });",
     fails: [
-      'Read, change, write > each further attempt costs one request, for the refusal brings the value along',
+      'Read, change, write > each further attempt costs one request, for the refusal brings the value along (rule 10)',
     ],
   },
   {
     name: 'writes-although-nothing-has-changed',
     find: '    if (current && current.value === value) return current.modRevision;\n',
     replace: '',
-    fails: ['Read, change, write > a change that changes nothing writes nothing'],
+    fails: ['Read, change, write > a change that changes nothing writes nothing (rule 11)'],
   },
   {
     name: 'takes-a-missing-key-for-an-empty-one-in-update',
     find: 'if (current && current.value === value) return current.modRevision;',
     replace: "if ((current?.value ?? '') === value) return current?.modRevision ?? 0;",
-    fails: ['Read, change, write > an empty value is not a missing key'],
+    fails: ['Read, change, write > an empty value is not a missing key (rules 9 and 11)'],
   },
   {
     name: 'gives-the-change-undefined-for-an-empty-value',
     find: 'change(current?.value)',
     replace: 'change(current?.value || undefined)',
-    fails: ['Read, change, write > the change is given an empty value as it is'],
+    fails: ['Read, change, write > the change is given an empty value as it is (rule 9)'],
   },
   {
     name: 'answers-with-the-revision-of-the-creation',
     find: 'return current.modRevision;',
     replace: 'return current.createRevision;',
-    fails: ['Read, change, write > a change that changes nothing writes nothing'],
+    fails: ['Read, change, write > a change that changes nothing writes nothing (rule 11)'],
   },
   {
     name: 'takes-joannas-place-for-annas',
     find: 'claim.key === key)',
     replace: 'claim.key.endsWith(owner))',
-    fails: ['The queue for a lock > an owner whose name begins or ends alike is another owner'],
+    fails: [
+      'The queue for a lock > an owner whose name begins or ends alike is another owner (rules 12 to 14)',
+    ],
   },
   {
     name: 'wakes-the-whole-herd',
     find: 'const ahead = claims[place - 1];',
     replace: 'const ahead = place > 0 ? claims[0] : undefined;',
-    fails: ['The queue for a lock > everybody watches only the one before, so a release wakes one'],
+    fails: [
+      'The queue for a lock > everybody watches only the one before, so a release wakes one (rule 14)',
+    ],
   },
   {
     name: 'watches-the-last-in-the-queue',
     find: 'const ahead = claims[place - 1];',
     replace:
       'const ahead = place > 0 ? claims.filter((claim) => claim.key !== key).at(-1) : undefined;',
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place'],
+    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'writes-the-claim-again',
     find: 'failure: [queue(lock)],',
     replace: "failure: [{ op: 'put', key, value: '', lease }, queue(lock)],",
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place'],
+    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'looks-at-the-queue-before-it-joins',
     find: "success: [{ op: 'put', key, value: '', lease }, queue(lock)],",
     replace: "success: [queue(lock), { op: 'put', key, value: '', lease }],",
-    fails: ['The queue for a lock > whoever comes first holds the lock'],
+    fails: ['The queue for a lock > whoever comes first holds the lock (rules 12 and 13)'],
   },
   {
     name: 'watches-from-the-revision-of-its-own-claim',
     find: 'startRevision: answer.revision + 1',
     replace: 'startRevision: createRevision + 1',
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place'],
+    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'watches-from-one-revision-too-late',
     find: 'startRevision: answer.revision + 1',
     replace: 'startRevision: answer.revision + 2',
     fails: [
-      'The queue for a lock > whoever comes next waits, and is told which key to watch and from where on',
+      'The queue for a lock > whoever comes next waits, and is told which key to watch and from where on (rule 14)',
     ],
   },
   {
     name: 'forgets-the-lease',
     find: "{ op: 'put', key, value: '', lease }",
     replace: "{ op: 'put', key, value: '' }",
-    fails: ['The queue for a lock > the claim is attached to the lease, if there is one'],
+    fails: ['The queue for a lock > the claim is attached to the lease, if there is one (rule 12)'],
   },
   {
     name: 'takes-any-key-of-its-name-for-its-claim',
     find: ifClaimStands,
     replace: "compare: [{ key, target: 'create', result: '>', than: 0 }]",
     fails: [
-      'Held, lost, given up > a release leaves a later claim of the same owner alone',
-      'Held, lost, given up > whoever has lost the lock without noticing writes nothing',
+      'Held, lost, given up > a release leaves a later claim of the same owner alone (rules 15 and 17)',
+      'Held, lost, given up > whoever has lost the lock without noticing writes nothing (rules 15 and 16)',
     ],
   },
   {
@@ -260,34 +264,38 @@ export const mutants: Mutant[] = [
     find: ifClaimStands,
     replace: "compare: [{ key, target: 'mod', result: '=', than: createRevision }]",
     fails: [
-      'Held, lost, given up > whileHeld carries out its operations as long as the claim stands',
+      'Held, lost, given up > whileHeld carries out its operations as long as the claim stands (rule 16)',
     ],
   },
   {
     name: 'releases-claims-whose-names-begin-alike',
     find: "{ op: 'deleteRange', key: claim.key }",
     replace: "{ op: 'deleteRange', key: claim.key, rangeEnd: prefixEnd(claim.key) }",
-    fails: ['Held, lost, given up > a release deletes one key, not those that begin alike'],
+    fails: [
+      'Held, lost, given up > a release deletes one key, not those that begin alike (rule 17)',
+    ],
   },
   {
     name: 'releases-whatever-claim-is-there',
     find: "return whileHeld(etcd, claim, [{ op: 'deleteRange', key: claim.key }]).succeeded;",
     replace:
       "const answer = etcd.txn({ compare: [], success: [{ op: 'deleteRange', key: claim.key }], failure: [] });\n  return (answer.responses[0] as { deleted: number }).deleted > 0;",
-    fails: ['Held, lost, given up > a release leaves a later claim of the same owner alone'],
+    fails: [
+      'Held, lost, given up > a release leaves a later claim of the same owner alone (rules 15 and 17)',
+    ],
   },
   {
     name: 'looks-at-ten-conditions-at-most',
     find: 'request.compare.every(',
     replace: 'request.compare.slice(0, 10).every(',
-    fails: ['Transactions > a request can have 128 conditions and 128 operations'],
+    fails: ['Transactions > a request can have 128 conditions and 128 operations (rules 1 and 2)'],
   },
   {
     name: 'gives-up-after-a-hundred-attempts',
     find: '  for (;;) {\n    const value',
     replace: '  for (let left = 100; ; left--) {\n    if (left === 0) return 0;\n    const value',
     fails: [
-      'Read, change, write > update goes on until it succeeds, however often others are quicker',
+      'Read, change, write > update goes on until it succeeds, however often others are quicker (rule 9)',
     ],
   },
   {
@@ -300,15 +308,15 @@ export const mutants: Mutant[] = [
     name: 'keeps-one-condition-for-each-key',
     find: 'request.compare.every(',
     replace: '[...new Map(request.compare.map((each) => [each.key, each])).values()].every(',
-    fails: ['Transactions > every condition looks at its own key'],
+    fails: ['Transactions > every condition looks at its own key (rule 1)'],
   },
   {
     name: 'ignores-the-lease-instead-of-taking-it-off',
     find: "unchanged, { op: 'put', key, value }",
     replace: "unchanged, { op: 'put', key, value, ignoreLease: modRevision > 0 }",
     fails: [
-      'Compare and swap, compare and delete > what a swap writes is attached to no lease',
-      'Read, change, write > update attaches the key to no lease, as a swap does',
+      'Compare and swap, compare and delete > what a swap writes is attached to no lease (rule 5)',
+      'Read, change, write > update attaches the key to no lease, as a swap does (rule 9)',
     ],
   },
   {
@@ -317,71 +325,73 @@ export const mutants: Mutant[] = [
     replace:
       "failure: [{ op: 'range', key: condition.key, rangeEnd: prefixEnd(condition.key), limit: 1 }]",
     fails: [
-      'Compare and swap, compare and delete > what is there can have an empty value, and is never another key',
+      'Compare and swap, compare and delete > what is there can have an empty value, and is never another key (rule 7)',
     ],
   },
   {
     name: 'takes-what-follows-the-first-slash-for-the-owner',
     find: 'claims.findIndex((claim) => claim.key === key)',
     replace: "claims.findIndex((claim) => claim.key.slice(claim.key.indexOf('/') + 1) === owner)",
-    fails: ['The queue for a lock > the name of a lock can have slashes'],
+    fails: ['The queue for a lock > the name of a lock can have slashes (rules 12 to 14)'],
   },
   {
     name: 'takes-the-last-write-for-the-place-in-the-queue',
     find: 'const { createRevision } = claims[place] as KeyValue;',
     replace: 'const { modRevision: createRevision } = claims[place] as KeyValue;',
-    fails: ['The queue for a lock > the order is that of creation, whoever writes to a key later'],
+    fails: [
+      'The queue for a lock > the order is that of creation, whoever writes to a key later (rules 13 and 14)',
+    ],
   },
   {
     name: 'runs-only-100-operations',
     find: 'operations.map((operation) => runOperation',
     replace: 'operations.slice(0, 100).map((operation) => runOperation',
-    fails: ['Transactions > a request can have 128 conditions and 128 operations'],
+    fails: ['Transactions > a request can have 128 conditions and 128 operations (rules 1 and 2)'],
   },
   {
     name: 'checks-only-the-first-operations',
     find: 'checkRevisions(store, operations)',
     replace: 'checkRevisions(store, operations.slice(0, 10))',
-    fails: ['Transactions > the last of many operations is checked like the first'],
+    fails: ['Transactions > the last of many operations is checked like the first (rule 4)'],
   },
   {
     name: 'takes-a-key-with-a-slash-for-a-folder',
     find: "{ op: 'deleteRange', key });",
     replace: "{ op: 'deleteRange', key, ...(key.endsWith('/') && { rangeEnd: prefixEnd(key) }) });",
     fails: [
-      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike',
+      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike (rule 6)',
     ],
   },
   {
     name: 'compares-values-without-their-spaces',
     find: 'current.value === value',
     replace: 'current.value.trim() === value.trim()',
-    fails: ['Read, change, write > a value that only looks like the old one is written'],
+    fails: ['Read, change, write > a value that only looks like the old one is written (rule 11)'],
   },
   {
     name: 'reads-only-100-claims-when-it-asks-again',
     find: 'failure: [queue(lock)]',
     replace: 'failure: [{ ...queue(lock), limit: 100 }]',
-    fails: ['The queue for a lock > a queue can be long'],
+    fails: ['The queue for a lock > a queue can be long (rule 14)'],
   },
   {
     name: 'encodes-the-name-of-the-owner',
     find: 'lease = 0): Claim {\n',
     replace: 'lease = 0): Claim {\n  owner = encodeURIComponent(owner);\n',
-    fails: ['The queue for a lock > the name of an owner stays as it is'],
+    fails: ['The queue for a lock > the name of an owner stays as it is (rule 12)'],
   },
   {
     name: 'shares-the-lock-among-owners-of-one-lease',
     find: 'if (!ahead) return',
     replace: 'if (!ahead || (lease !== 0 && ahead.lease === lease)) return',
-    fails: ['The queue for a lock > leases make no difference to who waits for whom'],
+    fails: ['The queue for a lock > leases make no difference to who waits for whom (rule 14)'],
   },
   {
     name: 'passes-claims-without-a-lease',
     find: 'const claims = foundIn(answer);',
     replace:
       'const claims = foundIn(answer).filter((claim) => claim.key === key || !lease || claim.lease);',
-    fails: ['The queue for a lock > leases make no difference to who waits for whom'],
+    fails: ['The queue for a lock > leases make no difference to who waits for whom (rule 14)'],
   },
   {
     name: 'asks-nothing-without-operations',
@@ -389,7 +399,7 @@ export const mutants: Mutant[] = [
     replace:
       "    compare: operations.length === 0 ? [] : [{ key, target: 'create', result: '=', than: createRevision }],",
     fails: [
-      'Held, lost, given up > whileHeld asks for the claim also if it only reads, or has no operations',
+      'Held, lost, given up > whileHeld asks for the claim also if it only reads, or has no operations (rule 16)',
     ],
   },
   {
@@ -397,28 +407,34 @@ export const mutants: Mutant[] = [
     find: '  const succeeded = request.compare.every((compare) =>\n    holds(compare, store.range(compare.key).kvs[0]),',
     replace:
       '  const seen: Record<string, KeyValue | undefined> = {};\n  const succeeded = request.compare.every((compare) =>\n    holds(compare, (seen[compare.key] ??= store.range(compare.key).kvs[0])),',
-    fails: ['Transactions > every condition looks at its own key'],
+    fails: ['Transactions > every condition looks at its own key (rule 1)'],
   },
   {
     name: 'swallows-an-error-of-etcd',
     find: 'const swap = compareAndSwap(etcd, key, current?.modRevision ?? 0, value);',
     replace:
       'let swap: Attempt;\n    try {\n      swap = compareAndSwap(etcd, key, current?.modRevision ?? 0, value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
-    fails: ['Read, change, write > after an error, update gives no revision unless it has written'],
+    fails: [
+      'Read, change, write > after an error, update gives no revision unless it has written (rules 9 and 11)',
+    ],
   },
   {
     name: 'swallows-an-error-of-the-change',
     find: 'const value = change(current?.value);',
     replace:
       'let value: string;\n    try {\n      value = change(current?.value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
-    fails: ['Read, change, write > after an error, update gives no revision unless it has written'],
+    fails: [
+      'Read, change, write > after an error, update gives no revision unless it has written (rules 9 and 11)',
+    ],
   },
   {
     name: 'sorts-the-queue-by-revisions-as-texts',
     find: 'const claims = foundIn(answer);',
     replace:
       'const claims = foundIn(answer).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
-    fails: ['The queue for a lock > revisions are numbers, not texts: 9 comes before 10'],
+    fails: [
+      'The queue for a lock > revisions are numbers, not texts: 9 comes before 10 (rules 13 and 14)',
+    ],
   },
   {
     name: 'compares-the-value-only-in-the-first-attempt',
@@ -426,7 +442,7 @@ export const mutants: Mutant[] = [
     replace:
       '  for (let round = 0; ; round++) {\n    const value = change(current?.value);\n    if (round === 0 && current && ',
     fails: [
-      'Read, change, write > if another client has just written the same value, nothing is left to write',
+      'Read, change, write > if another client has just written the same value, nothing is left to write (rule 11)',
     ],
   },
 ];

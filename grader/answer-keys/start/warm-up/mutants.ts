@@ -1,17 +1,17 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
 const fewest =
-  'Pods go to the node with the fewest Pods > chooses the node that has fewer Pods than the others';
+  'Pods go to the node with the fewest Pods > chooses the node that has fewer Pods than the others (rule 1)';
 const emptyToo =
-  'Pods go to the node with the fewest Pods > also compares nodes that have no Pods, or very many';
+  'Pods go to the node with the fewest Pods > also compares nodes that have no Pods, or very many (rule 1)';
 const readyOnly =
-  'A node that is not ready gets no Pods > chooses only among the nodes that are ready';
+  'A node that is not ready gets no Pods > chooses only among the nodes that are ready (rule 2)';
 const everywhere =
-  'Pods go to the node with the fewest Pods > finds the node at every place of the list';
+  'Pods go to the node with the fewest Pods > finds the node at every place of the list (rule 1)';
 const sameNumber =
-  'A node that is not ready gets no Pods > does not confuse nodes that have the same number of Pods';
-const none = 'If no node is ready, the Pod waits > gives null if no node is ready';
-const unchanged = 'If no node is ready, the Pod waits > does not change the list of nodes';
+  'A node that is not ready gets no Pods > does not confuse nodes that have the same number of Pods (rules 1 and 2)';
+const none = 'If no node is ready, the Pod waits > gives null if no node is ready (rule 3)';
+const unchanged = 'If no node is ready, the Pod waits > does not change the list of nodes (rule 4)';
 
 export const mutants: Mutant[] = [
   {

@@ -5,7 +5,7 @@ import { expectRefused } from '../expectations.ts';
 import { makeLeasedStore } from './make-parts.ts';
 
 export function checkPut(): void {
-  it('a put attaches its key to the lease that it names', () => {
+  it('a put attaches its key to the lease that it names (rule 14)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     expect(leased.put('a', 'x', { lease: 7 }), 'rule 14').toEqual({ revision: 2 });
     expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with lease 7, rule 14').toBe(7);
@@ -14,7 +14,7 @@ export function checkPut(): void {
     ]);
   });
 
-  it('a put that names another lease moves the key', () => {
+  it('a put that names another lease moves the key (rule 14)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     lessor.grant(8, 10, 0);
     leased.put('a', 'x', { lease: 7 });
@@ -24,7 +24,7 @@ export function checkPut(): void {
     expect(store.range('a').kvs, 'What is left after revoke(7)').toMatchObject([{ lease: 8 }]);
   });
 
-  it('a put that names no lease takes the key off its lease', () => {
+  it('a put that names no lease takes the key off its lease (rule 14)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
     leased.put('a', 'y');
@@ -35,7 +35,7 @@ export function checkPut(): void {
     expect(store.range('a', { rangeEnd: fromKey }).count, 'Keys left after revoke(7)').toBe(2);
   });
 
-  it('with ignoreLease, the key keeps its lease', () => {
+  it('with ignoreLease, the key keeps its lease (rule 15)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: true });
@@ -45,28 +45,28 @@ export function checkPut(): void {
     ]);
   });
 
-  it('with ignoreLease, a key without a lease stays without one', () => {
+  it('with ignoreLease, a key without a lease stays without one (rule 15)', () => {
     const { leased, lessor } = makeLeasedStore();
     leased.put('a', 'x');
     leased.put('a', 'y', { ignoreLease: true, lease: 0 });
     expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(0);
   });
 
-  it('ignoreLease: false means the same as no ignoreLease', () => {
+  it('ignoreLease: false means the same as no ignoreLease (rule 14)', () => {
     const { leased, lessor } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: false });
     expect(lessor.leaseOf('a'), 'leaseOf("a") after a put without a lease, rule 14').toBe(0);
   });
 
-  it('a put of the same value and lease is a put like any other', () => {
+  it('a put of the same value and lease is a put like any other (rule 14)', () => {
     const { leased } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const again = leased.put('a', 'x', { lease: 7 });
     expect(again, 'What the store gives for the second put').toEqual({ revision: 3 });
   });
 
-  it('a put with a lease that does not exist is refused, and nothing changes', () => {
+  it('a put with a lease that does not exist is refused, and nothing changes (rule 16)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = () => leased.put('a', 'y', { lease: 9 });
@@ -75,7 +75,7 @@ export function checkPut(): void {
     expect(store.revision, 'The revision of the store after the refused put').toBe(2);
   });
 
-  it('a put with a lease that was revoked is refused, and nothing changes', () => {
+  it('a put with a lease that was revoked is refused, and nothing changes (rule 16)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     lessor.revoke(7);
@@ -84,7 +84,7 @@ export function checkPut(): void {
     expect(store.revision, 'The revision of the store after the refused put, rule 16').toBe(3);
   });
 
-  it('an empty value is a value, and a lease can have a long id', () => {
+  it('an empty value is a value, and a lease can have a long id (rules 14 and 15)', () => {
     const { leased, lessor } = makeLeasedStore();
     const id = 7_587_000_000_000_001;
     lessor.grant(id, 10, 0);
@@ -93,7 +93,7 @@ export function checkPut(): void {
     expect(lessor.leaseOf('a'), `leaseOf("a") after a put with lease ${id}, rule 15`).toBe(id);
   });
 
-  it('ignoreLease needs a key that exists', () => {
+  it('ignoreLease needs a key that exists (rule 16)', () => {
     const { leased, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.deleteRange('a');
@@ -107,7 +107,7 @@ export function checkPut(): void {
     expect(store.revision, 'The revision of the store after the refused puts').toBe(4);
   });
 
-  it('if there are two reasons to refuse, the first one counts', () => {
+  it('if there are two reasons to refuse, the first one counts (rule 16)', () => {
     const { leased, store } = makeLeasedStore();
     const expectError = (code: 'EmptyKey' | 'LeaseProvided', key: string, options: object) =>
       expectRefused(
@@ -121,7 +121,7 @@ export function checkPut(): void {
     expect(store.revision, 'The revision of the store after the refused puts').toBe(1);
   });
 
-  it('ignoreLease together with a lease is refused, also if the key has this lease', () => {
+  it('ignoreLease together with a lease is refused, also if the key has this lease (rule 16)', () => {
     const { leased } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = () => leased.put('a', 'y', { lease: 7, ignoreLease: true });
@@ -140,7 +140,7 @@ export function checkPut(): void {
     ).toMatchObject({ value: 'y', lease: 7 });
   });
 
-  it('a key can be put on a lease that has run out, until it is revoked', () => {
+  it('a key can be put on a lease that has run out, until it is revoked (rules 10 and 14)', () => {
     const { leased, lessor } = makeLeasedStore();
     lessor.expired(10_000);
     leased.put('a', 'x', { lease: 7 });
@@ -161,7 +161,7 @@ export function checkPut(): void {
 }
 
 export function checkDelete(): void {
-  it('the keys that deleteRange deletes have no lease after that', () => {
+  it('the keys that deleteRange deletes have no lease after that (rule 17)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     for (const key of ['a', 'b', 'c']) leased.put(key, 'x', { lease: 7 });
     expect(leased.deleteRange('a', { rangeEnd: 'c' }), 'a and b are deleted').toEqual({
@@ -174,7 +174,7 @@ export function checkDelete(): void {
     expect(store.range('a').count, 'Is the new "a" in the store? It has no lease').toBe(1);
   });
 
-  it('a deletion of one key takes only this key off its lease', () => {
+  it('a deletion of one key takes only this key off its lease (rule 17)', () => {
     const { leased, lessor } = makeLeasedStore();
     for (const key of ['a', 'ab']) leased.put(key, 'x', { lease: 7 });
     expect(leased.deleteRange('a', { prevKv: false }), 'prevKvs were not asked for').toEqual({
@@ -184,7 +184,7 @@ export function checkDelete(): void {
     expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 17').toEqual(['ab']);
   });
 
-  it('deleted keys leave their leases also if the caller asks for prevKvs', () => {
+  it('deleted keys leave their leases also if the caller asks for prevKvs (rule 17)', () => {
     const { leased, lessor } = makeLeasedStore();
     lessor.grant(8, 10, 0);
     leased.put('a', 'x', { lease: 7 });
@@ -196,7 +196,7 @@ export function checkDelete(): void {
     ]);
   });
 
-  it('a range of many keys leaves its lease as a whole', () => {
+  it('a range of many keys leaves its lease as a whole (rule 17)', () => {
     const { leased, lessor } = makeLeasedStore();
     const keys = Array.from({ length: 300 }, (_, number) => `key ${number}`);
     batch(
@@ -236,7 +236,7 @@ export function checkDelete(): void {
 }
 
 export function checkWrite(): void {
-  it('a write of several changes follows the same rules', () => {
+  it('a write of several changes follows the same rules (rules 14 and 17)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const txn = leased.write();
@@ -250,7 +250,7 @@ export function checkWrite(): void {
     expect(store.range('b').kvs, 'What the store has').toMatchObject([{ value: 'x', lease: 7 }]);
   });
 
-  it('in a write, ignoreLease finds a key that the write has just made', () => {
+  it('in a write, ignoreLease finds a key that the write has just made (rule 15)', () => {
     const { leased, lessor } = makeLeasedStore();
     const txn = leased.write();
     txn.put('a', 'x', { lease: 7 });
@@ -259,7 +259,7 @@ export function checkWrite(): void {
     expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(7);
   });
 
-  it('in a write, ignoreLease sees what the write has already changed', () => {
+  it('in a write, ignoreLease sees what the write has already changed (rule 15)', () => {
     const { leased, lessor, store } = makeLeasedStore();
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
     const txn = leased.write();

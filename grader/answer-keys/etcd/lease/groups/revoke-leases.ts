@@ -16,7 +16,7 @@ function makeTwoLeases() {
 }
 
 export function checkRevoke(): void {
-  it('revoke deletes all keys of the lease at one revision', () => {
+  it('revoke deletes all keys of the lease at one revision (rule 7)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, 'b', 'a', 'c');
     expect(parts.lessor.revoke(7), 'rule 7').toEqual({ revision: 5 });
@@ -27,7 +27,7 @@ export function checkRevoke(): void {
     );
   });
 
-  it('the keys are deleted in the order of their bytes', () => {
+  it('the keys are deleted in the order of their bytes (rule 8)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, '😀', 'é', 'B', 'Ａ', 'ab', 'a');
     parts.lessor.revoke(7);
@@ -38,7 +38,7 @@ export function checkRevoke(): void {
     );
   });
 
-  it('revoke deletes nothing else: not the keys between, nor those of other leases', () => {
+  it('revoke deletes nothing else: not the keys between, nor those of other leases (rule 7)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, 'a', 'c');
     putAndAttach(parts, 8, 'b');
@@ -50,7 +50,7 @@ export function checkRevoke(): void {
     expect(parts.lessor.timeToLive(8, 0).keys, 'Keys of lease 8').toEqual(['b']);
   });
 
-  it('revoke deletes all keys, however many and however long', () => {
+  it('revoke deletes all keys, however many and however long (rule 7)', () => {
     const parts = makeTwoLeases();
     const keys = Array.from({ length: 300 }, (_, number) => `key ${number}`);
     const txn = parts.hidden.write();
@@ -65,7 +65,7 @@ export function checkRevoke(): void {
     expect(left, 'Keys left of the 301 on lease 7, rule 7').toBe(0);
   });
 
-  it('after revoke, the lease does not exist and its keys have no lease', () => {
+  it('after revoke, the lease does not exist and its keys have no lease (rule 9)', () => {
     const parts = makeTwoLeases();
     const { lessor } = parts;
     putAndAttach(parts, 7, 'a');
@@ -75,7 +75,7 @@ export function checkRevoke(): void {
     expectRefused(() => lessor.revoke(7), 'LeaseNotFound', 'A second revoke(7)');
   });
 
-  it('a lease with the same id can be granted again, without the old keys', () => {
+  it('a lease with the same id can be granted again, without the old keys (rule 9)', () => {
     const parts = makeTwoLeases();
     const { lessor, store } = parts;
     putAndAttach(parts, 7, 'a');
@@ -92,7 +92,7 @@ export function checkRevoke(): void {
     expect(store.range('a').count, 'Is "a" in the store? It was not on the new lease').toBe(1);
   });
 
-  it('a lease without keys in the store makes no revision, and is revoked like any other', () => {
+  it('a lease without keys in the store makes no revision, and is revoked like any other (rules 8 and 9)', () => {
     const { lessor, store } = makeTwoLeases();
     store.put('a', 'x');
     expect(lessor.revoke(7), 'No key was on lease 7, rule 8').toEqual({ revision: 2 });
@@ -101,7 +101,7 @@ export function checkRevoke(): void {
     expect(lessor.leaseOf('gone'), 'leaseOf("gone") after revoke(8), rule 9').toBe(0);
   });
 
-  it('revoke ends each write that it opens, once', () => {
+  it('revoke ends each write that it opens, once (rules 7 and 8)', () => {
     const hidden = new CountingStore();
     const lessor = new Lessor(hidden);
     const store = shown(hidden, 'store', lessor);
@@ -118,7 +118,7 @@ export function checkRevoke(): void {
 }
 
 export function checkAttach(): void {
-  it('a key is only on the lease to which it was attached last', () => {
+  it('a key is only on the lease to which it was attached last (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
@@ -127,14 +127,14 @@ export function checkAttach(): void {
     expect(lessor.timeToLive(8, 0).keys, 'Keys of lease 8, rule 6').toEqual(['a']);
   });
 
-  it('a key that is attached to its lease again is on it once', () => {
+  it('a key that is attached to its lease again is on it once (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 7);
     expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 6').toEqual(['a']);
   });
 
-  it('the keys of other leases stay on them after a revoke', () => {
+  it('the keys of other leases stay on them after a revoke (rule 9)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
@@ -142,7 +142,7 @@ export function checkAttach(): void {
     expect(lessor.leaseOf('a'), 'leaseOf("a"), which has moved to lease 8, rule 9').toBe(8);
   });
 
-  it('a key that leaves its lease is not deleted with it', () => {
+  it('a key that leaves its lease is not deleted with it (rules 6 and 7)', () => {
     const parts = makeTwoLeases();
     const { lessor, store } = parts;
     putAndAttach(parts, 7, 'a', 'b');
@@ -152,14 +152,14 @@ export function checkAttach(): void {
     expect(store.range('a', { rangeEnd: 'c' }).count, 'How many of a and b are left?').toBe(2);
   });
 
-  it('attach refuses a lease that does not exist, and the key stays where it was', () => {
+  it('attach refuses a lease that does not exist, and the key stays where it was (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     expectRefused(() => lessor.attach('a', 9), 'LeaseNotFound', 'attach("a", 9)');
     expect(lessor.leaseOf('a'), 'leaseOf("a") after the refused attach, rule 6').toBe(7);
   });
 
-  it('a key can have any name', () => {
+  it('a key can have any name (rules 6 and 7)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, '__proto__', 'constructor');
     expect(parts.lessor.leaseOf('toString'), 'leaseOf a key that has no lease').toBe(0);

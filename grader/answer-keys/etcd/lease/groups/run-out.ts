@@ -4,7 +4,7 @@ import { expectRefused } from '../expectations.ts';
 import { grantAll, makeFollower, makeLeader, putAndAttach } from './make-parts.ts';
 
 export function checkExpired(): void {
-  it('a lease runs out in the very millisecond of its time, and not one earlier', () => {
+  it('a lease runs out in the very millisecond of its time, and not one earlier (rule 10)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 100);
     expect(lessor.expired(5099), 'Granted for 5 s at 100, rule 10').toEqual([]);
@@ -12,14 +12,14 @@ export function checkExpired(): void {
     expect(lessor.expired(9000), 'Granted for 5 s at 100, not revoked').toEqual([7]);
   });
 
-  it('each lease runs out at its own time, and they come in this order', () => {
+  it('each lease runs out at its own time, and they come in this order (rule 10)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [1, 30], [4, 10], [100, 20], [9, 20]);
     expect(lessor.expired(10_000), 'Only 4 was granted for 10 s, rule 10').toEqual([4]);
     expect(lessor.expired(30_000), 'All have run out, rule 10').toEqual([4, 9, 100, 1]);
   });
 
-  it('expired changes nothing: until revoke, the lease exists and has its keys', () => {
+  it('expired changes nothing: until revoke, the lease exists and has its keys (rule 10)', () => {
     const parts = makeLeader();
     const { lessor, store } = parts;
     lessor.grant(7, 5, 0);
@@ -36,7 +36,7 @@ export function checkExpired(): void {
     expect(lessor.expired(11_000), 'A new lease 7, granted for 5 s at 6000').toEqual([7]);
   });
 
-  it('a lease that has run out keeps its id and its keys until revoke', () => {
+  it('a lease that has run out keeps its id and its keys until revoke (rule 10)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
@@ -47,7 +47,7 @@ export function checkExpired(): void {
     });
   });
 
-  it('on a follower, nothing runs out', () => {
+  it('on a follower, nothing runs out (rule 11)', () => {
     const { lessor } = makeFollower();
     lessor.grant(7, 5, 0);
     expect(lessor.expired(1_000_000), 'This server was never promoted, rule 11').toEqual([]);
@@ -59,7 +59,7 @@ export function checkExpired(): void {
 }
 
 export function checkKeepAlive(): void {
-  it('keepAlive gives the full TTL again, counted from now', () => {
+  it('keepAlive gives the full TTL again, counted from now (rules 12 and 13)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 10, 0);
     expect(lessor.keepAlive(7, 4000), 'rule 13').toEqual({ id: 7, ttl: 10 });
@@ -68,21 +68,21 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(14_000), 'Kept alive at 4000 for 10 s, rule 12').toEqual([7]);
   });
 
-  it('keepAlive adds nothing up, however often it is called', () => {
+  it('keepAlive adds nothing up, however often it is called (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 10, 0);
     for (const _ of [1, 2, 3]) lessor.keepAlive(7, 1000);
     expect(lessor.expired(11_000), 'Kept alive three times at 1000, rule 12').toEqual([7]);
   });
 
-  it('the TTL that was granted counts, not the one that was asked for', () => {
+  it('the TTL that was granted counts, not the one that was asked for (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 1, 0);
     expect(lessor.keepAlive(7, 1500), 'Asked for 1 s, granted for 2 s').toEqual({ id: 7, ttl: 2 });
     expect(lessor.expired(3499), 'Kept alive at 1500 for 2 s, rule 12').toEqual([]);
   });
 
-  it('keepAlive comes too late when the lease has run out, even if it still exists', () => {
+  it('keepAlive comes too late when the lease has run out, even if it still exists (rule 13)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [7, 5], [8, 5]);
     expect(lessor.keepAlive(8, 4999), 'One millisecond is left').toEqual({ id: 8, ttl: 5 });
@@ -90,7 +90,7 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(5000), 'It was refused, so 7 has still run out').toEqual([7]);
   });
 
-  it('a keepAlive that comes too late does not end the lease', () => {
+  it('a keepAlive that comes too late does not end the lease (rule 13)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
@@ -98,7 +98,7 @@ export function checkKeepAlive(): void {
     expect(lessor.leaseOf('a'), 'leaseOf("a"), because a refused call changes nothing').toBe(7);
   });
 
-  it('keepAlive is refused for a lease that does not exist', () => {
+  it('keepAlive is refused for a lease that does not exist (rule 13)', () => {
     const { lessor } = makeLeader();
     expectRefused(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive before the grant');
     lessor.grant(7, 5, 0);
@@ -106,21 +106,21 @@ export function checkKeepAlive(): void {
     expectRefused(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive after the revoke');
   });
 
-  it('keepAlive changes only its own lease', () => {
+  it('keepAlive changes only its own lease (rules 12 and 13)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [1, 10], [2, 10], [3, 10]);
     lessor.keepAlive(1, 2000);
     expect(lessor.expired(10_000), 'Only 1 was kept alive').toEqual([2, 3]);
   });
 
-  it('a lease of 30 days has not run out after a day', () => {
+  it('a lease of 30 days has not run out after a day (rule 10)', () => {
     const { lessor } = makeLeader();
     const day = 24 * 3600;
     lessor.grant(7, 30 * day, 0);
     expect(lessor.expired(day * 1000), 'Granted for 30 days at 0, rule 10').toEqual([]);
   });
 
-  it('a lease of a year lasts a year, also when it is renewed', () => {
+  it('a lease of a year lasts a year, also when it is renewed (rules 10 and 12)', () => {
     const { lessor } = makeLeader();
     const [id, year] = [7_587_000_000_000_001, 31_536_000];
     lessor.grant(id, year, 0);
@@ -134,7 +134,7 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(end), 'Kept alive at 1000 for a year, rule 12').toEqual([id]);
   });
 
-  it('now can be the time of a real clock, with 13 digits', () => {
+  it('now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)', () => {
     const { lessor } = makeLeader();
     const now = 1_800_000_000_000;
     lessor.grant(7, 10, now);
@@ -146,7 +146,7 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(2 * now), `${what}, and never revoked, rule 10`).toEqual([7]);
   });
 
-  it('one client calls again and again, and all others are silent', () => {
+  it('one client calls again and again, and all others are silent (rules 10 and 13)', () => {
     const { lessor } = makeLeader();
     const numbers = Array.from({ length: 1100 }, (_, index) => index + 1);
     batch(
@@ -164,7 +164,7 @@ export function checkKeepAlive(): void {
 }
 
 export function checkPromote(): void {
-  it('a new leader gives every lease its full TTL, and a little more', () => {
+  it('a new leader gives every lease its full TTL, and a little more (rule 12)', () => {
     const { lessor } = makeFollower();
     lessor.grant(7, 10, 0);
     lessor.grant(8, 5, 3000);
@@ -178,7 +178,7 @@ export function checkPromote(): void {
     expect(lessor.expired(20_000), 'Kept alive at 10000 for 10 s').toEqual([8, 7]);
   });
 
-  it('a lease that had run out under the old leader lives again', () => {
+  it('a lease that had run out under the old leader lives again (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.expired(6000);
@@ -187,7 +187,7 @@ export function checkPromote(): void {
     expect(lessor.expired(11_000), 'After promote(6000), rule 12').toEqual([7]);
   });
 
-  it('only the clock of the new leader counts, even if it shows an earlier time', () => {
+  it('only the clock of the new leader counts, even if it shows an earlier time (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 500_000);
     lessor.demote();

@@ -26,7 +26,7 @@ const signs = [
 
 /** Rules 11 and 12. */
 export function leading(): void {
-  it('a leader sends a heartbeat to all others every heartbeatTick ticks', () => {
+  it('a leader sends a heartbeat to all others every heartbeatTick ticks (rule 11)', () => {
     const gave = give(leader(), ...pass(3 * heartbeatTick));
     const what = `Ticks at which a new leader sent anything, of its first ${gave.length} (heartbeatTick is ${heartbeatTick})`;
     expect(ticksOf(gave), what).toEqual([2, 4, 6]);
@@ -37,20 +37,20 @@ export function leading(): void {
     expect(large.flat().length, 'Heartbeats of the leader of nine nodes').toBe(8);
   });
 
-  it('each configuration has its own heartbeatTick', () => {
+  it('each configuration has its own heartbeatTick (rule 11)', () => {
     const gave = give(leader({ heartbeatTick: 4 }), ...pass(9));
     const what = 'Ticks at which a new leader sent anything, of its first 9 (heartbeatTick is 4)';
     expect(ticksOf(gave), what).toEqual([4, 8]);
   });
 
-  it('a leader stays leader, however long nobody answers', () => {
+  it('a leader stays leader, however long nobody answers (rule 11)', () => {
     const node = leader();
     const gave = give(node, ...pass(120)).flat();
     expect(kindsOf(gave), 'What a leader sends in 120 ticks').toEqual(['MsgHeartbeat of term 1']);
     expectStanding(node, { role: 'leader', term: 1 }, 'After 120 ticks');
   });
 
-  it('heartbeatTick can be large, and more than half of electionTick', () => {
+  it('heartbeatTick can be large, and more than half of electionTick (rule 11)', () => {
     const node = nodeAfter({ electionTick: 20, heartbeatTick: 12 }, ...pass(39), granted(2, 1));
     const what =
       'Ticks at which a new leader sent anything, of its first 25 (heartbeatTick is 12), rule 11';
@@ -73,7 +73,7 @@ export function leading(): void {
     );
   });
 
-  it('a leader refuses all other candidates of its term: it has voted for itself', () => {
+  it('a leader refuses all other candidates of its term: it has voted for itself (rule 4)', () => {
     const node = leader();
     expect(node.step(voteRequest(2, 1)), 'The answer of the leader of term 1').toEqual([
       answer(2, 1, true),
@@ -81,7 +81,7 @@ export function leading(): void {
     expectStanding(node, { role: 'leader', leader: 1 }, 'After refusing node 2');
   });
 
-  it('following does not free its vote', () => {
+  it('following does not free its vote (rule 12)', () => {
     const node = candidate({}, heartbeat(3, 1));
     expect(
       node.step(voteRequest(2, 1)),
@@ -92,7 +92,7 @@ export function leading(): void {
     expectStanding(node, { vote: 1 }, 'The vote of a candidate that has lost');
   });
 
-  it('a follower keeps its vote when it hears from the leader', () => {
+  it('a follower keeps its vote when it hears from the leader (rule 12)', () => {
     const node = follower({}, voteRequest(2, 1), heartbeat(3, 1));
     expectStanding(
       node,
@@ -102,7 +102,7 @@ export function leading(): void {
     expectStanding(follower({}, heartbeat(3, 1)), { vote: 0 }, 'After a heartbeat alone, rule 12');
   });
 
-  it('a request for a vote does not make a follower forget its leader', () => {
+  it('a request for a vote does not make a follower forget its leader (rule 4)', () => {
     const node = follower(
       {},
       voteRequest(3, 1),
@@ -113,14 +113,14 @@ export function leading(): void {
     expectStanding(node, { vote: 3, leader: 3 }, 'After two late requests of term 1, rule 4');
   });
 
-  it('late votes do not make a candidate leader that follows another', () => {
+  it('late votes do not make a candidate leader that follows another (rules 8 and 12)', () => {
     const node = candidate({}, heartbeat(3, 1));
     const gave = give(node, granted(2, 1), granted(3, 1)).flat();
     expect(gave, 'What late votes make it send').toEqual([]);
     expect(node.role, 'Role after late votes').toBe('follower');
   });
 
-  it('a follower whose leader falls silent forgets it and asks for votes', () => {
+  it('a follower whose leader falls silent forgets it and asks for votes (rule 2)', () => {
     const node = follower({}, heartbeat(2, 1));
     expect(
       kindsOf(give(node, ...pass(patience)).flat()),
@@ -135,7 +135,7 @@ export function leading(): void {
     expectNewWait(life, `a follower got the second ${name} of its leader`);
   });
 
-  it('a candidate that begins to follow starts a new wait', () => {
+  it('a candidate that begins to follow starts a new wait (rule 12)', () => {
     const calls = [...pass(patience), heartbeat(3, 1)];
     expectNewWait({ calls }, 'a candidate began to follow');
   });

@@ -55,7 +55,7 @@ const anyNumbers = { index: number, rejectHint: number, logTerm: number };
 
 /** Rules 13 and 14. */
 export function terms(): void {
-  it('in a newer term, every node can vote again, also a candidate or a leader', () => {
+  it('in a newer term, every node can vote again, also a candidate or a leader (rule 13)', () => {
     expectInEachRole(2, [voteRequest(2, 5, log)], [answer(2, 5, false)], {
       role: 'follower',
       term: 5,
@@ -64,7 +64,7 @@ export function terms(): void {
     });
   });
 
-  it('a node follows the leader of a newer term', () => {
+  it('a node follows the leader of a newer term (rule 13)', () => {
     expectInEachRole(2, [heartbeat(2, 5), append(2, 5)], [], {
       role: 'follower',
       term: 5,
@@ -73,12 +73,12 @@ export function terms(): void {
     });
   });
 
-  it('an answer with a newer term makes the node a follower of that term', () => {
+  it('an answer with a newer term makes the node a follower of that term (rule 13)', () => {
     const answers = [granted(2, 5), refused(2, 5), ...otherAnswers(2, 5)];
     expectInEachRole(2, answers, [], { role: 'follower', term: 5, vote: 0, leader: 0 });
   });
 
-  it('a newer term in a vote request counts even if the vote is refused', () => {
+  it('a newer term in a vote request counts even if the vote is refused (rule 13)', () => {
     expectInEachRole(2, [voteRequest(2, 5)], [answer(2, 5, true)], {
       role: 'follower',
       term: 5,
@@ -87,7 +87,7 @@ export function terms(): void {
     });
   });
 
-  it('in a newer term, a follower forgets its leader', () => {
+  it('in a newer term, a follower forgets its leader (rule 13)', () => {
     for (const message of [voteRequest(2, 2), refused(2, 2)])
       expectStanding(
         follower({}, heartbeat(3, 1), message),
@@ -96,7 +96,7 @@ export function terms(): void {
       );
   });
 
-  it('a leader that has stepped down wins again only with new votes', () => {
+  it('a leader that has stepped down wins again only with new votes (rules 9 and 13)', () => {
     const node = leader({ voters: votersOf(5) }, heartbeat(2, 2), ...pass(patience), granted(2, 3));
     expectStanding(
       node,
@@ -105,7 +105,7 @@ export function terms(): void {
     );
   });
 
-  it('a new term has a new vote', () => {
+  it('a new term has a new vote (rule 13)', () => {
     const node = follower({}, voteRequest(3, 1));
     expect(node.step(voteRequest(2, 2)), 'The answer to node 2 in term 2').toEqual([
       answer(2, 2, false),
@@ -113,11 +113,11 @@ export function terms(): void {
     expectStanding(node, { term: 2, vote: 2 }, 'After voting for node 2 in term 2');
   });
 
-  it('a candidate of an older term is refused and told the present one', () => {
+  it('a candidate of an older term is refused and told the present one (rule 14)', () => {
     expectInEachRole(5, [voteRequest(2, 4, log)], [answer(2, 5, true)]);
   });
 
-  it('a candidate of an older term is refused even if it had the vote in that term', () => {
+  it('a candidate of an older term is refused even if it had the vote in that term (rule 14)', () => {
     const node = follower({}, voteRequest(2, 4), heartbeat(3, 5));
     expect(
       node.step(voteRequest(2, 4)),
@@ -125,7 +125,7 @@ export function terms(): void {
     ).toEqual([answer(2, 5, true)]);
   });
 
-  it('a leader of an older term is refused and told the present one', () => {
+  it('a leader of an older term is refused and told the present one (rule 14)', () => {
     expectInEachRole(
       5,
       [heartbeat(2, 4), append(2, 4)],
@@ -133,24 +133,24 @@ export function terms(): void {
     );
   });
 
-  it('answers of an older term change nothing', () => {
+  it('answers of an older term change nothing (rule 14)', () => {
     const old = [granted(2, 4), refused(2, 4), ...otherAnswers(2, 4)];
     expectInEachRole(5, old, []);
   });
 
-  it('a leader that has stepped down sends no heartbeats and asks for votes again', () => {
+  it('a leader that has stepped down sends no heartbeats and asks for votes again (rules 2 and 13)', () => {
     const node = leader({}, heartbeat(2, 2));
     const gave = give(node, ...pass(2 * patience)).flat();
     const what = `The first message in the ${2 * patience} ticks after it began to follow node 2 in term 2`;
     expect(kindsOf(gave)[0], what).toBe('MsgVote of term 3');
   });
 
-  it('a leader that steps down waits a whole timeout', () => {
+  it('a leader that steps down waits a whole timeout (rule 13)', () => {
     const calls = [...pass(patience), granted(2, 1), granted(3, 1), 'tick' as const, refused(2, 5)];
     expectNewWait({ calls }, 'a leader got an answer of term 5');
   });
 
-  it('messages of an older term do not start a new wait', () => {
+  it('messages of an older term do not start a new wait (rule 14)', () => {
     const old = [heartbeat(2, 4), append(2, 4), voteRequest(2, 4)];
     expectOldWait(
       old.map((message) => [
@@ -161,7 +161,7 @@ export function terms(): void {
     );
   });
 
-  it('terms are numbers, however many digits they have', () => {
+  it('terms are numbers, however many digits they have (rules 13 and 14)', () => {
     const term = 10_000_000_000;
     const node = nodeAfter({ hardState: { term: term - 1, vote: 3 } }, heartbeat(2, term));
     expectStanding(node, { term, vote: 0, leader: 2 }, `After a heartbeat of term ${term}`);
@@ -170,7 +170,7 @@ export function terms(): void {
     expectStanding(node, next, 'After its election timeout');
   });
 
-  it('a node that was away for many terms goes to the present one', () => {
+  it('a node that was away for many terms goes to the present one (rule 13)', () => {
     const node = follower({}, heartbeat(2, 5_000_000));
     const what = 'A node of term 1 after a heartbeat of term 5000000, rule 13';
     expectStanding(node, { term: 5_000_000, leader: 2 }, what);

@@ -44,13 +44,13 @@ function expectVotes(wanted: boolean): void {
 
 /** Rules 4 to 6, and what a restart (rule 1) has to do with them. */
 export function votes(): void {
-  it('a node votes for the first that asks, and says so', () => {
+  it('a node votes for the first that asks, and says so (rule 4)', () => {
     const node = follower();
     expect(node.step(voteRequest(3, 1))).toEqual([answer(3, 1, false)]);
     expectStanding(node, { role: 'follower', vote: 3 }, 'After voting for node 3');
   });
 
-  it('it refuses every other candidate of that term', () => {
+  it('it refuses every other candidate of that term (rule 4)', () => {
     const node = follower({}, voteRequest(3, 1));
     expect(node.step(voteRequest(2, 1)), 'The answer to node 2 after a vote for node 3').toEqual([
       answer(2, 1, true),
@@ -58,7 +58,7 @@ export function votes(): void {
     expectStanding(node, { vote: 3 }, 'The vote stays with node 3');
   });
 
-  it('the same candidate gets its vote again: the first answer may be lost', () => {
+  it('the same candidate gets its vote again: the first answer may be lost (rule 4)', () => {
     const node = follower({}, voteRequest(3, 1));
     expect(
       node.step(voteRequest(3, 1)),
@@ -66,7 +66,7 @@ export function votes(): void {
     ).toEqual([answer(3, 1, false)]);
   });
 
-  it('a candidate refuses all others: it has voted for itself', () => {
+  it('a candidate refuses all others: it has voted for itself (rule 4)', () => {
     const node = candidate();
     const request = voteRequest(2, 1, { lastIndex: 9, lastTerm: 1 });
     const what = 'The answer of a candidate of term 1 to a node with a longer log';
@@ -74,24 +74,24 @@ export function votes(): void {
     expectStanding(node, { role: 'candidate', vote: 1 }, 'After refusing node 2');
   });
 
-  it('a vote does not make the candidate the leader', () => {
+  it('a vote does not make the candidate the leader (rule 4)', () => {
     expectStanding(follower({}, voteRequest(3, 1)), { leader: 0 }, 'After voting for node 3');
   });
 
-  it('a node with an empty log votes for a candidate with entries', () => {
+  it('a node with an empty log votes for a candidate with entries (rule 5)', () => {
     const request = voteRequest(3, 1, { lastIndex: 2, lastTerm: 1 });
     expect(follower().step(request), 'rule 5').toEqual([answer(3, 1, false)]);
   });
 
-  it('a candidate whose log is at least as up to date gets the vote: the later last term, or else the longer log', () => {
+  it('a candidate whose log is at least as up to date gets the vote: the later last term, or else the longer log (rule 5)', () => {
     expectVotes(true);
   });
 
-  it('a candidate whose log is behind is refused: an earlier last term, or else a shorter log', () => {
+  it('a candidate whose log is behind is refused: an earlier last term, or else a shorter log (rule 5)', () => {
     expectVotes(false);
   });
 
-  it('terms and indexes are numbers, not texts: 9 comes before 10', () => {
+  it('terms and indexes are numbers, not texts: 9 comes before 10 (rule 5)', () => {
     const term = 5_000_000_000;
     const options = { log: { lastIndex: 9, lastTerm: 9 }, hardState: { term, vote: 0 } };
     const requests = [
@@ -109,7 +109,7 @@ export function votes(): void {
     });
   });
 
-  it('a node looks at its own log as it is when the request arrives', () => {
+  it('a node looks at its own log as it is when the request arrives (rules 4 and 5)', () => {
     const log = new GrowingLog();
     const node = start({ log, hardState: { term: 5, vote: 0 } });
     log.end = mine;
@@ -123,7 +123,7 @@ export function votes(): void {
     expect(node.step(voteRequest(3, 5, mine)), late).toEqual([answer(3, 5, true)]);
   });
 
-  it('a node that has refused a log that is behind can still vote for another', () => {
+  it('a node that has refused a log that is behind can still vote for another (rule 4)', () => {
     const node = nodeAfter({ log: mine, hardState: { term: 5, vote: 0 } }, voteRequest(2, 5));
     expect(
       node.step(voteRequest(3, 5, mine)),
@@ -131,7 +131,7 @@ export function votes(): void {
     ).toEqual([answer(3, 5, false)]);
   });
 
-  it('a node that was stopped right after its vote does not vote for another', () => {
+  it('a node that was stopped right after its vote does not vote for another (rules 1 and 4)', () => {
     const { term, vote } = standing(follower({}, voteRequest(3, 1)));
     const again = start({ hardState: { term, vote } });
     const what = 'Before the restart it voted for node 3. Its answer now to node';
@@ -139,7 +139,7 @@ export function votes(): void {
     expect(again.step(voteRequest(3, 1)), `${what} 3`).toEqual([answer(3, 1, false)]);
   });
 
-  it('a vote for a node with a long id is kept as it is, also after a restart', () => {
+  it('a vote for a node with a long id is kept as it is, also after a restart (rules 1 and 4)', () => {
     const long = 2 ** 32 + 2;
     const voters = [1, 2, long];
     const { term, vote } = standing(follower({ voters }, voteRequest(long, 1)));
@@ -148,7 +148,7 @@ export function votes(): void {
     expectStanding(again, { vote: long }, 'After a restart, rule 1');
   });
 
-  it('a candidate that was stopped is a follower after that, and keeps the vote for itself', () => {
+  it('a candidate that was stopped is a follower after that, and keeps the vote for itself (rules 1 and 4)', () => {
     const { term, vote } = standing(candidate());
     const again = start({ hardState: { term, vote } });
     const now = { role: 'follower', term: 1, vote: 1, leader: 0 } as const;
@@ -158,17 +158,17 @@ export function votes(): void {
 
   const termOne = { hardState: { term: 1, vote: 0 } };
 
-  it('a node that gives its vote starts a new wait', () => {
+  it('a node that gives its vote starts a new wait (rule 6)', () => {
     const calls = [...pass(4), voteRequest(2, 1)];
     expectNewWait({ options: termOne, calls }, 'a node gave its vote');
   });
 
-  it('also when it gives the same candidate its vote again', () => {
+  it('also when it gives the same candidate its vote again (rule 6)', () => {
     const calls = [voteRequest(2, 1), ...pass(4), voteRequest(2, 1)];
     expectNewWait({ options: termOne, calls }, 'a node gave the same candidate its vote again');
   });
 
-  it('a node that refuses its vote goes on with its old wait', () => {
+  it('a node that refuses its vote goes on with its old wait (rules 4 and 6)', () => {
     const log = { lastIndex: 4, lastTerm: 1 };
     const refusals = ticksWith(patience, voteRequest(2, 1));
     expectOldWait(

@@ -23,7 +23,7 @@ function inOrder(numbers: Iterable<number>): number[] {
 
 /** Rules 1 to 3. */
 export function waiting(): void {
-  it('a follower that hears of no leader asks all others for their votes', () => {
+  it('a follower that hears of no leader asks all others for their votes (rule 2)', () => {
     const node = start();
     const asked = byReceiver(give(node, ...pass(patience)).flat());
     const request = { type: 'MsgVote', from: 1, term: 1, index: 0, logTerm: 0 };
@@ -35,7 +35,7 @@ export function waiting(): void {
     expect(large.length, 'Messages of one of nine nodes').toBe(8);
   });
 
-  it('then it is a candidate of the next term and has voted for itself', () => {
+  it('then it is a candidate of the next term and has voted for itself (rule 2)', () => {
     expectStanding(
       candidate(),
       { role: 'candidate', term: 1, vote: 1, leader: 0 },
@@ -43,12 +43,12 @@ export function waiting(): void {
     );
   });
 
-  it('a new node is a follower of term 0 that has not voted and knows no leader', () => {
+  it('a new node is a follower of term 0 that has not voted and knows no leader (rule 1)', () => {
     const fresh = { role: 'follower', term: 0, vote: 0, leader: 0 };
     expect(standing(start()), 'What a new node says of itself').toEqual(fresh);
   });
 
-  it('a node with another id asks the others, and votes for itself', () => {
+  it('a node with another id asks the others, and votes for itself (rule 2)', () => {
     const node = start({ id: 2 });
     const asked = byReceiver(give(node, ...pass(patience)).flat());
     expect(asked, 'The requests of node 2, rule 2').toMatchObject([
@@ -58,7 +58,7 @@ export function waiting(): void {
     expectStanding(node, { role: 'candidate', vote: 2 }, 'Node 2 after its election timeout');
   });
 
-  it('after a restart a node has its term and its vote, and goes on with the next term', () => {
+  it('after a restart a node has its term and its vote, and goes on with the next term (rules 1 and 2)', () => {
     const hardState = { term: 4, vote: 3 };
     const now = { role: 'follower', term: 4, vote: 3, leader: 0 };
     expect(standing(start({ hardState })), 'After a restart with term 4 and vote 3').toEqual(now);
@@ -66,7 +66,7 @@ export function waiting(): void {
     expectStanding(candidate({ hardState }), next, 'After its next election timeout');
   });
 
-  it('the request tells where the log ends at that moment', () => {
+  it('the request tells where the log ends at that moment (rule 2)', () => {
     const log = new GrowingLog();
     const node = start({ log, hardState: { term: 3, vote: 0 } });
     log.end = { lastIndex: 9, lastTerm: 2 };
@@ -81,7 +81,7 @@ export function waiting(): void {
     ).toMatchObject({ type: 'MsgVote', index: 7, logTerm: 3 });
   });
 
-  it('the timeout is a number of ticks from electionTick up to, not including, twice as many', () => {
+  it('the timeout is a number of ticks from electionTick up to, not including, twice as many (rule 3)', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
     const first = leaveAlone(seeds, patience + 1).map((gave) => ticksOf(gave)[0] ?? 0);
     const what = `Ticks at which ${seeds.length} nodes with different seeds first asked for votes (electionTick is 5; 0 is not within ${patience + 1} ticks)`;
@@ -91,7 +91,7 @@ export function waiting(): void {
     expect(right ? spread : seen, what).toEqual(spread);
   });
 
-  it('each configuration has its own electionTick', () => {
+  it('each configuration has its own electionTick (rule 3)', () => {
     const node = start({ electionTick: 20 });
     expect(give(node, ...pass(19)).flat(), 'Sent in 19 ticks, with electionTick 20').toEqual([]);
     const asked = give(node, ...pass(20)).flat().length;
@@ -105,14 +105,14 @@ export function waiting(): void {
     expect(patient, what).toBe(true);
   });
 
-  it('each election has a new timeout', () => {
+  it('each election has a new timeout (rule 3)', () => {
     const [gave] = leaveAlone([8], 560);
     const what =
       'Ticks that one node waited before its elections, of which there were many in 560 ticks';
     expect(inOrder(waitsBetween(ticksOf(gave!))), what).toEqual(spread);
   });
 
-  it('the same seed gives the same timeouts, and another seed gives others', () => {
+  it('the same seed gives the same timeouts, and another seed gives others (rule 3)', () => {
     const [one, same, ...others] = leaveAlone([41, 41, 42, 43, 44], 60).map(ticksOf);
     const ticks = 'Ticks at which a node asked for votes, in its first 60';
     expect(same, `${ticks}. Another node with the same seed asked at the expected ones`).toEqual(

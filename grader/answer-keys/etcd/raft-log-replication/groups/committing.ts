@@ -6,7 +6,7 @@ import { startLeader } from '../nodes.ts';
 
 /** Rules 13 to 15. */
 export function committing(): void {
-  it('an entry that a majority has is committed, and all are told', () => {
+  it('an entry that a majority has is committed, and all are told (rules 13 and 15)', () => {
     const node = startLeader();
     expectMessages(
       node.step(accept(1)),
@@ -20,14 +20,14 @@ export function committing(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual([empty(1, 5)]);
   });
 
-  it('the last to answer changes nothing more', () => {
+  it('the last to answer changes nothing more (rules 13 and 15)', () => {
     const node = startLeader();
     node.step(accept(1));
     expectMessages(node.step(accept(1, { from: 3 })), [], 'Sent when the third has entry 1 too');
     expect(node.commit, 'Commit index').toBe(1);
   });
 
-  it('of five voters three must have it, the leader being one of them', () => {
+  it('of five voters three must have it, the leader being one of them (rule 13)', () => {
     const node = startLeader([], 0, [1, 2, 4, 30, 2 ** 32 + 2]);
     node.step(accept(1));
     expect(node.commit, 'Commit index when two of five have entry 1').toBe(0);
@@ -37,7 +37,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index when three of five have entry 1').toBe(1);
   });
 
-  it('of four voters three must have it: two are no majority', () => {
+  it('of four voters three must have it: two are no majority (rule 13)', () => {
     const node = startLeader([], 0, [1, 2, 3, 4]);
     node.step(accept(1));
     expect(node.commit, 'Commit index when two of four have entry 1').toBe(0);
@@ -45,7 +45,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index when three of four have entry 1').toBe(1);
   });
 
-  it('a single voter commits at once', () => {
+  it('a single voter commits at once (rule 14)', () => {
     const node = new Replication(1, [1]);
     expectMessages(node.becomeLeader(5), [], 'Sent by the only voter');
     expect(node.commit, 'Commit index of the only voter').toBe(1);
@@ -53,7 +53,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index after a proposal').toBe(2);
   });
 
-  it('an entry of an earlier term is not committed by counting', () => {
+  it('an entry of an earlier term is not committed by counting (rule 13)', () => {
     const node = startLeader(logOf(2, 4), 0, [1, 2, 3]);
     for (const from of [2, 3]) node.step(accept(2, { from }));
     expect(
@@ -63,7 +63,7 @@ export function committing(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual([]);
   });
 
-  it('it is committed together with the first entry of the own term', () => {
+  it('it is committed together with the first entry of the own term (rule 13)', () => {
     const node = startLeader(logOf(2, 4));
     node.step(accept(2));
     node.step(accept(3));
@@ -71,7 +71,7 @@ export function committing(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual([...logOf(2, 4), empty(3, 5)]);
   });
 
-  it('an answer that does not move the commit index gets a MsgApp only for its sender', () => {
+  it('an answer that does not move the commit index gets a MsgApp only for its sender (rules 11 and 15)', () => {
     const node = startLeader(logOf(2, 4));
     expectMessages(
       node.step(accept(2)),
@@ -80,7 +80,7 @@ export function committing(): void {
     );
   });
 
-  it('answers of a stranger, and answers to a former leader, commit nothing', () => {
+  it('answers of a stranger, and answers to a former leader, commit nothing (rule 13)', () => {
     const node = startLeader();
     node.step(accept(1, { from: 9 }));
     expect(node.commit, 'Commit index after an answer of node 9, which is no voter').toBe(0);
@@ -89,7 +89,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index of a node that does not lead').toBe(0);
   });
 
-  it('several entries can be committed together', () => {
+  it('several entries can be committed together (rule 13)', () => {
     const node = startLeader();
     node.propose('x');
     node.propose('y');
@@ -99,7 +99,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index when node 3 has all 3').toBe(3);
   });
 
-  it('a commit index from before the election is kept until more is certain', () => {
+  it('a commit index from before the election is kept until more is certain (rule 13)', () => {
     const node = startLeader(logOf(1, 1), 2);
     node.step(accept(1));
     expect(node.commit, 'Commit index when node 2 has entry 1 and 2 was committed before').toBe(2);
@@ -119,7 +119,7 @@ export function committing(): void {
     expect(node.commitFor(2), 'Commit index for the same peer, when there is more').toBe(4);
   });
 
-  it('a node that leads again knows nothing of what its peers had before', () => {
+  it('a node that leads again knows nothing of what its peers had before (rule 7)', () => {
     const node = startLeader(logOf(1));
     for (const from of [2, 3]) node.step(accept(2, { from }));
     expect(node.commitFor(2), 'Commit index for a peer that has 2, in term 5').toBe(2);
@@ -130,7 +130,7 @@ export function committing(): void {
     expect(node.commit, 'Commit index when two of three have entry 3, of term 7').toBe(3);
   });
 
-  it('a peer can have more than is committed', () => {
+  it('a peer can have more than is committed (rule 13)', () => {
     const node = startLeader(logOf(1), 0, [1, 2, 3, 4, 5]);
     node.step(accept(2));
     expect(node.commitFor(2), 'Commit index for a peer that has 2, when nothing is committed').toBe(
@@ -138,7 +138,7 @@ export function committing(): void {
     );
   });
 
-  it('a large cluster with a long log works as a small one, also in a late term', () => {
+  it('a large cluster with a long log works as a small one, also in a late term (rules 13 and 14)', () => {
     const term = 5_000_000_000;
     attachCalls(() => [
       'new Replication: node 1 of 9, with 1,100 entries of term 70000',

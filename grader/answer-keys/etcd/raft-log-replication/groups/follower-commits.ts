@@ -5,20 +5,20 @@ import { startFollower } from '../nodes.ts';
 
 /** Rules 5 and 6. */
 export function followerCommits(): void {
-  it("it follows the leader's commit index", () => {
+  it("it follows the leader's commit index (rule 5)", () => {
     const node = startFollower(logOf(5));
     node.step(app({ index: 1, logTerm: 5, entries: entriesFrom(2, 5, 5), commit: 2 }));
     expect(node.commit, 'Commit index when the leader is at 2').toBe(2);
     expect(node.takeCommitted(), 'Committed entries').toEqual(logOf(5, 5));
   });
 
-  it('but not beyond the last entry that the message covers', () => {
+  it('but not beyond the last entry that the message covers (rule 5)', () => {
     const node = startFollower(logOf(5));
     node.step(app({ index: 1, logTerm: 5, entries: entriesFrom(2, 5), commit: 9 }));
     expect(node.commit, 'Commit index after entries up to 2 from a leader at 9').toBe(2);
   });
 
-  it('entries of its own after those of the message can be wrong, so they are not committed', () => {
+  it('entries of its own after those of the message can be wrong, so they are not committed (rule 5)', () => {
     const node = startFollower(logOf(1, 1, 2, 2));
     node.step(app({ index: 2, logTerm: 1, commit: 4 }));
     expect(node.commit, 'Commit index when the message reaches 2 and the log 4').toBe(2);
@@ -27,7 +27,7 @@ export function followerCommits(): void {
     expect(node.takeCommitted(), 'Committed entries').toEqual(logOf(1, 1, 3));
   });
 
-  it('an append whose entries are all there commits, too', () => {
+  it('an append whose entries are all there commits, too (rule 5)', () => {
     const node = startFollower(logOf(5, 5, 5));
     node.step(app({ index: 0, logTerm: 0, entries: logOf(5, 5), commit: 3 }));
     expect(
@@ -36,7 +36,7 @@ export function followerCommits(): void {
     ).toBe(2);
   });
 
-  it('it never falls', () => {
+  it('it never falls (rules 5 and 6)', () => {
     const node = startFollower(logOf(5, 5, 5), 2);
     node.step(app({ index: 3, logTerm: 5, commit: 1 }));
     expect(node.commit, 'Commit index after an append with commit 1').toBe(2);
@@ -44,13 +44,13 @@ export function followerCommits(): void {
     expect(node.commit, 'Commit index after a heartbeat with commit 0').toBe(2);
   });
 
-  it('a refused append commits nothing', () => {
+  it('a refused append commits nothing (rules 2 and 5)', () => {
     const node = startFollower(logOf(1, 2));
     node.step(app({ index: 2, logTerm: 4, commit: 2 }));
     expect(node.commit, 'Commit index after a refused append with commit 2').toBe(0);
   });
 
-  it('a heartbeat commits what it tells, and is answered', () => {
+  it('a heartbeat commits what it tells, and is answered (rule 6)', () => {
     const node = startFollower(logOf(5, 5));
     expectMessages(
       node.step(beat(1)),
@@ -61,14 +61,14 @@ export function followerCommits(): void {
     expect(node.entries, 'Entries').toEqual(logOf(5, 5));
   });
 
-  it('a heartbeat also commits entries of an earlier term, and those after a late append', () => {
+  it('a heartbeat also commits entries of an earlier term, and those after a late append (rule 6)', () => {
     const node = startFollower(logOf(1, 4, 4));
     node.step(app({ index: 1, logTerm: 1 }));
     node.step(beat(3));
     expect(node.commit, 'Commit index after a heartbeat with commit 3, rule 6').toBe(3);
   });
 
-  it('each entry is applied once, also when it is committed in several steps', () => {
+  it('each entry is applied once, also when it is committed in several steps (rules 5 and 6)', () => {
     const node = startFollower(logOf(1, 5, 5), 1);
     expect(node.takeCommitted(), 'Taken when 1 is committed').toEqual(logOf(1));
     node.step(beat(2));

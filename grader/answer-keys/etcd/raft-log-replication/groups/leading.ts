@@ -6,7 +6,7 @@ import { startLeader } from '../nodes.ts';
 
 /** Rules 7 to 9. */
 export function leading(): void {
-  it('a new leader appends an entry without data and sends it to the others', () => {
+  it('a new leader appends an entry without data and sends it to the others (rule 7)', () => {
     const node = new Replication(1, [1, 2, 3]);
     const about = { index: 0, logTerm: 0, entries: [empty(1, 5)] };
     expectMessages(
@@ -18,7 +18,7 @@ export function leading(): void {
     expect(node.commit, 'Commit index before anybody has answered').toBe(0);
   });
 
-  it('its first appends begin after the log that it has, and name the end of it', () => {
+  it('its first appends begin after the log that it has, and name the end of it (rules 7 and 9)', () => {
     const entries = logOf(1, 3);
     const node = new Replication(1, [1, 2, 3], { entries, commit: 1, applied: 0 });
     const about = { index: 2, logTerm: 3, entries: [empty(3, 5)], commit: 1 };
@@ -30,7 +30,7 @@ export function leading(): void {
     expect(node.entries, 'Entries').toEqual([...entries, empty(3, 5)]);
   });
 
-  it('a proposal becomes the next entry, of the present term, and goes to all others', () => {
+  it('a proposal becomes the next entry, of the present term, and goes to all others (rules 8 and 9)', () => {
     const node = startLeader(logOf(1), 1);
     const entries = [empty(2, 5), { index: 3, term: 5, data: 'x' }];
     const about = { index: 1, logTerm: 1, entries, commit: 1 };
@@ -43,7 +43,7 @@ export function leading(): void {
     expect([node.lastIndex, node.lastTerm], 'Last index and its term').toEqual([3, 5]);
   });
 
-  it('entries without an answer are sent again with the next proposal', () => {
+  it('entries without an answer are sent again with the next proposal (rule 9)', () => {
     const node = startLeader(logOf(1));
     node.propose('x');
     const entries = [
@@ -59,7 +59,7 @@ export function leading(): void {
     );
   });
 
-  it('each proposal is an entry, also with the same data or with none', () => {
+  it('each proposal is an entry, also with the same data or with none (rule 8)', () => {
     const node = startLeader();
     callAll(
       ['x', 'x', '', '', ' X\n'].map((data) => ({ on: node, method: 'propose', args: [data] })),
@@ -70,7 +70,7 @@ export function leading(): void {
     ).toEqual(['', 'x', 'x', '', '', ' X\n']);
   });
 
-  it('the nodes of a cluster can have any numbers', () => {
+  it('the nodes of a cluster can have any numbers (rules 7 and 8)', () => {
     const node = new Replication(7, [3, 7, 2 ** 32 + 7]);
     const about = { from: 7, index: 0, logTerm: 0, entries: [empty(1, 5)] };
     expectMessages(
@@ -80,7 +80,7 @@ export function leading(): void {
     );
   });
 
-  it('a node that leads again begins with everybody at the end of its log', () => {
+  it('a node that leads again begins with everybody at the end of its log (rule 7)', () => {
     const node = startLeader(logOf(1));
     node.becomeFollower(6, 3);
     const entries = [empty(3, 6), { index: 4, term: 6, data: 'x' }];

@@ -22,7 +22,7 @@ const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
 
 /** Rules 10 to 12. */
 export function peers(): void {
-  it('after an answer, the next MsgApp begins after the entries that were taken', () => {
+  it('after an answer, the next MsgApp begins after the entries that were taken (rule 10)', () => {
     const node = ofFive([]);
     node.step(accept(1));
     const entry = { index: 2, term: 5, data: 'x' };
@@ -33,7 +33,7 @@ export function peers(): void {
     );
   });
 
-  it('a peer that has answered and still lacks entries gets them at once', () => {
+  it('a peer that has answered and still lacks entries gets them at once (rule 11)', () => {
     const node = ofFive([]);
     node.propose('x');
     const entry = { index: 2, term: 5, data: 'x' };
@@ -44,13 +44,13 @@ export function peers(): void {
     );
   });
 
-  it('a peer that has everything gets nothing', () => {
+  it('a peer that has everything gets nothing (rule 11)', () => {
     const node = ofFive([]);
     node.propose('x');
     expectMessages(node.step(accept(2)), [], 'Sent because node 2 has taken both entries');
   });
 
-  it('an answer can tell of less than the leader has guessed', () => {
+  it('an answer can tell of less than the leader has guessed (rule 10)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
       node.step(accept(1)),
@@ -59,7 +59,7 @@ export function peers(): void {
     );
   });
 
-  it('each peer has its own match and next', () => {
+  it('each peer has its own match and next (rule 10)', () => {
     const node = ofFive(logOf(1));
     node.step(accept(2));
     node.step(refuse(1, 0, 0, { from: 4 }));
@@ -70,7 +70,7 @@ export function peers(): void {
     );
   });
 
-  it('an old answer is ignored, also when it tells of less', () => {
+  it('an old answer is ignored, also when it tells of less (rule 10)', () => {
     const node = ofFive([]);
     node.propose('x');
     node.step(accept(2));
@@ -85,7 +85,7 @@ export function peers(): void {
     );
   });
 
-  it('a refusal takes the leader back to what its hint names', () => {
+  it('a refusal takes the leader back to what its hint names (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1));
     expectMessages(
       node.step(refuse(3, 1, 1)),
@@ -94,7 +94,7 @@ export function peers(): void {
     );
   });
 
-  it('and further, if its own entries there are of a later term than the hint', () => {
+  it('and further, if its own entries there are of a later term than the hint (rule 12)', () => {
     const node = ofFive(logOf(1, 3, 3, 3, 4, 4, 4));
     expectMessages(
       node.step(refuse(7, 6, 2)),
@@ -109,7 +109,7 @@ export function peers(): void {
     );
   });
 
-  it('a peer whose log shares nothing gets the whole log', () => {
+  it('a peer whose log shares nothing gets the whole log (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
       node.step(refuse(2, 0, 0)),
@@ -118,7 +118,7 @@ export function peers(): void {
     );
   });
 
-  it('a refusal goes on from where the last one ended', () => {
+  it('a refusal goes on from where the last one ended (rule 12)', () => {
     const node = ofFive(logOf(1, 2, 3, 4));
     node.step(refuse(4, 3, 3));
     expectMessages(
@@ -128,7 +128,7 @@ export function peers(): void {
     );
   });
 
-  it('a refusal of something not asked last is old and ignored', () => {
+  it('a refusal of something not asked last is old and ignored (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1, 1));
     node.step(refuse(4, 2, 1));
     expectMessages(node.step(refuse(4, 2, 1)), [], 'Sent because of the same refusal again');
@@ -141,7 +141,7 @@ export function peers(): void {
     );
   });
 
-  it('a refusal of what the peer has taken meanwhile is old and ignored', () => {
+  it('a refusal of what the peer has taken meanwhile is old and ignored (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
     node.step(accept(2));
     expectMessages(
@@ -156,7 +156,7 @@ export function peers(): void {
     );
   });
 
-  it('a peer that answers a heartbeat and lacks entries gets them again', () => {
+  it('a peer that answers a heartbeat and lacks entries gets them again (rule 11)', () => {
     const node = ofFive(logOf(1));
     expectMessages(
       node.step(showLife()),
@@ -167,7 +167,7 @@ export function peers(): void {
     expectMessages(node.step(showLife()), [], 'Sent to node 2, which has everything');
   });
 
-  it('a leader goes back as often as a peer refuses', () => {
+  it('a leader goes back as often as a peer refuses (rule 12)', () => {
     const terms = Array.from({ length: 12 }, (_, i) => i + 1);
     const node = new Replication(1, [1, 2, 3], { entries: logOf(...terms), commit: 0, applied: 0 });
     node.becomeLeader(13);
@@ -207,7 +207,7 @@ export function peers(): void {
     expect(node.commit, 'Commit index').toBe(0);
   });
 
-  it('one refusal skips a whole term, on either side', () => {
+  it('one refusal skips a whole term, on either side (rule 12)', () => {
     const cases = [
       { leads: [1, 3, 3, 3, 4, 4, 4, 4], follows: [1, 1, 1, 1, 2, 2], most: 1 },
       { leads: [1, 2, 2, 2, 2, 2, 2, 2], follows: [1, 2, 2, 3, 3, 4, 4, 4], most: 1 },

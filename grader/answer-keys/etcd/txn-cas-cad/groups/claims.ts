@@ -27,7 +27,7 @@ export function testClaims(): void {
   };
   const lost = (owner: string) => server.store.deleteRange(`jobs/${owner}`);
 
-  it('whileHeld carries out its operations as long as the claim stands', () => {
+  it('whileHeld carries out its operations as long as the claim stands (rule 16)', () => {
     const anna = claimOf('anna');
     server.store.put('jobs/anna', 'still here');
     expect(whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')])).toMatchObject({
@@ -38,7 +38,7 @@ export function testClaims(): void {
     expect(valueIn(server, 'report'), 'Value of report afterwards').toBe('by anna');
   });
 
-  it('a release ends the claim, held or waiting', () => {
+  it('a release ends the claim, held or waiting (rule 17)', () => {
     const [anna, ben] = [claimOf('anna'), claimOf('ben')];
     claimOf('cleo');
     expect(release(server.etcd, ben), 'Release of a claim that waits').toBe(true);
@@ -46,21 +46,21 @@ export function testClaims(): void {
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/cleo']);
   });
 
-  it('a release deletes one key, not those that begin alike', () => {
+  it('a release deletes one key, not those that begin alike (rule 17)', () => {
     const ann = claimOf('ann');
     claimOf('anna');
     expect(release(server.etcd, ann), 'Release of the claim of ann').toBe(true);
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
   });
 
-  it('a claim that is gone cannot be released', () => {
+  it('a claim that is gone cannot be released (rule 17)', () => {
     const anna = claimOf('anna');
     lost('anna');
     expect(release(server.etcd, anna)).toBe(false);
     expect(server.store.revision, "The store's revision afterwards").toBe(3);
   });
 
-  it('a release leaves a later claim of the same owner alone', () => {
+  it('a release leaves a later claim of the same owner alone (rules 15 and 17)', () => {
     const before = claimOf('anna');
     lost('anna');
     claimOf('anna');
@@ -68,7 +68,7 @@ export function testClaims(): void {
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
   });
 
-  it('whileHeld asks for the claim also if it only reads, or has no operations', () => {
+  it('whileHeld asks for the claim also if it only reads, or has no operations (rule 16)', () => {
     const anna = claimOf('anna');
     lost('anna');
     const refused = { succeeded: false };
@@ -76,20 +76,20 @@ export function testClaims(): void {
     expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(refused);
   });
 
-  it('whileHeld is a single request', () => {
+  it('whileHeld is a single request (rule 17)', () => {
     const anna = claimOf('anna');
     server.requests = 0;
     whileHeld(server.etcd, anna, [put('report', 'by anna')]);
     expect(server.requests, 'Requests made, rule 17').toBe(1);
   });
 
-  it('a claim still stands when its key has been written again', () => {
+  it('a claim still stands when its key has been written again (rule 15)', () => {
     const anna = claimOf('anna');
     server.store.put('jobs/anna', 'still here');
     expect(release(server.etcd, anna), 'The release, rules 15 and 17').toBe(true);
   });
 
-  it('a release is a single request', () => {
+  it('a release is a single request (rule 17)', () => {
     const before = claimOf('anna');
     server.requests = 0;
     server.meanwhile(() => {
@@ -101,7 +101,7 @@ export function testClaims(): void {
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
   });
 
-  it('whoever has lost the lock without noticing writes nothing', () => {
+  it('whoever has lost the lock without noticing writes nothing (rules 15 and 16)', () => {
     const anna = claimOf('anna');
     lost('anna');
     claimOf('ben');
@@ -115,7 +115,7 @@ export function testClaims(): void {
     expect(server.store.range('report').count, 'Count of report afterwards').toBe(0);
   });
 
-  it('a leader that slept through its own deposition does no harm', () => {
+  it('a leader that slept through its own deposition does no harm (rules 15 and 16)', () => {
     const anna = acquire(server.etcd, 'leader', 'anna', 7);
     const ben = acquire(server.etcd, 'leader', 'ben', 8);
     const cleo = acquire(server.etcd, 'leader', 'cleo', 9);

@@ -10,13 +10,13 @@ export function testCompareAndSwap(): void {
     server = new Server(acquire);
   });
 
-  it('a swap writes if the key has not changed since the given modRevision', () => {
+  it('a swap writes if the key has not changed since the given modRevision (rule 5)', () => {
     server.store.put('a', 'x');
     expect(compareAndSwap(server.etcd, 'a', 2, 'y')).toEqual({ succeeded: true, revision: 3 });
     expect(server.store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
   });
 
-  it('what a swap writes is attached to no lease', () => {
+  it('what a swap writes is attached to no lease (rule 5)', () => {
     server.store.put('a', 'x', { lease: 7 });
     compareAndSwap(server.etcd, 'a', 2, 'y');
     expect(server.store.range('a').kvs, 'The key afterwards').toMatchObject([
@@ -24,7 +24,7 @@ export function testCompareAndSwap(): void {
     ]);
   });
 
-  it('a swap that comes too late writes nothing, and gives what is there instead', () => {
+  it('a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)', () => {
     server.store.put('a', 'x');
     server.store.put('a', 'theirs');
     server.store.put('b', 'x');
@@ -43,7 +43,7 @@ export function testCompareAndSwap(): void {
     expect(valueIn(server, 'a'), 'Value of a afterwards').toBe('theirs');
   });
 
-  it('the same value again is not the same version: A, B, A has changed', () => {
+  it('the same value again is not the same version: A, B, A has changed (rule 5)', () => {
     for (const value of ['A', 'B', 'A']) server.store.put('a', value);
     expect(compareAndSwap(server.etcd, 'a', 2, 'C')).toMatchObject({
       succeeded: false,
@@ -51,7 +51,7 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('a key deleted and made again is not the same, though value and version are', () => {
+  it('a key deleted and made again is not the same, though value and version are (rule 5)', () => {
     server.store.put('a', 'x');
     server.store.deleteRange('a');
     server.store.put('a', 'x');
@@ -61,7 +61,7 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('with modRevision 0 a swap creates the key, and only if it does not exist', () => {
+  it('with modRevision 0 a swap creates the key, and only if it does not exist (rule 5)', () => {
     expect(compareAndSwap(server.etcd, 'a', 0, 'mine')).toEqual({ succeeded: true, revision: 2 });
     expect(compareAndSwap(server.etcd, 'a', 0, 'again')).toMatchObject({
       succeeded: false,
@@ -69,14 +69,14 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('a swap of a key that is gone fails and has nothing to show', () => {
+  it('a swap of a key that is gone fails and has nothing to show (rules 5 and 7)', () => {
     server.store.put('a', 'x');
     server.store.deleteRange('a');
     expect(compareAndSwap(server.etcd, 'a', 2, 'y')).toEqual({ succeeded: false, revision: 3 });
     expect(server.store.range('a').count, 'Count of a afterwards').toBe(0);
   });
 
-  it('what is there can have an empty value, and is never another key', () => {
+  it('what is there can have an empty value, and is never another key (rule 7)', () => {
     server.store.put('a', '');
     server.store.put('web-2', 'x');
     expect(compareAndSwap(server.etcd, 'a', 9, 'mine'), 'A swap of a').toMatchObject({
@@ -89,14 +89,14 @@ export function testCompareAndSwap(): void {
     ).toEqual({ succeeded: false, revision: 3 });
   });
 
-  it('compareAndDelete deletes a key that holds the given value', () => {
+  it('compareAndDelete deletes a key that holds the given value (rule 6)', () => {
     server.store.put('a', 'mine');
     server.store.put('b', 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine')).toEqual({ succeeded: true, revision: 4 });
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['b']);
   });
 
-  it('compareAndDelete deletes one key, not those that begin alike', () => {
+  it('compareAndDelete deletes one key, not those that begin alike (rule 6)', () => {
     for (const key of ['a', 'a/', 'a/b', 'ab']) server.store.put(key, 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine').succeeded).toBe(true);
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['a/', 'a/b', 'ab']);
@@ -104,7 +104,7 @@ export function testCompareAndSwap(): void {
     expect(keysOf(server.store), 'Keys after the deletion of a/, rule 6').toEqual(['a/b', 'ab']);
   });
 
-  it('compareAndDelete leaves a key that holds another value, and gives it', () => {
+  it('compareAndDelete leaves a key that holds another value, and gives it (rules 6 and 7)', () => {
     server.store.put('a', 'theirs');
     expect(compareAndDelete(server.etcd, 'a', 'mine')).toMatchObject({
       succeeded: false,
@@ -118,13 +118,13 @@ export function testCompareAndSwap(): void {
     expect(keysOf(server.store), 'Keys afterwards').toEqual(['a']);
   });
 
-  it('a key that does not exist holds no value, not even the empty one', () => {
+  it('a key that does not exist holds no value, not even the empty one (rules 6 and 7)', () => {
     expect(compareAndDelete(server.etcd, 'a', '')).toEqual({ succeeded: false, revision: 1 });
     server.store.put('a', '');
     expect(compareAndDelete(server.etcd, 'a', '')).toEqual({ succeeded: true, revision: 3 });
   });
 
-  it('each is a single request, so that nobody can come between', () => {
+  it('each is a single request, so that nobody can come between (rule 8)', () => {
     server.store.put('a', 'x');
     server.meanwhile(() => server.store.put('a', 'theirs'));
     expect(

@@ -16,7 +16,7 @@ export function testLockQueue(): void {
     for (const owner of owners) server.store.put(`jobs/${owner}`, '');
   }
 
-  it('whoever comes first holds the lock', () => {
+  it('whoever comes first holds the lock (rules 12 and 13)', () => {
     expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
       key: 'jobs/anna',
       createRevision: 2,
@@ -27,7 +27,7 @@ export function testLockQueue(): void {
     ]);
   });
 
-  it('whoever comes next waits, and is told which key to watch and from where on', () => {
+  it('whoever comes next waits, and is told which key to watch and from where on (rule 14)', () => {
     queued('anna');
     server.store.put('other', 'x');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
@@ -38,7 +38,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('everybody watches only the one before, so a release wakes one', () => {
+  it('everybody watches only the one before, so a release wakes one (rule 14)', () => {
     const names = ['anna', 'ben', 'cleo', 'dan'];
     const claims = names.map((name) => acquire(server.etcd, 'jobs', name));
     expect(
@@ -47,7 +47,7 @@ export function testLockQueue(): void {
     ).toEqual([undefined, 'jobs/anna', 'jobs/ben', 'jobs/cleo']);
   });
 
-  it('a queue can be long', () => {
+  it('a queue can be long (rule 14)', () => {
     attachCalls(() => [
       'store.put("jobs/worker-0", ""), and the same up to worker-109',
       'acquire(etcd, "jobs", "anna"), twice',
@@ -60,20 +60,20 @@ export function testLockQueue(): void {
     }
   });
 
-  it('revisions are numbers, not texts: 9 comes before 10', () => {
+  it('revisions are numbers, not texts: 9 comes before 10 (rules 13 and 14)', () => {
     for (let i = 0; i < 7; i++) server.store.put('other', 'x');
     queued('anna');
     expect(acquire(server.etcd, 'jobs', 'ben').held, 'held for ben, rule 13').toBe(false);
   });
 
-  it('the order is that of coming, not that of names', () => {
+  it('the order is that of coming, not that of names (rules 13 and 14)', () => {
     queued('zoe', 'ben');
     expect(acquire(server.etcd, 'jobs', 'anna').waitFor?.key, 'Key that anna watches').toBe(
       'jobs/ben',
     );
   });
 
-  it('the order is that of creation, whoever writes to a key later', () => {
+  it('the order is that of creation, whoever writes to a key later (rules 13 and 14)', () => {
     queued('anna', 'ben');
     server.store.put('jobs/anna', 'still here');
     expect(acquire(server.etcd, 'jobs', 'anna'), 'Claim of anna').toMatchObject({
@@ -85,7 +85,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('asking again changes nothing and keeps the place', () => {
+  it('asking again changes nothing and keeps the place (rule 12)', () => {
     queued('anna', 'ben', 'cleo');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
       key: 'jobs/ben',
@@ -97,7 +97,7 @@ export function testLockQueue(): void {
     expect(server.store.revision, "The store's revision afterwards").toBe(4);
   });
 
-  it('when the key before is gone, asking again gives the lock', () => {
+  it('when the key before is gone, asking again gives the lock (rule 13)', () => {
     queued('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
@@ -107,7 +107,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('when somebody in the middle gives up, the next one waits for the one before that', () => {
+  it('when somebody in the middle gives up, the next one waits for the one before that (rule 14)', () => {
     queued('anna', 'ben', 'cleo');
     server.store.deleteRange('jobs/ben');
     expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({
@@ -116,7 +116,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('whoever has lost the place queues at the end', () => {
+  it('whoever has lost the place queues at the end (rules 12 and 14)', () => {
     queued('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
@@ -127,12 +127,12 @@ export function testLockQueue(): void {
     });
   });
 
-  it('a lock whose name begins alike is another lock', () => {
+  it('a lock whose name begins alike is another lock (rules 12 to 14)', () => {
     for (const key of ['jobs2/anna', 'job/ben', 'jobs']) server.store.put(key, '');
     expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({ held: true });
   });
 
-  it('the name of a lock can have slashes', () => {
+  it('the name of a lock can have slashes (rules 12 to 14)', () => {
     const lock = 'locks/dev/jobs';
     acquire(server.etcd, lock, 'anna');
     expect(acquire(server.etcd, lock, 'ben')).toEqual({
@@ -143,7 +143,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('an owner whose name begins or ends alike is another owner', () => {
+  it('an owner whose name begins or ends alike is another owner (rules 12 to 14)', () => {
     queued('joanna', 'annabel');
     expect(acquire(server.etcd, 'jobs', 'anna'), 'Claim of anna').toMatchObject({
       createRevision: 4,
@@ -157,7 +157,7 @@ export function testLockQueue(): void {
     expect(acquire(server.etcd, 'jobs', 'ben').createRevision, 'Place of ben').toBe(8);
   });
 
-  it('the name of an owner stays as it is', () => {
+  it('the name of an owner stays as it is (rule 12)', () => {
     queued('system:node/web');
     expect(acquire(server.etcd, 'jobs', 'system:node/Web'), 'rules 12 to 14').toEqual({
       key: 'jobs/system:node/Web',
@@ -167,7 +167,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('leases make no difference to who waits for whom', () => {
+  it('leases make no difference to who waits for whom (rule 14)', () => {
     queued('anna');
     const ben = acquire(server.etcd, 'jobs', 'ben', 7);
     expect(ben.waitFor?.key, 'Key that ben watches; anna has no lease, rule 14').toBe('jobs/anna');
@@ -176,7 +176,7 @@ export function testLockQueue(): void {
     expect(cleo.waitFor?.key, 'Key that cleo watches; ben has her lease, rule 14').toBe('jobs/ben');
   });
 
-  it('the claim is attached to the lease, if there is one', () => {
+  it('the claim is attached to the lease, if there is one (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
     expect(server.store.range('jobs/anna').kvs[0]?.lease, 'Lease of the key').toBe(7);
     const lease = 7_587_000_000_000_001;
@@ -184,7 +184,7 @@ export function testLockQueue(): void {
     expect(server.store.range('jobs/ben').kvs[0]?.lease, 'Lease of the key').toBe(lease);
   });
 
-  it('asking again with another lease changes nothing', () => {
+  it('asking again with another lease changes nothing (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
     acquire(server.etcd, 'jobs', 'anna', 8);
     expect(server.store.range('jobs/anna').kvs, 'The key afterwards, rule 12').toMatchObject([
@@ -192,7 +192,7 @@ export function testLockQueue(): void {
     ]);
   });
 
-  it('to queue is a single request, so that nobody can come between', () => {
+  it('to queue is a single request, so that nobody can come between (rule 12)', () => {
     server.meanwhile(() => server.store.put('jobs/ben', ''));
     expect(
       acquire(server.etcd, 'jobs', 'anna'),

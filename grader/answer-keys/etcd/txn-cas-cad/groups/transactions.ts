@@ -27,7 +27,7 @@ export function testTransactions(): void {
     expect(keysOf(store), "All keys after somebody else's next put").toEqual([...keys]);
   }
 
-  it('without conditions the success branch runs, and each operation has its response', () => {
+  it('without conditions the success branch runs, and each operation has its response (rules 1 and 2)', () => {
     store.put('a', 'x');
     const asked = request({ success: [put('b', 'y'), get('a'), del('a')], failure: [put('c')] });
     expect(txn(hidden, asked)).toEqual({
@@ -47,7 +47,7 @@ export function testTransactions(): void {
     expect(keysOf(store), 'Keys afterwards').toEqual(['b']);
   });
 
-  it('success runs only if all conditions hold', () => {
+  it('success runs only if all conditions hold (rule 1)', () => {
     store.put('a', 'x');
     const asked = (compare: Compare[]) =>
       request({ compare, success: [put('yes')], failure: [put('no')] });
@@ -56,7 +56,7 @@ export function testTransactions(): void {
     expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded).toBe(false);
   });
 
-  it('if a condition does not hold the failure branch runs, and it may write too', () => {
+  it('if a condition does not hold the failure branch runs, and it may write too (rule 1)', () => {
     store.put('a', 'x');
     const asked = request({
       compare: [absent('a')],
@@ -71,13 +71,13 @@ export function testTransactions(): void {
     expect(keysOf(store), 'Keys afterwards').toEqual(['a', 'no']);
   });
 
-  it('conditions are about the store as it was before the transaction', () => {
+  it('conditions are about the store as it was before the transaction (rule 1)', () => {
     const asked = request({ compare: [absent('a')], success: [put('a')], failure: [get('a')] });
     expect(txn(hidden, asked), 'The first time').toMatchObject({ succeeded: true, revision: 2 });
     expect(txn(hidden, asked), 'The second time').toMatchObject({ succeeded: false, revision: 2 });
   });
 
-  it('every condition looks at its own key', () => {
+  it('every condition looks at its own key (rule 1)', () => {
     store.put('a', 'x');
     store.put('b', 'y');
     const value = (key: string, than: string): Compare => ({
@@ -105,7 +105,7 @@ export function testTransactions(): void {
     ).toBe(true);
   });
 
-  it('all changes share one revision', () => {
+  it('all changes share one revision (rule 2)', () => {
     store.put('a', 'x');
     store.put('c', 'x');
     const asked = request({ success: [put('a', 'y'), put('b', 'y'), del('c')] });
@@ -121,7 +121,7 @@ export function testTransactions(): void {
     ]);
   });
 
-  it('operations run in order, and see what those before them did', () => {
+  it('operations run in order, and see what those before them did (rule 2)', () => {
     store.put('a', 'old');
     store.put('b', 'old');
     const asked = request({ success: [get('a'), put('a', 'new'), get('a'), del('b'), get('b')] });
@@ -135,7 +135,7 @@ export function testTransactions(): void {
     ]);
   });
 
-  it('a request can have 128 conditions and 128 operations', () => {
+  it('a request can have 128 conditions and 128 operations (rules 1 and 2)', () => {
     const keys = Array.from({ length: 128 }, (_, index) => `key ${index}`);
     const puts = request({ success: keys.map((key) => put(key)) });
     expect(txn(hidden, puts).responses.length, 'Responses').toBe(128);
@@ -145,7 +145,7 @@ export function testTransactions(): void {
     expect(txn(hidden, asked).succeeded, 'Only the last condition does not hold').toBe(false);
   });
 
-  it('what changes nothing makes no revision', () => {
+  it('what changes nothing makes no revision (rule 3)', () => {
     store.put('a', 'x');
     expect(txn(hidden, request({})), 'A transaction without operations').toEqual({
       revision: 2,
@@ -159,7 +159,7 @@ export function testTransactions(): void {
     expect(store.revision, "The store's revision afterwards").toBe(2);
   });
 
-  it('operations keep their options', () => {
+  it('operations keep their options (rule 2)', () => {
     for (const key of ['a', 'b', 'c']) store.put(key, `old ${key}`);
     const { responses } = txn(
       hidden,
@@ -188,7 +188,7 @@ export function testTransactions(): void {
     expect(store.range('a').kvs[0]?.lease, 'Lease of a after the put that names 7').toBe(7);
   });
 
-  it('a write that was opened is ended, once', () => {
+  it('a write that was opened is ended, once (rule 3)', () => {
     for (const each of [put('b'), get('b'), del('c')]) {
       txn(hidden, request({ success: [each] }));
       const what = `Writes opened, less writes ended, by a transaction with success: ${typed([each])}`;
@@ -196,13 +196,13 @@ export function testTransactions(): void {
     }
   });
 
-  it('a range in the future is refused before anything is written', () => {
+  it('a range in the future is refused before anything is written (rule 4)', () => {
     store.put('a', 'x');
     const asked = request({ success: [put('b'), { op: 'range', key: 'a', revision: 9 }] });
     expectRefusedWhole(asked, 'FutureRev', 'A transaction that puts b, then reads at revision 9,');
   });
 
-  it('the last of many operations is checked like the first', () => {
+  it('the last of many operations is checked like the first (rule 4)', () => {
     const reads = Array.from({ length: 12 }, () => get('a'));
     const asked = request({
       success: [put('b'), ...reads, { op: 'range', key: 'a', revision: 9 }],
@@ -214,7 +214,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('a range in the compacted past is refused before anything is written', () => {
+  it('a range in the compacted past is refused before anything is written (rule 4)', () => {
     store.put('a', 'x');
     store.put('a', 'y');
     store.compact(3);
@@ -226,7 +226,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('the failure branch is checked, too, if it runs', () => {
+  it('the failure branch is checked, too, if it runs (rule 4)', () => {
     const asked = request({
       compare: [present('a')],
       failure: [put('b'), { op: 'range', key: 'a', revision: 9 }],
@@ -238,7 +238,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('the failure branch is not checked if success runs', () => {
+  it('the failure branch is not checked if success runs (rule 4)', () => {
     const asked = request({
       success: [put('b')],
       failure: [{ op: 'range', key: 'a', revision: 9 }],
@@ -246,7 +246,7 @@ export function testTransactions(): void {
     expect(txn(hidden, asked), 'rule 4').toMatchObject({ succeeded: true, revision: 2 });
   });
 
-  it('only the branch that runs is asked for its revisions', () => {
+  it('only the branch that runs is asked for its revisions (rule 4)', () => {
     store.put('a', 'x');
     const asked = request({
       compare: [absent('a')],

@@ -42,21 +42,21 @@ export function testUpdate(): void {
     expect(valueIn(server, key), what).toBe('new');
   }
 
-  it('update writes what the change makes of the value, and gives the revision', () => {
+  it('update writes what the change makes of the value, and gives the revision (rules 9 and 11)', () => {
     server.store.put('a', 'x');
     expect(updated('a', appending('+\n'))).toBe(3);
     expect(valueIn(server, 'a'), 'Value of a afterwards').toBe('x+\n');
     expect(server.requests, 'Requests: one to read, one to write').toBe(2);
   });
 
-  it('a key that does not exist is created; the change is given undefined', () => {
+  it('a key that does not exist is created; the change is given undefined (rule 9)', () => {
     const change = appending('+');
     expect(updated('a', change)).toBe(2);
     expect(change.given, 'Given to the change').toEqual([undefined]);
     expect(valueIn(server, 'a'), 'Value of a afterwards').toBe('+');
   });
 
-  it('update attaches the key to no lease, as a swap does', () => {
+  it('update attaches the key to no lease, as a swap does (rule 9)', () => {
     server.store.put('a', 'x', { lease: 7 });
     updated('a', appending('+'));
     expect(server.store.range('a').kvs, 'The key afterwards').toMatchObject([
@@ -64,7 +64,7 @@ export function testUpdate(): void {
     ]);
   });
 
-  it('whoever wrote in between loses nothing: the change is made anew on what they wrote', () => {
+  it('whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)', () => {
     server.store.put('a', 'x');
     const change = appending('+');
     server.meanwhile(nothing, () => server.store.put('a', 'theirs'));
@@ -73,7 +73,7 @@ export function testUpdate(): void {
     expect(change.given, 'Given to the change, one after the other').toEqual(['x', 'theirs']);
   });
 
-  it('each further attempt costs one request, for the refusal brings the value along', () => {
+  it('each further attempt costs one request, for the refusal brings the value along (rule 10)', () => {
     server.store.put('a', 'x');
     const interrupt = (value: string) => () => server.store.put('a', value);
     server.meanwhile(nothing, interrupt('1'), interrupt('2'), interrupt('3'));
@@ -82,7 +82,7 @@ export function testUpdate(): void {
     expect(server.requests, 'Requests: one to read, four attempts to write').toBe(5);
   });
 
-  it('update goes on until it succeeds, however often others are quicker', () => {
+  it('update goes on until it succeeds, however often others are quicker (rule 9)', () => {
     const others = Array.from({ length: 120 }, (_, index) => () => {
       server.store.put('a', String(index));
     });
@@ -91,7 +91,7 @@ export function testUpdate(): void {
     expect(valueIn(server, 'a'), 'Value of a, which others wrote 120 times').toBe('119+');
   });
 
-  it('after an error, update gives no revision unless it has written', () => {
+  it('after an error, update gives no revision unless it has written (rules 9 and 11)', () => {
     const fail = (): never => {
       throw new EtcdError('NoSpace');
     };
@@ -102,7 +102,7 @@ export function testUpdate(): void {
     expectWrittenOrThrown('b', change, 'the first call of change threw');
   });
 
-  it('a value that came back is a change all the same', () => {
+  it('a value that came back is a change all the same (rule 9)', () => {
     server.store.put('a', 'x');
     const change = appending('+');
     server.meanwhile(nothing, () => {
@@ -113,7 +113,7 @@ export function testUpdate(): void {
     expect(change.given, 'Given to the change, one after the other').toEqual(['x', 'x']);
   });
 
-  it('a key that is deleted or created meanwhile is noticed', () => {
+  it('a key that is deleted or created meanwhile is noticed (rule 9)', () => {
     server.store.put('a', 'x');
     const change = appending('+');
     server.meanwhile(
@@ -126,7 +126,7 @@ export function testUpdate(): void {
     expect(valueIn(server, 'a'), 'Value of a afterwards').toBe('y+');
   });
 
-  it('a change that changes nothing writes nothing', () => {
+  it('a change that changes nothing writes nothing (rule 11)', () => {
     for (const value of ['old', 'x']) server.store.put('a', value);
     server.store.put('b', 'x');
     expect(
@@ -136,7 +136,7 @@ export function testUpdate(): void {
     expect(server.store.revision, "The store's revision afterwards").toBe(4);
   });
 
-  it('if another client has just written the same value, nothing is left to write', () => {
+  it('if another client has just written the same value, nothing is left to write (rule 11)', () => {
     server.store.put('a', 'old');
     server.meanwhile(nothing, () => {
       server.store.put('a', 'new');
@@ -149,20 +149,20 @@ export function testUpdate(): void {
     expect(server.store.revision, "The store's revision afterwards, rule 11").toBe(4);
   });
 
-  it('the value that was read first is written if another client has replaced it', () => {
+  it('the value that was read first is written if another client has replaced it (rules 9 and 11)', () => {
     server.store.put('a', 'x');
     server.meanwhile(nothing, () => server.store.put('a', 'theirs'));
     updated('a', (value) => (value === 'x' ? 'y' : 'x'));
     expect(valueIn(server, 'a'), 'Value of a afterwards, rules 9 and 11').toBe('x');
   });
 
-  it('update reads one key, not those that begin alike', () => {
+  it('update reads one key, not those that begin alike (rule 9)', () => {
     server.store.put('web-2', 'x');
     updated('web', appending('+'));
     expect(valueIn(server, 'web'), 'Value of web, which did not exist, rule 9').toBe('+');
   });
 
-  it('a value that only looks like the old one is written', () => {
+  it('a value that only looks like the old one is written (rule 11)', () => {
     server.store.put('a', '1e3');
     for (const value of ['1E3', '1E3\n', '1000']) {
       updated('a', () => value);
@@ -170,7 +170,7 @@ export function testUpdate(): void {
     }
   });
 
-  it('an empty value is not a missing key', () => {
+  it('an empty value is not a missing key (rules 9 and 11)', () => {
     const change = () => '';
     expect(updated('a', change), 'Revision at which a was created').toBe(2);
     expect(updated('a', change), 'Revision at which a got its value').toBe(2);
@@ -179,14 +179,14 @@ export function testUpdate(): void {
     ]);
   });
 
-  it('the change is given an empty value as it is', () => {
+  it('the change is given an empty value as it is (rule 9)', () => {
     server.store.put('a', '');
     const change = appending('+');
     updated('a', change);
     expect(change.given, 'Given to the change; the key exists').toEqual(['']);
   });
 
-  it('two controllers count in one key, and no count is lost', () => {
+  it('two controllers count in one key, and no count is lost (rule 9)', () => {
     const plusOne = (value: string | undefined) => String(Number(value ?? 0) + 1);
     server.meanwhile(
       () => reference.update(server.etcd, 'count', plusOne),
