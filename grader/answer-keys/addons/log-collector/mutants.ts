@@ -156,13 +156,13 @@ export const mutants: Mutant[] = [
     name: 'a-line-has-the-time-of-its-last-piece',
     find: '{ ...start, text: start.text + piece.text }',
     replace: '{ ...piece, text: start.text + piece.text }',
-    fails: ['Long lines > the pieces of a line are joined'],
+    fails: ['Long lines > the pieces of a line are joined (rule 4)'],
   },
   {
     name: 'changes-what-waits',
     find: 'const next: { [stream in StreamName]?: LogLine } = { ...waiting };',
     replace: 'const next = waiting as { [stream in StreamName]?: LogLine };',
-    fails: ['Long lines > the arguments stay as they are'],
+    fails: ['Long lines > the arguments stay as they are (rule 5)'],
   },
   {
     name: 'drops-a-line-without-its-end',

@@ -31,7 +31,7 @@ export const mutants: Mutant[] = [
     replace: '',
     fails: [
       'Watching what comes > each event comes once, drain by drain',
-      'Replaying the past > after the past comes the present, with no gap and no event twice',
+      'Replaying the past > after the past comes the present, with no gap and no event twice (rules 3 and 6)',
     ],
   },
   {
@@ -197,7 +197,9 @@ export const mutants: Mutant[] = [
     name: 'gives-previous-values-unasked',
     find: 'options.prevKv ? events.map((event) => this.#addPrevious(event)) : events',
     replace: 'events.map((event) => this.#addPrevious(event))',
-    fails: ['Filters and previous values > a watcher that does not ask for prevKv does not get it'],
+    fails: [
+      'Filters and previous values > a watcher that does not ask for prevKv does not get it (rule 9)',
+    ],
   },
   {
     name: 'has-no-previous-value-for-a-deletion',

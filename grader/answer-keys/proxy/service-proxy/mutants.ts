@@ -33,7 +33,7 @@ export const mutants: Mutant[] = [
     find: 'if (ready.length > 0) return ready;',
     replace: 'if (ready.length >= 0) return ready;',
     fails: [
-      `${used}if none is ready, endpoints that terminate and still serve are used`,
+      `${used}if none is ready, endpoints that terminate and still serve are used (rule 1)`,
       `${whole}a rollout: a Pod that leaves gets new connections only if no other is ready`,
     ],
   },
@@ -41,7 +41,7 @@ export const mutants: Mutant[] = [
     name: 'uses-who-terminates-and-serves-no-more',
     find: 'serving && terminating',
     replace: 'terminating',
-    fails: [`${used}if none is ready, endpoints that terminate and still serve are used`],
+    fails: [`${used}if none is ready, endpoints that terminate and still serve are used (rule 1)`],
   },
   {
     name: 'does-not-masquerade-a-hairpin',

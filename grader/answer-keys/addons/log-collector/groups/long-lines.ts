@@ -17,7 +17,7 @@ export function longLines(): void {
   const out = (time: string, text: string) => ({ time, stream: 'stdout', text }) as const;
   const err = (time: string, text: string) => ({ time, stream: 'stderr', text }) as const;
 
-  it('the pieces of a line are joined', () => {
+  it('the pieces of a line are joined (rule 4)', () => {
     expect(joinPieces(pieces('out P Hel', 'out P lo', 'out F !', 'out F next'), {})).toEqual({
       lines: [out('t1', 'Hello!'), out('t4', 'next')],
       waiting: {},
@@ -52,7 +52,7 @@ export function longLines(): void {
     expect(joinPieces([], waiting), 'rule 5: no pieces').toEqual({ lines: [], waiting });
   });
 
-  it('the arguments stay as they are', () => {
+  it('the arguments stay as they are (rule 5)', () => {
     const given = [
       pieces('out P lo', 'err F ps'),
       { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') },

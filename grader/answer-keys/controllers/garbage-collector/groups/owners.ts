@@ -76,7 +76,7 @@ export function testOwners(): void {
     expect(ownerState(reference, found)).toBe('solid');
   });
 
-  it('the objects that it gets are not changed', () => {
+  it('the objects that it gets are not changed (rule 7)', () => {
     const object = makeObject('a', { isDeleted: true, finalizers: ['x/y', 'foregroundDeletion'] });
     expect(copyBack(ownerState, refer('a'), object).args).toEqual([refer('a'), object]);
   });

@@ -21,7 +21,7 @@ export function checkReplay(): void {
     expectNews(hub, id, news, 'startRevision 1, rule 6');
   });
 
-  it('after the past comes the present, with no gap and no event twice', () => {
+  it('after the past comes the present, with no gap and no event twice (rules 3 and 6)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 2);
     const id = hub.watch('a', { startRevision: 2 });

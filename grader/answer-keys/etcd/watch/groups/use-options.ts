@@ -139,7 +139,7 @@ export function checkPreviousValues(): void {
     );
   });
 
-  it('a watcher that does not ask for prevKv does not get it', () => {
+  it('a watcher that does not ask for prevKv does not get it (rule 9)', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     const asks = hub.watch('a', { prevKv: true });

@@ -47,7 +47,7 @@ export function testEndpoints(): void {
       expectUsed(['r', 'st', 'rst', 'rt'], [1, 3, 4], 'Rule 1: ready, whatever else they are');
     });
 
-    it('if none is ready, endpoints that terminate and still serve are used', () => {
+    it('if none is ready, endpoints that terminate and still serve are used (rule 1)', () => {
       expectUsed(['t', 'st', 's', '', 'st'], [2, 5]);
     });
 

@@ -127,7 +127,7 @@ export function checkProtection(): void {
     expect(namesOf(found)).toEqual(['web2', 'db1', 'web1']);
   });
 
-  it('without budgets, no Pod is protected', () => {
+  it('without budgets, no Pod is protected (rule 6)', () => {
     expect(findProtected(webs, [])).toEqual([]);
     expect(findProtected([], [budget('web', 0)])).toEqual([]);
   });
