@@ -20,6 +20,8 @@ export interface LoggedCall {
   readonly args: Later<Wire> | null;
   /** How it ended; null when there is nothing to say, as for a batch. */
   outcome: Later<Outcome> | null;
+  /** Its outcome holds the answer as `value`, beside the arguments as they were afterwards. */
+  copiesBack?: boolean;
   /** Of a batch, its calls. */
   batch?: LoggedBatch;
   /** Of calls that were made at once as if one by one, those that one would have made. */

@@ -36,7 +36,7 @@ const leastOfAValue = 120;
 
 /** A logged call in about `room` characters; without `layOut` on one line: `store.put("a", "1") -> { rev: 2 }`. */
 export function printCall(
-  { by, label, args: readArgs, outcome: readOutcome, note }: LoggedCall,
+  { by, label, args: readArgs, outcome: readOutcome, note, copiesBack }: LoggedCall,
   printWithin: PrintValue,
   names: Names,
   room: number,
@@ -58,7 +58,8 @@ export function printCall(
   const asked = by === 'learner' ? fromBox : toBox;
   const answered = by === 'test' ? fromBox : toBox;
   const threw = outcome && 'threw' in outcome;
-  const value = outcome && !threw ? readAnswer(outcome.value, answered) : undefined;
+  const sent = outcome && !threw ? readAnswer(outcome.value, answered) : undefined;
+  const value = copiesBack ? (sent as { value?: unknown } | undefined)?.value : sent;
   const isTold = value !== undefined || (isLast && outcome && !threw && points.has('undefined'));
   const call: SeenCall = {
     before: before[by],

@@ -148,6 +148,7 @@ export class Session implements Sender, CallbackSession {
       label,
       argumentsIn(request, () => parse(message)),
     );
+    if (request.do === 'call' && request.copyBack) call.copiesBack = true;
     const { frame, text } = this.exchangeOpen(message);
     if (request.do !== 'construct' || 'threw' in frame) call.outcome = () => parse(text);
     nameResult(this.labels, label, frame);

@@ -37,3 +37,17 @@ it('the text quotes the rule, and tells random input behind the values', () => {
     /^✗ Get: works\n {2}Rule 2: Two\.\n\n {2}A case\.\n.*expected.*received.*\[7\]$/s,
   );
 });
+
+it('a rule that says what the differing field is comes first, also if the test names others', () => {
+  const all = readRules('**Get**\n1. Add.\n2. `size` is a sum.\n3. Sort.');
+  const differences = [{ at: '[2].size', expected: '1', received: '2' }];
+  const test = { ...failing('works (rule 1)', ''), differences };
+  expect(splitFailure(test, all).nearest.map(({ number }) => number)).toEqual([2, 1]);
+  expect(failureText(test)).toContain('size in item 3 of the list');
+});
+
+it('the lines that led to a place follow it', () => {
+  const at = { file: 'a.ts', line: 6, column: 1 };
+  const test = { ...failing('works', ''), at, calledFrom: [9, 12] };
+  expect(failureText(test)).toContain('a.ts:6:1, called from lines 9, 12');
+});

@@ -1,5 +1,6 @@
 import type { TestResult } from '../verdict/record.ts';
 import { type Rule, rulesOfGroup } from './brief-rules.ts';
+import { rankRules } from './rank-rules.ts';
 
 /** What the name and the message of a failed test say, taken apart so that each part can have its place. */
 export interface FailureParts {
@@ -9,14 +10,13 @@ export interface FailureParts {
   readonly cause: string;
   /** The rules that the test names, else those of its group. With a cause there are none: the file can obey them all. */
   readonly rules: readonly Rule[];
+  /** Those of them that are worth quoting, the nearest to the failure first. */
+  readonly nearest: readonly Rule[];
   /** What the suite says of this case. */
   readonly remark: string;
   /** The random input that shows the mistake. */
   readonly input: string;
 }
-
-/** Of more rules than these, only the numbers are told. */
-export const mostQuotedRules = 3;
 
 const mention = String.raw`[Rr]ules? (\d+(?:(?:, | and | to )\d+)*)`;
 const inName = new RegExp(String.raw` \(${mention}\)$`);
@@ -34,11 +34,14 @@ export function splitFailure(test: TestResult, all: readonly Rule[]): FailurePar
   const rest = test.message.slice(cause.length).trim();
   const end = randomInput.exec(rest)?.index ?? rest.length;
   const [remark, input] = [rest.slice(0, end).trim(), rest.slice(end)];
-  if (all.length === 0) return { name: test.name, cause, rules: [], remark, input };
+  if (all.length === 0) return { name: test.name, cause, rules: [], nearest: [], remark, input };
+  const named = cause ? [] : findRules(test, remark, all);
+  const nearest = cause ? [] : rankRules(test, named, all);
   return {
     name: test.name.replace(inName, ''),
     cause,
-    rules: cause ? [] : findRules(test, remark, all),
+    rules: all.filter((rule) => named.includes(rule) || nearest.includes(rule)),
+    nearest,
     remark: remark.replace(beforeRemark, '').replace(behindRemark, ''),
     input,
   };

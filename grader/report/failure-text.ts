@@ -2,8 +2,9 @@ import type { Difference, TestResult } from '../verdict/record.ts';
 import { breakLines } from './break-value.ts';
 import { nameRules, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
-import { mostQuotedRules, splitFailure } from './failure-parts.ts';
+import { type FailureParts, splitFailure } from './failure-parts.ts';
 import { joinAlike } from './join-alike.ts';
+import { namePlace } from './name-place.ts';
 import { numberCode } from './number-code.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { words } from './wording.ts';
@@ -31,7 +32,7 @@ export function failureText(
   test: TestResult,
   { paint = plainPaint, fold = false, rules = [] }: FailureOptions = {},
 ): string {
-  const differences = test.differences ?? [];
+  const differences = (test.differences ?? []).map(namePlace);
   const inFull = fold && differences.length > 0 ? [] : wholeValues(test);
   const parts = splitFailure(test, rules);
   const isLong = fold && parts.remark.length > longestRemark;
@@ -41,7 +42,7 @@ export function failureText(
     [
       paint('bad', `✗ ${test.group}: `) + paint('strong', parts.name),
       ...indent(parts.cause),
-      ...ruleLines(parts.rules),
+      ...ruleLines(parts),
       ...(parts.rules.length > 0 && remark.length > 0 ? [''] : []),
       ...remark,
     ],
@@ -61,9 +62,12 @@ export function failureText(
 
 type Style = Required<Pick<FailureOptions, 'paint' | 'fold'>>;
 
-function ruleLines(rules: readonly Rule[]): string[] {
-  if (rules.length > mostQuotedRules) return indent(words.readRules(nameRules(rules)));
-  return rules.flatMap(({ number, text }) => indent(wrapProse(words.rule(number, text))));
+function ruleLines({ rules, nearest }: FailureParts): string[] {
+  const quoted = rules.filter((rule) => nearest.includes(rule));
+  return [
+    ...(quoted.length < rules.length ? indent(words.readRules(nameRules(rules))) : []),
+    ...quoted.flatMap(({ number, text }) => indent(wrapProse(words.rule(number, text)))),
+  ];
 }
 
 function wrapProse(text: string): string {
@@ -84,12 +88,17 @@ function differenceLines(all: readonly Difference[], style: Style): string[] {
 }
 
 /** The line of the learner's in which it was thrown. */
-function placeLines({ at, code }: TestResult, paint: Paint): string[] {
+function placeLines({ at, code, calledFrom }: TestResult, paint: Paint): string[] {
   if (!at) return [];
   return [
-    `  ${words.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}`,
+    `  ${words.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${tellCallers(calledFrom)}`,
     ...(code ? indent(numberCode(code, at.line), 4) : []),
   ];
+}
+
+/** What follows a place: `, called from lines 90, 102`. */
+export function tellCallers(lines: readonly number[] = []): string {
+  return lines.length > 0 ? words.calledFrom(lines) : '';
 }
 
 type Labelled = readonly [label: string, value: string, tone: 'good' | 'bad'];

@@ -21,12 +21,14 @@ export const words = {
   differs: 'differs',
   expected: 'expected',
   received: 'received',
-  mustBeMissing: 'nothing: it must be missing',
-  isMissing: 'nothing: it is missing',
+  mustBeMissing: 'nothing (it should not be there)',
+  isMissing: 'nothing (it is not there)',
   moreDiffers: (count: number) =>
     `${count === 1 ? 'One more place differs' : `${count} more places differ`}; --unfold shows both values in full.`,
   inFull: ', in full',
   at: 'at',
+  calledFrom: (lines: readonly number[]) =>
+    `, called from ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`,
   rule: (number: number, text: string) => `Rule ${number}: ${text}`,
   readRules: (rules: string) => `This test is about ${rules} of the brief.`,
   typeError: (error: string, others: number) =>

@@ -31,6 +31,8 @@ const testSchema = v.object({
   message: v.string(),
   /** Where in the learner's file an error arose; null when only a value was wrong. */
   at: v.nullable(place),
+  /** Lines of that file whose calls led there, the nearest first; only where the place itself may be innocent. */
+  calledFrom: v.exactOptional(v.array(v.number())),
   /** What the learner wrote there: the line, and the others of a call that begins in it. */
   code: v.exactOptional(v.string()),
   /** What the learner's code printed during this test, capped. */

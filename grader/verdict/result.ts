@@ -33,6 +33,7 @@ export type GradingOutcome =
     };
 
 interface PlacedSubmission {
+  listCallers?(stack: string | null): number[];
   readonly hash: string;
   place(stack: string | null): Place | null;
   quote(place: Place): string;
@@ -133,11 +134,19 @@ function testOf(test: RawTest, submission: PlacedSubmission, seed: number): Test
     message: makeVisible(test.message, cap.message),
     at: at && placeOf(at),
     ...quoteAt(at, submission),
+    ...findCallers(test, submission),
     output: makeVisible(test.output, cap.output),
     seed: test.random ? seed : null,
     ...(test.trace && { trace: traceOf(test.trace) }),
     ...(test.advice && { advice: makeVisible(test.advice, cap.message) }),
   };
+}
+
+/** Time runs out, and an object of the suite's throws, in whatever helper is running: the mistake is often in a caller. */
+function findCallers(test: RawTest, submission: PlacedSubmission): { calledFrom?: number[] } {
+  if (test.status !== 'timed-out' && !test.message.includes(', which threw ')) return {};
+  const calledFrom = submission.listCallers?.(test.stack) ?? [];
+  return calledFrom.length > 0 ? { calledFrom } : {};
 }
 
 /** The learner's own line, without which a place says little. */

@@ -79,6 +79,15 @@ export class Submission {
     return places.find((place) => !this.isGiven(place)) ?? places[0] ?? null;
   }
 
+  /** Up to three other lines of the same file whose calls led to that place, the nearest first. */
+  listCallers(stack: string | null): number[] {
+    const at = this.place(stack);
+    const callers = this.listPlaces(stack).filter(
+      (place) => place.file === at?.file && place.line !== at.line && !this.isGiven(place),
+    );
+    return [...new Set(callers.map(({ line }) => line))].slice(0, 3);
+  }
+
   private listPlaces(stack: string | null): Place[] {
     const ownUrl = `${pathToFileURL(this.root).href}/`;
     const lines = (stack ?? '').slice(0, stackChars).split('\n');

@@ -69,8 +69,11 @@ function splitArguments(
   const parts = given.map((form, i) =>
     (names[i] && isFunction(form)) || isLong(form, i) ? names[i]! : form,
   );
+  // `object web` needs no `object:` before it.
+  const labelOf = (form: Form, name?: string) =>
+    onOneLine(form).startsWith(`${name} `) ? '' : `${name}: `;
   const below = given.flatMap((form, i) =>
-    isLong(form, i) && !isFunction(form) ? withLabel(`${names[i]}: `, form) : [],
+    isLong(form, i) && !isFunction(form) ? withLabel(labelOf(form, names[i]), form) : [],
   );
   return [{ open, parts, close }, below];
 }

@@ -42,9 +42,9 @@ export class World {
   /** Plans a refusal. */
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
-    const which = nth === undefined ? 'each' : `number ${nth}:`;
+    const which = nth === undefined ? 'each request' : `request ${nth}`;
     this.#told.push(
-      `The apiserver will refuse ${which} ${verb} of ${resource} (${error.message}).`,
+      `The apiserver will refuse ${which} to ${verb} ${resource} (${error.message}).`,
     );
     this.cluster.fail(plan);
   }

@@ -22,11 +22,12 @@ function replicaSetInWords({ metadata = {}, spec }: ReplicaSet): string {
   return `${name}${place} wants ${spec?.replicas ?? 'an unsaid number'}${dying}`;
 }
 
-/** `b (of u-web, app=x, Failed)`. */
+/** `b (owner's uid: u-web, app=x, Failed)`. */
 function podInWords(pod: Pod): string {
   const { name, namespace, labels = {}, deletionTimestamp } = pod.metadata ?? {};
+  const owner = controllerOf(pod);
   const facts = [
-    `of ${controllerOf(pod)?.uid ?? 'nobody'}`,
+    owner ? `owner's uid: ${owner.uid}` : 'no owner',
     ...Object.entries(labels).map(([key, value]) => `${key}=${value}`),
     ...(namespace ? [`in ${namespace}`] : []),
     ...(pod.status?.phase ? [pod.status.phase] : []),

@@ -97,8 +97,8 @@ export class World {
   /** Plans a refusal. */
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
-    const which = nth === undefined ? 'every' : `number ${nth}:`;
-    this.meanwhile.push(`The apiserver refuses ${which} ${verb} of ${resource} (${error.message})`);
+    const which = nth === undefined ? 'every request' : `request ${nth}`;
+    this.meanwhile.push(`The apiserver refuses ${which} to ${verb} ${resource} (${error.message})`);
     this.cluster.fail(plan);
   }
 

@@ -46,3 +46,22 @@ it('long sentences behind the call that threw do not fold it', () => {
   const threw = 's.get("a") -> threw Error: no';
   expect(rows([threw, ...Array<string>(12).fill('It is so. '.repeat(7))], 3)[0]).toBe(threw);
 });
+
+it('an error that the note tells is not told again', () => {
+  const test = { did: ['f() -> threw Error: no'], received: null, message: 'It threw Error: no.' };
+  expect(callRows(test, 40, 9).map(plainText)).toEqual(['f() -> threw the error of the note']);
+});
+
+it('a list that has no room begins with the item that differs', () => {
+  const differences = [{ at: '[2].a', expected: '4', received: '3' }];
+  const test = {
+    did: ['f() -> [\n  { a: 1 },\n  { a: 2 },\n  { a: 3 }]'],
+    received: '',
+    differences,
+  };
+  expect(callRows(test, 40, 3).map(plainText)).toEqual([
+    'f() -> [',
+    '  … 2 earlier items,',
+    '  { a: 3 }]',
+  ]);
+});

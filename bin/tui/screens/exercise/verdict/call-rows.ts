@@ -4,6 +4,8 @@ import type { TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';
 
+type Told = Pick<TestResult, 'did' | 'received' | 'differences'> & { readonly message?: string };
+
 /** So many rows of a long call tell which one it is. */
 const telling = 3;
 
@@ -18,21 +20,31 @@ export function countNeededRows(did: readonly string[], width: number): number {
  * them, where the failure has told what was received.
  */
 export function callRows(
-  { did, received }: Pick<TestResult, 'did' | 'received'>,
+  { did, received, message = '', differences }: Told,
   width: number,
   room: number,
 ): Line[] {
-  const { before, failed: whole, after } = splitCalls(did);
+  const {
+    before,
+    failed: whole,
+    after,
+  } = splitCalls(did.map((call) => withoutToldError(call, message)));
   const isTight = received !== null && rowsOfCalls([...before, ...whole], width).length > room;
-  const failed = isTight ? whole.map((call) => withoutLongAnswer(call, width)) : whole;
+  const failed = isTight
+    ? whole.map((call) => fromWrongItem(withoutLongAnswer(call, width), differences?.[0]?.at))
+    : whole;
   const rowsOf = (calls: readonly ToldCall[]) => rowsOfCalls(calls, width);
+  // One row that counts calls is enough.
+  const rest = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
   for (let first = 0; first <= before.length; first++) {
     if (first > 0 && first < before.length && !isCallOfTest(before[first]!)) continue;
     const kept = rowsOf([...before.slice(first), ...failed]);
-    const rows = [...earlierRows(before.slice(0, first)), ...kept];
-    if (rows.length <= room) return [...rows, ...rowsOf(after)];
+    const earlier = earlierRows(before.slice(0, first));
+    const rows = [...earlier, ...kept];
+    if (rows.length <= room) return [...rows, ...rowsOf(earlier.length > 0 ? rest : after)];
   }
-  return [...rowsOf([...failed, ...after]), ...earlierRows(before)];
+  const earlier = earlierRows(before);
+  return [...rowsOf([...failed, ...(earlier.length > 0 ? rest : after)]), ...earlier];
 }
 
 /** A failure is about the test's last call, and about what threw in the course of it. */
@@ -54,6 +66,24 @@ function withoutLongAnswer(call: ToldCall, width: number): ToldCall {
   if (typeof call === 'number' || hasThrown(call)) return call;
   const [, asked, answer = ''] = /^(.*\)) -> (.*)$/.exec(call) ?? [];
   return answer.length > width ? `${asked} -> ...` : call;
+}
+
+function withoutToldError(call: string, message: string): string {
+  return call.replace(/(?<=-> threw )\w+: .+/, (error) =>
+    message.includes(`threw ${error}`) ? words.toldError : error,
+  );
+}
+
+/** An answer that is a list of objects, one below the other, begins with the one that differs `at` this place. */
+function fromWrongItem(call: ToldCall, at = ''): ToldCall {
+  const index = Number(/^\[(\d+)\]/.exec(at)?.[1] ?? 0);
+  const [, asked, indent, list] = /^(.*?-> \[\n)( +)(\{.*)$/s.exec(String(call)) ?? [];
+  const items = list?.split(new RegExp(`\\n${indent}(?=\\S)`)) ?? [];
+  if (index === 0 || !items[index]?.startsWith('{')) return call;
+  return (
+    asked +
+    [words.earlierItems(index), ...items.slice(index)].map((item) => indent + item).join('\n')
+  );
 }
 
 function rowsOfCalls(calls: readonly ToldCall[], width: number): Line[] {

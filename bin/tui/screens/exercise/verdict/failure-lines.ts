@@ -1,4 +1,4 @@
-import { type FailureParts, numberCode } from '../../../../../grader/index.ts';
+import { type FailureParts, numberCode, tellCallers } from '../../../../../grader/index.ts';
 import { indentLines, type Line, meaning, type Span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
@@ -94,7 +94,7 @@ function layOutGist(
   const isAbove = values.length === 0 || remark.length <= shares.remark;
   const gist = [
     ...(parts.cause ? wrapLine(meaning(markCode(parts.cause), 'strong'), width + labelWidth) : []),
-    ...ruleRows(parts.rules, width, shares.rules),
+    ...ruleRows(parts, width, shares.rules),
     ...(isAbove ? remark : []),
     ...values,
     ...labelLines('at', placeRows(test, setting, width, shares.code)),
@@ -110,14 +110,18 @@ export function wholeValueLines(test: TestResult, setting: VerdictSetting): Line
 
 /** The place, and the learner's own line there. */
 function placeRows(
-  { at, code }: TestResult,
+  { at, code, calledFrom }: TestResult,
   setting: VerdictSetting,
   width: number,
   most: number,
 ): Line[] {
   if (!at) return [];
   const quoted = wrapRecordText(code ? numberCode(code, at.line) : '', width);
-  return [[placeSpan(at, setting)], ...cutRows(quoted, most, width)];
+  const place = [placeSpan(at, setting), { text: tellCallers(calledFrom) }];
+  return [
+    ...(calledFrom ? wrapLine(place, width) : [place.slice(0, 1)]),
+    ...cutRows(quoted, most, width),
+  ];
 }
 
 /** A place in the learner's file, as a link that terminals open. */

@@ -1,25 +1,29 @@
-import { mostQuotedRules, nameRules, type Rule } from '../../../../../grader/index.ts';
+import { type FailureParts, nameRules, type Rule } from '../../../../../grader/index.ts';
 import { type Line, line } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import { words } from '../wording.ts';
 import { cutRows, labelLines, markCode } from './label-lines.ts';
 
-/** The rules that a failure is about, in the words of the brief and in `most` rows; where they have no room, their numbers. */
-export function ruleRows(rules: readonly Rule[], width: number, most: number): Line[] {
-  if (rules.length === 0) return [];
-  const texts = rules.map(({ text }) => wrapLine(markCode(text), width));
-  if (rules.length > Math.min(mostQuotedRules, most))
-    return labelLines('read', wrapLine(line(words.rulesOfBrief(nameRules(rules))), width));
-  const shares = shareRows(texts, most);
-  return rules.flatMap((rule, i) =>
-    labelLines(nameRules([rule]), cutRows(texts[i]!, shares[i]!, width)),
-  );
-}
-
-/** Rows for each text: the longest gives way until all have room. */
-function shareRows(texts: readonly Line[][], most: number): number[] {
-  const shares = texts.map(({ length }) => length);
-  for (let over = texts.flat().length - most; over > 0; over--)
-    shares[shares.lastIndexOf(Math.max(...shares))]!--;
-  return shares;
+/** The rules of a failure in `most` rows: the nearest ones whole, the others by their numbers. Only the first one is ever cut. */
+export function ruleRows(
+  { rules, nearest }: Pick<FailureParts, 'rules' | 'nearest'>,
+  width: number,
+  most: number,
+): Line[] {
+  const quote = (rule: Rule) => labelLines(nameRules([rule]), wrapLine(markCode(rule.text), width));
+  const nameOthers = (quoted: readonly Rule[]) => {
+    const others = rules.filter((rule) => !quoted.includes(rule));
+    if (others.length === 0) return [];
+    return labelLines('read', wrapLine(line(words.rulesOfBrief(nameRules(others))), width));
+  };
+  for (let count = nearest.length; count > 0; count--) {
+    const quoted = rules.filter((rule) => nearest.slice(0, count).includes(rule));
+    const rows = [...quoted.flatMap(quote), ...nameOthers(quoted)];
+    if (rows.length <= most) return rows;
+  }
+  const [first] = nearest;
+  const others = nameOthers(nearest.slice(0, 1));
+  if (!first || most <= others.length) return nameOthers([]);
+  const cut = cutRows(wrapLine(markCode(first.text), width), most - others.length, width);
+  return [...labelLines(nameRules([first]), cut), ...others];
 }

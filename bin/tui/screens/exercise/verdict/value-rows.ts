@@ -1,4 +1,4 @@
-import { isReceivedTold, joinAlike } from '../../../../../grader/index.ts';
+import { isReceivedTold, joinAlike, namePlace } from '../../../../../grader/index.ts';
 import { type Line, plainText, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
@@ -24,7 +24,7 @@ type Fit = (most: number) => Line[];
 
 /** Where what came is not what was expected; both as a whole where that says it best. */
 export function fitValues(test: TestResult, width: number): Fit {
-  const differences = joinAlike(test.differences ?? []);
+  const differences = joinAlike((test.differences ?? []).map(namePlace));
   if (differences.length === 0) return fitWhole(test, width);
   const places = differences.slice(0, mostPlaces).map((each) => fitPlace(each, width));
   return (most) => {

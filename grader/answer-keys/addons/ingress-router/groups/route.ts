@@ -68,13 +68,13 @@ export function checkRoute(): void {
     const ingresses = [
       ingress('young', ['default web:80'], { minute: 4 }),
       ingress('old', ['default old:80'], { minute: 3 }),
-      ingress('none', ['Prefix shop.example/ web:80'], { minute: 2 }),
+      ingress('plain', ['Prefix shop.example/ web:80'], { minute: 2 }),
       ingress('foreign', ['default web:80'], { minute: 1, className: 'office' }),
     ];
     for (const order of [ingresses, ingresses.toReversed()])
       expect(
         ask({ ingresses: order }, 'blog.example/')?.ingress,
-        'From the oldest to the youngest, there are foreign, none, old and young. The Ingress foreign is for another router, and none has no default backend',
+        'From the oldest to the youngest, there are foreign, plain, old and young. The Ingress foreign is for another router, and plain has no default backend',
       ).toBe('default/old');
   });
 

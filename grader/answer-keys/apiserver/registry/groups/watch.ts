@@ -14,7 +14,9 @@ export function watch(): void {
     const updated = registry.update(web(2));
     registry.delete('default', 'web');
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
-    const why = hidden.givesPrevKv ? 'The events' : 'Rule 8: your watcher does not ask for prevKv';
+    const why = hidden.givesPrevKv
+      ? 'The test creates, updates and deletes web'
+      : 'Rule 8: your watcher does not ask for prevKv';
     expect(watch.drain(), why).toEqual([
       { type: 'ADDED', object: created },
       { type: 'MODIFIED', object: updated },

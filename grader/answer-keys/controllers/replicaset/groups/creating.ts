@@ -121,7 +121,7 @@ export function testCreating(): void {
       w.server.delete('pods', 'default', nameOf(w.pods()[0]!));
       w.cluster.deliver();
       w.sync();
-      w.expect(w.writes(), 'Both were observed, then one was deleted').toEqual([
+      w.expect(w.writes(), 'Both new Pods were observed, then one was deleted').toEqual([
         'create a Pod of web',
       ]);
     });
@@ -136,7 +136,7 @@ export function testCreating(): void {
       w.expectations.creationObserved('default/web');
       w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
-      w.expectSatisfied(true, 'Both were observed');
+      w.expectSatisfied(true, 'Both new Pods were observed');
     });
 
     it('expects before it creates: the watch may be faster than the answer (rule 9)', () => {
@@ -178,7 +178,7 @@ export function testCreating(): void {
       w.expectations.creationObserved('default/web');
       w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
-      w.expectSatisfied(true, 'Both were observed');
+      w.expectSatisfied(true, 'Both new Pods were observed');
     });
 
     it('what was observed before its answer is not waited for after a refusal (rules 9 and 10)', () => {

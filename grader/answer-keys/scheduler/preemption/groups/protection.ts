@@ -42,7 +42,10 @@ export function checkProtection(): void {
       'findProtected([web1], [budget]), twice. The budget says that one Pod may go.',
     ]);
     const ask = () => namesOf(findProtected([labeled('web1')], [same]));
-    expect([ask(), ask()], 'The two answers').toEqual([[], []]);
+    expect(
+      [ask(), ask()],
+      'The test asks twice. The list has the protected Pods of each call',
+    ).toEqual([[], []]);
   });
 
   it('every kind of Pod takes from a budget that covers it (rules 5 and 6)', () => {

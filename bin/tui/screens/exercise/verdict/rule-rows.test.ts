@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { plainText } from '../../../../text/line.ts';
+import { ruleRows } from './rule-rows.ts';
+
+it('the nearest rule stays whole, and the others give way to their numbers', () => {
+  const rules = [1, 2, 3].map((number) => ({ number, text: 'One.\nTwo.', groups: [] }));
+  expect(ruleRows({ rules, nearest: rules.toReversed() }, 40, 4).map(plainText)).toEqual([
+    'rule 3    One.',
+    '          Two.',
+    'read      rules 1 and 2 of the brief (Tab)',
+  ]);
+});
