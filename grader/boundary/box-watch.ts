@@ -155,8 +155,8 @@ function haveSameValues(a: Map<unknown, unknown>, b: Map<unknown, unknown>): boo
 /** Its name in the function's text; null where it has none, or comes after one that is not a plain name. */
 function nameParameter(called: unknown, index: number): string | null {
   if (typeof called !== 'function') return null;
-  const text = Function.prototype.toString.call(called).replace(/\/\/.*|\/\*[\s\S]*?\*\/|\s/g, '');
-  const head = text.startsWith('class') ? /constructor\(([^)]*)/ : /^(?:[^(=]*\()?([^)>]*)/;
+  const text = Function.prototype.toString.call(called);
+  const head = text.startsWith('class') ? /\bconstructor\(([^)]*)/ : /^(?:[^(=]*\()?([^)>]*)/;
   const parameters = (head.exec(text)?.[1] ?? '').replace(/\{[^{}]*\}|\[[^[\]]*\]/g, '{}');
   const [, name] = /^([A-Za-z_$][\w$]*)(=|$)/.exec(parameters.split(',')[index] ?? '') ?? [];
   // The compiler numbers a name that the file uses twice.
