@@ -65,7 +65,6 @@ export { classView } from './verdict/class-view.ts';
 export { groupPassed } from './verdict/group-passed.ts';
 export type { Difference, Place, ResultRecord, TestResult } from './verdict/record.ts';
 export {
-  findBlockingTests,
   type GroupPoints,
   listGroupPoints,
 } from './verdict/rules/group-points.ts';

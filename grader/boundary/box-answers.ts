@@ -98,12 +98,12 @@ class LearnerFile {
       case 'construct': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const construct = () => new (target as Constructor)(...args);
-        return this.watch ? this.watch.around(step, target, args, construct) : construct();
+        return this.watch ? this.watch.around(step, args, construct) : construct();
       }
       case 'call': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const value = this.watch
-          ? this.watch.around(step, target, args, () => call(target, step, args))
+          ? this.watch.around(step, args, () => call(target, step, args))
           : call(target, step, args);
         return step.copyBack ? { value, args } : value;
       }

@@ -33,7 +33,7 @@ export class CallWatch {
   }
 
   /** Makes a call. One that the suite makes in the midst of another is not watched. */
-  around(step: Call, target: unknown, args: readonly unknown[], work: () => unknown): unknown {
+  around(step: Call, args: readonly unknown[], work: () => unknown): unknown {
     if (this.isInCall) return work();
     this.calls += 1;
     const method = step.do === 'call' ? step.method : null;
@@ -49,8 +49,7 @@ export class CallWatch {
       throw error;
     } finally {
       this.depth -= 1;
-      const called = method === null ? target : (target as Record<string, unknown>)[method];
-      this.noteChange(step, callee, called, held);
+      this.noteChange(step, callee, held);
     }
   }
 
@@ -69,7 +68,7 @@ export class CallWatch {
     });
   }
 
-  private noteChange(step: Call, callee: string, called: unknown, held: readonly Held[]): void {
+  private noteChange(step: Call, callee: string, held: readonly Held[]): void {
     for (const { holder, argument, path, entries } of held) {
       const change = findChange(holder, entries);
       if (!change) continue;
@@ -77,7 +76,6 @@ export class CallWatch {
         call: this.calls,
         callee,
         argument,
-        parameter: nameParameter(called, argument),
         path: path + change.at,
         how: change.how,
         isChecked: step.do === 'call' && step.copyBack === true,
@@ -150,15 +148,4 @@ function findChange(
 function haveSameValues(a: Map<unknown, unknown>, b: Map<unknown, unknown>): boolean {
   const [first, second] = [new Set(a.values()), new Set(b.values())];
   return first.size === second.size && [...first].every((value) => second.has(value));
-}
-
-/** Its name in the function's text; null where it has none, or comes after one that is not a plain name. */
-function nameParameter(called: unknown, index: number): string | null {
-  if (typeof called !== 'function') return null;
-  const text = Function.prototype.toString.call(called);
-  const head = text.startsWith('class') ? /\bconstructor\(([^)]*)/ : /^(?:[^(=]*\()?([^)>]*)/;
-  const parameters = (head.exec(text)?.[1] ?? '').replace(/\{[^{}]*\}|\[[^[\]]*\]/g, '{}');
-  const [, name] = /^([A-Za-z_$][\w$]*)(=|$)/.exec(parameters.split(',')[index] ?? '') ?? [];
-  // The compiler numbers a name that the file uses twice.
-  return name?.replace(/(?<=[a-z]{2})[2-9]$/, '') ?? null;
 }

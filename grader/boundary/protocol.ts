@@ -53,7 +53,6 @@ export interface ChangedArgument {
   readonly callee: string;
   /** Counted from 0. */
   readonly argument: number;
-  readonly parameter: string | null;
   /** The way from the argument to what has changed, as code: `[0].status`. */
   readonly path: string;
   readonly how: 'ordered' | 'added' | 'removed' | 'set' | 'deleted';

@@ -13,7 +13,6 @@ const watchedSchema = v.object({
       call: v.number(),
       callee: text,
       argument: v.number(),
-      parameter: v.nullable(text),
       path: text,
       how: v.picklist(['ordered', 'added', 'removed', 'set', 'deleted']),
       isChecked: v.boolean(),

@@ -81,7 +81,7 @@ describe('a grading', () => {
     expect(test).toMatchObject({
       did: [
         'new Notebook("ada")',
-        'notebook.write("a", "one") -> { key: "a", text: "one", rev: 2 }',
+        'notebook.write("a", "one")\n  -> { key: "a", text: "one", rev: 2 }',
       ],
       expected: '{ key: "a", text: "one", rev: 1 }',
       received: '{ key: "a", text: "one", rev: 2 }',
@@ -94,8 +94,8 @@ describe('a grading', () => {
     const test = record.tests.find(({ name }) => name === 'may stand for calls made one by one');
     expect(test?.did).toEqual([
       'new Notebook()',
-      'notebook.write("a", "one") -> { key: "a", text: "one", rev: 2 }',
-      'notebook.write("a", "two") -> { key: "a", text: "two", rev: 4 }',
+      'notebook.write("a", "one")\n  -> { key: "a", text: "one", rev: 2 }',
+      'notebook.write("a", "two")\n  -> { key: "a", text: "two", rev: 4 }',
     ]);
     const throwing = 'throw new EtcdError("KeyNotFound");';
     const early = await grade(referenceWith('this.rev += 1;', throwing));

@@ -120,6 +120,11 @@ describe('a changed argument is told in words, without differences', () => {
       '`chooseNode` changed its argument `nodes`: it removed an item from it.',
       ['nodes.filter(', 'nodes.splice(0).filter('],
     ],
+    [
+      'scheduler/preemption',
+      '`selectVictims` changed its argument `nodeInfo`: it changed the order of `nodeInfo.pods`.',
+      ['const lower = nodeInfo.pods.', 'const lower = nodeInfo.pods.sort(byImportance).'],
+    ],
   ])('%s', async (id, sentence, mistake) => {
     const test = await findFailure(id, mistake);
     expect(test.message.slice(0, sentence.length)).toBe(sentence);

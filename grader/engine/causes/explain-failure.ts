@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../../exercises/catalog.ts';
 import type { Watching } from '../../boundary/protocol.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
+import { Glossary } from '../../verdict/short-form/glossary.ts';
+import { readExerciseTexts } from '../exercise-texts.ts';
 import { readGivenLines } from '../submission/given-lines.ts';
 import { Submission } from '../submission/submission.ts';
 import { SubmissionProblem } from '../submission/submission-problem.ts';
@@ -42,9 +44,9 @@ export async function explainFailure(
     runFile: again,
     runReference: () => runReference(exercise, (reference) => again('calls', reference)),
   });
-  return cause
-    ? { ...run, tests: run.tests.with(run.tests.indexOf(failed), tellCause(failed, cause)) }
-    : run;
+  if (!cause) return run;
+  const told = tellCause(failed, cause, new Glossary(readExerciseTexts(exercise), ''));
+  return { ...run, tests: run.tests.with(run.tests.indexOf(failed), told) };
 }
 
 async function runReference(

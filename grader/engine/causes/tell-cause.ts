@@ -1,10 +1,11 @@
 import type { ChangedArgument, ErrorOfCall } from '../../boundary/protocol.ts';
+import type { Glossary } from '../../verdict/short-form/glossary.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
 import type { Variable } from './find-variables.ts';
 
 /** The failed test with its cause as the first sentence, and without what only distracts from it. Its status stays. */
-export function tellCause(test: RawTest, cause: Cause): RawTest {
+export function tellCause(test: RawTest, cause: Cause, glossary: Glossary): RawTest {
   switch (cause.kind) {
     case 'memory':
       return tellFirst(test, tellMemory(cause.variables));
@@ -12,8 +13,8 @@ export function tellCause(test: RawTest, cause: Cause): RawTest {
       return tellOnly(test, tellError(cause.given, cause.wanted));
     case 'argument':
       return cause.isChecked
-        ? tellOnly(test, `${tellChange(cause.change)} ${advice[cause.change.how]}`)
-        : tellFirst(test, `${tellChange(cause.change)} This can be why the test fails.`);
+        ? tellOnly(test, `${tellChange(cause.change, glossary)} ${advice[cause.change.how]}`)
+        : tellFirst(test, `${tellChange(cause.change, glossary)} This can be why the test fails.`);
   }
 }
 
@@ -38,7 +39,12 @@ function tellMemory(variables: readonly Variable[]): string {
   return `Your file remembers something from an earlier call. Without that, this test passes. ${look}`;
 }
 
-function tellChange({ callee, argument, parameter, path, how }: ChangedArgument): string {
+function tellChange({ callee, argument, path, how }: ChangedArgument, glossary: Glossary): string {
+  const asFunctionMethodOrClass = [callee, `it.${callee}`, `new ${callee}`];
+  const parameters = asFunctionMethodOrClass
+    .map((label) => glossary.parametersOf(label))
+    .find(Boolean);
+  const parameter = parameters?.[argument] || null;
   const which = parameter === null ? `number ${argument + 1}` : `\`${parameter}\``;
   const part = parameter === null ? path.replace(/^\./, '') : parameter + path;
   const what = path === '' ? 'it' : `\`${part}\``;

@@ -253,16 +253,16 @@ export const gracefulCases: readonly GracefulCase[] = [
   {
     origin: graceful('no connections'),
     server: { address: '10.0.0.1:80', weight: 100 },
-    writes: ['delete 10.0.0.1:80'],
+    writes: ["deleteRealServer('10.0.0.1:80')"],
   },
   {
     origin: graceful('active connections'),
     server: { address: '10.0.0.1:80', weight: 100, activeConn: 10 },
-    writes: ['update 10.0.0.1:80 0'],
+    writes: ["updateRealServer('10.0.0.1:80', 0)"],
   },
   {
     origin: graceful('inactive connections'),
     server: { address: '10.0.0.1:80', weight: 100, inactiveConn: 10 },
-    writes: ['update 10.0.0.1:80 0'],
+    writes: ["updateRealServer('10.0.0.1:80', 0)"],
   },
 ];
