@@ -38,6 +38,8 @@ it.each([
   ['points.Live', { points: { Live: 1.5 } }, 'integer'],
   ['shown.Live', { shown: { Live: 'all' } }, '"group" | "names" | "values"'],
   ['needs.0', { needs: ['watch'] }, 'component/exercise'],
+  ['heartOrder', { heartOrder: 20 }, '"heart": true'],
+  ['heartOrder', { heart: true, heartOrder: 'first' }, 'number'],
   ['titel', { titel: 'Watch' }, 'never'],
 ])('a wrong %s is named with the fix', (field, change, fix) => {
   const error = catchAuthorError(() => parseFacts(change));

@@ -24,6 +24,8 @@ const ExerciseFactsSchema = v.strictObject({
   minutes: wholeNumber,
   /** Does it belong to the short way, which leads to a small cluster that works? Its lesson does then, too. */
   heart: v.optional(v.boolean(), false),
+  /** Place on the short way, smaller first. Absent: behind all that have one, in the order of the whole course. */
+  heartOrder: v.optional(wholeNumber),
   /** Ids of exercises whose ideas this one builds on. */
   needs: v.array(id),
   /** Id of another exercise whose simulation is played with this one as well. An exercise's own needs no word. */
@@ -66,6 +68,13 @@ export function parseExerciseFacts(text: string, path: string, expectedId: strin
       'component',
       `is "${facts.component}"`,
       `write "${expectedId.split('/')[0]}", the folder's first part`,
+    );
+  if (facts.heartOrder !== undefined && !facts.heart)
+    throw new AuthorError(
+      path,
+      'heartOrder',
+      `is ${facts.heartOrder}, but the exercise is not on the short way`,
+      'write "heart": true, or remove "heartOrder"',
     );
   requireEachGroupOnce(facts, path);
   return facts;

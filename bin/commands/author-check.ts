@@ -15,7 +15,13 @@ import { readGlossary } from '../content/glossary.ts';
 import type { Lesson } from '../content/lesson.ts';
 import { findWrongSize } from '../content/lesson-size.ts';
 import { readLessons } from '../content/lessons.ts';
-import { buildOutline, itemsOf, strayExercises, straySimulations } from '../content/outline.ts';
+import {
+  buildOutline,
+  itemsOf,
+  shortWay,
+  strayExercises,
+  straySimulations,
+} from '../content/outline.ts';
 import { findGuessable } from '../content/quiz-length.ts';
 import { listWayTexts } from '../content/way-texts.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
@@ -99,11 +105,11 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
   }
 }
 
-/** The short way has texts of its own, and leaves out others. */
+/** The short way has an order of its own, and leaves out texts. */
 function findEarlyOnEachWay(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);
-  const items = itemsOf(buildOutline(lessons, catalog));
-  const found = [items, items.filter(({ heart }) => heart)].flatMap((way) =>
+  const outline = buildOutline(lessons, catalog);
+  const found = [itemsOf(outline), shortWay(outline)].flatMap((way) =>
     findEarlyTerms(listWayTexts(way, lessons), glossary),
   );
   return [...new Map(found.map((finding) => [finding.message, finding])).values()];

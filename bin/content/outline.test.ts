@@ -15,6 +15,8 @@ import {
   currentExercise,
   itemsOf,
   nextItem,
+  type OutlineItem,
+  shortWay,
   strayExercises,
   straySimulations,
   wayThrough,
@@ -136,6 +138,28 @@ describe('the short way', () => {
     expect(next(pass(read, 'proxy/rules'))).toBe('lesson etcd/overview');
   });
 
+  it('has an order of its own, with exercises that name no place at its end', () => {
+    const [rules, cache, watch] = exercises as [Exercise, Exercise, Exercise];
+    const own = buildOutline(lessons, [
+      { ...rules, heart: true, heartOrder: 10 },
+      { ...cache, heart: true, heartOrder: 20 },
+      { ...watch, heart: true },
+    ]);
+    expect(shortWay(own).map(describeItem)).toEqual([
+      'lesson proxy/rules',
+      'exercise proxy/rules',
+      'lesson etcd/watch',
+      'exercise etcd/watch-cache',
+      'exercise etcd/watch',
+    ]);
+    expect(itemsOf(own).map(describeItem)).toEqual(inOrder);
+  });
+
+  it('has the order of the whole course if no exercise names a place', () => {
+    const starred = exercises.map((each) => ({ ...each, heart: true }));
+    expect(shortWay(buildOutline(lessons, starred)).map(describeItem)).toEqual(inOrder.slice(1));
+  });
+
   it('waits for something else that was begun, and then goes on', () => {
     const read = markRead(noProgress, 'etcd/watch');
     expect(next(read)).toBe('exercise etcd/watch');
@@ -153,6 +177,43 @@ describe('the real course', async () => {
       'lesson course/the-whole',
     );
   });
+
+  const finish = (progress: Progress, { kind, id }: OutlineItem): Progress =>
+    setCurrent((kind === 'lesson' ? markRead : pass)(progress, id), { kind, id });
+
+  /** What "Next" offers, one after the other, until it leaves the short way. */
+  function followNext(progress: Progress): OutlineItem[] {
+    const item = nextItem(real, progress);
+    return item?.heart ? [item, ...followNext(finish(progress, item))] : [];
+  }
+
+  it('follows one Pod on the short way, from the outside in', () => {
+    const offered = followNext(noProgress).filter(({ kind }) => kind === 'exercise');
+    expect(offered.map(({ id }) => id)).toEqual([
+      'start/warm-up',
+      'scheduler/node-resources-fit',
+      'controllers/replicaset',
+      'kubelet/compute-pod-actions',
+      'proxy/service-proxy',
+      'apiserver/registry',
+      'etcd/mvcc-store',
+      'etcd/watch',
+      'controllers/informer-workqueue',
+    ]);
+  });
+
+  const starred = itemsOf(real).filter(({ heart }) => heart);
+  it.each(starred.map((item, at) => [describeItem(item), at + 1] as const))(
+    'offers each missing ★ once, lesson first, to one who took them in the long order up to the %s',
+    (_, count) => {
+      const offered = followNext(starred.slice(0, count).reduce(finish, noProgress));
+      const missing = starred.slice(count);
+      expect(offered.map(describeItem).sort()).toEqual(missing.map(describeItem).sort());
+      for (const [at, item] of missing.entries())
+        if (item.kind === 'exercise')
+          expect(offered[offered.indexOf(item) - 1]).toBe(missing[at - 1]);
+    },
+  );
 
   it('has a short way of less than ten hours', () => {
     const heart = itemsOf(real).filter((item) => item.heart);

@@ -68,10 +68,22 @@ export function itemsOf(outline: Outline): OutlineItem[] {
   return outline.components.flatMap(({ items }) => items);
 }
 
+/** The items with a ★, in their own order: by `heartOrder`, and a lesson at the place of its first exercise. */
+export function shortWay(outline: Outline): OutlineItem[] {
+  const items = itemsOf(outline).filter(({ heart }) => heart);
+  const exercises = items.filter(isExercise).map(({ exercise }) => exercise);
+  const placeOf = ({ kind, id }: OutlineItem): number =>
+    Math.min(
+      ...exercises
+        .filter((exercise) => (kind === 'lesson' ? exercise.lesson : exercise.id) === id)
+        .map(({ heartOrder }) => heartOrder ?? Number.MAX_SAFE_INTEGER),
+    );
+  return items.sort((a, b) => placeOf(a) - placeOf(b));
+}
+
 /** Every item in the order in which the course offers them: first the short way, then the rest. */
 export function wayThrough(outline: Outline): OutlineItem[] {
-  const items = itemsOf(outline);
-  return [...items.filter(({ heart }) => heart), ...items.filter(({ heart }) => !heart)];
+  return [...shortWay(outline), ...itemsOf(outline).filter(({ heart }) => !heart)];
 }
 
 /** The items that the cluster is built with: all but the warm-up. */
