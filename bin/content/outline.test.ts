@@ -215,12 +215,12 @@ describe('the real course', async () => {
     },
   );
 
-  it('has a short way of less than ten hours', () => {
+  it('has a short way of about ten hours, as the README says', () => {
     const heart = itemsOf(real).filter((item) => item.heart);
     const minutes = heart.map((item) =>
       item.kind === 'lesson' ? item.lesson.minutes : item.exercise.minutes,
     );
     expect(heart.filter(({ kind }) => kind === 'exercise')).toHaveLength(9);
-    expect(minutes.reduce((sum, each) => sum + each, 0)).toBeLessThan(600);
+    expect(Math.round(minutes.reduce((sum, each) => sum + each, 0) / 60)).toBe(10);
   });
 });

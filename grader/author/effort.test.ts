@@ -34,8 +34,17 @@ it('counts what the learner reads and writes, not what is given', () => {
 });
 
 it('promises whole fives of minutes, and never none', () => {
-  expect(minutesFor({ words: 900, rules: 12, lines: 60 })).toBe(50);
+  expect(minutesFor({ words: 900, rules: 12, lines: 60 })).toBe(65);
   expect(minutesFor({ words: 20, rules: 1, lines: 1 })).toBe(5);
+});
+
+it.each([
+  [6, 120],
+  [12, 150],
+  [18, 180],
+  [30, 180],
+])('two hours of reading and writing with %i rules take %i minutes', (rules, minutes) => {
+  expect(minutesFor({ words: 100 * (100 - rules), rules, lines: 0 })).toBe(minutes);
 });
 
 it('finds nothing wrong with an exercise of honest size', () => {
@@ -44,7 +53,7 @@ it('finds nothing wrong with an exercise of honest size', () => {
 
 it('says which minutes would be honest', () => {
   const [finding] = effortFindings(made({ lines: 40, rules: 10, minutes: 60 }));
-  expect(String(finding)).toMatch(/minutes.* is 60, but .* make 30.*write 30/s);
+  expect(String(finding)).toMatch(/minutes.* is 60, but .* make 35.*write 35/s);
 });
 
 it('asks to split what is too much for one sitting', () => {

@@ -13,14 +13,20 @@ export interface Effort {
   readonly lines: number;
 }
 
-const most = { rules: 18, lines: 120, minutes: 60 } as const;
+const most = { rules: 18, lines: 120, minutes: 90 } as const;
 
 /**
- * The minutes that a good programmer needs who has read the lesson. Rules are read more than once, hence the 1.2: five exercises
- * took solvers 47, 39, 49, 41 and 50 minutes, and without it they promised 40, 30, 40, 35 and 40.
+ * The minutes that a good programmer needs who has read the lesson: an estimate, not measured with people. Rules are read more
+ * than once, hence the 1.2.
  */
 export function minutesFor({ words, rules, lines }: Effort): number {
-  return Math.max(5, 5 * Math.round((1.2 * (words / 100 + rules + 0.35 * lines)) / 5));
+  const minutes = 1.2 * (words / 100 + rules + 0.35 * lines) * (1 + surchargeFor(rules));
+  return Math.max(5, 5 * Math.round(minutes / 5));
+}
+
+/** Many rules must also hold together. This costs nothing up to 6 rules, a quarter more at 12, and a half more from 18 on. */
+function surchargeFor(rules: number): number {
+  return Math.min(0.5, Math.max(0, (rules - 6) / 24));
 }
 
 /** Measures an exercise by its brief, its stub and its reference. */
