@@ -38,7 +38,7 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
     terminal.send('Escape');
     await terminal.waitFor(/0 of \d+ exercises/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
-    await terminal.waitFor('40 minutes');
+    await terminal.waitFor('55 minutes');
     writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
     await terminal.waitFor('deleting what does not exist');
     const path = join(root, 'docs', 'screen.svg');

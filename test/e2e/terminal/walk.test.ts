@@ -48,7 +48,7 @@ describe.runIf(hasTmux()).each([
     screen.send('Escape', 'Escape');
     await screen.waitFor(/0 of \d+ exercises/);
     screen.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
-    await screen.waitFor(/40 minutes/);
+    await screen.waitFor(/55 minutes/);
 
     const file = join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts');
     const reference = readFileSync(join(key, 'reference.ts'), 'utf8');
