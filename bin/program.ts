@@ -5,6 +5,7 @@ import { exercisePort } from './learner/editor-launch.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
 import { addClusterCommands } from './program/cluster-commands.ts';
+import { groups } from './program/help-groups.ts';
 import { workspace } from './program/options.ts';
 import { collect, interference, wholeNumber } from './program/read-values.ts';
 
@@ -35,6 +36,7 @@ export function courseProgram(endWith: EndWith): Command {
       .addHelpText('after', `\nExample:\n  ${example}`);
 
   command('launch', 'open the course in the terminal', 'npx course launch')
+    .helpGroup(groups.start)
     .addOption(workspace())
     .action(async (options) =>
       endWith(await (await import('./commands/launch.ts')).launch(options)),
@@ -44,32 +46,39 @@ export function courseProgram(endWith: EndWith): Command {
     'init [dir]',
     'create the workspace, by default my-cluster/; never overwrites',
     'npx course init my-cluster',
-  ).action(async (dir) => (await import('./commands/init.ts')).init(dir));
+  )
+    .helpGroup(groups.start)
+    .action(async (dir) => (await import('./commands/init.ts')).init(dir));
 
   command(
     'list',
-    'list all lessons and exercises: what is done, and what is next',
+    'list the lessons and exercises: what is done, and what is next',
     'npx course list --json',
   )
+    .helpGroup(groups.start)
     .addOption(workspace())
+    .option('--all', 'the whole course, also while you are on the short way')
     .option('--json', 'for programs')
     .action(async (options) => (await import('./commands/list.ts')).list(options));
 
-  command('read <lesson>', 'print a lesson', 'npx course read etcd/revisions | less').action(
-    async (lesson) => (await import('./commands/read.ts')).read(lesson),
-  );
+  command('read <lesson>', 'print a lesson', 'npx course read etcd/revisions | less')
+    .helpGroup(groups.learn)
+    .action(async (lesson) => (await import('./commands/read.ts')).read(lesson));
 
   command(
     'brief <exercise>',
     'print what an exercise asks for',
     'npx course brief etcd/mvcc-store | less',
-  ).action(async (exercise) => (await import('./commands/brief.ts')).brief(exercise));
+  )
+    .helpGroup(groups.learn)
+    .action(async (exercise) => (await import('./commands/brief.ts')).brief(exercise));
 
   command(
     'quiz <lesson>',
     'answer the questions of a lesson, one by one',
     'npx course quiz etcd/revisions',
   )
+    .helpGroup(groups.learn)
     .addOption(workspace())
     .option('--answers', 'print the questions with their answers')
     .action(async (lesson, options) => (await import('./commands/quiz.ts')).quiz(lesson, options));
@@ -79,6 +88,7 @@ export function courseProgram(endWith: EndWith): Command {
     'open your file of an exercise in your editor',
     'npx course open etcd/mvcc-store',
   )
+    .helpGroup(groups.learn)
     .addOption(workspace())
     .action(async (exercise, options) =>
       (await import('./commands/open.ts')).open(exercise, options),
@@ -89,6 +99,7 @@ export function courseProgram(endWith: EndWith): Command {
     'grade your work; without a name, the exercise that you are working on',
     'npx course grade etcd/mvcc-store --watch',
   )
+    .helpGroup(groups.learn)
     .addOption(workspace())
     .option('--all', 'every exercise')
     .option('--watch', 'grade again on each save, until Ctrl+C')
@@ -119,6 +130,7 @@ export function courseProgram(endWith: EndWith): Command {
     'play a simulation, and print what happens',
     'npx course simulate etcd/mvcc-store --steps 10 --do 4:delete-web',
   )
+    .helpGroup(groups.watch)
     .addOption(workspace())
     .option(
       '--with <exercise>',
@@ -144,6 +156,7 @@ export function courseProgram(endWith: EndWith): Command {
     'play all parts of the course as one cluster, with your own files that have passed',
     'npx course story --with controllers/replicaset --bisect',
   )
+    .helpGroup(groups.watch)
     .addOption(workspace())
     .option(
       '--with <exercise...>',
@@ -161,6 +174,7 @@ export function courseProgram(endWith: EndWith): Command {
     'replay a failing test step by step: what happened in your own run',
     'npx course trace etcd/raft-leader-election',
   )
+    .helpGroup(groups.stuck)
     .addOption(workspace())
     .option('--test <name>', 'a part of the test’s name; by default the first test that fails')
     .option('--seed <n>', 'repeat the random input of an earlier run', wholeNumber)
@@ -174,6 +188,7 @@ export function courseProgram(endWith: EndWith): Command {
     'run a failing test for your debugger, with breakpoints in your own file',
     'npx course debug etcd/mvcc-store',
   )
+    .helpGroup(groups.stuck)
     .addOption(workspace())
     .option('--test <name>', 'a part of the test’s name; by default the first test that fails')
     .option('--seed <n>', 'repeat the random input of an earlier run', wholeNumber)
@@ -188,6 +203,7 @@ export function courseProgram(endWith: EndWith): Command {
     'make the one file that you upload to your school',
     'npx course hand-in --assignment week-1.json',
   )
+    .helpGroup(groups.school)
     .addOption(workspace())
     .option(
       '--assignment <json>',
@@ -203,6 +219,7 @@ export function courseProgram(endWith: EndWith): Command {
     'print the next hint for the first group that fails',
     'npx course hint etcd/mvcc-store',
   )
+    .helpGroup(groups.stuck)
     .addOption(workspace())
     .option('--group <title>', 'hints for another group of tests')
     .action(async (exercise, n, options) =>
@@ -214,6 +231,7 @@ export function courseProgram(endWith: EndWith): Command {
     'compare your file with the stub, and after a pass also with the reference',
     'npx course diff etcd/mvcc-store',
   )
+    .helpGroup(groups.stuck)
     .addOption(workspace())
     .action(async (exercise, options) =>
       (await import('./commands/diff.ts')).diff(exercise, options),
@@ -224,6 +242,7 @@ export function courseProgram(endWith: EndWith): Command {
     'show the reference after you have passed',
     'npx course solution etcd/mvcc-store',
   )
+    .helpGroup(groups.stuck)
     .addOption(workspace())
     .option('--unlock', 'for teachers: show it without a pass')
     .action(async (exercise, options) =>
@@ -235,6 +254,7 @@ export function courseProgram(endWith: EndWith): Command {
     'put the stub back, after saving your file',
     'npx course reset etcd/mvcc-store',
   )
+    .helpGroup(groups.workspace)
     .addOption(workspace())
     .option('--yes', 'do not ask')
     .action(async (exercise, options) =>
@@ -242,6 +262,7 @@ export function courseProgram(endWith: EndWith): Command {
     );
 
   command('undo', 'bring back the file that the last reset or update took away', 'npx course undo')
+    .helpGroup(groups.workspace)
     .addOption(workspace())
     .option('--redo', 'take the last undo back')
     .action(async (options) => (await import('./commands/undo.ts')).undo(options));
@@ -251,6 +272,7 @@ export function courseProgram(endWith: EndWith): Command {
     'bring new course content into your workspace and keep what you wrote; each file is saved first',
     'npx course update --dry-run',
   )
+    .helpGroup(groups.workspace)
     .addOption(workspace())
     .option('--dry-run', 'say what would happen, change nothing')
     .action(async (options) => (await import('./commands/update.ts')).update(options));
@@ -260,6 +282,7 @@ export function courseProgram(endWith: EndWith): Command {
     'the script with which your shell completes commands and names: bash, zsh or fish',
     'npx course completion bash > ~/.course.bash && source ~/.course.bash',
   )
+    .helpGroup(groups.workspace)
     .addOption(new Option('--words', 'what fits at the end of these words').hideHelp())
     .action(async (words, options) =>
       (await import('./commands/completion.ts')).completion(words, options),
@@ -270,6 +293,7 @@ export function courseProgram(endWith: EndWith): Command {
     'what was found on this machine, what that means, what to do',
     'npx course doctor',
   )
+    .helpGroup(groups.workspace)
     .addOption(workspace())
     .option('--json', 'for programs')
     .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
@@ -277,5 +301,5 @@ export function courseProgram(endWith: EndWith): Command {
   addClusterCommands(program, endWith);
   addClassCommands(program, endWith);
   addAuthorCommands(program, endWith);
-  return program;
+  return program.commandsGroup(groups.other).helpCommand(true);
 }

@@ -1,6 +1,7 @@
 import { courseRoot } from '../../grader/index.ts';
 import { courseOutline } from '../content/course-outline.ts';
 import { isDone, type Outline, type OutlineItem } from '../content/outline.ts';
+import { shortWay } from '../content/way-at-hand.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { openProgress } from '../learner/progress/progress.ts';
 import { noProgress, type Progress } from '../learner/progress/progress-state.ts';
@@ -39,11 +40,15 @@ function stepsText(
   progress: Progress,
   hasWorkspace: boolean,
 ): string {
-  const parts = outline.components.map(({ title, items }) =>
-    [
-      title,
-      ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${stepText(item)}`),
-    ].join('\n'),
+  const rest = outline.components
+    .map(({ title, items }) => ({ title, items: items.filter(({ heart }) => !heart) }))
+    .filter(({ items }) => items.length > 0);
+  const parts = [{ title: 'The short way', items: shortWay(outline) }, ...rest].map(
+    ({ title, items }) =>
+      [
+        title,
+        ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${stepText(item)}`),
+      ].join('\n'),
   );
   const first = hasWorkspace ? [] : ['Make your workspace first:\n    npx course init'];
   return `${[`${why}, so this is the course as plain commands.`, ...first, ...parts].join('\n\n')}\n`;

@@ -1,16 +1,29 @@
 import type { Paint } from '../../grader/index.ts';
 import { isDone, maxPoints, nextItem, type Outline, type OutlineItem } from '../content/outline.ts';
+import { shortWay, wayText } from '../content/way-at-hand.ts';
 import { exerciseProgress, type Progress } from '../learner/progress/progress-state.ts';
 
-/** The outline as text: components, lessons and exercises in order, which are on the short way, what is done, what is next. */
-export function outlineText(outline: Outline, progress: Progress, paint: Paint): string {
+/** The whole course by components, or only the short way in its own order: what is done, what is next, how long the rest takes. */
+export function outlineText(
+  outline: Outline,
+  progress: Progress,
+  isWhole: boolean,
+  paint: Paint,
+): string {
   const next = nextItem(outline, progress);
   const line = (item: OutlineItem) => itemLine(item, progress, item === next, paint);
-  const parts = outline.components.map(({ title, items }) =>
+  const sections = isWhole
+    ? outline.components
+    : [{ title: 'The short way', items: shortWay(outline) }];
+  const parts = sections.map(({ title, items }) =>
     [paint('strong', title), ...items.map(line)].join('\n'),
   );
-  const legend = `${star} marks the short way. It builds the main parts of a cluster, so start with it.`;
-  return `${[...parts, legend].join('\n\n')}\n`;
+  const end = [
+    `✓ done  > next  ${star} the short way, which builds the main parts of a cluster`,
+    wayText(outline, progress),
+    isWhole ? 'More to do: npx course cluster goal' : 'The whole course: npx course list --all',
+  ];
+  return `${[...parts, end.join('\n')].join('\n\n')}\n`;
 }
 
 const star = '★';

@@ -1,10 +1,12 @@
 import { type Command, Option } from 'commander';
 import type { EndWith } from '../exit-code.ts';
+import { groups } from './help-groups.ts';
 
 /** `course author`: for those who write lessons and exercises. */
 export function addAuthorCommands(program: Command, endWith: EndWith): void {
   const author = program
     .command('author')
+    .helpGroup(groups.other)
     .description('for authors of lessons and exercises, in a clone');
   author
     .command('new <exercise>')

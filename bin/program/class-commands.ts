@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../grader/index.ts';
 import type { EndWith } from '../exit-code.ts';
+import { classGroups, groups } from './help-groups.ts';
 import { percent, positive, wholeNumber } from './read-values.ts';
 
 const out = () => new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
@@ -15,9 +16,13 @@ const sandbox = () =>
 
 /** `course class`: for teachers. */
 export function addClassCommands(program: Command, endWith: EndWith): void {
-  const course = program.command('class').description('for teachers: grade a whole class');
+  const course = program
+    .command('class')
+    .helpGroup(groups.school)
+    .description('for teachers: grade a whole class');
   course
     .command('grade <dir>')
+    .helpGroup(classGroups.grade)
     .description('grade every entry of a folder; after a stop, it continues from there')
     .addOption(out())
     .option('--roster <csv>', 'the learners: id, name, email, group, extension, submitted, entry')
@@ -42,6 +47,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('work')
+    .helpGroup(classGroups.database)
     .description('help to grade the classes of a database, until nothing is left')
     .addOption(database('where the classes are').makeOptionMandatory())
     .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
@@ -56,6 +62,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('mark')
+    .helpGroup(classGroups.byHand)
     .description('comment the code and change points in your browser')
     .addOption(out())
     .option('--port <n>', 'its port on this computer; by default any', wholeNumber, 0)
@@ -66,6 +73,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('assignment <json>')
+    .helpGroup(classGroups.grade)
     .description(
       'print an assignment for learners: without who is excused, and where your tests are',
     )
@@ -78,6 +86,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('status')
+    .helpGroup(classGroups.database)
     .description('how far the classes of a database are, and who grades what')
     .addOption(database('where the classes are').makeOptionMandatory())
     .option('--json', 'for programs')
@@ -90,6 +99,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('remove <class>')
+    .helpGroup(classGroups.database)
     .description('delete a class from a database, with all that is known of its learners')
     .addOption(database('where the class is').makeOptionMandatory())
     .addHelpText(
@@ -101,6 +111,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('report')
+    .helpGroup(classGroups.results)
     .description("write the class's page and each learner's feedback again")
     .addOption(out())
     .addHelpText('after', '\nExample:\n  npx course class report --out results')
@@ -109,6 +120,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('export')
+    .helpGroup(classGroups.results)
     .description('print the grades for another system')
     .addOption(out())
     .addOption(
@@ -130,6 +142,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('similar')
+    .helpGroup(classGroups.results)
     .description('compare submissions with each other; needs the package @dodona/dolos-lib')
     .addOption(out())
     .option('--least <percent>', 'list pairs that are at least this similar', percent, 70)
@@ -139,6 +152,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('override <learner> <exercise> <points>')
+    .helpGroup(classGroups.byHand)
     .description('set points by hand (none takes it back); survives regrading')
     .addOption(out())
     .requiredOption('--reason <text>', 'why; the learner reads it')
@@ -159,6 +173,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('excuse <learner>')
+    .helpGroup(classGroups.byHand)
     .description('give a learner no grade; survives regrading')
     .addOption(out())
     .option('--reason <text>', 'why; only you read it', '')
@@ -169,6 +184,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('attempt <learner> <number>')
+    .helpGroup(classGroups.byHand)
     .description('say which attempt counts (none leaves it to the assignment); survives regrading')
     .addOption(out())
     .option('--reason <text>', 'why; only you read it', '')
@@ -178,6 +194,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     );
   course
     .command('comment <learner> <exercise> <line> <text>')
+    .helpGroup(classGroups.byHand)
     .description("comment a line on the learner's page (none takes it back)")
     .addOption(out())
     .addHelpText(
@@ -190,4 +207,5 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
         options,
       ),
     );
+  course.commandsGroup(groups.other).helpCommand(true);
 }

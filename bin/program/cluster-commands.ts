@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { EndWith } from '../exit-code.ts';
 import { clusterPort } from '../learner/editor-launch.ts';
+import { clusterGroups, groups } from './help-groups.ts';
 import { workspace } from './options.ts';
 import { collect, nodes, positive, wholeNumber } from './read-values.ts';
 
@@ -8,6 +9,7 @@ import { collect, nodes, positive, wholeNumber } from './read-values.ts';
 export function addClusterCommands(program: Command, endWith: EndWith): void {
   const cluster = program
     .command('cluster')
+    .helpGroup(groups.watch)
     .description('run your parts as a cluster for the real kubectl and etcdctl');
   const command = (words: string, description: string, example: string) =>
     cluster
@@ -16,6 +18,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
       .addOption(workspace())
       .addHelpText('after', `\nExample:\n  ${example}`);
   command('up', 'start it in the background', 'npx course cluster up')
+    .helpGroup(clusterGroups.run)
     .option(
       '--with <exercise...>',
       'with your own files of these exercises; by default all that have passed',
@@ -29,9 +32,11 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     )
     .action(async (options) => (await import('../commands/cluster/up.ts')).up(options));
   command('down', 'stop it and keep its objects', 'npx course cluster down')
+    .helpGroup(clusterGroups.run)
     .option('--delete', 'delete its objects, too; the next `up` makes a new cluster')
     .action(async (options) => (await import('../commands/cluster/down.ts')).down(options));
   command('status', 'show its state, and which parts are yours', 'npx course cluster status')
+    .helpGroup(clusterGroups.run)
     .option('--json', 'for programs')
     .action(async (options) => (await import('../commands/cluster/status.ts')).status(options));
   command(
@@ -39,6 +44,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'find out which of your files makes it behave wrongly',
     'npx course cluster blame',
   )
+    .helpGroup(clusterGroups.check)
     .option(
       '--with <exercise...>',
       'look at your own files of these exercises; by default those with which it runs',
@@ -52,6 +58,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'see how much it does of what the official conformance tests of Kubernetes ask for',
     'npx course cluster check --only node',
   )
+    .helpGroup(clusterGroups.check)
     .option('--only <area...>', 'only these areas: node, storage, apps')
     .option('--fresh', 'on a new cluster beside yours, with the same files')
     .option('--with <exercise...>', 'on a new cluster with your own files of these exercises')
@@ -64,12 +71,15 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'shell',
     'open a shell in which kubectl and etcdctl speak to it',
     'npx course cluster shell',
-  ).action(async (options) => (await import('../commands/cluster/shell/shell.ts')).shell(options));
+  )
+    .helpGroup(clusterGroups.use)
+    .action(async (options) => (await import('../commands/cluster/shell/shell.ts')).shell(options));
   command(
     'get <resources> [name]',
     'show objects as `kubectl get` does, without kubectl',
     'npx course cluster get pods -A',
   )
+    .helpGroup(clusterGroups.use)
     .option('-n, --namespace <name>', 'the namespace', 'default')
     .option('-A, --all-namespaces', 'all namespaces')
     .option('-l, --selector <labels>', 'only those with these labels: app=web')
@@ -82,6 +92,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'search what all containers have printed, also those of Pods that are gone',
     'npx course cluster logs --selector app=web --grep error --since 10m',
   )
+    .helpGroup(clusterGroups.use)
     .option('-n, --namespace <name>', 'only this namespace; by default all')
     .option('-p, --pod <name>', 'only this Pod')
     .option('-c, --container <name>', 'only containers with this name')
@@ -98,6 +109,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'install a Helm chart, or upgrade it: a folder, or "shop" or "hello" from the course',
     'npx course cluster install shop --set replicas=2',
   )
+    .helpGroup(clusterGroups.use)
     .option('--name <name>', 'the name of the release; by default that of the chart')
     .option('-n, --namespace <name>', 'the namespace', 'default')
     .option(
@@ -121,6 +133,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'remove what `install` has installed',
     'npx course cluster uninstall shop',
   )
+    .helpGroup(clusterGroups.use)
     .option('-n, --namespace <name>', 'the namespace', 'default')
     .action(async (name, options) =>
       (await import('../commands/cluster/uninstall.ts')).uninstall(name, options),
@@ -129,16 +142,20 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'env',
     'print the settings with which your own shell does the same',
     'eval "$(npx course cluster env)"',
-  ).action(async (options) => (await import('../commands/cluster/env.ts')).env(options));
+  )
+    .helpGroup(clusterGroups.use)
+    .action(async (options) => (await import('../commands/cluster/env.ts')).env(options));
   command(
     'goal [goal]',
     'repair something on it with kubectl; without a name, list the goals',
     'npx course cluster goal bakery',
   )
+    .helpGroup(clusterGroups.use)
     .option('--hint', 'the next hint')
     .option('--check', 'check whether you have reached it: exit code 0, or 1 for not yet')
     .option('--no-wait', 'set it up, and do not wait until you have reached it')
     .action(async (name, options) =>
       endWith(await (await import('../commands/cluster/goal/goal.ts')).goal(name, options)),
     );
+  cluster.commandsGroup(groups.other).helpCommand(true);
 }

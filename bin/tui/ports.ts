@@ -3,6 +3,7 @@ import type {
   ClusterView,
   ComponentView,
   ConformanceScore,
+  Goal,
   LiveCluster,
   MemberView,
   NodeView,
@@ -34,6 +35,7 @@ export type {
   Difference,
   ExerciseItem,
   FilePlace,
+  Goal,
   Lesson,
   LessonBlock,
   LessonProgress,
@@ -76,6 +78,7 @@ export interface SearchText {
 /** Lessons and exercises, already checked. A missing one throws. */
 export interface ContentPort {
   outline(): Outline;
+  goals(): readonly Goal[];
   /** A promise only as long as what reads lessons is being loaded. */
   lesson(id: string): Lesson | Promise<Lesson>;
   exercise(id: string): ExerciseText;
@@ -89,6 +92,7 @@ export interface ContentPort {
 export interface ProgressPort {
   read(): Progress;
   keepPlace(place: Place): void;
+  keepShowsAll(all: boolean): void;
   keepPosition(lesson: string, position: Position): void;
   keepRead(lesson: string): void;
   keepAnswer(lesson: string, question: string, choice: number): void;

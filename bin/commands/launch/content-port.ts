@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readGoals } from '../../../cluster/index.ts';
 import { publicFiles } from '../../../exercises/catalog.ts';
 import { readHints } from '../../../exercises/hints.ts';
 import { courseRoot, simulationTitle } from '../../../grader/index.ts';
@@ -27,6 +28,7 @@ export function contentPort(desk: Pick<LearnerDesk, 'course' | 'exercise'>): Pre
   return {
     prepare: () => shelf.prepare(),
     outline: () => desk.course.outline,
+    goals: () => readGoals(courseRoot),
     lesson: (id) => shelf.lesson(id) ?? shelf.prepare().then(() => shelf.lesson(id)!),
     exercise: (id) => {
       const exercise = desk.exercise(id);

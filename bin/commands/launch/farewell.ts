@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 import type { ResultRecord } from '../../../grader/index.ts';
-import { nextItem } from '../../content/outline.ts';
+import { nextFromPlace, wayText } from '../../content/way-at-hand.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { hangUp } from '../../hang-up.ts';
 import { printText } from '../../terminal.ts';
@@ -9,7 +9,10 @@ import type { LearnerDesk } from './learner-desk.ts';
 
 /** What stands on the normal screen once the UI is left: how far the learner is, and after a crash where the log is. */
 export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: LearnerDesk): ExitCode {
-  if (desk.session) printText(`${farewellText(lastVerdict, nextTitle(desk))}\n`);
+  if (desk.session) {
+    const way = wayText(desk.course.outline, desk.session.progress.read());
+    printText(`${way}\n${farewellText(lastVerdict, nextTitle(desk))}\n`);
+  }
   if (desk.session?.news.notice) printText(`${desk.session.news.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.done;
   if ('signal' in reason) {
@@ -35,7 +38,7 @@ export function farewellText(verdict: ResultRecord | null, next: string | null):
 }
 
 function nextTitle({ course, session }: LearnerDesk): string | null {
-  const next = session && nextItem(course.outline, session.progress.read());
+  const next = session && nextFromPlace(course.outline, session.progress.read());
   if (!next) return null;
   return next.kind === 'lesson' ? next.lesson.title : next.exercise.title;
 }

@@ -52,6 +52,7 @@ const ProgressSchema = v.looseObject({
   lessons: v.optional(v.record(v.string(), LessonSchema), {}),
   exercises: v.optional(v.record(v.string(), ExerciseSchema), {}),
   goals: v.exactOptional(v.record(v.string(), GoalSchema)),
+  showsAll: v.exactOptional(v.boolean()),
 });
 
 /** The text of a progress.json. */

@@ -68,6 +68,8 @@ export interface Progress {
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
   /** Absent in a course without goals, and before the first one. */
   readonly goals?: Readonly<Record<string, GoalProgress>>;
+  /** Has the learner chosen to see the whole course on the map? Absent before the first choice. */
+  readonly showsAll?: boolean;
 }
 
 /** What progress keeps of a result record; a record can be given as it is. */
@@ -214,6 +216,11 @@ export function setCurrent(progress: Progress, current: Progress['current']): Pr
 /** Another screen was opened, or another item selected on home. The current item stays: who looks something up does not work on it. */
 export function setPlace(progress: Progress, place: Place): Progress {
   return { ...progress, place };
+}
+
+/** The learner chose between the whole course and the short way on the map. */
+export function setShowsAll(progress: Progress, showsAll: boolean): Progress {
+  return { ...progress, showsAll };
 }
 
 /** Has the learner neither opened nor done anything yet? */

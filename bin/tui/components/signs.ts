@@ -1,6 +1,5 @@
-import { type Span, span } from '../../text/line.ts';
+import { type Line, type Span, span } from '../../text/line.ts';
 import type { Meaning } from '../../text/meaning.ts';
-import type { OutlineItem } from '../ports.ts';
 import type { Standing } from '../session/world.ts';
 
 interface Sign {
@@ -9,25 +8,25 @@ interface Sign {
   readonly says: string;
 }
 
-/** How far a lesson or an exercise is: a sign that can be told from the others without its color. */
-const standings: Readonly<Record<OutlineItem['kind'], Readonly<Record<Standing, Sign>>>> = {
-  exercise: {
-    done: { sign: '●', look: 'pass', says: 'exercise passed' },
-    begun: { sign: '◐', look: 'partial', says: 'exercise with some points' },
-    open: { sign: '○', look: 'muted', says: 'exercise not begun; group not written yet' },
-  },
-  lesson: {
-    done: { sign: '✓', look: 'pass', says: 'lesson read; test, group or part passed' },
-    begun: { sign: '‣', look: 'partial', says: 'lesson begun' },
-    open: { sign: '·', look: 'muted', says: 'lesson not begun' },
-  },
+/** How far a lesson, an exercise or a goal is: a sign that can be told from the others without its color. */
+const standings: Readonly<Record<Standing, Sign>> = {
+  open: { sign: '○', look: 'muted', says: 'not begun; group not written yet' },
+  begun: { sign: '◐', look: 'partial', says: 'begun; exercise with some points' },
+  done: { sign: '●', look: 'pass', says: 'lesson read, exercise passed, goal reached' },
 };
 
-/** The sign of an item. */
-export function signOf(kind: OutlineItem['kind'], standing: Standing): Span {
-  const { sign, look } = standings[kind][standing];
+/** The sign of a standing. */
+export function signOf(standing: Standing): Span {
+  const { sign, look } = standings[standing];
   return span(sign, look);
 }
+
+/** Explains these signs in one line. */
+export const legend: Line = Object.entries(standings).flatMap(([word, { sign, look }], index) => [
+  span(index > 0 ? '  ' : ''),
+  span(sign, look),
+  span(` ${word}`, 'muted'),
+]);
 
 /** Marks what is on the short way. */
 export const heartSign: Sign = {
@@ -38,8 +37,8 @@ export const heartSign: Sign = {
 
 /** Signs that tell how something stands: no two of them look alike anywhere. */
 export const standingSigns: readonly Sign[] = [
-  ...Object.values(standings.exercise),
-  ...Object.values(standings.lesson),
+  ...Object.values(standings),
+  { sign: '✓', look: 'pass', says: 'test, group or part passed; lesson read; right choice' },
   { sign: '✗', look: 'fail', says: 'test or group not passed; wrong choice; failed request' },
   { sign: '◷', look: 'fail', says: 'test ran too long and was stopped' },
 ];

@@ -92,17 +92,14 @@ export function previousStepKey<State extends ItemName>(
   };
 }
 
-function goBeside(here: ItemName, { outline }: World, by: 1 | -1): Go {
-  return { to: 'item', item: neighborOf(outline, here, by)!, closes: 'front' };
+function goBeside(here: ItemName, world: World, by: 1 | -1): Go {
+  return { to: 'item', item: neighborOf(world, here, by)!, closes: 'all' };
 }
 
 /** Tells whether `[` and `]` lead somewhere. */
-export function stepsBeside(
-  here: ItemName,
-  { outline, completed }: World,
-): Pick<StepFacts, 'before' | 'after'> {
+export function stepsBeside(here: ItemName, world: World): Pick<StepFacts, 'before' | 'after'> {
   return {
-    before: neighborOf(outline, here, -1) !== undefined,
-    after: completed !== null || neighborOf(outline, here, 1) !== undefined,
+    before: neighborOf(world, here, -1) !== undefined,
+    after: world.completed !== null || neighborOf(world, here, 1) !== undefined,
   };
 }

@@ -3,6 +3,7 @@ import type {
   ClusterView,
   DiffLine,
   ExerciseText,
+  Goal,
   Lesson,
   Progress,
   ResultRecord,
@@ -15,6 +16,7 @@ import type { Size } from './world.ts';
 /** Something that came from outside: the terminal, the disk, the grader. */
 export type Action =
   | { readonly type: 'resized'; readonly size: Size }
+  | { readonly type: 'goals-read'; readonly goals: readonly Goal[] }
   | { readonly type: 'lesson-read'; readonly lesson: Lesson }
   | {
       readonly type: 'exercise-read';

@@ -51,6 +51,7 @@ type Answers = {
 };
 
 const answers: Answers = {
+  'read-goals': (_, { ports, tell }) => tell({ type: 'goals-read', goals: ports.content.goals() }),
   'read-lesson': ({ id }, { ports, tell }) => {
     const tellLesson = (lesson: Lesson) => tell({ type: 'lesson-read', lesson });
     const lesson = ports.content.lesson(id);
@@ -97,6 +98,8 @@ const answers: Answers = {
     keeping.keepNow((progress) => progress.keepAnswer(lesson, question, choice)),
   'keep-read': ({ lesson }, { keeping }) =>
     keeping.keepNow((progress) => progress.keepRead(lesson)),
+  'keep-shows-all': ({ all }, { keeping }) =>
+    keeping.keepNow((progress) => progress.keepShowsAll(all)),
   'keep-place': ({ place }, { keeping }) =>
     keeping.keepNow((progress) => progress.keepPlace(place)),
   'keep-position': ({ lesson, position }, { keeping }) =>

@@ -20,6 +20,8 @@ export function applyAction(state: AppState, action: Action): AppState {
 
 function changeWorld(world: World, action: Action): World {
   switch (action.type) {
+    case 'goals-read':
+      return { ...world, goals: action.goals };
     case 'resized':
       return { ...world, size: action.size };
     case 'progress-changed': {

@@ -3,6 +3,7 @@ import type { PlaceToEdit } from '../screens/exercise/place-to-edit.ts';
 
 /** What the pure state wants done outside: on disk, in a process, by the terminal. */
 export type Effect =
+  | { readonly effect: 'read-goals' }
   | { readonly effect: 'read-lesson'; readonly id: string }
   | { readonly effect: 'read-exercise'; readonly id: string }
   | { readonly effect: 'watch'; readonly exercise: string | null }
@@ -29,6 +30,7 @@ export type Effect =
     }
   | { readonly effect: 'keep-position'; readonly lesson: string; readonly position: Position }
   | { readonly effect: 'keep-read'; readonly lesson: string }
+  | { readonly effect: 'keep-shows-all'; readonly all: boolean }
   | { readonly effect: 'keep-place'; readonly place: Place }
   /** Begins a run and gives it the inputs; ends any other. */
   | {

@@ -1,13 +1,14 @@
+import { isJustFinished } from '../../content/way-at-hand.ts';
 import { isNew } from '../../learner/progress/progress-state.ts';
-import type { ItemName, OutlineItem, Place } from '../ports.ts';
-import { homeList } from '../screens/home/home-list.ts';
-import { createHomeState, type HomeState, updateHome } from '../screens/home/home-state.ts';
+import type { ItemName, Place } from '../ports.ts';
+import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
+import { showSelection } from '../screens/home/home-ways.ts';
 import type { InFront } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { screenOf } from '../screens.ts';
 import type { Effect } from './effect.ts';
 import type { Closes, Go } from './outcome.ts';
-import { findItem, isDone, nextItem, type World } from './world.ts';
+import { findItem, nextItem, type World } from './world.ts';
 
 /** The open screens, the outermost first, and what is to be done outside. */
 export interface Way {
@@ -25,14 +26,9 @@ export function resumePlace(world: World): Way {
   if (screen === 'home' || id === null) return showFront([createHomeState(selected)], world);
   const item = findItem(world.outline, { kind: screen, id });
   if (!item) return showFront([createHomeState(selected)], world);
-  if (next && isFinished(item, world)) return openItem([createHomeState(next)], next, world);
+  if (next && isJustFinished(item, world.progress))
+    return openItem([createHomeState(next)], next, world);
   return openItem([createHomeState(item)], item, world, place);
-}
-
-/** Was the learner through with what was at hand? Whoever looked something up again finds it as it was left. */
-function isFinished(item: OutlineItem, { progress }: World): boolean {
-  const { current } = progress;
-  return current?.kind === item.kind && current.id === item.id && isDone(item, progress);
 }
 
 /** The item that was selected. An older course has kept its id alone. */
@@ -87,8 +83,12 @@ function openItem(
   return openScreen(screens, screenOf(item).open!(item.id, world, place), world);
 }
 
+/** Screens between home and the one in front. The oldest gives way, so that three times Esc always lead to the map. */
+const mostBetween = 2;
+
 function openScreen(screens: readonly ScreenState[], screen: ScreenState, world: World): Way {
-  const way = showFront([...screens, screen], world);
+  const between = screens.slice(1).slice(-mostBetween);
+  const way = showFront([...screens.slice(0, 1), ...between, screen], world);
   return { ...way, effects: [...(screenOf(screen).begin?.(screen) ?? []), ...way.effects] };
 }
 
@@ -122,7 +122,7 @@ function selectOnHome(screens: readonly ScreenState[], world: World): readonly S
   const [home, ...above] = screens;
   const { item } = inFrontOf(screens.at(-1)!);
   if (!isHome(home) || !item) return screens;
-  return [updateHome(home, { type: 'select', item }, homeList(world)), ...above];
+  return [showSelection({ ...home, selected: item }, world), ...above];
 }
 
 function isHome(screen: ScreenState | undefined): screen is HomeState {

@@ -60,7 +60,10 @@ export class Session {
     const first = firstState(worldOf(ports, settings), ports.workspace.exists());
     this.store = new Store(first.state);
     this.take({ state: first.state, effects: first.effects.filter(isReading) });
-    this.later = first.effects.filter((effect) => !isReading(effect));
+    this.later = [
+      ...first.effects.filter((effect) => !isReading(effect)),
+      { effect: 'read-goals' },
+    ];
   }
 
   /** Starts what the first picture does not wait for: the watch on the learner's file, what is to be kept. */

@@ -18,6 +18,7 @@ export function worldOf(ports: Ports, settings: SessionSettings): World {
   return {
     ...settings,
     outline: content.outline(),
+    goals: [],
     progress: progress.read(),
     runs: {},
     completed: null,

@@ -9,6 +9,7 @@ import {
   nextItem,
   wayThrough,
 } from '../../content/outline.ts';
+import { durationText, itemAfter, minutesLeft } from '../../content/way-at-hand.ts';
 import {
   exerciseProgress,
   hasPassed,
@@ -21,6 +22,7 @@ import type { Setting } from '../../text/markdown/setting.ts';
 import type {
   ConformanceScore,
   ExerciseItem,
+  Goal,
   ItemName,
   Outline,
   OutlineItem,
@@ -40,6 +42,8 @@ export interface Size {
 export interface World {
   readonly size: Size;
   readonly outline: Outline;
+  /** None until the first picture stands. */
+  readonly goals: readonly Goal[];
   readonly progress: Progress;
   /** Simulations that were left, by id, as long as the course is open. */
   readonly runs: Readonly<Record<string, KeptRun>>;
@@ -86,11 +90,11 @@ export function lookUpExercise(outline: Outline, id: string): ExerciseItem['exer
   return item?.kind === 'exercise' ? item.exercise : undefined;
 }
 
-/** The item `by` places after this one, on the way through the course: first the short way, then the rest. */
-export function neighborOf(outline: Outline, { kind, id }: ItemName, by: number) {
+/** The item before this one on the way through the course, or the one that is called "Next" behind it. */
+export function neighborOf({ outline, progress }: World, here: ItemName, by: 1 | -1) {
+  if (by === 1) return itemAfter(outline, progress, here);
   const items = wayThrough(outline);
-  const at = items.findIndex((item) => item.kind === kind && item.id === id);
-  return at < 0 ? undefined : items[at + by];
+  return items[items.findIndex(({ kind, id }) => kind === here.kind && id === here.id) - 1];
 }
 
 /** Exercises that a lesson prepares. The warm-up comes before its lesson. */
@@ -159,28 +163,10 @@ export function standingText(exercise: ExerciseItem['exercise'], progress: Progr
   return `${exerciseProgress(progress, exercise.id).bestPoints} of ${maxPoints(exercise)} points`;
 }
 
-/** Minutes that the rest of some items is expected to take; of an exercise that has points already, a part. */
-export function minutesLeft(items: readonly OutlineItem[], progress: Progress): number {
-  return sum(items.filter((item) => !isDone(item, progress)).map((item) => restOf(item, progress)));
-}
-
-function restOf(item: OutlineItem, progress: Progress): number {
-  if (item.kind === 'lesson') return item.lesson.minutes;
-  const { bestPoints } = exerciseProgress(progress, item.id);
-  return Math.ceil(item.exercise.minutes * (1 - bestPoints / maxPoints(item.exercise)));
-}
-
-/** `40 min`, `3 h 20`, `21 h`: the longer, the rounder. */
-export function durationText(minutes: number): string {
-  if (minutes < 60) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  const rest = 10 * Math.floor((minutes % 60) / 10);
-  return hours >= 10 || rest === 0 ? `${Math.round(minutes / 60)} h` : `${hours} h ${rest}`;
-}
-
 /** What the rest of the course knows about progress and order, for the screens. */
 export {
   clusterItems,
+  durationText,
   exerciseProgress,
   hasPassed,
   isDone,
@@ -188,5 +174,6 @@ export {
   itemsOf,
   lessonProgress,
   maxPoints,
+  minutesLeft,
   nextItem,
 };

@@ -55,7 +55,7 @@ export function seekWords<R extends Reading>(reading: R, words: string, page: Pa
   );
   if (!query) return reading;
   const position = withAir(matchesIn(page.lines, query)[0]!, page);
-  return { ...reading, position, search: { query, typing: false, match: 0 } };
+  return { ...reading, position, search: { query, typing: false, match: 0, isBrought: true } };
 }
 
 /** While letters are typed the page shows the first match from where the search began. */

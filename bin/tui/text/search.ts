@@ -7,6 +7,8 @@ export interface Search {
   readonly typing: boolean;
   /** Which of the places found is shown, from 0. */
   readonly match: number;
+  /** The text was opened at these words, and the reader did not type them here. Esc does not stop to end such a search. */
+  readonly isBrought?: true;
 }
 
 /** A search of which nothing is typed yet. */

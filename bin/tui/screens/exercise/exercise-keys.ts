@@ -169,7 +169,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     ...backKey,
     press: (state, world) =>
-      state.reading.search
+      state.reading.search && !state.reading.search.isBrought
         ? searchBrief(state, world, { type: 'forget-search' })
         : leaveCompleted(state, world),
   },

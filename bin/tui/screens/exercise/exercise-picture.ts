@@ -55,12 +55,12 @@ function drawStatus(state: ExerciseState, world: World): Line {
   if (state.trouble) return [span(state.trouble, 'warning')];
   if (state.unseen && state.record) return unseenLine(state.record);
   const { search } = state.reading;
-  if (search)
+  if (search && (search.typing || state.record?.status !== 'passed'))
     return searchLine(
       search,
       matchesIn(exercisePages(state, world).brief.lines, search.query).length,
     );
-  const next = neighborOf(world.outline, { kind: 'exercise', id: state.id }, 1);
+  const next = neighborOf(world, { kind: 'exercise', id: state.id }, 1);
   if (state.record?.status === 'passed') {
     return next ? [span(words.next(titleOf(next)), 'muted')] : [];
   }

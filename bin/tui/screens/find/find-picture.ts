@@ -66,17 +66,18 @@ function resultLine(
   world: World,
   width: number,
 ): Line {
-  const titleWidth = Math.min(38, Math.floor(width * 0.42));
+  const titleWidth = Math.min(38, Math.floor(width * 0.36));
   const whole = world.spoken ? cutLine : fillLine;
   const title = whole(
     markWords([span(text.title, ...(selected ? ['strong' as const] : []))], words),
     titleWidth,
   );
-  const room = width - titleWidth - 7;
+  const kind = world.spoken ? '' : `${text.kind.padEnd('exercise'.length)}  `;
+  const room = width - titleWidth - kind.length - 7;
   const row = [
     span(selected ? '▸ ' : '  ', 'accent'),
     signFor(text, world),
-    span(' '),
+    span(` ${kind}`, 'muted'),
     ...title,
     span('   '),
     ...cutAtWord(
@@ -91,7 +92,7 @@ function signFor({ kind, id }: Found['text'], world: World): Span {
   if (kind === 'term') return span(world.spoken ? 'glossary:' : '≡', 'term');
   const item = findItem(world.outline, { kind, id });
   if (!item || world.spoken) return span(`${kinds[kind]}:`);
-  return signOf(kind, standingOf(item, world.progress));
+  return signOf(standingOf(item, world.progress));
 }
 
 /** The text from a little before the word on, where the word would not be seen else. */

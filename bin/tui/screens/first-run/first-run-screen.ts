@@ -1,3 +1,4 @@
+import { countWay, durationText } from '../../../content/way-at-hand.ts';
 import { centerLine, fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, span } from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
@@ -42,13 +43,14 @@ function drawBody(state: FirstRunState, world: World): Line[] {
 }
 
 function textLines(state: FirstRunState, world: World, width: number): Line[] {
+  const { parts, minutes } = countWay(world.outline, world.progress, true);
   return [
     centerLine([span('Build a small Kubernetes, and understand the real one.', 'title')], width),
     [],
     ...wrapLine(
       [
         span(
-          'You write its parts in TypeScript, and each save is graded at once. You need no cluster and no Docker.',
+          `You write its parts in TypeScript, and each save is graded at once. You need no cluster and no Docker. The short way builds ${parts} parts in about ${durationText(minutes)}.`,
         ),
       ],
       width,

@@ -1,7 +1,9 @@
 import { cutAtWord, cutLine } from '../../../text/fill.ts';
 import { indentLines, type Line, line, span } from '../../../text/line.ts';
+import { parseMarkdown } from '../../../text/markdown/parse.ts';
+import { typesetAll } from '../../../text/markdown/typeset.ts';
 import { wrapLine } from '../../../text/wrap.ts';
-import type { ExerciseItem, OutlineItem } from '../../ports.ts';
+import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
   componentOf,
   durationText,
@@ -16,19 +18,27 @@ import {
   totals,
   type World,
 } from '../../session/world.ts';
+import { goalCommand, goalFacts } from '../goal/goal-state.ts';
+import { type Entry, entryTitle } from './home-sections.ts';
 
 /** The selected item at length: what it is, how long it takes, how far the learner is. */
-export function aboutLines(item: OutlineItem, world: World, width: number): Line[] {
+export function aboutLines(item: Entry, world: World, width: number): Line[] {
   const head = [
-    ...wrapLine([span(titleOf(item), 'strong')], width),
-    [span(`${factsOf(item)}${item.heart ? ', on the short way' : ''}`, 'muted')],
+    ...wrapLine([span(entryTitle(item), 'strong')], width),
+    [span(`${factsOf(item, world)}${item.heart ? ', on the short way' : ''}`, 'muted')],
     [],
   ];
+  if (item.kind === 'goal') return [...head, ...goalLines(item.goal, world, width)];
   const part = partLines(item, world, width);
   if (item.kind === 'lesson')
     return [...head, ...wrapLine([span(item.lesson.summary)], width), ...part];
   const rows = exerciseRows(item, world);
   return [...head, ...rows.flatMap(([label, text]) => labelText(label, text, width)), ...part];
+}
+
+function goalLines(goal: Goal, world: World, width: number): Line[] {
+  const task = typesetAll(parseMarkdown(goal.task), { ...world, width });
+  return [[span(goalCommand(goal), 'accent')], [], ...task];
 }
 
 /** How far the part is that it belongs to, and the key that tells more. */
@@ -43,10 +53,18 @@ function partLines(item: OutlineItem, world: World, width: number): Line[] {
 }
 
 /** The same in two lines. */
-export function shortAboutLines(item: OutlineItem, world: World, width: number): Line[] {
-  const facts = span(`  ${factsOf(item)}`, 'muted');
-  const second = item.kind === 'lesson' ? item.lesson.summary : standing(item, world);
-  return [cutLine([span(titleOf(item), 'strong'), facts], width), cutAtWord([span(second)], width)];
+export function shortAboutLines(item: Entry, world: World, width: number): Line[] {
+  const facts = span(`  ${factsOf(item, world)}`, 'muted');
+  const second = summaryOf(item, world);
+  return [
+    cutLine([span(entryTitle(item), 'strong'), facts], width),
+    cutAtWord([span(second)], width),
+  ];
+}
+
+function summaryOf(item: Entry, world: World): string {
+  if (item.kind === 'goal') return goalCommand(item.goal);
+  return item.kind === 'lesson' ? item.lesson.summary : standing(item, world);
 }
 
 /** What is next, in a few words. */
@@ -56,7 +74,8 @@ export function nextLine(world: World): Line {
   return [span('next: ', 'muted'), span(titleOf(next), 'accent'), span(' (c)', 'muted')];
 }
 
-function factsOf(item: OutlineItem): string {
+function factsOf(item: Entry, { progress }: World): string {
+  if (item.kind === 'goal') return goalFacts(item.goal, progress);
   if (item.kind === 'lesson') return `lesson, ${item.lesson.minutes} minutes`;
   return `exercise, ${item.exercise.difficulty}, about ${item.exercise.minutes} minutes`;
 }

@@ -35,13 +35,6 @@ const frames: Readonly<Record<Standing, string>> = {
   done: '┏┓┗┛━┃',
 };
 
-/** What the lamps of the map mean. */
-export const legend: Line = (['done', 'begun', 'open'] as const).flatMap((standing, index) => [
-  span(index > 0 ? '   ' : ''),
-  signOf('exercise', standing),
-  span(` ${{ done: 'passed', begun: 'begun', open: 'open' }[standing]}`, 'muted'),
-]);
-
 /** The cluster as a drawing: who talks to whom, and a lamp for each exercise. */
 export function drawMap(
   { outline, progress, conformanceScore }: World,
@@ -117,7 +110,7 @@ function drawLamps(
 ): void {
   const step = 2 * exercises.length + 5 <= room ? 2 : 1;
   exercises.forEach((item, index) => {
-    const { text, as } = signOf('exercise', standingOf(item, world.progress));
+    const { text, as } = signOf(standingOf(item, world.progress));
     canvas.put(column + step * index, row, text, as?.[0]);
   });
 }
@@ -133,7 +126,7 @@ function drawSteps(
   const inWork = exercises.find((item) => standingOf(item, progress) === 'begun');
   const { worked, all } = inWork ? countSteps(inWork.exercise, progress) : { worked: 0, all: 0 };
   if (worked === 0) return;
-  const { text, as } = signOf('exercise', 'begun');
+  const { text, as } = signOf('begun');
   canvas.put(column, row, ` ${text} `, as?.[0]);
   canvas.put(column + 3, row, `${worked} of ${all} `, 'muted');
 }

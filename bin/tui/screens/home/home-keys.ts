@@ -7,14 +7,18 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import { clusterKey, findKey, storyKey } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type World } from '../../session/world.ts';
+import { createGoalState } from '../goal/goal-state.ts';
 import { createPartState } from '../part/part-state.ts';
-import { homeList, selectedItem } from './home-list.ts';
-import { type HomeAction, type HomeState, updateHome } from './home-state.ts';
+import { selectedEntry } from './home-list.ts';
+import type { HomeState } from './home-state.ts';
+import { actAtHome, switchList } from './home-ways.ts';
 
 /** What the keys of home look at. */
 export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
   /** Is there no search that Esc could end? */
   readonly outermost: boolean;
+  /** Is the whole course shown? */
+  readonly all: boolean;
   /** Is the first or the last part of the cluster selected? */
   readonly firstPart: boolean;
   readonly lastPart: boolean;
@@ -42,12 +46,9 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   ...listKeys((state: HomeState, world, to) => actAtHome(state, world, { type: 'move', to })),
   {
     keys: ['enter'],
-    does: 'Open the selected lesson or exercise',
+    does: 'Open the selected lesson, exercise or goal',
     footer: { rank: 1, word: 'open' },
-    press: (state, world) => {
-      const item = selectedItem(state, world);
-      return item ? { state, go: { to: 'item', item } } : { state };
-    },
+    press: openSelected,
   },
   {
     keys: ['c'],
@@ -56,15 +57,24 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
     blocked: nothingNext,
     press: (state, world) => {
       const item = nextItem(world.outline, world.progress)!;
-      return { ...actAtHome(state, world, { type: 'select', item }), go: { to: 'item', item } };
+      return { state, go: { to: 'item', item } };
     },
+  },
+  {
+    keys: ['a'],
+    does: 'Show all of the course with its goals, or only the short way',
+    footer: ({ all }) => ({ rank: 2, word: all ? 'short way' : 'show all' }),
+    press: switchList,
   },
   {
     keys: ['i'],
     does: 'What you have built of this part',
     press: (state, world) => {
-      const item = selectedItem(state, world);
-      return showPart(state, item && componentOf(world.outline, item)?.id);
+      const item = selectedEntry(state, world);
+      return showPart(
+        state,
+        item && item.kind !== 'goal' ? componentOf(world.outline, item)?.id : null,
+      );
     },
   },
   {
@@ -87,9 +97,11 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   ...appKeys,
 ];
 
-/** Home after an action. */
-export function actAtHome(state: HomeState, world: World, action: HomeAction): Outcome<HomeState> {
-  return { state: updateHome(state, action, homeList(world)) };
+function openSelected(state: HomeState, world: World): Outcome<HomeState> {
+  const item = selectedEntry(state, world);
+  if (item?.kind === 'goal')
+    return { state, go: { to: 'screen', screen: createGoalState(item.goal) } };
+  return item ? { state, go: { to: 'item', item } } : { state };
 }
 
 function showPart(state: HomeState, component: string | null = null): Outcome<HomeState> {

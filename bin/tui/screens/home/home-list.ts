@@ -1,35 +1,43 @@
 import { fillLine, spreadLine } from '../../../text/fill.ts';
-import { type Line, meaning, span } from '../../../text/line.ts';
+import { type Line, lineWidth, meaning, span } from '../../../text/line.ts';
 import { heartSign, signOf } from '../../components/signs.ts';
-import type { ItemName, OutlineItem } from '../../ports.ts';
-import {
-  itemsOf,
-  minutesOf,
-  standingOf,
-  standingText,
-  titleOf,
-  totals,
-  type World,
-} from '../../session/world.ts';
+import { componentOf, minutesOf, standingText, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
 import { homeLayout } from './home-layout.ts';
-import type { HomeList, HomeState } from './home-state.ts';
+import {
+  type Entry,
+  entryStanding,
+  entryTitle,
+  isAllShown,
+  type Section,
+  sectionsOf,
+} from './home-sections.ts';
+import { type HomeList, type HomeState, selectedIndex } from './home-state.ts';
+import { partNames } from './parts.ts';
 
-/** Where every item stands in the list. A component has a title line, and a line of air above it. */
-export function homeList({ outline, size, spoken }: World): HomeList {
-  return layOutList(outline, size, spoken);
+/** Where every entry stands in the list. A section has a title line, and a line of air above it. */
+export function homeList(state: HomeState, world: World): HomeList<Entry> {
+  const { outline, goals, size, spoken } = world;
+  return layOutList(outline, goals, size, spoken, isAllShown(state, world));
 }
 
 const layOutList = rememberLast(
-  (outline: World['outline'], size: World['size'], spoken: boolean): HomeList => {
-    const items: HomeList['items'][number][] = [];
+  (
+    outline: World['outline'],
+    goals: World['goals'],
+    size: World['size'],
+    spoken: boolean,
+    all: boolean,
+  ): HomeList<Entry> => {
+    const items: HomeList<Entry>['items'][number][] = [];
     let line = 0;
-    for (const component of outline.components) {
+    for (const { title, entries } of sectionsOf({ outline, goals }, all)) {
       line += line === 0 ? 1 : 2;
-      for (const item of component.items) {
-        const words = `${titleOf(item)} ${component.title} ${item.id}`.toLowerCase();
-        items.push({ item, component: component.id, line, words });
+      for (const item of entries) {
+        const words = `${entryTitle(item)} ${title} ${item.id}`.toLowerCase();
+        const component = item.kind === 'goal' ? title : componentOf(outline, item)!.id;
+        items.push({ item, component, line, words });
         line += 1;
       }
     }
@@ -42,73 +50,83 @@ function listHeight(world: Pick<World, 'size' | 'spoken'>): number {
   return shape === 'small' ? list.height : list.height - 2;
 }
 
+/** The selected entry itself. */
+export function selectedEntry(state: HomeState, world: World): Entry | undefined {
+  const list = homeList(state, world);
+  return list.items[selectedIndex(state, list)]?.item;
+}
+
+/** What all rows of one picture have in common. */
+interface Rows {
+  readonly world: World;
+  readonly width: number;
+  readonly all: boolean;
+  readonly query: string;
+  readonly selected: Entry | undefined;
+}
+
 /** The visible part of the list. */
 export function listLines(state: HomeState, world: World, width: number): Line[] {
+  const all = isAllShown(state, world);
   const query = state.search?.query ?? '';
-  return world.outline.components
-    .flatMap((component, index): Line[] => [
+  const rows = { world, width, all, query, selected: selectedEntry(state, world) };
+  return sectionsOf(world, all)
+    .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
-      componentLine(component, world, width),
-      ...component.items.map((item) => itemLine(item, state.selected, query, world, width)),
+      sectionLine(section, rows),
+      ...section.entries.map((entry) => entryLine(entry, rows)),
     ])
     .slice(state.top, state.top + listHeight(world));
 }
 
-function componentLine(
-  component: World['outline']['components'][number],
-  world: World,
-  width: number,
-): Line {
-  const { passed, exercises } = totals(component.items, world.progress);
-  const count = exercises > 0 ? [span(`${passed} of ${exercises} built`, 'muted')] : [];
-  return spreadLine([span(component.title, 'heading')], count, width);
+/** The bar counts the short way, so its heading does not. */
+function sectionLine({ title, entries }: Section, { world, width, all }: Rows): Line {
+  const tasks = entries.filter(({ kind }) => kind !== 'lesson');
+  const done = tasks.filter((task) => entryStanding(task, world) === 'done').length;
+  const count = `${done} of ${tasks.length} ${tasks[0]?.kind === 'goal' ? 'reached' : 'built'}`;
+  const note = all && tasks.length > 0 ? [span(count, 'muted')] : [];
+  return spreadLine([span(title, 'heading')], note, width);
 }
 
-function itemLine(
-  item: OutlineItem,
-  selected: ItemName | null,
-  query: string,
-  world: World,
-  width: number,
-): Line {
-  const isSelected = selected?.kind === item.kind && selected.id === item.id;
-  const title = markMatches(
-    [span(titleOf(item), ...(isSelected ? ['strong' as const] : []))],
-    query,
-  );
+function entryLine(entry: Entry, rows: Rows): Line {
+  const { selected, query, world, width } = rows;
+  const isSelected = selected?.kind === entry.kind && selected.id === entry.id;
+  const title = [span(entryTitle(entry), ...(isSelected ? ['strong' as const] : []))];
   const left = [
     span(isSelected ? '▸ ' : '  ', 'accent'),
-    ...heartOf(item, world),
-    markOf(item, world),
-    span(' '),
-    ...title,
+    ...marksOf(entry, rows),
+    ...markMatches(title, query),
   ];
-  const row = spreadLine(left, noteOf(item, world), width);
+  const note = [span(noteOf(entry, world), 'muted')];
+  const named = [...left, ...partOf(entry, rows)];
+  const fits = lineWidth(named) + lineWidth(note) + 2 <= width;
+  const row = spreadLine(fits ? named : left, note, width);
   return isSelected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
-/** Tells whether it is on the short way. */
-function heartOf({ heart }: OutlineItem, { spoken }: World): Line {
-  if (spoken) return heart ? [span('short way, ')] : [];
-  return [span(heart ? `${heartSign.sign} ` : '  ', heartSign.look)];
+const kindWidth = 'exercise'.length;
+
+/** How far it is as a sign, and what it is as a word. Those who listen get only words. */
+function marksOf(entry: Entry, { world, all }: Rows): Line {
+  const standing = entryStanding(entry, world);
+  const isStarred = all && entry.heart;
+  if (world.spoken) return [span(`${isStarred ? 'short way, ' : ''}${entry.kind}, ${standing}: `)];
+  return [
+    ...(all ? [span(isStarred ? `${heartSign.sign} ` : '  ', heartSign.look)] : []),
+    signOf(standing),
+    span(` ${entry.kind.padEnd(kindWidth)}  `, entry.kind === 'lesson' ? 'muted' : 'accent'),
+  ];
 }
 
-/** A sign, or words for those who listen. */
-function markOf(item: OutlineItem, world: World) {
-  const standing = standingOf(item, world.progress);
-  if (world.spoken) return span(`${item.kind}, ${standing}:`);
-  return signOf(item.kind, standing);
+/** The short way has no heading for each part of the cluster, so its exercises name theirs. */
+function partOf(entry: Entry, { all }: Rows): Line {
+  const name = !all && entry.kind === 'exercise' && partNames[entry.exercise.component];
+  return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
-function noteOf(item: OutlineItem, world: World): Line {
-  if (item.kind === 'lesson') return [span(`${minutesOf(item)} min`, 'muted')];
-  if (standingOf(item, world.progress) === 'open') return [span(`${minutesOf(item)} min`, 'muted')];
-  return [span(standingText(item.exercise, world.progress), 'muted')];
-}
-
-/** The selected item itself. */
-export function selectedItem(state: HomeState, world: World): OutlineItem | undefined {
-  const { selected } = state;
-  const items = itemsOf(world.outline);
-  return items.find((item) => item.kind === selected?.kind && item.id === selected.id) ?? items[0];
+function noteOf(entry: Entry, world: World): string {
+  if (entry.kind === 'goal') return entry.goal.level;
+  if (entry.kind === 'lesson' || entryStanding(entry, world) === 'open')
+    return `${minutesOf(entry)} min`;
+  return standingText(entry.exercise, world.progress);
 }

@@ -1,24 +1,17 @@
+import { countWay, isOnShortWay } from '../../../content/way-at-hand.ts';
 import { centerLine, fillBlock } from '../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../text/line.ts';
+import { indentLines, type Line, lineWidth, span } from '../../../text/line.ts';
 import { isWide } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
-import { heartSign } from '../../components/signs.ts';
-import type { OutlineItem } from '../../ports.ts';
-import {
-  clusterItems,
-  componentOf,
-  durationText,
-  itemsOf,
-  minutesLeft,
-  totals,
-  type World,
-} from '../../session/world.ts';
+import { heartSign, legend } from '../../components/signs.ts';
+import { componentOf, durationText, type World } from '../../session/world.ts';
 import type { Picture } from '../screen.ts';
 import { aboutLines, nextLine, shortAboutLines } from './about-lines.ts';
-import { drawMap, legend } from './cluster-map.ts';
+import { drawMap } from './cluster-map.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
-import { homeList, listLines, selectedItem } from './home-list.ts';
+import { homeList, listLines, selectedEntry } from './home-list.ts';
+import { isAllShown, shownWorld } from './home-sections.ts';
 import { type HomeState, matchesOf } from './home-state.ts';
 import { drawSmallMap } from './small-map.ts';
 
@@ -29,37 +22,25 @@ export const homePicture: Picture<HomeState> = {
   body: drawBody,
 };
 
-/** The name of the course, how much of the cluster is built, and how long the rest takes. */
-function drawHeader(_: HomeState, world: World): readonly [Line, Line] {
-  const { passed, exercises } = totals(clusterItems(world.outline), world.progress);
-  const wide = isWide(world.size);
-  const narrow = world.size.columns < 76;
+/** The name of the course, how much of the learner's way is built, and how long the rest of it takes. */
+function drawHeader(state: HomeState, world: World): readonly [Line, Line] {
+  const { outline, progress, size } = world;
+  const isShort = isOnShortWay(outline, progress) || !isAllShown(state, world);
+  const { built, parts, minutes } = countWay(outline, progress, isShort);
+  const wide = isWide(size);
+  const narrow = size.columns < 76;
+  const left = `  ${narrow ? '' : 'about '}${durationText(minutes)} left`;
   return [
     [
       span('my-cluster', 'title'),
       ...(wide ? [span('  learn Kubernetes by building it', 'muted')] : []),
     ],
     [
-      ...bar(passed, exercises, narrow ? 4 : wide ? 12 : 8),
-      span(`  ${passed} of ${exercises}${narrow ? '' : ' exercises'}`),
-      ...timeLeft(world, narrow),
+      span(isShort ? 'short way  ' : 'whole course  '),
+      ...(world.spoken || narrow ? [] : [...bar(built, parts, wide ? 16 : 8), span('  ')]),
+      span(`${built} of ${parts} built`),
+      span(minutes > 0 ? left : '', 'muted'),
     ],
-  ];
-}
-
-/** How long the short way still takes, and all of the course. */
-function timeLeft(world: World, narrow: boolean): Line {
-  const items = itemsOf(world.outline);
-  const minutes = (some: readonly OutlineItem[]) => minutesLeft(some, world.progress);
-  const all = minutes(items);
-  const short = minutes(items.filter(({ heart }) => heart));
-  if (all === 0) return [];
-  if (short === 0) return [span(`  about ${durationText(all)} left`, 'muted')];
-  return [
-    span(world.spoken ? '  ' : `  ${heartSign.sign} `, heartSign.look),
-    span(narrow ? '' : 'short way '),
-    span(`${durationText(short)} left`),
-    span(`, all ${durationText(all)}`, 'muted'),
   ];
 }
 
@@ -71,18 +52,20 @@ function bar(passed: number, exercises: number, width: number): Line {
 /** What the search is doing, else what is new. */
 function drawStatus(state: HomeState, world: World): Line {
   if (!state.search) return [span(world.news.join(' '), 'note')];
-  const count = matchesOf(state.search.query, homeList(world)).length;
+  const count = matchesOf(state.search.query, homeList(state, world)).length;
   return searchLine(state.search, count);
 }
 
-/** The map of the cluster, the list of everything, a word about the selected item. */
+/** The map of the cluster, the list, a word about the selected item. */
 function drawBody(state: HomeState, world: World): Line[] {
   const layout = homeLayout(world);
-  const item = selectedItem(state, world);
-  const part = item ? (componentOf(world.outline, item)?.id ?? null) : null;
+  const item = selectedEntry(state, world);
+  const part = item && item.kind !== 'goal' ? (componentOf(world.outline, item)?.id ?? null) : null;
   const small = layout.shape === 'small';
   const width = layout.about.width - (small ? 2 : 4);
-  const about = item ? (small ? shortAboutLines : aboutLines)(item, world, width) : [];
+  const about = item
+    ? (small ? shortAboutLines : aboutLines)(item, shownWorld(state, world), width)
+    : [];
   return placeParts(state, world, layout, part, about);
 }
 
@@ -94,27 +77,32 @@ function placeParts(
   about: readonly Line[],
 ): Line[] {
   const { map, list } = layout;
+  const shown = shownWorld(state, world);
   if (layout.shape === 'small')
     return [
-      ...fillBlock(drawSmallMap(world, part), map.width, map.height),
+      ...fillBlock(drawSmallMap(shown, part), map.width, map.height),
       ...fillBlock(
         indentLines(listLines(state, world, list.width - 2), ' '),
         list.width,
         list.height,
       ),
-      ...fillBlock([[], ...indentLines(about, ' ')], layout.about.width, layout.about.height),
+      ...fillBlock(
+        indentLines([underList(state, world, list.width - 2), ...about], ' '),
+        layout.about.width,
+        layout.about.height,
+      ),
     ];
   const cluster = panel({
     spoken: world.spoken,
     title: [span('Your cluster', 'strong')],
-    note: legend,
-    lines: drawMap(world, part).map((row) => centerLine(row, map.width - panelBorder.columns)),
+    lines: drawMap(shown, part).map((row) => centerLine(row, map.width - panelBorder.columns)),
     ...map,
   });
   const contents = panel({
     spoken: world.spoken,
     title: [span('Contents', 'strong')],
-    note: [span(heartSign.sign, heartSign.look), span(' short way', 'muted')],
+    note: beyondList(state, world),
+    below: legendOf(state, world),
     lines: listLines(state, world, list.width - 4),
     ...list,
     focused: true,
@@ -129,6 +117,28 @@ function placeParts(
   if (layout.shape === 'beside')
     return setSideBySide([...cluster, ...below], gap(list.height), contents);
   return [...cluster, ...contents, ...below];
+}
+
+/** The line that ends the list where it has no border. */
+function underList(state: HomeState, world: World, width: number): Line {
+  if (world.spoken) return [];
+  const words = [span('── ', 'border'), ...legendOf(state, world), span(' ')];
+  const end = beyondList(state, world);
+  const rule = '─'.repeat(
+    Math.max(0, width - lineWidth(words) - lineWidth(end) - (end.length > 0 ? 1 : 0)),
+  );
+  return [...words, span(rule, 'border'), span(end.length > 0 ? ' ' : ''), ...end];
+}
+
+/** Each mark that the list has. */
+function legendOf(state: HomeState, world: World): Line {
+  if (!isAllShown(state, world)) return legend;
+  return [...legend, span(`  ${heartSign.sign}`, heartSign.look), span(' short way', 'muted')];
+}
+
+function beyondList(state: HomeState, world: World): Line {
+  const { length, height } = homeList(state, world);
+  return state.top + height < length ? [span('▼ more', 'muted')] : [];
 }
 
 function gap(height: number): Line[] {

@@ -1,12 +1,15 @@
+import { isOnShortWay } from '../../../content/way-at-hand.ts';
 import { searchTable } from '../../input/search-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';
-import type { Screen } from '../screen.ts';
-import { actAtHome, type HomeFacts, homeKeys } from './home-keys.ts';
+import type { InFront, Screen } from '../screen.ts';
+import { type HomeFacts, homeKeys } from './home-keys.ts';
 import { homeList } from './home-list.ts';
 import { homePicture } from './home-picture.ts';
-import { type HomeState, homeEdges, matchesOf, updateHome } from './home-state.ts';
+import { isAllShown } from './home-sections.ts';
+import { type HomeState, homeEdges, matchesOf } from './home-state.ts';
+import { actAtHome, showSelection } from './home-ways.ts';
 
-/** The map of the cluster and the list of everything. */
+/** The map of the cluster and the list of what there is to do. */
 export const homeScreen: Screen<HomeState, HomeFacts, 'home' | 'search'> = {
   kind: 'home',
   modes: {
@@ -15,26 +18,37 @@ export const homeScreen: Screen<HomeState, HomeFacts, 'home' | 'search'> = {
   },
   mode: ({ search }) => (search?.typing ? 'search' : 'home'),
   facts: homeFacts,
-  hear: { resized: keepSelectionInView },
-  inFront: ({ selected }) => ({
-    item: selected,
-    place: { screen: 'home', id: selected?.id ?? null, ...(selected && { kind: selected.kind }) },
-  }),
+  hear: {
+    resized: (state, _, world) => showSelection(state, world),
+    'progress-changed': followProgress,
+  },
+  inFront,
   picture: homePicture,
 };
 
 function homeFacts(state: HomeState, world: World): HomeFacts {
-  const list = homeList(world);
+  const list = homeList(state, world);
   return {
     ...homeEdges(state, list),
+    all: isAllShown(state, world),
     outermost: state.search === null,
     next: nextItem(world.outline, world.progress) !== undefined,
     matches: state.search ? matchesOf(state.search.query, list).length : null,
   };
 }
 
-function keepSelectionInView(state: HomeState, _: object, world: World): HomeState {
-  const { selected } = state;
-  if (!selected) return state;
-  return updateHome(state, { type: 'select', item: selected }, homeList(world));
+/** On the short way, the progress has the learner's choice. So the map can grow by itself when the way is left or finished. */
+function followProgress(state: HomeState, _: object, world: World): HomeState {
+  const isKept =
+    state.all === world.progress.showsAll && isOnShortWay(world.outline, world.progress);
+  return showSelection(isKept ? { ...state, all: null } : state, world);
+}
+
+/** A goal is kept without its kind, because older courses take a progress with another kind for broken. */
+function inFront({ selected }: HomeState): InFront {
+  const item = selected?.kind === 'goal' ? null : selected;
+  return {
+    item,
+    place: { screen: 'home', id: selected?.id ?? null, ...(item && { kind: item.kind }) },
+  };
 }

@@ -9,20 +9,25 @@ import {
   turnToMatch,
 } from '../../text/search.ts';
 
-/** The map of the cluster and the list of everything. */
+/** Which lesson, exercise or goal. */
+type EntryName = ItemName | { readonly kind: 'goal'; readonly id: string };
+
+/** The map of the cluster, and the list of the short way or of everything. */
 export interface HomeState {
   readonly kind: 'home';
-  readonly selected: ItemName | null;
+  /** Was everything chosen, or the short way? Null where the progress decides. */
+  readonly all: boolean | null;
+  readonly selected: EntryName | null;
   /** First line of the list that is visible. */
   readonly top: number;
   readonly search: Search | null;
-  readonly searchedFrom: ItemName | null;
+  readonly searchedFrom: EntryName | null;
 }
 
 /** The list laid out: which line each item stands on, and its words for the search. */
-export interface HomeList {
+export interface HomeList<Item extends EntryName = EntryName> {
   readonly items: readonly {
-    readonly item: ItemName;
+    readonly item: Item;
     readonly component: string;
     readonly line: number;
     readonly words: string;
@@ -34,12 +39,12 @@ export interface HomeList {
 export type HomeAction =
   | { readonly type: 'move'; readonly to: Movement }
   | { readonly type: 'go-to-part'; readonly by: 1 | -1 }
-  | { readonly type: 'select'; readonly item: ItemName }
+  | { readonly type: 'select'; readonly item: EntryName }
   | SearchAction;
 
 /** Home as it is when it opens. */
-export function createHomeState(selected: ItemName | null): HomeState {
-  return { kind: 'home', selected, top: 0, search: null, searchedFrom: null };
+export function createHomeState(selected: EntryName | null): HomeState {
+  return { kind: 'home', all: null, selected, top: 0, search: null, searchedFrom: null };
 }
 
 /** Home after an action. */
@@ -90,7 +95,12 @@ export function selectedIndex(state: HomeState, list: HomeList): number {
   return state.selected ? Math.max(0, indexOf(state.selected, list)) : 0;
 }
 
-function indexOf({ kind, id }: ItemName, list: HomeList): number {
+/** Does the list have a row for it? */
+export function isListed(item: EntryName, list: HomeList): boolean {
+  return indexOf(item, list) >= 0;
+}
+
+function indexOf({ kind, id }: EntryName, list: HomeList): number {
   return list.items.findIndex(({ item }) => item.kind === kind && item.id === id);
 }
 
@@ -133,7 +143,7 @@ function goToMatch(state: HomeState, by: 1 | -1, list: HomeList): HomeState {
   return { ...selectAt(state, matches[search.match] ?? selectedIndex(state, list), list), search };
 }
 
-function selectItem(state: HomeState, item: ItemName | null, list: HomeList): HomeState {
+function selectItem(state: HomeState, item: EntryName | null, list: HomeList): HomeState {
   return item ? selectAt(state, indexOf(item, list), list) : state;
 }
 

@@ -11,7 +11,7 @@ export const smallMap = { rows: 4, spokenRows: 8 } as const;
 /** The same in four lines, for small terminals, each branch a list of clients of the apiserver; where it is narrow, without kubectl. In sentences, for those who listen. */
 export function drawSmallMap(world: World, selected: string | null): Line[] {
   if (world.spoken)
-    return [...Object.keys(partNames).map((id) => spokenPart(id, world)), scoreLine(world)];
+    return [...Object.keys(partNames).flatMap((id) => spokenPart(id, world)), scoreLine(world)];
   const narrow = world.size.columns < 76;
   const part = (id: string) => smallPart(id, world, selected, narrow);
   const [client, first, last] = narrow
@@ -31,10 +31,11 @@ function scoreLine({ conformanceScore }: World): Line {
   return conformanceScore ? [span(` ${scoreText(conformanceScore)}`, 'muted')] : [];
 }
 
-function spokenPart(id: string, world: World): Line {
+function spokenPart(id: string, world: World): Line[] {
   const exercises = exercisesIn(world, id);
+  if (exercises.length === 0) return [];
   const passed = passedOf(exercises, world);
-  return [span(`${partNames[id]}: ${passed} of ${exercises.length} exercises passed.`)];
+  return [[span(`${partNames[id]}: ${passed} of ${exercises.length} exercises passed.`)]];
 }
 
 function smallPart(id: string, world: World, selected: string | null, narrow: boolean): Span[] {
@@ -51,7 +52,7 @@ function smallPart(id: string, world: World, selected: string | null, narrow: bo
 }
 
 function lampsOf(exercises: readonly OutlineItem[], { progress }: World): Span[] {
-  return exercises.map((item) => signOf('exercise', standingOf(item, progress)));
+  return exercises.map((item) => signOf(standingOf(item, progress)));
 }
 
 /** Where the lamps have no room. */

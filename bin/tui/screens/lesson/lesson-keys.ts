@@ -6,7 +6,7 @@ import type { LessonFacts } from './lesson-facts.ts';
 import type { LessonState } from './lesson-state.ts';
 import { actInLesson, foldMore, leaveLesson } from './lesson-ways.ts';
 import { onwardKeys } from './onward-keys.ts';
-import { goToQuestion, previousQuestionKey } from './quiz-keys.ts';
+import { answerInViewKey, goToQuestion, previousQuestionKey } from './quiz-keys.ts';
 
 /** The keys of a lesson's text. */
 export const lessonKeys: readonly Key<LessonState, LessonFacts>[] = [
@@ -21,6 +21,7 @@ export const lessonKeys: readonly Key<LessonState, LessonFacts>[] = [
     press: (state, world) => goToQuestion(state, world, 1),
   },
   previousQuestionKey,
+  answerInViewKey,
   {
     keys: ['t'],
     does: 'Explain the terms in view',
@@ -38,7 +39,7 @@ export const lessonKeys: readonly Key<LessonState, LessonFacts>[] = [
   {
     ...backKey,
     press: (state, world) =>
-      state.search
+      state.search && !state.search.isBrought
         ? actInLesson(state, world, { type: 'forget-search' })
         : leaveLesson(state, { to: 'back' }),
   },

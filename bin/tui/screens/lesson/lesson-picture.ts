@@ -25,7 +25,7 @@ import { termLines, termsInView } from './terms.ts';
 /** How a lesson looks: its text, and where there is room an outline beside it. */
 export const lessonPicture: Picture<LessonState> = {
   header: drawHeader,
-  status: (state, world) => completedLine(world) ?? drawStatus(state, world),
+  status: drawStatus,
   body: drawBody,
 };
 
@@ -42,16 +42,19 @@ function drawHeader(state: LessonState, world: World): readonly [Line, Line] {
   ];
 }
 
-/** What the search is doing, or what comes next. */
+/** What comes next, and what the search is doing. Only a search that is being typed has the line for itself. */
 function drawStatus(state: LessonState, world: World): Line {
   const page = lessonPage(state, world);
-  if (!state.search) return isAtEnd(state, page) ? nextStep(state, world) : [];
-  return searchLine(state.search, matchesIn(page.lines, state.search.query).length);
+  const { search } = state;
+  const found = search ? searchLine(search, matchesIn(page.lines, search.query).length) : [];
+  const next = completedLine(world) ?? (isAtEnd(state, page) ? nextStep(state, world) : []);
+  if (search?.typing || next.length === 0) return found;
+  return search ? [...next, span('   '), ...found] : next;
 }
 
 /** What comes behind this lesson, for a reader who has come to its end. */
 function nextStep(state: LessonState, world: World): Line {
-  const next = neighborOf(world.outline, { kind: 'lesson', id: state.id }, 1);
+  const next = neighborOf(world, { kind: 'lesson', id: state.id }, 1);
   return next ? [span(`Next: ${titleOf(next)}, with ]`, 'muted')] : [];
 }
 

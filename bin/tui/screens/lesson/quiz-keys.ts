@@ -19,6 +19,16 @@ export const previousQuestionKey: QuizKey = {
   press: (state, world) => goToQuestion(state, world, -1),
 };
 
+const digits = ['1', '2', '3', '4', '5', '6'];
+
+/** A reader who sees a question can answer it without going there first. */
+export const answerInViewKey: QuizKey = {
+  keys: digits,
+  does: 'Answer the question in view with the choice of this number',
+  blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
+  press: answerInView,
+};
+
 const chooseUpKey: QuizKey = {
   keys: ['up', 'k'],
   does: 'To the choice above',
@@ -45,11 +55,10 @@ export const quizKeys: readonly QuizKey[] = [
   },
   chooseUpKey,
   {
-    keys: ['1', '2', '3', '4', '5', '6'],
-    does: 'To the choice with this number',
-    blocked: isAnswered,
-    press: (state, world, key) =>
-      actInQuiz(state, world, { type: 'choose', choice: Number(key) - 1 }),
+    keys: digits,
+    does: 'Answer with the choice of this number',
+    blocked: (facts) => facts.right && isAnswered(facts),
+    press: answerByDigit,
   },
   {
     keys: ['enter', 'space'],
@@ -107,6 +116,27 @@ function goPastQuestions(state: LessonState, world: World): Outcome<LessonState>
 function actInQuiz(state: LessonState, world: World, quiz: QuizAction): Outcome<LessonState> {
   const after = updateLesson(state, { type: 'quiz', quiz }, lessonPage(state, world));
   return scrollToQuestion(after, world);
+}
+
+function answerByDigit(state: LessonState, world: World, digit: string): Outcome<LessonState> {
+  const { length } = questions(state)[state.quiz.at!]!.choices;
+  const choice = Number(digit) - 1;
+  if (choice >= length) return { state, says: `This question has the choices 1 to ${length}.` };
+  return answerQuestion(actInQuiz(state, world, { type: 'choose', choice }).state, world);
+}
+
+/** Answers only where it is clear which question is meant. */
+function answerInView(state: LessonState, world: World, digit: string): Outcome<LessonState> {
+  const page = lessonPage(state, world);
+  const top = topOf(state.position, page);
+  const [at, ...others] = page.questions.flatMap(({ start, end }, at) =>
+    start >= top && end <= top + page.height && !isRight(questions(state)[at]!, state.quiz)
+      ? [at]
+      : [],
+  );
+  if (at === undefined || others.length > 0)
+    return { state, says: 'Press Tab to go to a question. Then a digit answers it.' };
+  return answerByDigit(actInQuiz(state, world, { type: 'enter-question', at }).state, world, digit);
 }
 
 /** Keeps the answer as well. */

@@ -129,7 +129,7 @@ function exerciseLines(items: readonly OutlineItem[], world: World, width: numbe
 function exerciseLine(item: ExerciseItem, world: World, width: number): Line {
   const { bestPoints } = exerciseProgress(world.progress, item.id);
   const points = `${bestPoints} of ${maxPoints(item.exercise)}`;
-  const sign = signOf('exercise', standingOf(item, world.progress));
+  const sign = signOf(standingOf(item, world.progress));
   return tableLine(sign, [titleOf(item), item.exercise.file, points], width);
 }
 
@@ -139,7 +139,7 @@ function partLines(world: World, width: number): Line[] {
     if (exercises === 0 || id === warmUp) return [];
     return [
       tableLine(
-        signOf('exercise', isBuilt(items, world.progress) ? 'done' : 'open'),
+        signOf(isBuilt(items, world.progress) ? 'done' : 'open'),
         [title, `${passed} of ${exercises} built`, `${points} of ${most}`],
         width,
       ),

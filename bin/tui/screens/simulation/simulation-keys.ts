@@ -23,21 +23,21 @@ export const simulationKeys: readonly SimulationKey[] = [
     does: 'One step on',
     footer: { rank: 1, word: 'step' },
     blocked: isOver,
-    press: stepOn,
+    press: (state) => stepOn(hideChoices(state)),
   },
   {
     keys: ['left', 'h'],
     does: 'Back by one moment',
     footer: { rank: 3, word: 'back' },
     blocked: isBeginning,
-    press: (state) => pauseRun(state, { type: 'go-to', at: state.at - 1 }),
+    press: (state) => pauseRun(hideChoices(state), { type: 'go-to', at: state.at - 1 }),
   },
   {
     keys: ['r'],
     does: 'Let it run, or pause it',
     footer: ({ running }) => ({ rank: 2, word: running ? 'pause' : 'run' }),
     blocked: cannotRun,
-    press: runOrPause,
+    press: (state) => runOrPause(hideChoices(state)),
   },
   { keys: ['+', '='], does: 'Faster', press: (state) => changePace(state, 1) },
   { keys: ['-'], does: 'Slower', press: (state) => changePace(state, -1) },
@@ -57,7 +57,8 @@ export const simulationKeys: readonly SimulationKey[] = [
     footer: ({ choosing }) =>
       choosing ? { rank: 1, word: 'do it' } : { rank: 2, word: 'choices' },
     blocked: noChoices,
-    press: (state, world) => (areChoicesSeen(state, world) ? doChoice(state) : showChoices(state)),
+    press: (state, world) =>
+      areChoicesSeen(state, world) ? doChoice(hideChoices(state)) : showChoices(state),
   },
   {
     keys: ['g', 'home'],
@@ -125,9 +126,14 @@ function showChoices(state: SimulationState): Outcome<SimulationState> {
   return { state: { ...state, choosing: true } };
 }
 
+/** The choices take the room of what happened, so they give way whenever there is something new to read. */
+function hideChoices(state: SimulationState): SimulationState {
+  return { ...state, choosing: false };
+}
+
 /** Hides the choices that lie over the picture, else leaves the run so that it can go on later. */
 function goBack(state: SimulationState, { size, runs }: World): Outcome<SimulationState> {
-  if (state.choosing && !isWide(size)) return { state: { ...state, choosing: false } };
+  if (state.choosing && !isWide(size)) return { state: hideChoices(state) };
   const { id, own, passed, seed, inputs, at } = state;
   return {
     ...pauseRun(state),

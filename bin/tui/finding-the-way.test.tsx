@@ -1,0 +1,94 @@
+import { afterEach, expect, it } from 'vitest';
+import { nextFromPlace } from '../content/way-at-hand.ts';
+import { markLessonRead, noProgress, setPlace } from '../learner/progress/progress-state.ts';
+import { frontScreen } from './app-state.ts';
+import { fixtureOutline } from './fixture/outline.ts';
+import { begunProgress } from './fixture/ports.ts';
+import { passedRecord } from './fixture/records.ts';
+import { nextItem, titleOf } from './session/world.ts';
+import { type Play, play } from './testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+const inLesson = (progress = noProgress) => ({
+  progress: setPlace(progress, { screen: 'lesson', id: 'etcd/revisions' }),
+});
+const front = () => frontScreen(stage.session.current()).kind;
+const answers = () => stage.ports.done.filter((deed) => deed.startsWith('keep answer'));
+
+it('the words of f do not hide what is next in a lesson', async () => {
+  stage = play({ progress: begunProgress });
+  stage.press('f', ...'tombstone', 'enter', 'G');
+  expect(await stage.picture()).toMatch(/Next: MVCC store, with \] +\/tombstone/);
+});
+
+it('a search in the brief does not hide what is next after a pass', async () => {
+  stage = play({ progress: setPlace(noProgress, { screen: 'exercise', id: 'etcd/mvcc-store' }) });
+  stage.press('/', ...'key', 'enter');
+  stage.ports.save();
+  stage.ports.verdict(passedRecord);
+  expect(await stage.picture()).not.toContain('/key');
+});
+
+it('after a long walk with x and ], one Esc leads to the map', () => {
+  stage = play(inLesson());
+  stage.press('x', ']', 'x', ']', 'x', ']', 'esc');
+  expect(front()).toBe('home');
+});
+
+it('after many searches, three times Esc lead to the map', () => {
+  stage = play({ progress: begunProgress });
+  for (const words of ['Leases', 'Taints', 'Phases', 'Names', 'tombstone'])
+    stage.press('f', ...words, 'enter');
+  expect(front()).toBe('lesson');
+  stage.press('esc', 'esc', 'esc');
+  expect(front()).toBe('home');
+});
+
+it('a digit answers a question, and one that is no choice does not', async () => {
+  stage = play(inLesson());
+  stage.press('tab', '6');
+  expect(await stage.picture()).toMatch(/This question has the choices 1 to \d\./);
+  expect(answers()).toEqual([]);
+  stage.press('2');
+  expect(answers()).toEqual([expect.stringMatching(/ 1$/)]);
+});
+
+it('a digit answers the question in view from the text, and none that is out of view', () => {
+  stage = play(inLesson());
+  stage.press('2');
+  expect(answers()).toEqual([]);
+  stage.press('tab', 'esc', '2');
+  expect(answers()).toEqual([expect.stringMatching(/ 1$/)]);
+});
+
+it.each([
+  ['only looked at again', begunProgress],
+  ['just read, whose exercise has passed', { ...begunProgress, lessons: {} }],
+  ['just read', markLessonRead(noProgress, 'etcd/watching', 0)],
+])('the farewell names the same Next as the end of a lesson that was %s', async (_, before) => {
+  stage = play(inLesson(before));
+  stage.press('G');
+  const next = nextFromPlace(fixtureOutline, stage.ports.progress.read())!;
+  expect(await stage.picture()).toContain(`Next: ${titleOf(next)}, with ]`);
+});
+
+it('behind what was just finished, ] skips what is done, as c and the next start do', () => {
+  stage = play(inLesson({ ...begunProgress, lessons: {} }));
+  stage.press('G');
+  const { kind, id } = nextItem(fixtureOutline, stage.ports.progress.read())!;
+  stage.press(']');
+  expect(frontScreen(stage.session.current())).toMatchObject({ kind, id });
+});
+
+it.each(['enter', 'space'])('the choices of a simulation give way to what %s led to', async (key) => {
+  stage = play(inLesson());
+  for (const each of ['p', 'enter']) {
+    stage.press(each);
+    await stage.picture();
+  }
+  expect(await stage.picture()).toContain('Enter do it');
+  stage.press(key);
+  expect(await stage.picture()).toContain('Enter choices');
+});

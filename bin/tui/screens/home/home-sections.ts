@@ -1,0 +1,54 @@
+import { shortWay, showsAll } from '../../../content/way-at-hand.ts';
+import type { Goal, OutlineItem } from '../../ports.ts';
+import { type Standing, standingOf, titleOf, type World } from '../../session/world.ts';
+import { isReached } from '../goal/goal-state.ts';
+import type { HomeState } from './home-state.ts';
+
+/** What a row of the list stands for. */
+export type Entry =
+  | OutlineItem
+  | { readonly kind: 'goal'; readonly id: string; readonly heart: false; readonly goal: Goal };
+
+/** Rows below a heading. */
+export interface Section {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+}
+
+/** Does home show the whole course? A search looks everywhere. */
+export function isAllShown({ all, search }: HomeState, { outline, progress }: World): boolean {
+  return search !== null || (all ?? showsAll(outline, progress));
+}
+
+/** The short way in its own order, or each component and then the goals. */
+export function sectionsOf(
+  { outline, goals }: Pick<World, 'outline' | 'goals'>,
+  all: boolean,
+): Section[] {
+  if (!all) return [{ title: 'The short way', entries: shortWay(outline) }];
+  const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
+  return [
+    ...outline.components.map(({ title, items }) => ({ title, entries: items })),
+    ...(entries.length > 0 ? [{ title: 'Goals: repair your cluster with kubectl', entries }] : []),
+  ];
+}
+
+/** The world with only those lessons and exercises that home shows, so that lamps and times count the same. */
+export function shownWorld(state: HomeState, world: World): World {
+  if (isAllShown(state, world)) return world;
+  const components = world.outline.components.map((component) => ({
+    ...component,
+    items: component.items.filter(({ heart }) => heart),
+  }));
+  return { ...world, outline: { components } };
+}
+
+export function entryTitle(entry: Entry): string {
+  return entry.kind === 'goal' ? entry.goal.title : titleOf(entry);
+}
+
+export function entryStanding(entry: Entry, { progress }: World): Standing {
+  if (entry.kind !== 'goal') return standingOf(entry, progress);
+  if (isReached(entry.goal, progress)) return 'done';
+  return Object.hasOwn(progress.goals ?? {}, entry.id) ? 'begun' : 'open';
+}

@@ -1,0 +1,30 @@
+import type { Outcome } from '../../session/outcome.ts';
+import { nextItem, type World } from '../../session/world.ts';
+import { homeList } from './home-list.ts';
+import { isAllShown } from './home-sections.ts';
+import { type HomeAction, type HomeState, isListed, updateHome } from './home-state.ts';
+
+/** Home after an action. */
+export function actAtHome(state: HomeState, world: World, action: HomeAction): Outcome<HomeState> {
+  const after = updateHome(state, action, homeList(state, world));
+  const isSameList = isAllShown(after, world) === isAllShown(state, world);
+  return { state: isSameList ? after : showSelection({ ...after, top: 0 }, world) };
+}
+
+/** Scrolls to what is selected. If the list does not have it, what is next is selected instead. */
+export function showSelection(state: HomeState, world: World): HomeState {
+  const list = homeList(state, world);
+  const item = [state.selected, nextItem(world.outline, world.progress), list.items[0]?.item].find(
+    (each) => each && isListed(each, list),
+  );
+  return item ? updateHome(state, { type: 'select', item }, list) : state;
+}
+
+/** From the short way to everything, or back. The choice is kept. */
+export function switchList(state: HomeState, world: World): Outcome<HomeState> {
+  const all = !isAllShown(state, world);
+  return {
+    state: showSelection({ ...state, all, search: null, top: 0 }, world),
+    effects: [{ effect: 'keep-shows-all', all }],
+  };
+}

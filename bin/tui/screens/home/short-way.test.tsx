@@ -1,0 +1,66 @@
+import { afterEach, expect, it } from 'vitest';
+import { shortWay } from '../../../content/way-at-hand.ts';
+import { parseProgress, progressText } from '../../../learner/progress/progress-format.ts';
+import {
+  markGoalReached,
+  markLessonRead,
+} from '../../../learner/progress/progress-state.ts';
+import { fixtureOutline } from '../../fixture/outline.ts';
+import { begunProgress } from '../../fixture/ports.ts';
+import { titleOf } from '../../session/world.ts';
+import { expectGolden } from '../../testing/golden.ts';
+import { large, type Play, play, small } from '../../testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+const offTheWay = 'What etcd is for';
+
+it('at first the map has only the short way, in its own order, and each row names its kind', async () => {
+  stage = play({ progress: begunProgress }, large);
+  const rows = [...(await stage.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
+  expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
+    shortWay(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
+  );
+});
+
+it('a shows everything, also at the next start, and the bar still counts the short way', async () => {
+  stage = play({ progress: begunProgress }, small);
+  stage.press('a');
+  expectGolden(import.meta.dirname, 'all-80x24', await stage.picture());
+  const progress = stage.ports.progress.read();
+  expect(parseProgress(progressText(progress), '')).toMatchObject({ showsAll: true });
+  stage.end();
+  stage = play({ progress }, large);
+  expect(await stage.picture()).toContain(offTheWay);
+  expect(await stage.picture()).toMatch(/short way .* 2 of 5 built/);
+  stage.press('G', 'a');
+  expect(await stage.picture()).not.toContain(offTheWay);
+  expect(await stage.picture()).toContain('▸ ○ lesson    Watching');
+});
+
+it('a learner who works off the short way sees and counts everything, and can choose the short way', async () => {
+  stage = play({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
+  expect(await stage.picture()).toContain(offTheWay);
+  expect(await stage.picture()).toMatch(/whole course .* 3 of 24 built/);
+  stage.press('a');
+  expect(await stage.picture()).not.toContain(offTheWay);
+});
+
+it('a search looks through everything, and the map is small again after it', async () => {
+  stage = play({ progress: begunProgress }, large);
+  stage.press('/', ...'is for', 'enter');
+  expect(await stage.picture()).toContain(`▸   ● lesson    ${offTheWay}`);
+  stage.press('esc');
+  expect(await stage.picture()).not.toContain(offTheWay);
+});
+
+it('the goals are at the end of everything, with their task and their command', async () => {
+  stage = play({ progress: markGoalReached(begunProgress, 'mill', 0) }, small);
+  stage.press('a', 'G');
+  expectGolden(import.meta.dirname, 'goals-80x24', await stage.picture());
+  stage.press('enter');
+  expect(await stage.picture()).toMatch(/has no ready Pod.*npx course cluster goal ferry/s);
+  stage.press('esc');
+  expect(stage.ports.progress.read().place).toEqual({ screen: 'home', id: 'ferry' });
+});
