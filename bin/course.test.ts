@@ -240,6 +240,11 @@ describe('a day with the course, in plain commands', () => {
       expect(out).toContain(words);
   });
 
+  it('each command stands in a group of the help', async () => {
+    for (const family of [[], ['cluster'], ['class']])
+      expect((await here(...family, '--help')).out).not.toMatch(/^Commands:/m);
+  });
+
   it('every command has help with an example', async () => {
     const names = [...run('--help').out.matchAll(/^ {2}([a-z][a-z-]*)/gm)]
       .map(([, name]) => name!)

@@ -66,12 +66,12 @@ it('no picture is taller than the terminal without its last row, nor wider', asy
 it('keys arrive from the terminal, several at once too', async () => {
   stage = play({ progress: begunProgress }, small);
   stage.type('g');
-  stage.type('jjj');
-  expect(await stage.picture()).toContain('▸ ★ ✓ Revisions');
+  stage.type('jj');
+  expect(await stage.picture()).toContain('▸ ● lesson    Revisions');
   stage.type('\u001b[A');
-  expect(await stage.picture()).toContain('▸   ✓ What etcd is for');
+  expect(await stage.picture()).toContain('▸ ● lesson    The whole picture');
   stage.type('\r');
-  expect(await stage.picture()).toContain('etcd › What etcd is for');
+  expect(await stage.picture()).toContain('› The whole picture');
 });
 
 it('a key that does nothing says so, once', async () => {

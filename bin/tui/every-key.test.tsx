@@ -39,6 +39,7 @@ const cluster = fixtureCluster();
 const walks: readonly (readonly [FixtureFacts, ...Press[]])[] = [
   [{ hasWorkspace: false }, '?', 'G', 'esc', 'enter', 'G', 'I', 'esc', 'i', 'c'],
   [{ progress: begunProgress }, 'right', 'right', 'i'],
+  [{ progress: begunProgress }, 'a', 'G', 'enter'],
   [{ progress: begunProgress }, '/', 'p', 'enter', 'n', 'esc', 'left', 'f', 'r', 'down'],
   [{ progress: begunProgress }, 'f', ...'tombstone', 'enter', 'esc', 'esc', 'ctrl+u', 'z'],
   [
@@ -162,6 +163,7 @@ it.each([
     'exercise',
     'find',
     'first-run',
+    'goal',
     'help',
     'home',
     'lesson',

@@ -82,13 +82,16 @@ it('behind what was just finished, ] skips what is done, as c and the next start
   expect(frontScreen(stage.session.current())).toMatchObject({ kind, id });
 });
 
-it.each(['enter', 'space'])('the choices of a simulation give way to what %s led to', async (key) => {
-  stage = play(inLesson());
-  for (const each of ['p', 'enter']) {
-    stage.press(each);
-    await stage.picture();
-  }
-  expect(await stage.picture()).toContain('Enter do it');
-  stage.press(key);
-  expect(await stage.picture()).toContain('Enter choices');
-});
+it.each(['enter', 'space'])(
+  'the choices of a simulation give way to what %s led to',
+  async (key) => {
+    stage = play(inLesson());
+    for (const each of ['p', 'enter']) {
+      stage.press(each);
+      await stage.picture();
+    }
+    expect(await stage.picture()).toContain('Enter do it');
+    stage.press(key);
+    expect(await stage.picture()).toContain('Enter choices');
+  },
+);

@@ -83,8 +83,8 @@ const steps: readonly Step[] = [
   { says: 'kubectl creates a Deployment, and a Pod comes of it', happens: rollOut },
   { says: 'Esc leaves it, f finds something in everything', keys: ['esc', 'f', ...'revision'] },
   {
-    says: 'Esc, G and Enter open the last exercise',
-    keys: ['esc', 'G', 'enter'],
+    says: 'Esc, and the search opens the last exercise',
+    keys: ['esc', '/', ...'affinity', 'enter', 'enter'],
     happens: () => endGrading(affinity, failedRecord),
   },
   { says: 'The learner saves, and it passes', happens: () => saveAndGrade(affinity) },

@@ -66,7 +66,7 @@ it('a place that is no longer in the course is home, where the next step is sele
 
 it('from home over the lesson to the exercise and back with Esc', () => {
   const { press, front } = open();
-  press('g', 'j', 'j', 'j', 'enter', 'x');
+  press('g', 'j', 'j', 'enter', 'x');
   expect(front()).toBe('exercise etcd/mvcc-store');
   press('esc');
   expect(front()).toBe('lesson etcd/revisions');
@@ -112,7 +112,7 @@ it('looking something up changes neither what is next nor what a command without
   const before = session.current().world.progress.current;
   press('f', ...'tombstone', 'enter');
   expect(front()).toBe('lesson etcd/revisions');
-  press('esc', 'esc', 'esc', 'G', 'enter');
+  press('esc', 'esc', 'a', '/', ...'dns', 'enter', 'enter');
   expect(front()).toBe('exercise addons/cluster-dns');
   ports.start();
   ports.verdict({ ...failedRecord, exercise: 'addons/cluster-dns' });
@@ -167,7 +167,7 @@ it('a lesson that cannot be read says why, and the screen below stays', () => {
   ports.content.lesson = () => {
     throw new Error('lessons/etcd/01-revisions/en.md: is missing.');
   };
-  press('g', 'j', 'j', 'j', 'enter');
+  press('g', 'j', 'j', 'enter');
   expect(front()).toBe('home');
   expect(session.current().says).toBe('lessons/etcd/01-revisions/en.md: is missing.');
   expect(ports.done).toContain('log Error: lessons/etcd/01-revisions/en.md: is missing.');
@@ -179,7 +179,7 @@ it('a part of the course that was replaced while it was open says what to do', a
     code: 'ERR_MODULE_NOT_FOUND',
   });
   ports.content.lesson = () => Promise.reject(gone);
-  press('g', 'j', 'j', 'j', 'enter');
+  press('g', 'j', 'j', 'enter');
   await new Promise((resolve) => setImmediate(resolve));
   expect(front()).toBe('home');
   expect(session.current().says).toBe(

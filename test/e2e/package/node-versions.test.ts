@@ -57,7 +57,7 @@ describe.runIf(canInstall).each(versions)('on Node %s', nightly, (version) => {
     if (!hasTmux()) return;
     const terminal = openTerminal(80, 24, folder, `'${node}' '${program}' launch`);
     try {
-      await terminal.waitFor(/1 of \d+ exercises|A node for each Pod/);
+      await terminal.waitFor(/1 of \d+ built|A node for each Pod/);
       terminal.send('q');
       await terminal.waitFor('ended with 0');
     } finally {

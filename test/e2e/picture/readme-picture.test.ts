@@ -36,7 +36,7 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
     terminal.send('Enter');
     await terminal.waitFor('A node for each Pod');
     terminal.send('Escape');
-    await terminal.waitFor(/0 of \d+ exercises/);
+    await terminal.waitFor(/0 of \d+ built/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('55 minutes');
     writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));

@@ -63,7 +63,7 @@ async function bundleProgram(file: string): Promise<string> {
 async function openLesson(command = launch): Promise<string> {
   await terminal.waitFor('shell>');
   terminal.send(command, 'Enter');
-  await terminal.waitFor(/0 of \d+ exercises/);
+  await terminal.waitFor(/0 of \d+ built/);
   terminal.send('Enter');
   await terminal.waitFor('Three copies, day and night');
   terminal.send('Space', 'j');
@@ -129,7 +129,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     terminal.send('fg', 'Enter');
     await terminal.waitFor(bodyOf(place));
     terminal.send('Escape');
-    await terminal.waitFor(/0 of \d+ exercises/);
+    await terminal.waitFor(/0 of \d+ built/);
     expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false });
   });
 
@@ -162,7 +162,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
   it('not DEV=true, which people set for other programs', async () => {
     await terminal.waitFor('shell>');
     terminal.send(`DEV=true ${launch}`, 'Enter');
-    await terminal.waitFor(/0 of \d+ exercises/);
+    await terminal.waitFor(/0 of \d+ built/);
     terminal.send('q');
     await expectUsableShell('after');
   });
@@ -183,7 +183,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     chmodSync(editor, 0o755);
     await terminal.waitFor('shell>');
     terminal.send(`EDITOR='${editor}' ${launch}`, 'Enter');
-    await terminal.waitFor(/0 of \d+ exercises/);
+    await terminal.waitFor(/0 of \d+ built/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('Verdict');
     terminal.send('e');

@@ -6,5 +6,5 @@ export async function goHomeAtFirstStart(terminal: Terminal): Promise<void> {
   terminal.send('Enter');
   await terminal.waitFor('A node for each Pod');
   terminal.send('Escape');
-  await terminal.waitFor(/0 of \d+ exercises/);
+  await terminal.waitFor(/0 of \d+ built/);
 }

@@ -34,10 +34,7 @@ describe.runIf(hasTmux())('a simulation in a real terminal', () => {
     await screen.waitFor(/moment 2 /);
     screen.send('Left', 'Enter', 'Enter');
     await screen.waitFor('You cut watcher 1 off');
-    expect(screen.screen()).toContain('What you can do');
-    // An Escape and a key in one piece would be another key.
-    screen.send('Escape');
-    await screen.waitFor(/^(?![\s\S]*What you can do)/);
+    expect(screen.screen()).not.toContain('What you can do');
     screen.send('r');
     await screen.waitFor(/moment 4 /);
     screen.send('r', 'Escape');

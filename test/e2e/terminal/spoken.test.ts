@@ -24,12 +24,12 @@ describe.runIf(hasTmux())('with a screen reader', () => {
   it('a key is answered with what is new, below what was said before, on the first screen', async () => {
     await goHomeAtFirstStart(terminal);
     terminal.send('j');
-    await terminal.waitFor('Selected: short way, lesson, open: From one command');
+    await terminal.waitFor('Selected: lesson, open: From one command');
     terminal.send('j');
-    await terminal.waitFor('Selected: lesson, open: etcd');
+    await terminal.waitFor('Selected: lesson, open: Requests');
     terminal.send('j');
-    const heard = await terminal.waitFor('Selected: short way, lesson, open: Revisions');
-    expect(heard.match(/0 of \d+ exercises {2}/g)).toHaveLength(1);
+    const heard = await terminal.waitFor('Selected: exercise, open: Is there room');
+    expect(heard.match(/0 of \d+ built {2}/g)).toHaveLength(1);
     expect(heard.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
     expect(terminal.modes().secondScreen).toBe(false);
     expect(heard).not.toMatch(/[│╭╰┃▸]/);

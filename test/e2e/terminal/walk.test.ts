@@ -43,10 +43,10 @@ describe.runIf(hasTmux()).each([
     await screen.waitFor('Three copies, day and night');
     screen.send('Tab');
     await screen.waitFor('Question 1 of');
-    screen.send('1', 'Enter');
+    screen.send('1');
     await screen.waitFor(/[✓✗] 1\./);
     screen.send('Escape', 'Escape');
-    await screen.waitFor(/0 of \d+ exercises/);
+    await screen.waitFor(/0 of \d+ built/);
     screen.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await screen.waitFor(/55 minutes/);
 
@@ -65,7 +65,7 @@ describe.runIf(hasTmux()).each([
     // What is done is done: the next item opens.
     await screen.waitFor('Watch: every change, once');
     screen.send('Escape');
-    await screen.waitFor(/1 of \d+ exercises/);
+    await screen.waitFor(/1 of \d+ built/);
     screen.send('q');
     await screen.waitFor('ended with 0');
   });

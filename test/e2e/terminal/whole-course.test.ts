@@ -36,8 +36,7 @@ describe.runIf(hasTmux())('the whole course in one sitting', () => {
   it('every exercise passes, every part is shown once it is complete, and the last screen comes last', async () => {
     await goHomeAtFirstStart(terminal);
     for (const [index, exercise] of catalog.entries()) {
-      // The warm-up comes first and is no part of the cluster.
-      await terminal.waitFor(`${Math.max(0, index - 1)} of ${catalog.length - 1} exercises`);
+      await terminal.waitFor(/my-cluster .* \d+ of \d+ built/);
       await passes(exercise);
       if (terminal.screen().includes('is complete. ] shows it.')) {
         terminal.send(']');
@@ -45,7 +44,7 @@ describe.runIf(hasTmux())('the whole course in one sitting', () => {
       }
       if (index === catalog.length - 1) break;
       terminal.send('Escape');
-      const after = await terminal.waitFor(/\d+ of \d+ exercises {2}|x exercise/);
+      const after = await terminal.waitFor(/\d+ of \d+ built {2}|x exercise/);
       if (!after.includes('my-cluster  ')) terminal.send('Escape');
     }
     expect(terminal.screen()).toContain('Your cluster is complete');

@@ -37,7 +37,7 @@ it('Enter opens the lesson at the words, n goes on, and Esc comes back to what w
   openFind();
   stage.press(...'tombstone', 'down', 'enter');
   expectGolden(folder, 'opened-80x24', await stage.picture());
-  stage.press('esc', 'esc');
+  stage.press('esc');
   expect(await stage.picture()).toContain('› tombstone');
   stage.press('esc');
   expect(await stage.picture()).toContain('MVCC store');

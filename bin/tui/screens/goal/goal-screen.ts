@@ -37,9 +37,9 @@ export const goalScreen: Screen<GoalState, MoveFacts> = {
 
 function goalPage({ goal }: GoalState, world: World): Page {
   const text = [
-    goal.task,
-    'You reach this goal with kubectl. To play it, type this in a second terminal:',
+    'To play this goal, type in a second terminal:',
     `\`\`\`sh\n${world.cd()}\n${goalCommand(goal)}\n\`\`\``,
+    goal.task,
   ].join('\n\n');
   const width = Math.min(world.size.columns - 4, 88);
   return pageOf([typesetAll(parseMarkdown(text), { ...world, width })], bodyRows(world.size) - 1);

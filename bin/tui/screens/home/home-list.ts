@@ -1,4 +1,4 @@
-import { fillLine, spreadLine } from '../../../text/fill.ts';
+import { cutLine, fillLine, spreadLine } from '../../../text/fill.ts';
 import { type Line, lineWidth, meaning, span } from '../../../text/line.ts';
 import { heartSign, signOf } from '../../components/signs.ts';
 import { componentOf, minutesOf, standingText, type World } from '../../session/world.ts';
@@ -98,9 +98,10 @@ function entryLine(entry: Entry, rows: Rows): Line {
     ...markMatches(title, query),
   ];
   const note = [span(noteOf(entry, world), 'muted')];
-  const named = [...left, ...partOf(entry, rows)];
-  const fits = lineWidth(named) + lineWidth(note) + 2 <= width;
-  const row = spreadLine(fits ? named : left, note, width);
+  const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
+  // Where room is short, the title comes first: the lines about the selected entry tell the rest.
+  const fitting = [[...left, ...partOf(entry, rows)], left].find(fits);
+  const row = fitting ? spreadLine(fitting, note, width) : cutLine(left, width);
   return isSelected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
@@ -119,8 +120,9 @@ function marksOf(entry: Entry, { world, all }: Rows): Line {
 }
 
 /** The short way has no heading for each part of the cluster, so its exercises name theirs. */
-function partOf(entry: Entry, { all }: Rows): Line {
-  const name = !all && entry.kind === 'exercise' && partNames[entry.exercise.component];
+function partOf(entry: Entry, { all, width }: Rows): Line {
+  const name =
+    !all && width >= 56 && entry.kind === 'exercise' && partNames[entry.exercise.component];
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 

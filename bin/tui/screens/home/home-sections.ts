@@ -29,7 +29,7 @@ export function sectionsOf(
   const entries = goals.map((goal): Entry => ({ kind: 'goal', id: goal.name, heart: false, goal }));
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
-    ...(entries.length > 0 ? [{ title: 'Goals: repair your cluster with kubectl', entries }] : []),
+    ...(entries.length > 0 ? [{ title: 'Goals to reach with kubectl', entries }] : []),
   ];
 }
 

@@ -2,6 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import {
   markLessonRead,
   noProgress,
+  type Progress,
   recordGrading,
 } from '../../../learner/progress/progress-state.ts';
 import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
@@ -46,7 +47,7 @@ it.each([
     const progress = passed.reduce(
       (before, exercise) =>
         recordGrading(before, { exercise, status: 'passed', points: 100, maxPoints: 100 }, 0),
-      noProgress,
+      { ...noProgress, showsAll: true } as Progress,
     );
     const score = { passed: 371, all: 410 };
     stage = play({ outline: fullOutline, progress, score }, size);
@@ -77,7 +78,7 @@ it('without anything left on the short way, only the rest has a time', async () 
       noProgress,
     );
   stage = play({ progress }, small);
-  expect(await stage.picture()).toMatch(/5 of 24 exercises {2}about \d+ h left/);
+  expect(await stage.picture()).toMatch(/whole course .* 5 of 24 built {2}about \d+ h left/);
   stage.press('c');
   expect(await stage.picture()).toContain('What etcd is for');
 });
@@ -95,19 +96,19 @@ it('a screen reader hears sentences instead of a drawing', async () => {
 
 it('the selection stays in sight while the terminal changes its size', async () => {
   stage = play(begun, large);
-  stage.press('G');
+  stage.press('a', 'G');
   stage.resize(small);
-  expect(await stage.picture()).toContain('▸   ○ Cluster DNS');
+  expect(await stage.picture()).toContain('▸   ○ goal      The ferry');
   stage.resize({ columns: 61, rows: 17 });
-  expect(await stage.picture()).toContain('▸   ○ Cluster DNS');
+  expect(await stage.picture()).toContain('▸   ○ goal      The ferry');
 });
 
 it('arrows left and right go from part to part', async () => {
   stage = play(begun, large);
-  stage.press('g', 'right', 'right', 'right');
-  expect(await stage.picture()).toContain('▸   · The only door');
+  stage.press('a', 'g', 'right', 'right', 'right');
+  expect(await stage.picture()).toContain('▸   ○ lesson    The only door');
   stage.press('left');
-  expect(await stage.picture()).toContain('▸   ✓ What etcd is for');
+  expect(await stage.picture()).toContain('▸   ● lesson    What etcd is for');
 });
 
 it('what is new stays in sight', async () => {

@@ -1,10 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { shortWay } from '../../../content/way-at-hand.ts';
 import { parseProgress, progressText } from '../../../learner/progress/progress-format.ts';
-import {
-  markGoalReached,
-  markLessonRead,
-} from '../../../learner/progress/progress-state.ts';
+import { markGoalReached, markLessonRead } from '../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { titleOf } from '../../session/world.ts';
@@ -17,7 +14,7 @@ afterEach(() => stage.end());
 const offTheWay = 'What etcd is for';
 
 it('at first the map has only the short way, in its own order, and each row names its kind', async () => {
-  stage = play({ progress: begunProgress }, large);
+  stage = play({ progress: begunProgress }, { columns: 160, rows: 40 });
   const rows = [...(await stage.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
     shortWay(fixtureOutline).map((item) => [item.kind, titleOf(item)]),
@@ -60,7 +57,7 @@ it('the goals are at the end of everything, with their task and their command', 
   stage.press('a', 'G');
   expectGolden(import.meta.dirname, 'goals-80x24', await stage.picture());
   stage.press('enter');
-  expect(await stage.picture()).toMatch(/has no ready Pod.*npx course cluster goal ferry/s);
+  expect(await stage.picture()).toMatch(/npx course cluster goal ferry.*has no ready Pod/s);
   stage.press('esc');
   expect(stage.ports.progress.read().place).toEqual({ screen: 'home', id: 'ferry' });
 });

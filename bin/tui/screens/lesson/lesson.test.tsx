@@ -54,7 +54,7 @@ it('the right answer explains every choice', async () => {
 
 it('the choice that was wrong keeps its mark when the right one is found, and no other gets one', async () => {
   stage = play(inLesson, small);
-  stage.press('tab', 'enter', 'r', '2', 'enter');
+  stage.press('tab', 'enter', 'r', '2');
   const picture = await stage.picture();
   expect(picture).toContain('✗ 1. etcd compares');
   expect(picture).toContain('✓ 2. A write');
@@ -66,7 +66,7 @@ it('at the end of the lesson Tab leads to the first question that is open', asyn
   stage = play(inLesson, small);
   stage.press('G', 'tab');
   expect(await stage.picture()).toContain('┃ Question 1 of');
-  stage.press('2', 'enter', 'esc', 'G', 'tab');
+  stage.press('2', 'esc', 'G', 'tab');
   expect(await stage.picture()).toContain('┃ Question 2 of');
 });
 
@@ -82,14 +82,14 @@ it('after the last question Tab goes on with the text', async () => {
 
 it('from the last question ] goes on, as the last line says', async () => {
   stage = play(inLesson, small);
-  stage.press('G', 'tab', '2', 'enter', 'tab', 'enter', ']');
+  stage.press('G', 'tab', '2', 'tab', 'enter', ']');
   expect(await stage.picture()).toContain('MVCC store');
   expect(stage.ports.done).toContain('keep place exercise etcd/mvcc-store brief');
 });
 
 it('an answer is kept, and can be taken again', async () => {
   stage = play(inLesson, small);
-  stage.press('tab', 'enter', 'r', '2', 'enter');
+  stage.press('tab', 'enter', 'r', '2');
   expect(stage.ports.done).toContain('keep answer same-value 0');
   expect(stage.ports.done).toContain('keep answer same-value 1');
   expect(await stage.picture()).toContain('✓ Right.');
@@ -154,7 +154,7 @@ it.each([small, large])(
   async (size) => {
     const short = { screen: 'lesson', id: 'etcd/leases' } as const;
     stage = play(
-      { progress: { ...begunProgress, place: short } },
+      { progress: { ...begunProgress, place: short, showsAll: true } },
       { ...size, rows: size.rows * 5 },
     );
     stage.press('esc');
@@ -169,7 +169,7 @@ it('the result of an answer comes into view, and who is right is not asked again
   stage.press('tab', 'enter');
   expect(await stage.picture()).toContain('✗ Not that one.');
   expect(await stage.picture()).toContain('r try again');
-  stage.press('r', '2', 'enter');
+  stage.press('r', '2');
   expect(await stage.picture()).toContain('✓ Right.');
   expect(await stage.picture()).not.toContain('r try again');
 });

@@ -6,7 +6,7 @@ import type { World } from '../../session/world.ts';
 import { nextOwn } from './own-sets.ts';
 import { beginRun, changePace, doChoice, pauseRun, runOrPause, stepOn } from './play-on.ts';
 import { areChoicesSeen, type SimulationFacts } from './simulation-facts.ts';
-import { type SimulationState, updateSimulation } from './simulation-state.ts';
+import { type SimulationState, selectedChoice, updateSimulation } from './simulation-state.ts';
 
 type SimulationKey = Key<SimulationState, SimulationFacts>;
 
@@ -58,7 +58,7 @@ export const simulationKeys: readonly SimulationKey[] = [
       choosing ? { rank: 1, word: 'do it' } : { rank: 2, word: 'choices' },
     blocked: noChoices,
     press: (state, world) =>
-      areChoicesSeen(state, world) ? doChoice(hideChoices(state)) : showChoices(state),
+      areChoicesSeen(state, world) ? takeChoice(state) : showChoices(state),
   },
   {
     keys: ['g', 'home'],
@@ -124,6 +124,11 @@ function select(state: SimulationState, world: World, by: 1 | -1): Outcome<Simul
 
 function showChoices(state: SimulationState): Outcome<SimulationState> {
   return { state: { ...state, choosing: true } };
+}
+
+/** After a choice that is not possible now, the others stay in sight. */
+function takeChoice(state: SimulationState): Outcome<SimulationState> {
+  return doChoice(selectedChoice(state)?.why ? state : hideChoices(state));
 }
 
 /** The choices take the room of what happened, so they give way whenever there is something new to read. */

@@ -61,8 +61,9 @@ it('the choices lie over the rest, and Esc takes them away', async () => {
   expect(await stage.picture()).toContain('Not now: compact at 2. There is nothing to forget yet.');
   await press('k', 'enter');
   expect(await stage.picture()).toContain('moment 2');
-  await press('esc');
   expect(await stage.picture()).toContain('Revision 3: You delete a.');
+  await press('enter', 'esc');
+  expect(await stage.picture()).toContain('moment 2');
   expect(await stage.picture()).not.toContain('What you can do');
 });
 
@@ -91,7 +92,7 @@ it('the reader goes back, and what they do there begins another future', async (
   const forked = await stage.picture();
   expect(forked).toContain('moment 2');
   expect(forked).not.toContain('looking back');
-  await press('esc', 'g');
+  await press('g');
   expect(await stage.picture()).toContain('moment 0 of 2');
   await press('G');
   expect(await stage.picture()).toContain('Revision 3: You delete a.');
