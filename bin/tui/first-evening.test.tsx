@@ -92,6 +92,7 @@ it('the first evening of a new learner: little to read and few keys before the f
   await see('The first save is half right');
   await save(`return nodes.filter(({ ready }) => ready).${fewest}`, 'All 6 Pods run');
   await see('The second one passes');
+  expect(frames.at(-1)).toContain('Your code works.');
   await see('] opens the first lesson', ']');
   expect(await stage.picture()).toContain('The whole picture ›');
   expectGolden(import.meta.dirname, 'walk-first-evening', frames.join('\n\n'));

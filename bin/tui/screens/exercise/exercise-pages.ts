@@ -1,4 +1,5 @@
 import { readRules, stepsOf } from '../../../../grader/index.ts';
+import { warmUp } from '../../../content/components.ts';
 import { type Line, plainText } from '../../../text/line.ts';
 import type { Block } from '../../../text/markdown/block.ts';
 import { parseMarkdown } from '../../../text/markdown/parse.ts';
@@ -96,6 +97,7 @@ const layOutVerdict = rememberLast(
       points: exercise?.points ?? {},
       rules: text && exercise ? rulesOf(text, exercise) : [],
       hasLesson: lesson !== undefined,
+      isClusterPart: exercise?.component !== warmUp,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
       picture,

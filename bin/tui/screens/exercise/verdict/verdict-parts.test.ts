@@ -53,6 +53,7 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
     points,
     rules,
     hasLesson: false,
+    isClusterPart: true,
     hinted: new Set(),
     steps: judgeSteps(stepsOf({ points }), tests, worked),
     picture: null,

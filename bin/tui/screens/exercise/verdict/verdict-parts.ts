@@ -40,6 +40,8 @@ export interface VerdictSetting {
   /** The rules of the brief. */
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
+  /** Does the cluster run this code? It does not run the warm-up. */
+  readonly isClusterPart: boolean;
   /** Groups that have hints. */
   readonly hinted: ReadonlySet<string>;
   /** How each step stands; empty where no test ran. */
@@ -76,7 +78,9 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const { width, simulation } = setting;
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    ...(record.status === 'passed' ? [span(words.afterPass(simulation))] : []),
+    ...(record.status === 'passed'
+      ? [span(words.afterPass(simulation, setting.isClusterPart))]
+      : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
