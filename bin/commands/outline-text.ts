@@ -2,6 +2,8 @@ import type { Paint } from '../../grader/index.ts';
 import { isDone, maxPoints, nextItem, type Outline, type OutlineItem } from '../content/outline.ts';
 import { shortWay, wayText } from '../content/way-at-hand.ts';
 import { exerciseProgress, type Progress } from '../learner/progress/progress-state.ts';
+import { cutLine } from '../text/fill.ts';
+import { plainText, span } from '../text/line.ts';
 
 /** The whole course by components, or only the short way in its own order: what is done, what is next, how long the rest takes. */
 export function outlineText(
@@ -11,29 +13,39 @@ export function outlineText(
   paint: Paint,
 ): string {
   const next = nextItem(outline, progress);
-  const line = (item: OutlineItem) => itemLine(item, progress, item === next, paint);
-  const sections = isWhole
-    ? outline.components
-    : [{ title: 'The short way', items: shortWay(outline) }];
-  const parts = sections.map(({ title, items }) =>
-    [paint('strong', title), ...items.map(line)].join('\n'),
-  );
+  const mark = (item: OutlineItem) => markOf(item, progress, item === next, paint);
+  const line = (item: OutlineItem) =>
+    `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${factsOf(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
+  const parts = isWhole
+    ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
+    : [[paint('strong', 'The short way'), ...shortLines(shortWay(outline), mark)]];
   const end = [
-    `✓ done  > next  ${star} the short way, which builds the main parts of a cluster`,
+    `✓ done  > next${isWhole ? `  ${star} the short way, which builds the main parts of a cluster` : ''}`,
     wayText(outline, progress),
     isWhole ? 'More to do: npx course cluster goal' : 'The whole course: npx course list --all',
   ];
-  return `${[...parts, end.join('\n')].join('\n\n')}\n`;
+  return `${[...parts, end].map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
 const star = '★';
 
-function itemLine(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
-  const done = isDone(item, progress);
-  const sign = done ? paint('good', '✓') : next ? paint('warning', '>') : '·';
-  const facts = item.kind === 'lesson' ? lessonFacts(item) : exerciseFacts(item, progress);
-  const kind = item.kind === 'lesson' ? 'lesson  ' : 'exercise';
-  return `${item.heart ? star : ' '} ${sign} ${paint('quiet', kind)}  ${item.id.padEnd(26)}  ${facts}${next ? paint('warning', '  <- next') : ''}`;
+/** A row for each item, which fits into 80 columns. */
+function shortLines(items: readonly OutlineItem[], mark: (item: OutlineItem) => string): string[] {
+  const widest = Math.max(...items.map(({ id }) => id.length));
+  return items.map((item) => {
+    const { title, minutes } = item.kind === 'lesson' ? item.lesson : item.exercise;
+    const facts = `${item.id.padEnd(widest)}  ${String(minutes).padStart(2)} min  ${title}`;
+    return `${mark(item)}  ${plainText(cutLine([span(facts)], 80 - '✓ exercise  '.length))}`;
+  });
+}
+
+function markOf(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
+  const sign = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : '·';
+  return `${sign} ${paint('quiet', item.kind.padEnd('exercise'.length))}`;
+}
+
+function factsOf(item: OutlineItem, progress: Progress): string {
+  return item.kind === 'lesson' ? lessonFacts(item) : exerciseFacts(item, progress);
 }
 
 function lessonFacts({ lesson }: Extract<OutlineItem, { kind: 'lesson' }>): string {

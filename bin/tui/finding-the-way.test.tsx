@@ -1,7 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
+import { parseGlossary } from '../content/glossary.ts';
+import { readBlocks } from '../content/markdown/read-blocks.ts';
 import { nextFromPlace } from '../content/way-at-hand.ts';
 import { markLessonRead, noProgress, setPlace } from '../learner/progress/progress-state.ts';
 import { frontScreen } from './app-state.ts';
+import { fixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { passedRecord } from './fixture/records.ts';
@@ -95,3 +98,20 @@ it.each(['enter', 'space'])(
     expect(await stage.picture()).toContain('Enter choices');
   },
 );
+
+it('p plays a simulation that stands under a folded More', async () => {
+  const content = fixtureContent(fixtureOutline);
+  const lesson = await content.lesson('etcd/revisions');
+  const others = lesson.blocks.filter(({ type }) => type !== 'simulation');
+  const blocks = [
+    ...others,
+    ...readBlocks('## More\n', parseGlossary('a: An a.', ''), ''),
+    ...lesson.blocks.filter((block) => !others.includes(block)),
+  ];
+  stage = play({
+    ...inLesson(),
+    real: { content: { ...content, lesson: () => ({ ...lesson, blocks }) } },
+  });
+  stage.press('p');
+  expect(front()).toBe('simulation');
+});

@@ -89,7 +89,7 @@ function sectionLine({ title, entries }: Section, { world, width, all }: Rows): 
 }
 
 function entryLine(entry: Entry, rows: Rows): Line {
-  const { selected, query, world, width } = rows;
+  const { selected, query, width } = rows;
   const isSelected = selected?.kind === entry.kind && selected.id === entry.id;
   const title = [span(entryTitle(entry), ...(isSelected ? ['strong' as const] : []))];
   const left = [
@@ -97,7 +97,7 @@ function entryLine(entry: Entry, rows: Rows): Line {
     ...marksOf(entry, rows),
     ...markMatches(title, query),
   ];
-  const note = [span(noteOf(entry, world), 'muted')];
+  const note = [span(noteOf(entry, rows), 'muted')];
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
   // Where room is short, the title comes first: the lines about the selected entry tell the rest.
   const fitting = [[...left, ...partOf(entry, rows)], left].find(fits);
@@ -105,6 +105,8 @@ function entryLine(entry: Entry, rows: Rows): Line {
   return isSelected ? meaning(fillLine(row, width), 'selected') : row;
 }
 
+/** A narrower list keeps its room for the titles. */
+const roomyWidth = 56;
 const kindWidth = 'exercise'.length;
 
 /** How far it is as a sign, and what it is as a word. Those who listen get only words. */
@@ -122,13 +124,13 @@ function marksOf(entry: Entry, { world, all }: Rows): Line {
 /** The short way has no heading for each part of the cluster, so its exercises name theirs. */
 function partOf(entry: Entry, { all, width }: Rows): Line {
   const name =
-    !all && width >= 56 && entry.kind === 'exercise' && partNames[entry.exercise.component];
+    !all && width >= roomyWidth && entry.kind === 'exercise' && partNames[entry.exercise.component];
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
-function noteOf(entry: Entry, world: World): string {
+function noteOf(entry: Entry, { world, width }: Rows): string {
   if (entry.kind === 'goal') return entry.goal.level;
   if (entry.kind === 'lesson' || entryStanding(entry, world) === 'open')
-    return `${minutesOf(entry)} min`;
+    return width >= roomyWidth ? `${minutesOf(entry)} min` : '';
   return standingText(entry.exercise, world.progress);
 }

@@ -4,7 +4,7 @@ import { exercisesOf, type World } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
 import { lessonPage } from './lesson-page.ts';
-import { isAtEnd, type LessonState, questions } from './lesson-state.ts';
+import { isAtEnd, type LessonState, questions, simulationsOf } from './lesson-state.ts';
 import { answerTo } from './quiz-state.ts';
 import { termsInView } from './terms.ts';
 
@@ -34,7 +34,7 @@ export function lessonFacts(state: LessonState, world: World): LessonFacts {
     questions: page.questions.length,
     terms: termsInView(page, state, world).length,
     exercise: exercisesOf(world.outline, state.id).length > 0,
-    simulation: page.simulations.length > 0,
+    simulation: simulationsOf(state).length > 0,
     answered: answer !== undefined,
     right: question && answer !== undefined ? question.choices[answer]!.correct : false,
     lastQuestion: state.quiz.at === page.questions.length - 1,

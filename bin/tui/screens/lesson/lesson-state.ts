@@ -84,6 +84,11 @@ export function questions(state: LessonState): Question[] {
   return state.lesson ? questionsOf(state.lesson) : [];
 }
 
+/** The ids of the lesson's simulations, also of those under a "More" that is folded. */
+export function simulationsOf({ lesson }: LessonState): string[] {
+  return lesson?.blocks.flatMap((block) => (block.type === 'simulation' ? [block.name] : [])) ?? [];
+}
+
 /** Has the reader come to line `bodyEnd`, below which there is only what can be looked up? */
 export function isAtEnd(
   { position }: Pick<LessonState, 'position'>,

@@ -12,7 +12,7 @@ import { topOf } from '../../text/page.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import type { LessonFacts } from './lesson-facts.ts';
 import { lessonPage } from './lesson-page.ts';
-import type { LessonState } from './lesson-state.ts';
+import { type LessonState, simulationsOf } from './lesson-state.ts';
 import { goOn, leaveLesson } from './lesson-ways.ts';
 
 /** The keys that lead on from a lesson, from its text and from its questions. */
@@ -39,7 +39,7 @@ function playSimulation(state: LessonState, world: World): Outcome<LessonState> 
   const page = lessonPage(state, world);
   const top = topOf(state.position, page);
   const below = page.simulations.find(({ end }) => end > top);
-  const { id } = below ?? page.simulations.at(-1)!;
+  const id = (below ?? page.simulations.at(-1))?.id ?? simulationsOf(state)[0]!;
   const opened = openSimulation(id, world);
   return { ...leaveLesson(state, opened.go), ...opened };
 }
