@@ -66,6 +66,15 @@ export function courseProgram(endWith: EndWith): Command {
   ).action(async (exercise) => (await import('./commands/brief.ts')).brief(exercise));
 
   command(
+    'types [type-or-exercise]',
+    'print a type or function of the kit, or list those that an exercise imports',
+    'npx course types TxnRequest',
+  )
+    .addOption(workspace())
+    .option('--json', 'for programs')
+    .action(async (name, options) => (await import('./commands/types.ts')).types(name, options));
+
+  command(
     'quiz <lesson>',
     'answer the questions of a lesson, one by one',
     'npx course quiz etcd/revisions',

@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { readGoals } from '../../cluster/index.ts';
-import { courseRoot } from '../../grader/index.ts';
+import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { candidates } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
 import { courseOutline } from '../content/course-outline.ts';
 import { itemsOf } from '../content/outline.ts';
+import { readKitTypes } from '../kit-types/read-kit-types.ts';
 import { courseProgram } from '../program.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -21,7 +22,8 @@ async function completeWords(words: readonly string[]): Promise<string> {
   const ids = (kind: string) =>
     itemsOf(outline).flatMap((item) => (item.kind === kind ? [item.id] : []));
   const goals = readGoals(courseRoot).map(({ name }) => name);
-  const names = { exercises: ids('exercise'), lessons: ids('lesson'), goals };
+  const types = () => readKitTypes(kitTypes).keys();
+  const names = { exercises: ids('exercise'), lessons: ids('lesson'), goals, types };
   return candidates(
     courseProgram(() => {}),
     words,

@@ -6,6 +6,7 @@ export function tellHowToConnect(port: number): string {
   VS Code    choose "Attach to a waiting test" under Run and Debug; next time, F5 does all of this
   Chrome     open chrome://inspect, Configure, add localhost:${port}
   terminal   node inspect 127.0.0.1:${port}
+To stop at a line, write \`debugger;\` there and start this command again.
 `;
 }
 

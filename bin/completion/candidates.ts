@@ -6,6 +6,8 @@ export interface Names {
   readonly exercises: readonly string[];
   readonly lessons: readonly string[];
   readonly goals: readonly string[];
+  /** What the kit exports; read only if it is asked for. */
+  readonly types: () => Iterable<string>;
 }
 
 /** What can stand at the place of the last word, which may be begun. `words` are those behind `course`. */
@@ -65,6 +67,7 @@ function namesFor(argument: Command['registeredArguments'][number] | undefined, 
   if (!argument) return [];
   if (argument.name() === 'shell') return shells;
   if (argument.name() === 'goal') return names.goals;
+  if (argument.name() === 'type-or-exercise') return [...names.types(), ...names.exercises];
   if (/exercise|^name$/.test(argument.name())) return names.exercises;
   return /lesson/.test(argument.name()) ? names.lessons : [];
 }

@@ -10,6 +10,7 @@ const names = {
   exercises: ['etcd/mvcc-store', 'etcd/watch', 'scheduler/taints'],
   lessons: ['etcd/overview', 'etcd/revisions'],
   goals: ['bakery', 'library'],
+  types: () => ['TxnRequest', 'keyOf'],
 };
 const completeLine = (...words: string[]) =>
   candidates(
@@ -29,6 +30,11 @@ describe('at the end of a line the course offers', () => {
     expect(completeLine('read', 'etcd/r')).toEqual(['etcd/revisions']);
     expect(completeLine('grade', 'etcd/watch', '--watch', 's')).toEqual(['scheduler/taints']);
     expect(completeLine('open', 'etcd/watch', '')).toEqual([]);
+  });
+
+  it('the kit’s names and exercises for `types`', () => {
+    expect(completeLine('types', 'Txn')).toEqual(['TxnRequest']);
+    expect(completeLine('types', 'sch')).toEqual(['scheduler/taints']);
   });
 
   it('goals on the cluster', () =>

@@ -18,6 +18,7 @@ import type {
 } from '../../grader/index.ts';
 import type { Lesson, Block as LessonBlock, Question } from '../content/lesson.ts';
 import type { ExerciseItem, Outline, OutlineItem } from '../content/outline.ts';
+import type { KitTypes } from '../kit-types/kit-type.ts';
 import type {
   LessonProgress,
   Place,
@@ -83,6 +84,9 @@ export interface ContentPort {
   definition(term: string): string | undefined;
   /** All that can be searched, in the course's order, the glossary first. */
   texts(): readonly SearchText[];
+  kitTypes(): KitTypes;
+  /** The names of the kit that an exercise's stub imports. */
+  kitImports(exercise: string): readonly string[];
 }
 
 /** Keeps progress. Each call is on disk when it returns, or throws. */

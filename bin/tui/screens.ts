@@ -10,6 +10,7 @@ import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { simulationScreen } from './screens/simulation/simulation-screen.ts';
 import { tooSmallScreen } from './screens/too-small/too-small-screen.ts';
+import { typesScreen } from './screens/types/types-screen.ts';
 
 /** Every screen, in the order of the help. */
 export const screens = [
@@ -18,6 +19,7 @@ export const screens = [
   partScreen,
   simulationScreen,
   exerciseScreen,
+  typesScreen,
   clusterScreen,
   findScreen,
   helpScreen,

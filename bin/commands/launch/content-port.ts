@@ -2,11 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../../exercises/catalog.ts';
 import { readHints } from '../../../exercises/hints.ts';
-import { courseRoot, simulationTitle } from '../../../grader/index.ts';
+import { courseRoot, kitTypes, simulationTitle } from '../../../grader/index.ts';
 import { findLesson } from '../../content/find-lesson.ts';
 import type { Glossary } from '../../content/glossary.ts';
 import type { Lesson } from '../../content/lesson.ts';
 import { itemsOf } from '../../content/outline.ts';
+import { listKitImports } from '../../kit-types/kit-type.ts';
+import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort } from '../../tui/ports.ts';
 import { rememberLast } from '../../tui/text/remember-last.ts';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -24,6 +26,7 @@ export function contentPort(desk: Pick<LearnerDesk, 'course' | 'exercise'>): Pre
     itemsOf(desk.course.outline).flatMap((item) => (item.kind === 'lesson' ? [item.lesson] : [])),
   );
   const texts = rememberLast(searchTexts);
+  const kit = rememberLast(readKitTypes);
   return {
     prepare: () => shelf.prepare(),
     outline: () => desk.course.outline,
@@ -36,6 +39,9 @@ export function contentPort(desk: Pick<LearnerDesk, 'course' | 'exercise'>): Pre
       };
     },
     texts: () => texts(desk.course.outline, shelf.glossary),
+    kitTypes: () => kit(kitTypes),
+    kitImports: (id) =>
+      listKitImports(readFileSync(join(desk.exercise(id).dir, publicFiles.stub), 'utf8')),
     definition: (term) => shelf.glossary?.find(term)?.definition,
   };
 }

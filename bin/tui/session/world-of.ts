@@ -30,6 +30,8 @@ export function worldOf(ports: Ports, settings: SessionSettings): World {
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),
     texts: () => content.texts(),
+    kitTypes: () => content.kitTypes(),
+    kitImports: (exercise) => content.kitImports(exercise),
     pathOf: (file) => workspace.pathOf(file),
   };
 }

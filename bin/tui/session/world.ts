@@ -9,6 +9,7 @@ import {
   nextItem,
   wayThrough,
 } from '../../content/outline.ts';
+import type { KitTypes } from '../../kit-types/kit-type.ts';
 import {
   exerciseProgress,
   hasPassed,
@@ -68,6 +69,9 @@ export interface World {
   readonly partsOf: (simulation: string) => readonly string[];
   /** All that can be searched; read when it is first asked for. */
   readonly texts: () => readonly SearchText[];
+  /** What `course/kit` exports; read when it is first asked for. */
+  readonly kitTypes: () => KitTypes;
+  readonly kitImports: (exercise: string) => readonly string[];
   /** A file of the workspace, absolute. */
   readonly pathOf: (file: string) => string;
 }

@@ -14,6 +14,7 @@ import { lookUpExercise, type World } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import { leaveCompleted } from '../part/completed.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
+import { openedTypes } from '../types/types-state.ts';
 import { actInBrief, searchBrief } from './brief-reading.ts';
 import { type ExerciseFacts, nextDiff, testToReplay } from './exercise-facts.ts';
 import { exercisePages } from './exercise-pages.ts';
@@ -108,6 +109,12 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     }),
   },
   hintKey,
+  {
+    keys: ['T'],
+    does: 'Look up the types and functions of the kit',
+    footer: ({ done, pane }) => (done ? null : { rank: pane === 'verdict' ? 8 : 4, word: 'types' }),
+    press: (state) => ({ state, go: { to: 'screen', screen: openedTypes(state.id) } }),
+  },
   {
     keys: ['t'],
     does: 'Replay the failing test: what happened in your run',

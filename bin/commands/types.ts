@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { closest } from 'fastest-levenshtein';
+import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot, kitTypes } from '../../grader/index.ts';
+import { findExercise } from '../find-exercise.ts';
+import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
+import { readKitTypes } from '../kit-types/read-kit-types.ts';
+import { declarationLines, listLines } from '../kit-types/type-lines.ts';
+import { findCurrentExercise, openSession } from '../learner-session.ts';
+import { pageStyle, printJson, printPainted } from '../terminal.ts';
+import { type Line, line } from '../text/line.ts';
+import { printLines } from '../text/print-lines.ts';
+import { UsageError } from '../usage-error.ts';
+
+interface TypesOptions {
+  readonly json?: boolean;
+  readonly workspace?: string;
+}
+
+/** Prints a declaration of the kit, or lists what the stub of an exercise imports. Throws UsageError. */
+export async function types(name: string | undefined, options: TypesOptions): Promise<void> {
+  const kit = readKitTypes(kitTypes);
+  const type = name === undefined ? undefined : kit.get(name);
+  if (type) return options.json ? printJson(type) : printType(type, kit);
+  const exercise =
+    name === undefined
+      ? findCurrentExercise(await openSession(options.workspace))
+      : exerciseNamed(name, kit);
+  const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
+  const imports = listKitImports(stub).map((each) => kit.get(each)!);
+  if (options.json) return printJson({ exercise: exercise.id, imports });
+  print(offer(`${exercise.file} imports from course/kit:`, imports));
+}
+
+function exerciseNamed(name: string, kit: KitTypes): Exercise {
+  const catalog = readCatalog(courseRoot);
+  if (name.includes('/') || catalog.some(({ id }) => id.endsWith(`/${name}`)))
+    return findExercise(catalog, name);
+  const found = searchKit(kit, name).slice(0, 5);
+  const near = found.length > 0 ? found.join(', ') : closest(name, [...kit.keys()]);
+  throw new UsageError(
+    `course/kit has no "${name}".`,
+    `Did you mean ${near}? "npx course types <exercise>" lists what a stub imports.`,
+  );
+}
+
+function printType(type: KitType, kit: KitTypes): void {
+  const used = type.uses.map((name) => kit.get(name)!);
+  const more = used.length > 0 ? [[], ...offer('It names:', used)] : [];
+  print([...declarationLines(type, pageStyle().width), ...more]);
+}
+
+/** A list, and how to ask for one of its names. */
+function offer(heading: string, listed: readonly KitType[]): Line[] {
+  const [first] = listed;
+  if (!first) return [line(`${heading} nothing`)];
+  const lines = listLines(heading, listed, pageStyle().width);
+  return [...lines, [], line(`To see one of them: npx course types ${first.name}`)];
+}
+
+function print(lines: readonly Line[]): void {
+  printPainted(printLines(lines, pageStyle()));
+}

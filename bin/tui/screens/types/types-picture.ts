@@ -1,0 +1,90 @@
+import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
+import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
+import { fillBlock, fillLine } from '../../../text/fill.ts';
+import { type Line, meaning, span } from '../../../text/line.ts';
+import { beyondEdges } from '../../components/beyond-edges.ts';
+import { bodyRows } from '../../components/layout.ts';
+import { panel, panelBorder } from '../../components/panel.ts';
+import type { World } from '../../session/world.ts';
+import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';
+import type { Picture } from '../screen.ts';
+import type { ListView, TypesState, TypeView } from './types-state.ts';
+
+/** How the kit's types look: a list to choose from, or one declaration. */
+export const typesPicture: Picture<TypesState> = {
+  header: ({ exercise }) => [
+    [span('Types', 'title'), span('  of course/kit', 'muted')],
+    [span(exercise, 'muted')],
+  ],
+  body: (state, world) =>
+    state.view.shows === 'list' ? drawList(state, state.view, world) : drawType(state.view, world),
+};
+
+/** What a list holds. A search puts the names that were listed before it first. */
+export function listedTypes({ exercise }: TypesState, view: ListView, world: World): KitType[] {
+  const kit = world.kitTypes();
+  const near = view.of === null ? world.kitImports(exercise) : kit.get(view.of)!.uses;
+  const found = view.query.trim() === '' ? near : searchKit(kit, view.query);
+  const rank = (name: string) => (name === view.query ? 0 : near.includes(name) ? 1 : 2);
+  return found.toSorted((a, b) => rank(a) - rank(b)).flatMap((name) => kit.get(name) ?? []);
+}
+
+/** Rows for names, below the row for typing. */
+export function listRows({ size }: World): number {
+  return bodyRows(size) - panelBorder.rows - 1;
+}
+
+export function typePage({ name }: TypeView, { size, kitTypes }: World): Page {
+  const lines = declarationLines(kitTypes().get(name)!, size.columns - panelBorder.columns);
+  return pageOf([lines], bodyRows(size) - panelBorder.rows);
+}
+
+function drawList(state: TypesState, view: ListView, world: World): Line[] {
+  const { size, spoken } = world;
+  const [types, rows] = [listedTypes(state, view, world), listRows(world)];
+  const width = size.columns - panelBorder.columns;
+  const top = view.selected - (view.selected % rows);
+  const lines = summaryLines(types.slice(top, top + rows), width - 2).map((row, index) =>
+    top + index === view.selected
+      ? meaning(fillLine([span('▸ ', 'accent'), ...row], width), 'selected')
+      : [span('  '), ...row],
+  );
+  return [
+    ...fillBlock([queryLine(view)], size.columns, 1),
+    ...panel({
+      spoken,
+      title: [span(titleOf(view), 'strong')],
+      note: [span(types.length > 0 ? `${view.selected + 1} of ${types.length}` : '', 'muted')],
+      lines:
+        types.length > 0 ? lines : [[span('Nothing. Type a part of a name, or a whole field.')]],
+      width: size.columns,
+      height: rows + panelBorder.rows,
+      focused: true,
+    }),
+  ];
+}
+
+function queryLine({ query }: ListView): Line {
+  const advice = query === '' ? 'Type a name or a field to search the whole kit.' : '';
+  return [span(' › ', 'accent'), span(query, 'strong'), span('▏', 'accent'), span(advice, 'muted')];
+}
+
+function titleOf({ of, query }: ListView): string {
+  if (query.trim() !== '') return 'Found in the kit';
+  return of === null ? 'What the stub imports' : `What ${of} names`;
+}
+
+function drawType(view: TypeView, world: World): Line[] {
+  const { size, spoken } = world;
+  const page = typePage(view, world);
+  const top = clampTop(view.top, page);
+  return panel({
+    spoken,
+    title: [span(view.name, 'strong')],
+    ...beyondEdges(page, top, spoken),
+    lines: visibleLines(page, top),
+    width: size.columns,
+    height: bodyRows(size),
+    focused: true,
+  });
+}

@@ -1,0 +1,116 @@
+import { appKeys, backKey, suspendKey, typedQuitKey } from '../../input/app-keys.ts';
+import type { Key } from '../../input/key.ts';
+import type { MoveFacts } from '../../input/key-facts.ts';
+import { moveKey, textKeys } from '../../input/move-keys.ts';
+import type { Outcome } from '../../session/outcome.ts';
+import type { World } from '../../session/world.ts';
+import { edges, type Movement, moveTop, type Stride, stepsBy } from '../../text/page.ts';
+import type { Screen } from '../screen.ts';
+import { listedTypes, listRows, typePage, typesPicture } from './types-picture.ts';
+import { goOn, type ListView, listView, type TypesState } from './types-state.ts';
+
+interface TypesFacts extends MoveFacts {
+  /** Is there a type that Enter leads to? */
+  readonly leadsOn: boolean;
+}
+
+type TypesKey = Key<TypesState, TypesFacts>;
+
+const stepBackKey: TypesKey = {
+  ...backKey,
+  press: (state, world) => {
+    const view = state.trail.at(-1);
+    if (!view) return backKey.press(state, world);
+    return { state: { ...state, view, trail: state.trail.slice(0, -1) } };
+  },
+};
+
+const up = moveKey(move, 'up', ['up', 'ctrl+p'], 'Up by one');
+
+const listKeys: readonly TypesKey[] = [
+  {
+    ...moveKey(move, 'down', ['down', 'ctrl+n'], 'Down by one'),
+    footer: { rank: 2, word: 'move' },
+    twin: up,
+  },
+  up,
+  moveKey(move, 'page-down', ['pagedown'], 'Down by a page'),
+  moveKey(move, 'page-up', ['pageup'], 'Up by a page'),
+  {
+    keys: ['enter'],
+    does: 'Show its declaration',
+    footer: { rank: 1, word: 'open' },
+    blocked: ({ leadsOn }) => !leadsOn && 'The list is empty.',
+    press: follow,
+  },
+  stepBackKey,
+  { ...typedQuitKey, footer: { rank: 4, word: 'quit' } },
+  suspendKey,
+];
+
+const typeKeys: readonly TypesKey[] = [
+  ...textKeys(move),
+  {
+    keys: ['enter'],
+    does: 'List the types that this one names',
+    footer: { rank: 1, word: 'its types' },
+    blocked: ({ leadsOn }) => !leadsOn && 'It names no other type of the kit.',
+    press: follow,
+  },
+  {
+    keys: ['/'],
+    does: 'Search the whole kit',
+    footer: { rank: 3, word: 'search' },
+    press: (state) => ({ state: goOn(state, listView(null)) }),
+  },
+  stepBackKey,
+  ...appKeys,
+];
+
+/** The kit's types, for people whose editor does not show them. */
+export const typesScreen: Screen<TypesState, TypesFacts> = {
+  kind: 'types',
+  modes: {
+    'types-list': {
+      title: 'The kit’s types',
+      keys: listKeys,
+      type: (state, _, change) => {
+        const view = state.view as ListView;
+        return { state: { ...state, view: { ...view, query: change(view.query), selected: 0 } } };
+      },
+    },
+    'types-type': { title: 'One type of the kit', keys: typeKeys },
+  },
+  mode: ({ view }) => `types-${view.shows}`,
+  facts: typesFacts,
+  picture: typesPicture,
+};
+
+function typesFacts(state: TypesState, world: World): TypesFacts {
+  const { view } = state;
+  if (view.shows === 'type') {
+    const { uses } = world.kitTypes().get(view.name)!;
+    return { ...edges(typePage(view, world), view.top), leadsOn: uses.length > 0 };
+  }
+  const { length } = listedTypes(state, view, world);
+  return { atTop: view.selected === 0, atEnd: view.selected >= length - 1, leadsOn: length > 0 };
+}
+
+function move(state: TypesState, world: World, to: Movement): Outcome<TypesState> {
+  const { view } = state;
+  if (view.shows === 'type') {
+    const top = moveTop(to, view.top, typePage(view, world));
+    return { state: { ...state, view: { ...view, top } } };
+  }
+  const last = listedTypes(state, view, world).length - 1;
+  const wanted = view.selected + stepsBy(to as Stride, listRows(world));
+  return { state: { ...state, view: { ...view, selected: Math.max(0, Math.min(wanted, last)) } } };
+}
+
+/** From a list to the selected type, and from a type to the list of those that it names. */
+function follow(state: TypesState, world: World): Outcome<TypesState> {
+  const { view } = state;
+  if (view.shows === 'type') return { state: goOn(state, listView(view.name)) };
+  const { name } = listedTypes(state, view, world)[view.selected]!;
+  return { state: goOn(state, { shows: 'type', name, top: 0 }) };
+}

@@ -1,0 +1,33 @@
+import { afterEach, expect, it } from 'vitest';
+import { type Play, play, small } from '../../testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+async function after(...keys: string[]): Promise<string> {
+  stage.press(...keys);
+  return stage.picture();
+}
+
+it.each([false, true])(
+  'a field leads to its type, and Esc leads back (spoken: %s)',
+  async (spoken) => {
+    stage = play({}, small, spoken);
+    const exercise = await stage.picture();
+    expect(await after('T')).toMatch(/PutResponse +The answer to a put\./);
+    expect(await after('enter')).toContain('prevKv?: KeyValue;');
+    expect(await after('enter')).toContain('What PutResponse names');
+    expect(await after('enter')).toContain('modRevision: number;');
+    expect(await after('enter')).toContain('It names no other type of the kit.');
+    expect(await after('esc', 'esc')).toContain('prevKv?: KeyValue;');
+    expect(await after('esc', 'esc')).toBe(exercise);
+  },
+);
+
+it('typing searches the whole kit, also for a field', async () => {
+  stage = play({}, small);
+  await stage.picture();
+  expect(await after('T')).not.toContain('KeyValue');
+  expect(await after(...'modrevision')).toContain('▸ KeyValue');
+  expect(await after('(', 'enter')).toContain('The list is empty.');
+});
