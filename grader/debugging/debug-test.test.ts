@@ -59,12 +59,14 @@ describe('a test that runs for a debugger', () => {
     client.onStop = () => {
       halt = door.halt;
     };
-    const lineNumber = 35;
+    const lineNumber = reference.split('\n').findIndex((line) => line.startsWith('  put(')) + 1;
     await client.ask('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
     await client.release();
     await over;
     expect(client.stops[0]).toMatchObject({ name: 'put', variables: { key: 'a' } });
-    expect(halt).toMatch(/ at put \(file:.*mvcc-store\.ts:36:\d+\)$/);
+    expect(halt).toMatch(
+      new RegExp(` at put \\(file:.*mvcc-store\\.ts:${lineNumber + 1}:\\d+\\)$`),
+    );
   });
 
   it('plays of all random inputs only the smallest one that fails', async () => {

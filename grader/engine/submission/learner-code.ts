@@ -2,6 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
 import { functionHead } from '../../boundary/debug/function-text.ts';
+import { keepLines, type MappedCode } from './keep-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 
 /** A learner's file as JavaScript that node can compile, and the way back to the TypeScript. */
@@ -35,16 +36,28 @@ const forBox: TransformOptions = {
 
 /**
  * For a box that lets debuggers in: an expression that gives the function. Debuggers find the text of the file at `path`, absolute,
- * in it, and the names that the learner wrote.
+ * in it, and the names that the learner wrote. Each statement is on its line of that file, because `node inspect` reads no source map.
  */
-export function forDebugger(path: string): TransformOptions {
+export async function transformForDebugger(
+  file: string,
+  text: string,
+  path: string,
+): Promise<LearnerCode> {
   const url = pathToFileURL(path).href;
-  return {
+  const made = await transform(file, text, {
     sourcefile: url,
-    sourcemap: 'both',
+    sourcemap: 'external',
     sourcesContent: true,
+    // So no line ends inside of a string.
+    supported: { 'template-literal': false },
     banner: functionHead,
-    footer: `})\n//# sourceURL=${url}`,
+  });
+  const { code, map } = keepLines(made, text);
+  const mapUrl = `data:application/json;base64,${Buffer.from(map).toString('base64')}`;
+  return {
+    code: `${code}\n})\n//# sourceURL=${url}\n//# sourceMappingURL=${mapUrl}\n`,
+    text,
+    original: reader(map),
   };
 }
 
@@ -52,14 +65,19 @@ export function forDebugger(path: string): TransformOptions {
  * Strips the types and turns imports into calls of `require`. One file alone, with fixed options:
  * no tsconfig.json or other file of the learner's has a say. Throws LearnerSyntaxError, or NeverEnds.
  */
-export async function transformLearnerFile(
+export async function transformLearnerFile(file: string, text: string): Promise<LearnerCode> {
+  const { code, map } = await transform(file, text, forBox);
+  return { code, text, original: reader(map) };
+}
+
+async function transform(
   file: string,
   text: string,
-  options = forBox,
-): Promise<LearnerCode> {
+  options: TransformOptions,
+): Promise<MappedCode> {
   refuseExportAssignment(text);
   try {
-    const { code, map } = await stripTypes(text, {
+    return await stripTypes(text, {
       loader: 'ts',
       format: 'cjs',
       target: 'node20',
@@ -68,7 +86,6 @@ export async function transformLearnerFile(
       logLevel: 'silent',
       ...options,
     });
-    return { code, text, original: reader(map) };
   } catch (error) {
     const [first] = (error as TransformFailure).errors ?? [];
     if (!first) throw error;

@@ -6,9 +6,9 @@ import { hashText } from '../../bundle/hash.ts';
 import type { Place } from '../../verdict/record.ts';
 import { codeFrame } from './code-frame.ts';
 import {
-  forDebugger,
   type LearnerCode,
   LearnerSyntaxError,
+  transformForDebugger,
   transformLearnerFile,
 } from './learner-code.ts';
 import { quoteCall } from './quote-call.ts';
@@ -144,8 +144,9 @@ export class Submission {
 
   private async transformText(file: string, text: string): Promise<LearnerCode> {
     try {
-      const options = this.options.forDebuggers ? forDebugger(join(this.root, file)) : undefined;
-      const code = await transformLearnerFile(file, text, options);
+      const code = this.options.forDebuggers
+        ? await transformForDebugger(file, text, join(this.root, file))
+        : await transformLearnerFile(file, text);
       this.modules.set(file, code);
       return code;
     } catch (error) {
