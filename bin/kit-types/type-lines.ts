@@ -19,11 +19,12 @@ export function declarationLines({ declaration, uses }: KitType, width: number):
   });
 }
 
-/** Paragraphs and the items of a list each begin a line. */
+/** Paragraphs and the items of a list each begin a line. Upstream's links would take more rows than its words. */
 function commentLines(comment: string, indent: string, width: number): Line[] {
   const mark = span(`${indent}// `, 'muted');
   return comment
     .replace(/^ *\* ?/gm, '')
+    .replace(/ More info: http\S+/g, '')
     .trim()
     .split(/\n\s*\n|\n(?=- )/)
     .flatMap((text) =>
