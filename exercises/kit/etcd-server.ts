@@ -1,3 +1,4 @@
+import { etcdArguments } from './arguments/etcd-arguments.ts';
 import type {
   CompactionResponse,
   DeleteRangeOptions,
@@ -31,18 +32,22 @@ export class EtcdServer implements KeyValueStore {
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
+    etcdArguments.put(key, value, options);
     return this.#parts.store.put(key, value, options);
   }
 
   range(key: string, options?: RangeOptions): RangeResponse {
+    etcdArguments.range(key, options);
     return this.#parts.store.range(key, options);
   }
 
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse {
+    etcdArguments.deleteRange(key, options);
     return this.#parts.store.deleteRange(key, options);
   }
 
   txn(request: TxnRequest): TxnResponse {
+    etcdArguments.txn(request);
     return this.#parts.txn(this.#parts.store, request);
   }
 
@@ -51,14 +56,17 @@ export class EtcdServer implements KeyValueStore {
   }
 
   watch(key: string, options?: WatchOptions): number {
+    etcdArguments.watch(key, options);
     return this.#parts.watches.watch(key, options);
   }
 
   drain(watchId: number): readonly WatchResponse[] {
+    etcdArguments.drain(watchId);
     return this.#parts.watches.drain(watchId);
   }
 
   cancel(watchId: number): void {
+    etcdArguments.cancel(watchId);
     this.#parts.watches.cancel(watchId);
   }
 }

@@ -25,6 +25,13 @@ export * from './apiserver/selector-reader.ts';
 export * from './apiserver/service-account-token.ts';
 export * from './apiserver/uncovered-rules.ts';
 export type * from './apiserver/webhook-configuration.ts';
+export * from './arguments/client-arguments.ts';
+export {
+  informerArguments,
+  queueArguments,
+  recorderArguments,
+} from './arguments/controller-arguments.ts';
+export * from './arguments/etcd-arguments.ts';
 export * from './authentication.ts';
 export { averageLoad, type LoadTarget, type PodLoad } from './autoscaling/pod-load.ts';
 export {

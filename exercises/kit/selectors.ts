@@ -1,3 +1,4 @@
+import { anyObject, signature, someOf } from './arguments/shape.ts';
 import type { LabelSelector, LabelSelectorRequirement, StringMap } from './kubernetes.ts';
 
 /**
@@ -18,6 +19,7 @@ export type LabelSelectorMatcher = (
  */
 export const matchesLabelSelector: LabelSelectorMatcher = (selector, labels = {}) => {
   if (!selector) return false;
+  checkMatch(selector, labels);
   const { matchLabels = {}, matchExpressions = [] } = selector;
   const equal = Object.entries(matchLabels).map(
     ([key, value]) => labelValue(labels, key) === value,
@@ -25,6 +27,11 @@ export const matchesLabelSelector: LabelSelectorMatcher = (selector, labels = {}
   const held = matchExpressions.map((requirement) => isRequirementMet(requirement, labels));
   return [...equal, ...held].every(Boolean);
 };
+
+const checkMatch = signature('matchesLabelSelector', {
+  selector: someOf("{ matchLabels: { app: 'web' } }", 'matchLabels', 'matchExpressions'),
+  'labels?': anyObject,
+});
 
 function isRequirementMet(requirement: LabelSelectorRequirement, labels: StringMap): boolean {
   const { key, operator, values = [] } = requirement;

@@ -5,6 +5,7 @@ import {
   type EventRecorder,
   keyOf,
   type ManualClock,
+  recorderArguments,
 } from 'course/kit';
 import { SmallCluster, type SmallQueue, syncKey } from '#small-cluster';
 import { runPods } from './kubelets.ts';
@@ -44,6 +45,7 @@ export class FakeCluster extends SmallCluster {
     this.client = this.#recording.client();
     this.events = {
       event: (object, type, reason, message) => {
+        recorderArguments.event(object, type, reason, message);
         this.told.push({ about: `${object.kind} ${keyOf(object)}`, type, reason, message });
       },
     };

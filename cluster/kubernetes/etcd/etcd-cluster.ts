@@ -1,21 +1,22 @@
-import type {
-  Clock,
-  CompactionResponse,
-  DeleteRangeOptions,
-  DeleteRangeResponse,
-  KeyValueStore,
-  LeaseGrantResponse,
-  LeaseKeepAliveResponse,
-  LeaseRevokeResponse,
-  Leases,
-  LeaseTimeToLiveResponse,
-  PutResponse,
-  Random,
-  RangeResponse,
-  TxnRequest,
-  TxnResponse,
-  WatchOptions,
-  WatchResponse,
+import {
+  type Clock,
+  type CompactionResponse,
+  type DeleteRangeOptions,
+  type DeleteRangeResponse,
+  etcdArguments,
+  type KeyValueStore,
+  type LeaseGrantResponse,
+  type LeaseKeepAliveResponse,
+  type LeaseRevokeResponse,
+  type Leases,
+  type LeaseTimeToLiveResponse,
+  type PutResponse,
+  type Random,
+  type RangeResponse,
+  type TxnRequest,
+  type TxnResponse,
+  type WatchOptions,
+  type WatchResponse,
 } from 'course/kit';
 import { askRemote } from '#small-cluster';
 import { type FilteredRangeOptions, filterRange } from './filter-range.ts';
@@ -110,7 +111,9 @@ export class EtcdCluster implements KeyValueStore {
     this.#members.tick();
   }
 
+  /** Each write is checked before Raft has it, because no member could apply a malformed entry. */
   put(key: string, value: string, options?: FullPutOptions): PutResponse {
+    etcdArguments.put(key, value, options);
     return this.#members.write({ call: 'put', key, value, options });
   }
 
@@ -120,10 +123,12 @@ export class EtcdCluster implements KeyValueStore {
   }
 
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse {
+    etcdArguments.deleteRange(key, options);
     return this.#members.write({ call: 'deleteRange', key, options });
   }
 
   txn(request: TxnRequest): TxnResponse {
+    etcdArguments.txn(request);
     return this.#members.write({ call: 'txn', request });
   }
 

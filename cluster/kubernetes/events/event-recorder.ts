@@ -6,6 +6,7 @@ import {
   formatTime,
   type KubernetesObject,
   keyOf,
+  recorderArguments,
   type Stored,
   type Event as StoredEvent,
 } from 'course/kit';
@@ -49,6 +50,7 @@ export class ClusterEvents implements EventRecorder {
   }
 
   event(object: KubernetesObject, type: Type, reason: string, message: string): void {
+    recorderArguments.event(object, type, reason, message);
     if (isOnlyEarly(message)) return;
     const about = `${object.kind} ${keyOf(object)} ${object.metadata?.uid}`;
     if (!this.#filter.accepts(about)) return;

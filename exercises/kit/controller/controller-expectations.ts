@@ -1,3 +1,4 @@
+import { expectationsArguments } from '../arguments/controller-arguments.ts';
 import type { Clock } from '../clock.ts';
 import type { Expectations } from './expectations.ts';
 
@@ -23,24 +24,29 @@ export class ControllerExpectations implements Expectations {
   }
 
   expectCreations(key: string, count: number): void {
+    expectationsArguments.expectCreations(key, count);
     this.#expect(key, count, []);
   }
 
   expectDeletions(key: string, children: readonly string[]): void {
+    expectationsArguments.expectDeletions(key, children);
     this.#expect(key, 0, children);
   }
 
   creationObserved(key: string): void {
+    expectationsArguments.creationObserved(key);
     const expected = this.#expected.get(key);
     if (expected) expected.creations -= 1;
   }
 
   /** By name: the same deletion is seen twice, when it begins and when the object is gone. */
   deletionObserved(key: string, child: string): void {
+    expectationsArguments.deletionObserved(key, child);
     this.#expected.get(key)?.deletions.delete(child);
   }
 
   satisfied(key: string): boolean {
+    expectationsArguments.satisfied(key);
     const expected = this.#expected.get(key);
     if (!expected) return true;
     const { creations, deletions, since } = expected;

@@ -1,3 +1,4 @@
+import { queueArguments } from '../arguments/controller-arguments.ts';
 import type { Clock } from '../clock.ts';
 import type { WorkQueue } from './work-queue.ts';
 
@@ -27,6 +28,7 @@ export class DelayingQueue implements WorkQueue {
   }
 
   add(key: string): void {
+    queueArguments.add(key);
     this.#addReady();
     this.#queue.add(key);
   }
@@ -37,6 +39,7 @@ export class DelayingQueue implements WorkQueue {
   }
 
   done(key: string): void {
+    queueArguments.done(key);
     this.#addReady();
     this.#queue.done(key);
   }
@@ -47,6 +50,7 @@ export class DelayingQueue implements WorkQueue {
   }
 
   addAfter(key: string, ms: number): void {
+    queueArguments.addAfter(key, ms);
     this.#addReady();
     if (ms <= 0) {
       this.#queue.add(key);
@@ -57,6 +61,7 @@ export class DelayingQueue implements WorkQueue {
   }
 
   addRateLimited(key: string): void {
+    queueArguments.addRateLimited(key);
     const requeues = this.numRequeues(key);
     this.#requeues.set(key, requeues + 1);
     this.addAfter(key, this.#backoffMs(requeues));

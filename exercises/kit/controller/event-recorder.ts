@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
 /**
- * Tells people what was done to an object and why; `kubectl describe` shows it. Nothing depends on it and it never throws.
+ * Tells people what was done to an object and why; `kubectl describe` shows it. Nothing depends on it and it throws only for a malformed argument.
  * Settled by client-go tools/record/event.go.
  */
 export interface EventRecorder {

@@ -1,11 +1,17 @@
+import { fields, signature } from '../arguments/shape.ts';
 import type { KubernetesObject, OwnerReference } from '../kubernetes.ts';
+
+const whole = fields("{ metadata: { namespace: 'default', name: 'web' } }", {});
+const checkKeyOf = signature('keyOf', { object: whole });
+const checkControllerOf = signature('controllerOf', { object: whole });
 
 /**
  * The text that stands for an object in a cache or a queue: `default/web`, or `node-1` for an object without a namespace.
  * Settled by client-go tools/cache/store.go, MetaNamespaceKeyFunc.
  */
-export function keyOf({ metadata = {} }: KubernetesObject): string {
-  const { namespace, name = '' } = metadata;
+export function keyOf(object: KubernetesObject): string {
+  checkKeyOf(object);
+  const { namespace, name = '' } = object.metadata ?? {};
   return namespace ? `${namespace}/${name}` : name;
 }
 
@@ -21,6 +27,7 @@ export function splitKey(key: string): { namespace: string; name: string } {
  * The one owner that manages an object, undefined when nobody does: the owner reference with `controller: true`.
  * Compare owners by `uid`: a name can be used again. Settled by apimachinery pkg/apis/meta/v1/controller_ref.go.
  */
-export function controllerOf({ metadata }: KubernetesObject): OwnerReference | undefined {
-  return metadata?.ownerReferences?.find((owner) => owner.controller === true);
+export function controllerOf(object: KubernetesObject): OwnerReference | undefined {
+  checkControllerOf(object);
+  return object.metadata?.ownerReferences?.find((owner) => owner.controller === true);
 }

@@ -1,3 +1,5 @@
+import { fields, listOf, signature, text } from '../arguments/shape.ts';
+
 /** Rules of both tables, each a line such as `-A KUBE-SERVICES ... -j ...`. */
 export interface ProxyRules {
   readonly nat: readonly string[];
@@ -10,7 +12,9 @@ export interface ProxyRules {
  *
  * Settled by: kubernetes v1.32, pkg/proxy/iptables/proxier.go, iptablesJumpChains and syncProxyRules.
  */
-export function restoreInput({ nat, filter }: ProxyRules): string {
+export function restoreInput(rules: ProxyRules): string {
+  checkRules(rules);
+  const { nat, filter } = rules;
   return [
     ...table(
       'filter',
@@ -46,6 +50,13 @@ export function restoreInput({ nat, filter }: ProxyRules): string {
     '',
   ].join('\n');
 }
+
+const checkRules = signature('restoreInput', {
+  rules: fields("{ nat: ['-A KUBE-SERVICES ... -j ...'], filter: [] }", {
+    nat: listOf(text),
+    filter: listOf(text),
+  }),
+});
 
 function table(name: string, chains: readonly string[], rules: readonly string[]): string[] {
   const own = rules.flatMap((rule) => /^-A (KUBE-\S+)/.exec(rule)?.[1] ?? []);

@@ -1,5 +1,6 @@
 import { expired } from '../api-error.ts';
 import type { ApiResource } from '../api-resources.ts';
+import { anyObject, callable, fields, listOf, numeric, signature } from '../arguments/shape.ts';
 import type { KeyValueEvent, KeyValueStore } from '../etcd.ts';
 import type { Unstructured } from '../kubernetes.ts';
 import type { Watch, WatchEvent } from '../list-watch.ts';
@@ -22,6 +23,17 @@ export interface RegistryWatchParts {
   readonly hasBookmarks: boolean;
 }
 
+const checkParts = signature('new RegistryWatch', {
+  parts: fields('{ store, resource, watchId, since: 7, first: [], eventOf, hasBookmarks: false }', {
+    store: anyObject,
+    resource: anyObject,
+    watchId: numeric,
+    since: numeric,
+    first: listOf(anyObject),
+    eventOf: callable,
+  }),
+});
+
 /**
  * A watch of a registry over a watcher in etcd. It tells each change once, then bookmarks if they are wanted, and ends with
  * an ERROR 410 when etcd has compacted what it still needs.
@@ -35,6 +47,7 @@ export class RegistryWatch implements Watch<Unstructured> {
   #hasEnded = false;
 
   constructor(parts: RegistryWatchParts) {
+    checkParts(parts);
     this.#parts = parts;
     this.#first = parts.first;
     this.#seen = parts.since;

@@ -1,14 +1,15 @@
-import type {
-  Client,
-  DeleteOptions,
-  KubernetesList,
-  ListOptions,
-  Patch,
-  ResourceName,
-  ResourceTypes,
-  ResourceWatchOptions,
-  StoredResource,
-  Watch,
+import {
+  type Client,
+  clientArguments,
+  type DeleteOptions,
+  type KubernetesList,
+  type ListOptions,
+  type Patch,
+  type ResourceName,
+  type ResourceTypes,
+  type ResourceWatchOptions,
+  type StoredResource,
+  type Watch,
 } from 'course/kit';
 
 /** A request that changes something. */
@@ -38,7 +39,11 @@ export class RelayClient implements Client {
     this.#relay = relay;
   }
 
-  get<R extends ResourceName>(resource: R, namespace: string, name: string): StoredResource<R> {
+  get<R extends ResourceName>(
+    ...args: [resource: R, namespace: string, name: string]
+  ): StoredResource<R> {
+    clientArguments.get(...args);
+    const [resource, namespace, name] = args;
     return this.#relay({ verb: 'get', resource, namespace, name }, () =>
       this.#server.get(resource, namespace, name),
     );
@@ -49,6 +54,7 @@ export class RelayClient implements Client {
     namespace?: string,
     options?: ListOptions,
   ): KubernetesList<StoredResource<R>> {
+    clientArguments.list(resource, namespace, options);
     return this.#relay({ verb: 'list', resource, namespace }, () =>
       this.#server.list(resource, namespace, options),
     );
@@ -59,24 +65,28 @@ export class RelayClient implements Client {
     namespace: string,
     options: ResourceWatchOptions,
   ): Watch<ResourceTypes[R]> {
+    clientArguments.watch(resource, namespace, options);
     return this.#relay({ verb: 'watch', resource, namespace }, () =>
       this.#server.watch(resource, namespace, options),
     );
   }
 
   create<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
+    clientArguments.create(resource, object);
     return this.#relay(requestAbout('create', resource, object), () =>
       this.#server.create(resource, object),
     );
   }
 
   update<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
+    clientArguments.update(resource, object);
     return this.#relay(requestAbout('update', resource, object), () =>
       this.#server.update(resource, object),
     );
   }
 
   updateStatus<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
+    clientArguments.updateStatus(resource, object);
     const request = requestAbout('updateStatus', resource, object);
     return this.#relay({ ...request, subresource: 'status' }, () =>
       this.#server.updateStatus(resource, object),
@@ -90,6 +100,7 @@ export class RelayClient implements Client {
     patch: Patch,
     subresource?: 'status' | 'scale',
   ): StoredResource<R> {
+    clientArguments.patch(resource, namespace, name, patch, subresource);
     const request = { verb: 'patch', resource, namespace, name, subresource, body: patch } as const;
     return this.#relay(request, () =>
       this.#server.patch(resource, namespace, name, patch, subresource),
@@ -97,12 +108,14 @@ export class RelayClient implements Client {
   }
 
   delete(resource: ResourceName, namespace: string, name: string, options?: DeleteOptions): void {
+    clientArguments.delete(resource, namespace, name, options);
     this.#relay({ verb: 'delete', resource, namespace, name, body: options }, () =>
       this.#server.delete(resource, namespace, name, options),
     );
   }
 
   bind(namespace: string, pod: string, node: string): void {
+    clientArguments.bind(namespace, pod, node);
     const request = { verb: 'bind', resource: 'pods', namespace, name: pod, body: node } as const;
     this.#relay(request, () => this.#server.bind(namespace, pod, node));
   }

@@ -1,5 +1,6 @@
 import {
   type Informer,
+  informerArguments,
   type KubernetesObject,
   keyOf,
   type ListWatcher,
@@ -24,11 +25,14 @@ export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
     this.#watch = source.watch({});
   }
 
-  get(namespace: string, name: string): Stored<T> | undefined {
+  get(...args: [namespace: string, name: string]): Stored<T> | undefined {
+    informerArguments.get(...args);
+    const [namespace, name] = args;
     return copyObject(this.#cache.get(keyOf({ metadata: { namespace, name } })));
   }
 
   list(namespace = ''): Stored<T>[] {
+    informerArguments.list(namespace);
     return [...this.#cache.values()]
       .filter(({ metadata }) => namespace === '' || metadata.namespace === namespace)
       .map(copyObject);
@@ -39,6 +43,7 @@ export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
   }
 
   addEventHandler(handler: ResourceEventHandler<T>): void {
+    informerArguments.addEventHandler(handler);
     this.#handlers.push(handler);
     for (const object of this.list()) handler.onAdd?.(object, true);
   }

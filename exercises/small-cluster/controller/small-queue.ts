@@ -1,4 +1,4 @@
-import type { Clock, WorkQueue } from 'course/kit';
+import { type Clock, queueArguments, type WorkQueue } from 'course/kit';
 
 const firstDelayMs = 5;
 const longestDelayMs = 1_000_000;
@@ -18,17 +18,20 @@ export class SmallQueue implements WorkQueue {
   }
 
   add(key: string): void {
+    queueArguments.add(key);
     if (this.#inWork.has(key)) this.#again.add(key);
     else if (!this.#waiting.includes(key)) this.#waiting.push(key);
   }
 
   addAfter(key: string, ms: number): void {
+    queueArguments.addAfter(key, ms);
     const due = this.#clock.now() + ms;
     if (ms <= 0) this.add(key);
     else this.#later.set(key, Math.min(due, this.#later.get(key) ?? due));
   }
 
   addRateLimited(key: string): void {
+    queueArguments.addRateLimited(key);
     const failures = this.numRequeues(key);
     this.#failures.set(key, failures + 1);
     this.addAfter(key, Math.min(firstDelayMs * 2 ** failures, longestDelayMs));
@@ -50,6 +53,7 @@ export class SmallQueue implements WorkQueue {
   }
 
   done(key: string): void {
+    queueArguments.done(key);
     this.#inWork.delete(key);
     if (this.#again.delete(key)) this.add(key);
   }

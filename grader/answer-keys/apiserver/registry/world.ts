@@ -20,7 +20,6 @@ import { matches, parseSelector } from '#reference/apiserver/label-selectors';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { txn } from '#reference/etcd/txn-cas-cad';
 import { WatchHub } from '#reference/etcd/watch';
-import { requireWellFormed } from '../../etcd/txn-cas-cad/server.ts';
 
 /** More requests than any test needs. An endless loop is easier to understand as an error than as time that ran out. */
 const patience = 120;
@@ -76,7 +75,6 @@ export class Etcd extends EtcdServer {
 
   override txn(request: TxnRequest): TxnResponse {
     this.#arrived();
-    requireWellFormed(request);
     this.#meanwhile.shift()?.();
     const answer = super.txn(request);
     this.#brokenConditions = answer.succeeded ? undefined : request.compare;

@@ -1,4 +1,11 @@
-import type { MultiVersionStore, RequestOp, TxnRequest, TxnResponse, WriteTxn } from 'course/kit';
+import {
+  etcdArguments,
+  type MultiVersionStore,
+  type RequestOp,
+  type TxnRequest,
+  type TxnResponse,
+  type WriteTxn,
+} from 'course/kit';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { type Etcd, txn } from '#reference/etcd/txn-cas-cad';
 import { shown } from '#suite';
@@ -34,7 +41,7 @@ export class Server {
       throw new Error(
         `etcd.txn got ${patience} requests and there is no end; leave the loop when the write has succeeded, and go on from what is there when it has not`,
       );
-    requireWellFormed(request);
+    etcdArguments.txn(request);
     this.#meanwhile.shift()?.();
     return txn(this.#store, this.#withLeases(request));
   }
@@ -48,34 +55,6 @@ export class Server {
     const { success, failure } = request;
     return { ...request, success: success.map(keep), failure: failure.map(keep) };
   }
-}
-
-const targets: unknown[] = ['version', 'create', 'mod', 'lease', 'value'];
-const results: unknown[] = ['=', '!=', '>', '<'];
-const operations: unknown[] = ['put', 'range', 'deleteRange'];
-
-/** What the type checker would have said; etcd itself could not even read such a request. */
-export function requireWellFormed(request: TxnRequest): void {
-  for (const list of ['compare', 'success', 'failure'] as const)
-    if (!Array.isArray(request?.[list]))
-      throw new TypeError(
-        `etcd.txn got a request in which ${list} is no list; all three lists are needed, each may be empty`,
-      );
-  for (const { target, result, than } of request.compare) {
-    requireOneOf(targets, target, 'a condition with the target');
-    requireOneOf(results, result, 'a condition with the result');
-    if (than === undefined)
-      throw new TypeError('etcd.txn got a condition without `than`, the value to compare with');
-  }
-  for (const { op } of [...request.success, ...request.failure])
-    requireOneOf(operations, op, 'an operation with the op');
-}
-
-function requireOneOf(known: unknown[], given: unknown, what: string): void {
-  if (!known.includes(given))
-    throw new TypeError(
-      `etcd.txn got ${what} ${JSON.stringify(given)}; there are ${known.join(', ')}`,
-    );
 }
 
 /** A store that counts the writes opened and ended. */

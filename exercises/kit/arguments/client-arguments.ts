@@ -1,0 +1,72 @@
+import { apiResources } from '../api-resources.ts';
+import type { Client } from '../client.ts';
+import {
+  type ArgumentCheck,
+  anyObject,
+  fields,
+  listOf,
+  numeric,
+  oneOf,
+  optional,
+  shape,
+  signature,
+  text,
+  variants,
+} from './shape.ts';
+
+/** `Pod`, `pod` and `Pods` for `pods`. Any other name can be that of a custom resource. */
+const misnamed = new Set(
+  Object.entries(apiResources)
+    .flatMap(([name, { kind }]) => [
+      kind,
+      kind.toLowerCase(),
+      `${kind}s`,
+      `${name[0]}${kind.slice(1)}s`,
+    ])
+    .filter((name) => !Object.hasOwn(apiResources, name)),
+);
+const resource = shape(
+  "the name of a resource, in the plural and in small letters, such as 'pods'",
+  (value) => typeof value === 'string' && !misnamed.has(value),
+);
+
+// An absent name finds nothing, and callers can rely on that.
+const named = { resource, namespace: optional(text), name: optional(text) };
+const object = fields("{ metadata: { name: 'web' }, spec: { ... } }", {
+  metadata: optional(anyObject),
+});
+const selection = fields("{ labelSelector: 'app=web' }", {
+  labelSelector: optional(text),
+  fieldSelector: optional(text),
+  limit: optional(numeric),
+});
+
+const aMerge = "{ type: 'merge', patch: { spec: { replicas: 3 } } }";
+const merge = fields(aMerge, { patch: anyObject });
+const patch = variants(aMerge, 'type', {
+  json: fields("{ type: 'json', patch: [{ op: 'remove', path: '/spec/taints/0' }] }", {
+    patch: listOf(anyObject),
+  }),
+  merge,
+  strategic: merge,
+});
+
+/** For whoever plays a Client: each check throws TypeError if an argument of that call is malformed. */
+export const clientArguments: Readonly<Record<keyof Client, ArgumentCheck>> = {
+  get: signature('client.get', named),
+  list: signature('client.list', { resource, 'namespace?': text, 'options?': selection }),
+  watch: signature('client.watch', { resource, namespace: optional(text), 'options?': selection }),
+  create: signature('client.create', { resource, object }),
+  update: signature('client.update', { resource, object }),
+  updateStatus: signature('client.updateStatus', { resource, object }),
+  patch: signature('client.patch', { ...named, patch, 'subresource?': oneOf('status', 'scale') }),
+  delete: signature('client.delete', {
+    ...named,
+    name: text,
+    'options?': fields("{ preconditions: { uid: '...' } }", {
+      preconditions: optional(anyObject),
+      gracePeriodSeconds: optional(numeric),
+    }),
+  }),
+  bind: signature('client.bind', { namespace: optional(text), pod: text, node: text }),
+};

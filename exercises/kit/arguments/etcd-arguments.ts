@@ -1,0 +1,79 @@
+import {
+  type ArgumentCheck,
+  fields,
+  listOf,
+  numeric,
+  oneOf,
+  optional,
+  type Shape,
+  signature,
+  text,
+  variants,
+} from './shape.ts';
+
+const rangeEnd = optional(text);
+const putOptions = { lease: optional(numeric) };
+const rangeOptions = {
+  rangeEnd,
+  revision: optional(numeric),
+  limit: optional(numeric),
+  sort: optional(
+    fields("{ target: 'mod', order: 'ascend' }", {
+      target: oneOf('key', 'version', 'create', 'mod', 'value'),
+      order: oneOf('ascend', 'descend'),
+    }),
+  ),
+};
+
+const aCondition = "{ key: 'a', target: 'mod', result: '=', than: 7 }";
+const comparing = { key: text, result: oneOf('=', '!=', '>', '<') };
+const ofNumbers = fields(aCondition, { ...comparing, than: numeric });
+const condition: Shape = variants(aCondition, 'target', {
+  version: ofNumbers,
+  create: ofNumbers,
+  mod: ofNumbers,
+  lease: ofNumbers,
+  value: fields("{ key: 'a', target: 'value', result: '=', than: 'x' }", {
+    ...comparing,
+    than: text,
+  }),
+});
+
+const aPut = "{ op: 'put', key: 'a', value: 'x' }";
+const operation: Shape = variants(aPut, 'op', {
+  put: fields(aPut, { key: text, value: text, ...putOptions }),
+  range: fields("{ op: 'range', key: 'a' }", { key: text, ...rangeOptions }),
+  deleteRange: fields("{ op: 'deleteRange', key: 'a' }", { key: text, rangeEnd }),
+});
+
+type Call = 'put' | 'range' | 'deleteRange' | 'txn' | 'watch' | 'drain' | 'cancel';
+
+/** For whoever plays etcd: each check throws TypeError if an argument of that call is malformed. */
+export const etcdArguments: Readonly<Record<Call, ArgumentCheck>> = {
+  put: signature('put', { key: text, value: text, 'options?': fields('{ lease: 7 }', putOptions) }),
+  range: signature('range', {
+    key: text,
+    'options?': fields("{ rangeEnd: 'b', limit: 10 }", rangeOptions),
+  }),
+  deleteRange: signature('deleteRange', {
+    key: text,
+    'options?': fields("{ rangeEnd: 'b' }", { rangeEnd }),
+  }),
+  txn: signature('txn', {
+    request: fields('{ compare: [], success: [], failure: [] }', {
+      compare: listOf(condition),
+      success: listOf(operation),
+      failure: listOf(operation),
+    }),
+  }),
+  watch: signature('watch', {
+    key: text,
+    'options?': fields("{ rangeEnd: 'b', startRevision: 7, filters: ['noput'] }", {
+      rangeEnd,
+      startRevision: optional(numeric),
+      filters: optional(listOf(oneOf('noput', 'nodelete'))),
+    }),
+  }),
+  drain: signature('drain', { watchId: numeric }),
+  cancel: signature('cancel', { watchId: optional(numeric) }),
+};

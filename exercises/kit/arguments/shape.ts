@@ -1,0 +1,130 @@
+// What the type checker would say of an argument, said at run time, for people whose editor shows no types.
+// A shape refuses only what cannot work: a field more is fine, and so is `'5'` for a number.
+
+/** The part of a value that is wrong. */
+interface Fault {
+  /** The way to it from the argument: `.compare[0].target`. */
+  readonly path: string;
+  readonly value: unknown;
+  readonly wanted: string;
+  /** The nearest thing around it that has an example. */
+  readonly example?: string | undefined;
+}
+
+/** Finds the first fault of a value; undefined if it has none. */
+export type Shape = (value: unknown) => Fault | undefined;
+
+/** The values that pass `fits`. `wanted` ends the sentence "It must be". */
+export function shape(wanted: string, fits: (value: unknown) => boolean): Shape {
+  return (value) => (fits(value) ? undefined : { path: '', value, wanted });
+}
+
+export const text: Shape = shape('a string', (value) => typeof value === 'string');
+
+export const numeric: Shape = shape(
+  'a number',
+  (value) => typeof value === 'number' || !Number.isNaN(Number(value)),
+);
+
+export const callable: Shape = shape('a function', (value) => typeof value === 'function');
+
+export const anyObject: Shape = shape('an object', isRecord);
+
+function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function oneOf(...known: readonly string[]): Shape {
+  const wanted = `one of ${known.map((word) => `'${word}'`).join(', ')}`;
+  return shape(wanted, (value) => known.includes(value as string));
+}
+
+export function optional(present: Shape): Shape {
+  return (value) => (value === undefined || value === null ? undefined : present(value));
+}
+
+/** An array of such items. Other collections pass unread, because reading can use them up. */
+export function listOf(item: Shape): Shape {
+  const list = shape('an array', (value) => isRecord(value) && Symbol.iterator in value);
+  return (value) => {
+    if (!Array.isArray(value)) return list(value);
+    for (let index = 0; index < value.length; index++) {
+      const fault = item(value[index]);
+      if (fault) return { ...fault, path: `[${index}]${fault.path}` };
+    }
+    return undefined;
+  };
+}
+
+/** An object with at least these fields. `example` is code that shows a right one. */
+export function fields(example: string, shapes: Readonly<Record<string, Shape>>): Shape {
+  const entries = Object.entries(shapes);
+  return (value) => {
+    if (!isRecord(value)) return { path: '', value, wanted: 'an object', example };
+    for (const [name, field] of entries) {
+      const fault = field(value[name]);
+      if (fault) return { example, ...fault, path: `.${name}${fault.path}` };
+    }
+    return undefined;
+  };
+}
+
+/** One of several shapes, which the field `tag` chooses. */
+export function variants(
+  example: string,
+  tag: string,
+  shapes: Readonly<Record<string, Shape>>,
+): Shape {
+  const tagged = fields(example, { [tag]: oneOf(...Object.keys(shapes)) });
+  return (value) => tagged(value) ?? shapes[(value as Record<string, string>)[tag]!]!(value);
+}
+
+/** An object whose fields are all optional. One that has only other fields was meant as something else. */
+export function someOf(example: string, ...names: readonly string[]): Shape {
+  const wanted = `an object with ${names.join(' or ')}`;
+  const fits = (value: unknown) =>
+    isRecord(value) && (names.some((name) => name in value) || Object.keys(value).length === 0);
+  return (value) => (fits(value) ? undefined : { path: '', value, wanted, example });
+}
+
+/** Throws TypeError for a malformed argument: which one, its value, and the right shape. */
+export type ArgumentCheck = (...args: readonly unknown[]) => void;
+
+/** The check of a call's arguments, in the order of `parameters`. A name that ends in `?` can be left out. */
+export function signature(
+  call: string,
+  parameters: Readonly<Record<string, Shape>>,
+): ArgumentCheck {
+  const names = Object.keys(parameters);
+  const shapes = Object.values(parameters);
+  const head = `${call}(${names.join(', ')})`;
+  return (...args) => {
+    for (let index = 0; index < names.length; index++) {
+      const name = names[index]!;
+      const isOptional = name.endsWith('?');
+      if (isOptional && (args[index] === undefined || args[index] === null)) continue;
+      if (index >= args.length)
+        throw new TypeError(`${head}: the argument ${name} is missing. You gave ${show(args)}.`);
+      const fault = shapes[index]!(args[index]);
+      if (fault) throw new TypeError(`${head}: ${explain(name.replace('?', ''), fault)}`);
+    }
+  };
+}
+
+function explain(name: string, { path, value, wanted, example }: Fault): string {
+  const found = value === undefined ? 'missing' : show(value);
+  return `${name}${path} is ${found}, but it must be ${wanted}.${example ? ` Example: ${example}` : ''}`;
+}
+
+const longestValue = 80;
+
+function show(value: unknown): string {
+  if (typeof value === 'function') return 'a function';
+  try {
+    const json = JSON.stringify(value) ?? String(value);
+    return json.length > longestValue ? `${json.slice(0, longestValue)}...` : json;
+  } catch {
+    // It holds itself, or a bigint.
+    return String(value);
+  }
+}
