@@ -112,7 +112,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     keys: ['T'],
     does: 'Look up the types and functions of the kit',
-    footer: ({ done, pane }) => (done ? null : { rank: pane === 'verdict' ? 8 : 4, word: 'types' }),
+    footer: ({ done, pane }) => (done ? null : { rank: pane === 'verdict' ? 8 : 5, word: 'types' }),
     press: (state) => ({ state, go: { to: 'screen', screen: openedTypes(state.id) } }),
   },
   {
