@@ -27,6 +27,7 @@ export type {
   ObjectView,
 } from './daemon/control/cluster-view.ts';
 export type { Goal } from './goals/playing/goal.ts';
+export type { SceneEvent } from './scenes/scene-event.ts';
 export type { GoalConnection } from './goals/playing/goal-cluster.ts';
 export { loadRules } from './goals/playing/load-rules.ts';
 export { readGoals } from './goals/playing/read-goals.ts';
