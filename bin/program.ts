@@ -115,6 +115,17 @@ export function courseProgram(endWith: EndWith): Command {
     );
 
   command(
+    'scene [scene]',
+    'watch your code at work in your cluster; name a ★ exercise or finale; by default your last ★',
+    'npx course scene controllers/replicaset',
+  )
+    .addOption(workspace())
+    .option('--json', 'for programs: one event on each line')
+    .action(async (name, options) =>
+      endWith(await (await import('./commands/scene/scene.ts')).scene(name, options)),
+    );
+
+  command(
     'simulate <exercise>',
     'play a simulation, and print what happens',
     'npx course simulate etcd/mvcc-store --steps 10 --do 4:delete-web',

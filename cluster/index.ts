@@ -1,4 +1,5 @@
 // The only door of the living cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
+import type { Scene } from '#scene';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';
@@ -14,6 +15,8 @@ import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-par
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/playing/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/playing/goal-cluster.ts';
+import type { Audience } from './scenes/perform-scene.ts';
+import type { LivePlace } from './scenes/play-live.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
@@ -27,12 +30,13 @@ export type {
   ObjectView,
 } from './daemon/control/cluster-view.ts';
 export type { Goal } from './goals/playing/goal.ts';
-export type { SceneEvent } from './scenes/scene-event.ts';
 export type { GoalConnection } from './goals/playing/goal-cluster.ts';
 export { loadRules } from './goals/playing/load-rules.ts';
 export { readGoals } from './goals/playing/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
+export { finaleId, loadScene } from './scenes/load-scene.ts';
+export type { SceneEvent } from './scenes/scene-event.ts';
 export { storyId, storyOf } from './story/story-home.ts';
 export type {
   AreaReport,
@@ -112,6 +116,15 @@ export async function openGoalCluster(
 ): Promise<GoalCluster> {
   const { GoalCluster } = await import('./goals/playing/goal-cluster.ts');
   return new GoalCluster(name, connection);
+}
+
+/** Plays a scene in a living cluster. Gives its last sentence, or rejects with what went wrong. */
+export async function playLive(
+  scene: Scene,
+  place: LivePlace,
+  audience: Audience,
+): Promise<string> {
+  return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
 }
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */

@@ -12,6 +12,8 @@ export interface Exercise extends ExerciseFacts {
   readonly file: string;
   /** Id of the exercise in whose simulation this one can be played: its own, or the one that exercise.json names; null for none. */
   readonly simulation: string | null;
+  /** Whether a scene shows its file at work in the living cluster. */
+  readonly hasScene: boolean;
 }
 
 /** What a simulation belongs to: its id and the folder of its `simulation.ts`. Mostly an exercise. */
@@ -25,6 +27,8 @@ export const publicFiles = {
   stub: 'stub.ts',
   /** Optional. */
   simulation: 'simulation.ts',
+  /** Each exercise of the short way has one. */
+  scene: 'scene.ts',
 } as const;
 
 /** A file of an exercise's secret half, by what it is. */
@@ -65,7 +69,8 @@ function readExercise(root: string, id: string): Exercise {
   const facts = parseExerciseFacts(readFileSync(path, 'utf8'), path, id);
   const simulation = existsSync(join(dir, publicFiles.simulation)) ? id : facts.simulation;
   const answerKey = join(root, 'grader', 'answer-keys', id);
-  return { ...facts, dir, answerKey, file: `${id}.ts`, simulation };
+  const hasScene = existsSync(join(dir, publicFiles.scene));
+  return { ...facts, dir, answerKey, file: `${id}.ts`, simulation, hasScene };
 }
 
 function folders(dir: string): string[] {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { readGoals } from '../../cluster/index.ts';
+import { finaleId, readGoals } from '../../cluster/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { candidates } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
@@ -17,11 +17,12 @@ export async function completion(
 }
 
 async function completeWords(words: readonly string[]): Promise<string> {
-  const { outline } = await courseOutline(courseRoot);
+  const { outline, catalog } = await courseOutline(courseRoot);
   const ids = (kind: string) =>
     itemsOf(outline).flatMap((item) => (item.kind === kind ? [item.id] : []));
   const goals = readGoals(courseRoot).map(({ name }) => name);
-  const names = { exercises: ids('exercise'), lessons: ids('lesson'), goals };
+  const scenes = [...catalog.filter(({ hasScene }) => hasScene).map(({ id }) => id), finaleId];
+  const names = { exercises: ids('exercise'), lessons: ids('lesson'), goals, scenes };
   return candidates(
     courseProgram(() => {}),
     words,

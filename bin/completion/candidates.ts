@@ -6,6 +6,7 @@ export interface Names {
   readonly exercises: readonly string[];
   readonly lessons: readonly string[];
   readonly goals: readonly string[];
+  readonly scenes: readonly string[];
 }
 
 /** What can stand at the place of the last word, which may be begun. `words` are those behind `course`. */
@@ -65,6 +66,7 @@ function namesFor(argument: Command['registeredArguments'][number] | undefined, 
   if (!argument) return [];
   if (argument.name() === 'shell') return shells;
   if (argument.name() === 'goal') return names.goals;
+  if (argument.name() === 'scene') return names.scenes;
   if (/exercise|^name$/.test(argument.name())) return names.exercises;
   return /lesson/.test(argument.name()) ? names.lessons : [];
 }

@@ -10,6 +10,7 @@ const names = {
   exercises: ['etcd/mvcc-store', 'etcd/watch', 'scheduler/taints'],
   lessons: ['etcd/overview', 'etcd/revisions'],
   goals: ['bakery', 'library'],
+  scenes: ['etcd/watch', 'finale'],
 };
 const completeLine = (...words: string[]) =>
   candidates(

@@ -20,7 +20,7 @@ import { AdminClient } from '../supervisor/admin-client.ts';
 import { castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { LivingCore } from '../supervisor/living-core.ts';
-import { followParts } from '../supervisor/saves/follow-parts.ts';
+import { type FollowedParts, followParts } from '../supervisor/saves/follow-parts.ts';
 import { clusterNow, continueFrom } from '../supervisor/steady-clock.ts';
 import { BookFile } from '../supervisor/store/book-file.ts';
 import { findLastWrite } from '../supervisor/store/generations.ts';
@@ -64,6 +64,7 @@ export interface OpenRequest {
 export interface OpenCluster {
   readonly exercises: readonly Exercise[];
   readonly core: LivingCore;
+  readonly parts: Pick<FollowedParts, 'use'>;
   readonly state: StateFiles;
   readonly machines: ClusterMachines;
   readonly admin: AdminClient;
@@ -110,7 +111,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     {
       files: state,
       books: new BookFile(folder.books),
-      castOf: (parts) => castCore(code, { exercises, own: parts, files }),
+      castOf: (ids) => castCore(code, { exercises, own: ids, files }),
       own,
       door,
       callOutside: (call) => callOutside(call, (...place) => machines.dialService(...place)),
@@ -145,7 +146,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
   void signRequests(admin, () => isClosed, certificates.signer, clusterNow);
   void followEvents(admin, () => isClosed, happenings);
   const partNotes = new Map<string, string>();
-  const stopFollowing = followParts({
+  const parts = followParts({
     exercises,
     root,
     files,
@@ -191,6 +192,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
   return {
     exercises,
     core: living,
+    parts,
     state,
     machines,
     admin,
@@ -207,7 +209,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
       // Who stands still at a breakpoint goes on then.
       door?.close();
       clearInterval(measuring);
-      await stopFollowing();
+      await parts.stop();
       etcd.close();
       await web.close();
       // Together: an add-on can wait for an answer of a core that does not start any more.

@@ -34,6 +34,8 @@ export interface RunningCluster {
   get<T>(url: string, accept: string): Promise<T>;
   /** Asks the apiserver or etcd for anything but a watch, as the admin. */
   ask(request: NewRequest): Promise<Answer>;
+  /** Goes on with the files of these exercises as they are saved now. They must pass. */
+  use(exercises: readonly string[]): Promise<null>;
 }
 
 /** The cluster of a workspace; undefined when it does not run. Throws ClusterOutOfReach. */
@@ -60,5 +62,6 @@ function reachCluster(folder: ClusterFolder, record: RunningRecord): RunningClus
     get: async <T>(url: string, accept: string) =>
       (await askControl(socket, { ask: 'get', url, accept })) as T,
     ask: (request) => askControl(socket, { ask: 'request', request }),
+    use: (exercises) => askControl(socket, { ask: 'use', exercises }),
   };
 }

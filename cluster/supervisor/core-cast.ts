@@ -44,7 +44,7 @@ export async function castCore(
     readers.set(entry.file, submission);
   }
   return {
-    stage: makeStageCode(exercises),
+    stage: makeStageCode(exercises, own),
     async module(from, specifier) {
       if (from === stageFile && (specifier === 'expressions' || specifier === 'yaml'))
         return { file: `${specifier}.js`, code: await readCoreCode(specifier) };
@@ -76,7 +76,7 @@ function findPlace(stack: string, submissions: ReadonlySet<Submission>): Place |
 }
 
 /** A part that cannot be loaded is named. */
-function makeStageCode(exercises: readonly Exercise[]): string {
+function makeStageCode(exercises: readonly Exercise[], own: readonly string[]): string {
   const ids = JSON.stringify(exercises.map(({ id }) => id));
   return `
     const { makeStage } = require('core');
@@ -87,5 +87,5 @@ function makeStageCode(exercises: readonly Exercise[]): string {
     Object.assign(exports, makeStage(parts, {
       loadExpressions: () => require('expressions').expressions,
       loadYaml: () => require('yaml').yaml,
-    }));`;
+    }, ${JSON.stringify(own)}));`;
 }

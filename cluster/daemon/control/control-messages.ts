@@ -14,6 +14,8 @@ export type ControlRequest =
   | { readonly ask: 'get'; readonly url: string; readonly accept: string }
   /** Anything that clients ask, as the admin. Not for watches. */
   | { readonly ask: 'request'; readonly request: NewRequest }
+  /** The files of these exercises pass, and are to run as they are saved now. */
+  | { readonly ask: 'use'; readonly exercises: readonly string[] }
   | { readonly ask: 'stop' };
 
 /** What each gives. */
@@ -24,6 +26,7 @@ export interface ControlAnswers {
   interfere: null;
   get: unknown;
   request: Answer;
+  use: null;
   stop: null;
 }
 

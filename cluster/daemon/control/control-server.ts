@@ -75,6 +75,8 @@ export class ControlServer {
         return admin.get(request.url, request.accept);
       case 'request':
         return admin.ask(request.request);
+      case 'use':
+        return this.#cluster.parts.use(request.exercises);
       case 'stop':
         return setImmediate(this.#stop) && null;
       case 'interfere': {

@@ -20,7 +20,17 @@ export type Request = {
   /** The client of a stream has gone. */
   | { readonly hangUp: number }
   | { readonly deed: Interference }
+  /** A scene listens, or stops. It is told the calls since its last request. */
+  | { readonly tap: TapWish | null }
 );
+
+/** Which calls of the learner's files a scene wants to hear. */
+export interface TapWish {
+  /** Their names, by exercise. */
+  readonly calls: Readonly<Record<string, readonly string[]>>;
+  /** A text that their values must contain. */
+  readonly about: string;
+}
 
 /** What the world outside wants to know of a component. */
 export interface Question {
@@ -95,6 +105,14 @@ export interface WriteNote extends Pick<Write, 'by' | 'verb' | 'resource' | 'key
   readonly part?: PartName;
 }
 
+/** A file of the learner's was called. */
+export interface WorkNote {
+  readonly at: number;
+  readonly exercise: string;
+  /** How often, by the name of the function. */
+  readonly calls: Readonly<Record<string, number>>;
+}
+
 /** A part did what it must not: it threw, or its answer makes no sense. */
 export interface Fault {
   readonly at: number;
@@ -118,6 +136,7 @@ export interface Output {
   /** What the kubelets know of containers, where it has changed: for the next core. */
   readonly books: Readonly<Record<string, string>>;
   readonly writes: readonly WriteNote[];
+  readonly work?: readonly WorkNote[];
   readonly faults: readonly Fault[];
   /** Whether something changed, so that another turn now has work to do. */
   readonly busy: boolean;

@@ -22,6 +22,7 @@ import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
 import { RequestDesk } from './request-desk.ts';
 import { SetClock } from './set-clock.ts';
+import { CallTap } from './tap/call-tap.ts';
 import { tellHealth } from './tell-health.ts';
 import { findAsked, tellRequest } from './tell-request.ts';
 
@@ -46,6 +47,8 @@ export interface Beginning {
   readonly machine: MachineDescription;
   /** Whether its Pods are plain processes there. */
   readonly hasUnconfinedPods?: boolean;
+  /** The exercises whose parts are the learner's; absent: none. */
+  readonly own?: readonly string[];
 }
 
 /** Who has turns, and the exercises of which it is made. */
@@ -65,8 +68,11 @@ export class LiveCluster {
   readonly #faults: Fault[] = [];
   readonly #metrics: MetricsServer;
   readonly #checks: WriteChecks;
+  readonly #tap: CallTap;
+  /** What was written in this exchange. */
+  readonly #written: Write[] = [];
 
-  constructor(parts: ClusterParts, beginning: Beginning, loaders: Loaders = {}) {
+  constructor(given: ClusterParts, beginning: Beginning, loaders: Loaders = {}) {
     const { now, seed, nodes, saved, books, rebooted, access, machine } = beginning;
     const addresses = planAddresses(beginning.network);
     const random = seededRandom(seed);
@@ -74,6 +80,8 @@ export class LiveCluster {
     const newUid = () => newUuid(random);
     this.#clock = clock;
     this.#backOffs = new BackOffs(clock);
+    this.#tap = new CallTap({ clock, written: () => this.#collectWrites() });
+    const parts = this.#tap.attach(given, beginning.own ?? []);
     let reader: Client;
     this.#metrics = new MetricsServer({
       nodes: () => reader.list('nodes').items,
@@ -130,6 +138,7 @@ export class LiveCluster {
       nodes: this.#nodes,
       outside: `${addresses.podsOf(1)}.254`,
       streams: this.#streams,
+      tap: this.#tap,
     });
   }
 
@@ -145,13 +154,14 @@ export class LiveCluster {
     for (const report of usage ?? []) this.#metrics.hear(report);
     const answers = requests.map((request) => this.#answer(request));
     if (turns === 'all' || turns.length > 0) this.#giveTurns(turns);
-    const writes = this.#cluster.takeWrites();
+    const writes = this.#collectWrites().splice(0);
     const nonsense = this.#checks.find(writes);
     if (nonsense) this.#faults.push({ at: this.#clock.now(), ...nonsense });
     const pieces = streams ? this.#readStreams() : [];
     const orders = this.#nodes.map((node) => [node.name, node.takeOrders()] as const);
     const some = orders.filter(([, each]) => each.length > 0);
     const calls = this.#cluster.apiserver.calls.takeOrdered();
+    const work = this.#tap.takeWork();
     // What is new in the books follows from orders and news.
     const changed = new Set([...some.map(([name]) => name), ...Object.keys(news)]);
     return {
@@ -163,9 +173,15 @@ export class LiveCluster {
       orders: Object.fromEntries(some),
       books: Object.fromEntries([...changed].map((name) => [name, this.#nodeOf(name).save()])),
       busy: writes.length > 0,
+      ...(work.length > 0 && { work }),
       ...(calls.length > 0 && { calls }),
       ...(snapshot && { snapshot: this.#cluster.etcd.snapshot() }),
     };
+  }
+
+  #collectWrites(): Write[] {
+    for (const write of this.#cluster.takeWrites()) this.#written.push(write);
+    return this.#written;
   }
 
   #readStreams(): Piece[] {

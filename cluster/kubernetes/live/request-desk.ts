@@ -6,6 +6,7 @@ import { EtcdStream } from './etcd-stream.ts';
 import type { Answer, Dial, Interference, Request } from './exchange.ts';
 import type { LiveNode } from './live-node.ts';
 import type { OpenStreams } from './open-streams.ts';
+import type { CallTap } from './tap/call-tap.ts';
 
 /** What is behind the desk. */
 export interface RequestDeskSettings {
@@ -13,6 +14,7 @@ export interface RequestDeskSettings {
   readonly front: ApiFront;
   readonly nodes: readonly LiveNode[];
   readonly streams: OpenStreams;
+  readonly tap: CallTap;
   readonly random: Random;
   /** An address on node-1 that no Pod has: that of clients from outside. */
   readonly outside: string;
@@ -44,6 +46,7 @@ export class RequestDesk {
       return { id, etcd: answerEtcdCall(cluster.etcd, request.etcd, follow) };
     }
     if ('dial' in request) return { id, dial: this.#dial(request.dial) };
+    if ('tap' in request) return { id, told: this.#given.tap.listen(request.tap) };
     if ('question' in request) {
       const { to, about } = request.question;
       return { id, told: cluster.ask(to, about) ?? null };

@@ -21,8 +21,8 @@ export interface Stage {
   goOn(): Answer;
 }
 
-/** Makes a living cluster of its parts, to be driven from outside of its process. */
-export function makeStage(parts: ClusterParts, loaders: Loaders): Stage {
+/** Makes a living cluster of its parts, to be driven from outside of its process. Those of `own` are the learner's. */
+export function makeStage(parts: ClusterParts, loaders: Loaders, own: readonly string[]): Stage {
   const taken: string[] = [];
   const remembered: Record<keyof SavedLines, string[]> = { snapshot: [], log: [] };
   let cluster: LiveCluster | undefined;
@@ -48,7 +48,7 @@ export function makeStage(parts: ClusterParts, loaders: Loaders): Stage {
     begin(text) {
       const saved = { snapshot: remembered.snapshot.splice(0), log: remembered.log.splice(0) };
       const beginning = JSON.parse(readAll(text)) as Beginning;
-      cluster = new LiveCluster(parts, { ...beginning, saved }, loaders);
+      cluster = new LiveCluster(parts, { ...beginning, saved, own }, loaders);
       return tell({ components: cluster.components });
     },
     exchange: (text) => tell(cluster!.exchange(JSON.parse(readAll(text)) as Input)),

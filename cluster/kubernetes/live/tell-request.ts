@@ -22,6 +22,7 @@ function tell(request: Request): string {
   if ('etcd' in request) return tellCall(request.etcd);
   if ('question' in request) return `a question: ${JSON.stringify(request.question.about)}`;
   if ('dial' in request) return tellDial(request.dial, 1);
+  if ('tap' in request) return 'a question of a scene';
   return 'deed' in request ? tellInterference(request.deed) : 'the end of a watch';
 }
 

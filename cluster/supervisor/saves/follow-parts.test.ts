@@ -28,7 +28,7 @@ it('a file that is saved again while it is graded is not taken for the one that 
   } as Partial<LivingCore> as LivingCore;
   const tell = vi.fn();
   const files = new TakenFiles(root);
-  const stop = followParts({ exercises: [exercise], root, core, files, tell });
+  const { stop } = followParts({ exercises: [exercise], root, core, files, tell });
   try {
     cpSync(reference, path);
     await vi.waitFor(() => expect(tell).toHaveBeenCalledWith(exercise), 30_000);

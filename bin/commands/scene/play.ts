@@ -1,0 +1,104 @@
+import { PassThrough } from 'node:stream';
+import {
+  findCluster,
+  loadScene,
+  playLive,
+  type SceneEvent,
+  startCluster,
+} from '../../../cluster/index.ts';
+import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
+import { courseRoot, makeVisible, openGrader } from '../../../grader/index.ts';
+import { chooseOwnParts, theCluster } from '../own-parts.ts';
+import * as words from './wording.ts';
+
+type Tell = (event: SceneEvent) => void;
+
+/** What a file answers can have any length. */
+const longestText = 400;
+
+/**
+ * Plays a scene in the cluster of the workspace in the folder `root`, and starts the cluster if it must. It never throws: the last
+ * event is always `end`. After the signal, or when the reader leaves, it cleans up before it returns.
+ */
+export async function* playScene(
+  root: string,
+  sceneId: string,
+  signal?: AbortSignal,
+): AsyncIterable<SceneEvent> {
+  const events = new PassThrough({ objectMode: true });
+  const left = new AbortController();
+  const stop = signal ? AbortSignal.any([signal, left.signal]) : left.signal;
+  const tell: Tell = (event) => void events.write(makeHarmless(event));
+  const playing = play(root, sceneId, tell, stop)
+    .catch((error: Error) => (stop.aborted ? words.stopped : words.brokeOff(error)))
+    .then((end) => events.end(makeHarmless(end)));
+  try {
+    yield* events.iterator({ destroyOnReturn: false });
+  } finally {
+    left.abort();
+    await playing;
+  }
+}
+
+async function play(
+  root: string,
+  id: string,
+  tell: Tell,
+  signal: AbortSignal,
+): Promise<SceneEvent> {
+  const scene = await loadScene(id);
+  const catalog = readCatalog(courseRoot);
+  const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
+  tell(words.checking(exercises));
+  const refusal = await findFailing(root, exercises, signal);
+  if (refusal) return refusal;
+  if (!(await findCluster(root))) {
+    tell(words.starting);
+    const { own } = chooseOwnParts(theCluster, catalog, { workspace: root });
+    try {
+      await startCluster({ root, own, goOn: true });
+    } catch (error) {
+      return words.notStarted(error as Error);
+    }
+  }
+  const cluster = await findCluster(root);
+  if (!cluster) throw new Error('your cluster has stopped');
+  return {
+    kind: 'end',
+    ok: true,
+    text: await playLive(scene, { root, cluster }, { tell, signal }),
+  };
+}
+
+/** A file can have changed since it passed, so only a new grading tells. */
+async function findFailing(
+  root: string,
+  exercises: readonly Exercise[],
+  signal: AbortSignal,
+): Promise<SceneEvent | undefined> {
+  const grader = await openGrader();
+  try {
+    for (const exercise of exercises) {
+      const { status } = await grader.grade({
+        exercise,
+        root,
+        untilFailed: [],
+        owner: root,
+        signal,
+      });
+      if (status !== 'passed') return words.notPassing(exercise);
+    }
+    return undefined;
+  } finally {
+    await grader.close();
+  }
+}
+
+/** Each text becomes one short line that cannot steer a terminal. */
+function makeHarmless(event: SceneEvent): SceneEvent {
+  return JSON.parse(JSON.stringify(event), (_, value) => {
+    if (typeof value !== 'string') return value;
+    const short = value.length > longestText ? `${value.slice(0, longestText)}…` : value;
+    return makeVisible(short.replace(/\s+/g, ' '));
+  });
+}
