@@ -1,5 +1,7 @@
 // The only door of the living cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
 import type { Scene } from '#scene';
+import type { Exercise } from '../exercises/catalog.ts';
+import type { AuthorError } from '../exercises/checked.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';
@@ -125,6 +127,16 @@ export async function playLive(
   audience: Audience,
 ): Promise<string> {
   return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
+}
+
+/** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */
+export async function checkSceneOf(exercise: Exercise): Promise<AuthorError[]> {
+  return (await import('./scenes/check-scene.ts')).checkSceneOf(exercise);
+}
+
+/** The same for the finale, which must show each exercise of the short way that is a part of the cluster. */
+export async function checkFinale(catalog: readonly Exercise[]): Promise<AuthorError[]> {
+  return (await import('./scenes/check-scene.ts')).checkFinale(catalog);
 }
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */

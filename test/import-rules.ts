@@ -96,6 +96,12 @@ const rules: readonly Rule[] = [
     },
   },
   {
+    says: 'a scene imports only the kit, its contract and types of exercises',
+    broken: (from, to) =>
+      /^exercises\/[^/]+\/[^/]+\/scene\.ts$/.test(from) &&
+      !/^(course\/kit$|#scene$|#exercise\/)/.test(to),
+  },
+  {
     says: 'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',
     broken: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { checkFinale, checkSceneOf } from '../../cluster/index.ts';
 import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { AuthorError } from '../../exercises/checked.ts';
 import {
@@ -57,9 +58,11 @@ export async function authorCheck(
   const checks = inLanes(chosen, availableParallelism(), async (exercise) => {
     const grader = idle.pop() ?? (await openGrader());
     const options = { record, mutants, grader };
-    return checkExercise(exercise, options).finally(() => idle.push(grader));
+    const findings = await checkExercise(exercise, options).finally(() => idle.push(grader));
+    return [...findings, ...(await checkSceneOf(exercise))];
   });
   for (const [index, findings] of checks.entries()) tell(chosen[index]!.id, await findings);
+  if (ids.length === 0) tell('finale', await checkFinale(catalog));
   await Promise.all(idle.map((grader) => grader.close()));
   return wrong === 0 ? exitCode.done : exitCode.notPassed;
 }

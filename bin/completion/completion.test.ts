@@ -20,6 +20,10 @@ const completeLine = (...words: string[]) =>
   );
 
 describe('at the end of a line the course offers', () => {
+  it('the scenes', () => {
+    expect(completeLine('scene', '')).toEqual(['etcd/watch', 'finale']);
+  });
+
   it('its commands', () => {
     expect(completeLine('re')).toEqual(['read', 'reset']);
     expect(completeLine('author', '')).toEqual(['check', 'mutate', 'new']);

@@ -131,6 +131,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     {
       orders: (orders) => machines.carryOut(orders),
       writes: (writes) => happenings.noteWrites(writes),
+      work: (work) => happenings.noteWork(work),
       faults: noteFaults,
     },
   );

@@ -30,6 +30,7 @@ export interface CoreSettings extends StartSettings {
 export interface CoreListener {
   orders(orders: Output['orders']): void;
   writes(writes: Output['writes']): void;
+  work?(work: NonNullable<Output['work']>): void;
   faults(faults: Output['faults']): void;
 }
 
@@ -246,6 +247,7 @@ export class LivingCore {
     this.#listener.orders(output.orders);
     for (const call of output.calls ?? []) void this.#callFor(call);
     this.#listener.writes(output.writes);
+    if (output.work) this.#listener.work?.(output.work);
     this.#listener.faults(output.faults);
     if (this.#turnsLeft.length > 0) return;
     if (output.busy) this.#turnAt = Math.min(this.#turnAt, clusterNow() + busyMs);

@@ -57,7 +57,7 @@ export function wordActions(
   const state = run?.state === 'Exited' ? `has ended with code ${run.exitCode}` : 'runs';
   const deeds = [
     ...(result.createSandbox ? ['create a sandbox'] : []),
-    ...result.kill.map(({ name }) => `stop the container ${name}`),
+    ...result.kill.map(({ reason }) => `stop a container (${reason})`),
     ...result.start.map((name) => `start the container ${name}`),
   ];
   return {
@@ -75,13 +75,13 @@ export function wordRules(
 ): Wording<[unknown, unknown, { name: string }], string> {
   const nameOf = (ip: string) => pods.find(({ status }) => status?.podIP === ip)?.metadata.name;
   const packet = {
-    source: '192.0.2.1',
+    source: '127.0.0.1',
     destination: address,
     port: servicePort,
     protocol: 'tcp',
   } as const;
   return ({ args: [, , node], result }) => {
-    const ends = tracePacket(parseIptables(result), packet, { addresses: [] });
+    const ends = tracePacket(parseIptables(result), packet, { addresses: [packet.source] });
     const shares = ends.flatMap(({ destination, probability }) => {
       const name = nameOf(destination);
       return name ? [`${Math.round(probability * 100)} % to ${name}`] : [];

@@ -12,7 +12,7 @@ interface StatusOptions extends ClusterOptions {
 export async function status({ json, ...options }: StatusOptions): Promise<void> {
   const cluster = await requireCluster(options);
   const [view, places] = await Promise.all([cluster.view(), cluster.places()]);
-  if (json) return printJson({ ...view, places });
+  if (json) return printJson({ ...view, happenings: view.happenings.filter(isTold), places });
   const remarks = [...tellPlaces(places), ...(cluster.remark ? [cluster.remark] : [])];
   printText(`${aimCommands(statusText(view, remarks), options)}\n`);
 }
@@ -38,7 +38,10 @@ export function statusText(view: ClusterView, remarks: readonly string[] = []): 
     ...parts.flatMap(({ exercise, note }) => (note ? [`  ${exercise}: ${note}`] : [])),
     ...section('Add-ons:', tellAddons(addons)),
     ...section('What went wrong:', tellFaults(view)),
-    ...section('What happened last:', happenings.filter(isNews).slice(-5).map(tellHappening)),
+    ...section(
+      'What happened last:',
+      happenings.filter(isTold).filter(isNews).slice(-5).map(tellHappening),
+    ),
     ...section('On this computer:', remarks),
   ].join('\n');
 }
@@ -115,12 +118,19 @@ function section(title: string, lines: readonly string[]): string[] {
   return lines.length > 0 ? ['', title, ...lines.map((line) => `  ${line}`)] : [];
 }
 
+type Told = Exclude<ClusterView['happenings'][number], { readonly kind: 'work' }>;
+
+/** The counts of calls are only for the live screen. */
+function isTold(happening: ClusterView['happenings'][number]): happening is Told {
+  return happening.kind !== 'work';
+}
+
 /** Heartbeats tell nobody anything. */
-function isNews(happening: ClusterView['happenings'][number]): boolean {
+function isNews(happening: Told): boolean {
   return happening.kind !== 'request' || !/ (leases|nodes\/status) /.test(happening.what);
 }
 
-function tellHappening(happening: ClusterView['happenings'][number]): string {
+function tellHappening(happening: Told): string {
   const time = new Date(happening.at).toTimeString().slice(0, 8);
   if (happening.kind === 'request')
     return `${time}  ${happening.who}${happening.own ? ' (your code)' : ''}: ${happening.what}`;

@@ -58,7 +58,7 @@ export interface ObjectView {
   readonly ageMs: number;
 }
 
-/** Something that happened: a request that was answered, or an Event object. */
+/** Something that happened: a request that was answered, an Event object, work of the learner's files, or a fault. */
 export type Happening = { readonly at: number } & (
   | {
       readonly kind: 'request';
@@ -78,6 +78,13 @@ export type Happening = { readonly at: number } & (
       readonly object: string;
       readonly reason: string;
       readonly message: string;
+    }
+  | {
+      readonly kind: 'work';
+      /** The folder of the files: `etcd`. */
+      readonly component: string;
+      /** How often each was called within some seconds, by exercise. */
+      readonly calls: Readonly<Record<string, number>>;
     }
   | { readonly kind: 'fault'; readonly component: string; readonly message: string }
 );

@@ -26,3 +26,17 @@ it('a new cluster has done nothing in the name of its owner', async () => {
   expect(askers).toContain('namespace controller');
   expect(askers).not.toContain('you');
 });
+
+it('the work of a component’s files within some seconds is one line', () => {
+  const happenings = new Happenings(() => true);
+  happenings.noteWork([{ at: 0, exercise: 'etcd/watch', calls: 2 }]);
+  happenings.noteWork([
+    { at: 100, exercise: 'etcd/watch', calls: 3 },
+    { at: 100, exercise: 'etcd/mvcc-store', calls: 1 },
+  ]);
+  happenings.noteWork([{ at: 9000, exercise: 'etcd/watch', calls: 4 }]);
+  expect(happenings.latest).toEqual([
+    { at: 0, kind: 'work', component: 'etcd', calls: { 'etcd/watch': 5, 'etcd/mvcc-store': 1 } },
+    { at: 9000, kind: 'work', component: 'etcd', calls: { 'etcd/watch': 4 } },
+  ]);
+});

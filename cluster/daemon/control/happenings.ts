@@ -1,8 +1,11 @@
-import type { Fault, WriteNote } from '../../kubernetes/live/exchange.ts';
+import type { Fault, WorkNote, WriteNote } from '../../kubernetes/live/exchange.ts';
 import type { Happening } from './cluster-view.ts';
 
 /** As many as a screen can want to scroll back. */
 const most = 500;
+
+/** The work of so long a time is one line. */
+const workMs = 5000;
 
 /** Writes that are called otherwise on the wire. */
 const wireNames: Partial<Record<WriteNote['verb'], readonly [verb: string, subresource: string]>> =
@@ -28,6 +31,21 @@ export class Happenings {
     this.#note(
       writes.filter(({ resource }) => resource !== 'events').map((deal) => this.#tell(deal)),
     );
+  }
+
+  /** Most parts never ask the apiserver, so only their calls show that they work. */
+  noteWork(work: readonly WorkNote[]): void {
+    for (const { at, exercise, calls } of work) {
+      const component = exercise.split('/')[0]!;
+      const index = this.#all.findLastIndex(
+        (each) => each.kind === 'work' && each.component === component && at - each.at < workMs,
+      );
+      const open = this.#all[index];
+      if (open?.kind === 'work') {
+        const sum = (open.calls[exercise] ?? 0) + calls;
+        this.#all = this.#all.with(index, { ...open, calls: { ...open.calls, [exercise]: sum } });
+      } else this.#note([{ at, kind: 'work', component, calls: { [exercise]: calls } }]);
+    }
   }
 
   noteFault({ at, component }: Fault, message: string): void {

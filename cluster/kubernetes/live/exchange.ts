@@ -109,8 +109,7 @@ export interface WriteNote extends Pick<Write, 'by' | 'verb' | 'resource' | 'key
 export interface WorkNote {
   readonly at: number;
   readonly exercise: string;
-  /** How often, by the name of the function. */
-  readonly calls: Readonly<Record<string, number>>;
+  readonly calls: number;
 }
 
 /** A part did what it must not: it threw, or its answer makes no sense. */

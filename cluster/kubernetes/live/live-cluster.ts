@@ -23,6 +23,7 @@ import { OpenStreams } from './open-streams.ts';
 import { RequestDesk } from './request-desk.ts';
 import { SetClock } from './set-clock.ts';
 import { CallTap } from './tap/call-tap.ts';
+import { isStirred } from './tap/is-stirred.ts';
 import { tellHealth } from './tell-health.ts';
 import { findAsked, tellRequest } from './tell-request.ts';
 
@@ -161,7 +162,7 @@ export class LiveCluster {
     const orders = this.#nodes.map((node) => [node.name, node.takeOrders()] as const);
     const some = orders.filter(([, each]) => each.length > 0);
     const calls = this.#cluster.apiserver.calls.takeOrdered();
-    const work = this.#tap.takeWork();
+    const work = this.#tap.takeWork(isStirred(requests, writes));
     // What is new in the books follows from orders and news.
     const changed = new Set([...some.map(([name]) => name), ...Object.keys(news)]);
     return {

@@ -6,6 +6,8 @@ import { type Observer, watchCalls } from './watch-calls.ts';
 
 /** A scene that has not asked for so long was killed. */
 const silenceMs = 20_000;
+/** So long after a change, parts still work on what follows from it. */
+const echoMs = 1000;
 /** So many characters of calls wait for a scene at most. */
 const mostCharacters = 4_000_000;
 
@@ -19,8 +21,9 @@ export interface TapSettings {
 /** Counts the calls of the learner's files. While a scene listens, it also keeps what they were asked and what they answered. */
 export class CallTap {
   readonly #given: TapSettings;
-  /** By exercise, then by name. */
-  readonly #counts = new Map<string, Map<string, number>>();
+  /** By exercise. */
+  readonly #counts = new Map<string, number>();
+  #stirredAt = Number.NEGATIVE_INFINITY;
   #wish: TapWish | undefined;
   #askedAt = 0;
   #kept: string[] = [];
@@ -47,26 +50,23 @@ export class CallTap {
     return this.#kept.splice(0);
   }
 
-  /** Which files were called since the last time. */
-  takeWork(): WorkNote[] {
+  /** Which files were called since the last time. Their calls in an idle cluster are not told. */
+  takeWork(isStirred: boolean): WorkNote[] {
     const at = this.#given.clock.now();
     if (this.#wish && at - this.#askedAt > silenceMs) this.listen(null);
-    return [...this.#counts].flatMap(([exercise, counts]) => {
-      const calls = Object.fromEntries(counts);
-      counts.clear();
-      return Object.keys(calls).length > 0 ? [{ at, exercise, calls }] : [];
-    });
+    if (isStirred) this.#stirredAt = at;
+    const work = [...this.#counts].map(([exercise, calls]) => ({ at, exercise, calls }));
+    this.#counts.clear();
+    return at - this.#stirredAt <= echoMs ? work : [];
   }
 
   /** What a file only hands on from the kit is not the learner's code. */
   #tapPart(exercise: string, part: object): object {
-    const counts = new Map<string, number>();
-    this.#counts.set(exercise, counts);
     const wanted = () => this.#wish?.calls[exercise];
     const observerOf =
       (name: string): Observer =>
       (args, run) => {
-        counts.set(name, (counts.get(name) ?? 0) + 1);
+        this.#counts.set(exercise, (this.#counts.get(exercise) ?? 0) + 1);
         return wanted()?.includes(name) ? this.#keep({ exercise, name, args }, run) : run();
       };
     const followsResult = (name: string) =>

@@ -24,6 +24,7 @@ function isShown(
   { onlyMine, all }: Pick<ClusterState, 'onlyMine' | 'all'>,
 ): boolean {
   if (happening.kind === 'fault') return true;
+  if (happening.kind === 'work') return onlyMine;
   // An event tells in other words what a request has told already; a warning tells more.
   if (happening.kind === 'event') return !onlyMine && (all || happening.warning);
   if (onlyMine && happening.who !== 'you' && !happening.own) return false;
@@ -37,6 +38,10 @@ function rowOf(happening: ClusterHappening, key: string): Row {
   if (happening.kind === 'event') {
     const { object, reason, message } = happening;
     return { key, draw, about: () => `Event of ${object}. ${reason}: ${message}` };
+  }
+  if (happening.kind === 'work') {
+    const about = () => `Your files worked on this change. ${tellCalls(happening.calls)}.`;
+    return { key, draw, about, exercise: Object.keys(happening.calls)[0] };
   }
   const place = findPlace(happening.message);
   return { key, draw, about: () => happening.message, place, exercise: place?.exercise };
@@ -71,6 +76,11 @@ function wordsOf(happening: ClusterHappening): readonly [who: Line, ...what: Lin
       span(message, look),
     ];
   }
+  if (happening.kind === 'work')
+    return [
+      [span(`your ${happening.component}`, 'accent', 'strong')],
+      span(tellCalls(happening.calls)),
+    ];
   const { own, who: asker, status } = happening;
   const who = span(
     askerOf(happening),
@@ -78,6 +88,12 @@ function wordsOf(happening: ClusterHappening): readonly [who: Line, ...what: Lin
   );
   const refused = status >= 400 ? [span(`✗ ${status} `, 'fail')] : [];
   return [[who], ...refused, span(requestWords(happening))];
+}
+
+/** `Calls: watch 12, mvcc-store 40`. */
+function tellCalls(calls: Readonly<Record<string, number>>): string {
+  const counts = Object.entries(calls).map(([id, count]) => `${id.split('/')[1]} ${count}`);
+  return `Calls: ${counts.join(', ')}`;
 }
 
 /** `Pod x7k2p`: the end of a Pod's name is what tells it from the others. `HPA shop`: kubectl knows it by this name, too. */
