@@ -78,6 +78,7 @@ export function courseProgram(endWith: EndWith): Command {
     'print a type or function of the kit, or list those that an exercise imports',
     'npx course types TxnRequest',
   )
+    .helpGroup(groups.learn)
     .addOption(workspace())
     .option('--json', 'for programs')
     .action(async (name, options) => (await import('./commands/types.ts')).types(name, options));
@@ -132,6 +133,18 @@ export function courseProgram(endWith: EndWith): Command {
     )
     .action(async (exercises, options) =>
       endWith(await (await import('./commands/grade.ts')).grade(exercises, options)),
+    );
+
+  command(
+    'scene [scene]',
+    'watch your code at work in your cluster; name a ★ exercise or finale; by default your last ★',
+    'npx course scene controllers/replicaset',
+  )
+    .helpGroup(groups.watch)
+    .addOption(workspace())
+    .option('--json', 'for programs: one event on each line')
+    .action(async (name, options) =>
+      endWith(await (await import('./commands/scene/scene.ts')).scene(name, options)),
     );
 
   command(

@@ -1,4 +1,7 @@
 // The only door of the living cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
+import type { Scene } from '#scene';
+import type { Exercise } from '../exercises/catalog.ts';
+import type { AuthorError } from '../exercises/checked.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';
@@ -14,6 +17,8 @@ import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-par
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
 import type { Goal, GoalRules } from './goals/playing/goal.ts';
 import type { GoalCluster, GoalConnection } from './goals/playing/goal-cluster.ts';
+import type { Audience } from './scenes/perform-scene.ts';
+import type { LivePlace } from './scenes/play-live.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, keepScore, readScore } from './conformance/last-score.ts';
@@ -32,6 +37,8 @@ export { loadRules } from './goals/playing/load-rules.ts';
 export { readGoals } from './goals/playing/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
+export { finaleId, loadScene } from './scenes/load-scene.ts';
+export type { SceneEvent } from './scenes/scene-event.ts';
 export { storyId, storyOf } from './story/story-home.ts';
 export type {
   AreaReport,
@@ -111,6 +118,25 @@ export async function openGoalCluster(
 ): Promise<GoalCluster> {
   const { GoalCluster } = await import('./goals/playing/goal-cluster.ts');
   return new GoalCluster(name, connection);
+}
+
+/** Plays a scene in a living cluster. Gives its last sentence, or rejects with what went wrong. */
+export async function playLive(
+  scene: Scene,
+  place: LivePlace,
+  audience: Audience,
+): Promise<string> {
+  return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
+}
+
+/** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */
+export async function checkSceneOf(exercise: Exercise): Promise<AuthorError[]> {
+  return (await import('./scenes/check-scene.ts')).checkSceneOf(exercise);
+}
+
+/** The same for the finale, which must show each exercise of the short way that is a part of the cluster. */
+export async function checkFinale(catalog: readonly Exercise[]): Promise<AuthorError[]> {
+  return (await import('./scenes/check-scene.ts')).checkFinale(catalog);
 }
 
 /** Looks at a new cluster, made of the learner's files and references, as clients do; undefined when it does what it must. */

@@ -8,6 +8,7 @@ export interface Names {
   readonly goals: readonly string[];
   /** What the kit exports; read only if it is asked for. */
   readonly types: () => Iterable<string>;
+  readonly scenes: readonly string[];
 }
 
 /** What can stand at the place of the last word, which may be begun. `words` are those behind `course`. */
@@ -68,6 +69,7 @@ function namesFor(argument: Command['registeredArguments'][number] | undefined, 
   if (argument.name() === 'shell') return shells;
   if (argument.name() === 'goal') return names.goals;
   if (argument.name() === 'type-or-exercise') return [...names.types(), ...names.exercises];
+  if (argument.name() === 'scene') return names.scenes;
   if (/exercise|^name$/.test(argument.name())) return names.exercises;
   return /lesson/.test(argument.name()) ? names.lessons : [];
 }

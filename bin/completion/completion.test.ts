@@ -11,6 +11,7 @@ const names = {
   lessons: ['etcd/overview', 'etcd/revisions'],
   goals: ['bakery', 'library'],
   types: () => ['TxnRequest', 'keyOf'],
+  scenes: ['etcd/watch', 'finale'],
 };
 const completeLine = (...words: string[]) =>
   candidates(
@@ -20,6 +21,10 @@ const completeLine = (...words: string[]) =>
   );
 
 describe('at the end of a line the course offers', () => {
+  it('the scenes', () => {
+    expect(completeLine('scene', '')).toEqual(['etcd/watch', 'finale']);
+  });
+
   it('its commands', () => {
     expect(completeLine('re')).toEqual(['read', 'reset']);
     expect(completeLine('author', '')).toEqual(['check', 'mutate', 'new']);
