@@ -183,6 +183,11 @@ export function courseProgram(endWith: EndWith): Command {
       endWith(await (await import('./commands/debug.ts')).debug(exercise, options)),
     );
 
+  command('built', 'print what you have built, as Markdown for a README', 'npx course built --save')
+    .addOption(workspace())
+    .option('--save', 'write it to what-i-built.md in your workspace; never overwrites')
+    .action(async (options) => (await import('./commands/built.ts')).built(options));
+
   command(
     'hand-in',
     'make the one file that you upload to your school',

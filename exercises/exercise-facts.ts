@@ -16,6 +16,8 @@ const ExerciseFactsSchema = v.strictObject({
   id,
   component: name,
   title: v.pipe(v.string(), v.minLength(1)),
+  /** What the finished part does in the cluster, in one sentence, for the page of what was built. */
+  does: v.optional(v.pipe(v.string(), v.minLength(1))),
   /** Id of the lesson that teaches it, without its number: `etcd/revisions`. */
   lesson: id,
   /** Place in the whole course, smaller first; the map's number times ten. */

@@ -13,6 +13,7 @@ import { gradeExercise, typeCheckBeside, withTypeErrors } from '../grading/grade
 import { findCurrentExercise, type LearnerSession, openSession } from '../learner-session.ts';
 import { printPainted, printText } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
+import { afterPassText } from './after-pass.ts';
 import { tellLinesOnSaves } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { gradeOnSaves } from './grade-watch.ts';
@@ -91,6 +92,8 @@ async function gradeEach(
     if (asText) print(record);
     const typed = await withTypeErrors(record, types(exercise));
     if (asText) printTypeErrors(typed, options);
+    if (asText && exercises.length === 1)
+      printText(afterPassText(record, exercise, session, options));
     graded.push({ exercise, record: applyView(typed, exercise, options) });
   }
   if (!asText) await printReport(options.reporter, graded, session.workspace.dir);

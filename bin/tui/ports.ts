@@ -7,6 +7,7 @@ import type {
   MemberView,
   NodeView,
   ObjectView,
+  SceneEvent,
 } from '../../cluster/index.ts';
 import type {
   Difference,
@@ -16,6 +17,7 @@ import type {
   Moment as SimulationMoment,
   TestResult,
 } from '../../grader/index.ts';
+import type { Figures } from '../built/built.ts';
 import type { Lesson, Block as LessonBlock, Question } from '../content/lesson.ts';
 import type { ExerciseItem, Outline, OutlineItem } from '../content/outline.ts';
 import type {
@@ -48,6 +50,7 @@ export type {
   Progress,
   Question,
   ResultRecord,
+  SceneEvent,
   SimulationInput,
   SimulationMoment,
   TestResult,
@@ -155,6 +158,8 @@ export interface ClusterPort {
   connect(): Promise<LiveCluster | undefined>;
   /** Starts one in the background. Rejects with what is to be said to the learner. */
   start(): Promise<void>;
+  /** Plays a scene, and starts the cluster if it must. The last event is its end, unless the signal stops it. */
+  playScene(scene: string, signal: AbortSignal): AsyncIterable<SceneEvent>;
   /** How many official tests it did right last; undefined when nobody has checked. */
   score(): ConformanceScore | undefined;
 }
@@ -193,6 +198,10 @@ export interface WorkspacePort {
   /** Brings back what the last reset of this exercise saved; false when there is nothing. */
   undo(exercise: string): boolean;
   canUndo(exercise: string): boolean;
+  /** Lines and tests of each file that has passed. */
+  measureBuilt(): Figures;
+  /** Saves the page of what was built as Markdown, and gives the name of the file. */
+  saveBuilt(): string;
   /** Files of exercises that are new in the course since the learner's last sitting. */
   added(): readonly string[];
   /** Trouble with what the workspace keeps, and what was done about it. */

@@ -6,6 +6,7 @@ import { helpScreen } from './screens/help/help-screen.ts';
 import { homeScreen } from './screens/home/home-screen.ts';
 import { lessonScreen } from './screens/lesson/lesson-screen.ts';
 import { partScreen } from './screens/part/part-screen.ts';
+import { sceneScreen } from './screens/scene/scene-screen.ts';
 import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { simulationScreen } from './screens/simulation/simulation-screen.ts';
@@ -18,6 +19,7 @@ export const screens = [
   partScreen,
   simulationScreen,
   exerciseScreen,
+  sceneScreen,
   clusterScreen,
   findScreen,
   helpScreen,

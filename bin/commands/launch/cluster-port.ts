@@ -6,10 +6,14 @@ import { chooseOwnParts, theCluster } from '../own-parts.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** The running cluster of the learner's workspace. */
-export function clusterPort(desk: Pick<LearnerDesk, 'path'>): ClusterPort {
+export function clusterPort(desk: Pick<LearnerDesk, 'path' | 'sessionNow'>): ClusterPort {
   return {
     connect: () => connectCluster(desk.path),
     score: () => readScore(desk.path),
+    async *playScene(scene, signal) {
+      const { playScene } = await import('../scene/play.ts');
+      yield* playScene(desk.sessionNow, scene, signal);
+    },
     async start() {
       const own = chooseOwnParts(theCluster, readCatalog(courseRoot), { workspace: desk.path }).own;
       await startCluster({ root: desk.path, own });

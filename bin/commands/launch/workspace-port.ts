@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { builtPage, measureBuilt, savePage } from '../../built/built-page.ts';
 import { canUndo, resetExercise, undo } from '../../learner/backups/backups.ts';
 import { formatCd } from '../../learner/command-folder.ts';
 import { definitionLine } from '../../learner/definition-line.ts';
@@ -37,6 +38,8 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
     reset: (id) => void resetExercise(workspace(), desk.exercise(id)),
     undo: (id) => undo(workspace(), id) !== null,
     canUndo: (id) => canUndo(workspace(), id),
+    measureBuilt: () => measureBuilt(desk.sessionNow),
+    saveBuilt: () => savePage(workspace(), builtPage(desk.sessionNow)),
     added: () => desk.session?.news.created ?? [],
     notice: () => desk.session?.news.notice ?? null,
     outdated: () =>

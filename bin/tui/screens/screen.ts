@@ -66,6 +66,8 @@ export interface InFront {
   readonly watched?: string;
   /** Does a simulation go on? */
   readonly playing?: boolean;
+  /** Does a scene go on? */
+  readonly scene?: boolean;
   /** Does it show the running cluster? */
   readonly live?: boolean;
 }

@@ -1,3 +1,4 @@
+import type { Figures } from '../../built/built.ts';
 import type { Setting } from '../../text/markdown/setting.ts';
 import type {
   ClusterView,
@@ -6,6 +7,7 @@ import type {
   Lesson,
   Progress,
   ResultRecord,
+  SceneEvent,
   SimulationMoment,
   TestTrace,
 } from '../ports.ts';
@@ -65,6 +67,8 @@ export type Action =
       readonly moments: readonly SimulationMoment[];
     }
   | { readonly type: 'simulation-failed'; readonly run: number; readonly trouble: string }
+  | { readonly type: 'scene-told'; readonly event: SceneEvent }
+  | { readonly type: 'built-measured'; readonly figures: Figures }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** None runs; `trouble` says why none could be started. */
   | { readonly type: 'cluster-absent'; readonly trouble: string | null }

@@ -1,3 +1,4 @@
+import { builtWords } from '../../built/wording.ts';
 import type { Lesson, Ports } from '../ports.ts';
 import { words } from '../screens/exercise/wording.ts';
 import type { Action } from './action.ts';
@@ -6,6 +7,7 @@ import type { Effect } from './effect.ts';
 import type { Gradings } from './gradings.ts';
 import type { Keeping } from './keeping.ts';
 import type { LiveView } from './live-view.ts';
+import type { Scenes } from './scenes.ts';
 import type { SessionTerminal } from './session.ts';
 import type { Simulations } from './simulations.ts';
 import { troubleText } from './trouble.ts';
@@ -17,6 +19,7 @@ export interface Helpers {
   readonly gradings: Gradings;
   readonly keeping: Keeping;
   readonly simulations: Simulations;
+  readonly scenes: Scenes;
   readonly live: LiveView;
   readonly tell: (action: Action) => void;
   /** Begins the course, once there is a workspace. */
@@ -105,6 +108,12 @@ const answers: Answers = {
   'play-on': ({ run, inputs }, { simulations }) => void simulations.playOn(run, inputs),
   'run-simulation': ({ everyMs }, { simulations }) => simulations.runEvery(everyMs),
   'end-simulation': (_, { simulations }) => simulations.end(),
+  'play-scene': ({ scene, paced }, { scenes }) => scenes.play(scene, paced),
+  'stop-scene': (_, { scenes }) => scenes.stop(),
+  'measure-built': (_, { ports, tell }) =>
+    tell({ type: 'built-measured', figures: ports.workspace.measureBuilt() }),
+  'save-built': (_, { ports, tell }) =>
+    tell({ type: 'said', says: builtWords.savedHere(ports.workspace.saveBuilt()) }),
   'follow-cluster': (_, { live }) => live.follow(),
   'leave-cluster': (_, { live }) => live.leave(),
   'start-cluster': (_, { live }) => live.start(),

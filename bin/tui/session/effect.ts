@@ -46,6 +46,11 @@ export type Effect =
     }
   | { readonly effect: 'run-simulation'; readonly everyMs: number | null }
   | { readonly effect: 'end-simulation' }
+  /** Stops any other scene. `paced`: each event leaves time to read it. */
+  | { readonly effect: 'play-scene'; readonly scene: string; readonly paced: boolean }
+  | { readonly effect: 'stop-scene' }
+  | { readonly effect: 'measure-built' }
+  | { readonly effect: 'save-built' }
   /** Looks for the running cluster until there is one, and shows it until it is left. */
   | { readonly effect: 'follow-cluster' }
   | { readonly effect: 'leave-cluster' }

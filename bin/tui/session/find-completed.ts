@@ -1,13 +1,14 @@
+import { findEnd, isBuilt } from '../../built/built.ts';
 import { warmUp } from '../../content/components.ts';
 import type { OutlineItem, Progress } from '../ports.ts';
-import { clusterItems, totals, type World } from './world.ts';
+import type { World } from './world.ts';
 
-/** What is built to its end: a component, or with null the whole cluster. */
+/** What is built to its end: a component, or with null a way (the short one, or the whole course). */
 export interface Completed {
   readonly component: string | null;
 }
 
-/** What became complete between two states of progress: the cluster, or else a component of it. The warm-up is none. */
+/** What became complete between two states of progress: a way, or else a component. The warm-up is none. */
 export function findCompleted(
   { outline }: Pick<World, 'outline'>,
   before: Progress,
@@ -15,15 +16,9 @@ export function findCompleted(
 ): Completed | null {
   const hasBecomeBuilt = (items: readonly OutlineItem[]) =>
     isBuilt(items, after) && !isBuilt(items, before);
-  if (hasBecomeBuilt(clusterItems(outline))) return { component: null };
+  if (findEnd(outline, after) !== findEnd(outline, before)) return { component: null };
   const component = outline.components.find(
     ({ id, items }) => id !== warmUp && hasBecomeBuilt(items),
   );
   return component ? { component: component.id } : null;
-}
-
-/** Are there exercises among these, and is every one passed? */
-export function isBuilt(items: readonly OutlineItem[], progress: Progress): boolean {
-  const { passed, exercises } = totals(items, progress);
-  return exercises > 0 && passed === exercises;
 }

@@ -2,6 +2,7 @@ import { isNew } from '../../learner/progress/progress-state.ts';
 import type { ItemName, OutlineItem, Place } from '../ports.ts';
 import { homeList } from '../screens/home/home-list.ts';
 import { createHomeState, type HomeState, updateHome } from '../screens/home/home-state.ts';
+import { createPartState } from '../screens/part/part-state.ts';
 import type { InFront } from '../screens/screen.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import { screenOf } from '../screens.ts';
@@ -25,6 +26,8 @@ export function resumePlace(world: World): Way {
   if (screen === 'home' || id === null) return showFront([createHomeState(selected)], world);
   const item = findItem(world.outline, { kind: screen, id });
   if (!item) return showFront([createHomeState(selected)], world);
+  if (world.completed && isFinished(item, world))
+    return openScreen([createHomeState(next ?? item)], createPartState(null), world);
   if (next && isFinished(item, world)) return openItem([createHomeState(next)], next, world);
   return openItem([createHomeState(item)], item, world, place);
 }
@@ -95,13 +98,14 @@ function openScreen(screens: readonly ScreenState[], screen: ScreenState, world:
 /** What another screen in front needs: to be remembered, its file watched or no file any more. */
 function showFront(screens: readonly ScreenState[], world: World): Way {
   const front = screens.at(-1)!;
-  const { watched = null, playing, live } = inFrontOf(front);
+  const { watched = null, playing, scene, live } = inFrontOf(front);
   return {
     screens: selectOnHome(screens, world),
     effects: [
       ...placeOf(front),
       { effect: 'watch', exercise: watched },
       ...(playing ? [] : [{ effect: 'end-simulation' } as const]),
+      ...(scene ? [] : [{ effect: 'stop-scene' } as const]),
       { effect: live ? 'follow-cluster' : 'leave-cluster' },
     ],
   };

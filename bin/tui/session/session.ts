@@ -17,6 +17,7 @@ import { LiveView } from './live-view.ts';
 import { goTo, placeOf } from './navigation.ts';
 import { newsOf } from './news.ts';
 import { Pictures } from './pictures.ts';
+import { Scenes } from './scenes.ts';
 import { Simulations } from './simulations.ts';
 import { Store } from './store.ts';
 import { tellRefusal } from './trouble.ts';
@@ -53,6 +54,7 @@ export class Session {
       gradings: new Gradings(ports, tellWithPicture),
       keeping: new Keeping(ports, tell),
       simulations: new Simulations(ports, tell, () => this.take(tickClock(this.current()))),
+      scenes: new Scenes(ports, tell),
       live: new LiveView(ports, tell),
       begin: () => this.take(firstState(this.current().world, true)),
       giveUp: () => this.leaveScreen(),
@@ -90,6 +92,7 @@ export class Session {
     this.helpers.keeping.flush();
     this.helpers.gradings.stop();
     this.helpers.simulations.end();
+    this.helpers.scenes.stop();
     this.helpers.live.leave();
     this.stopped = true;
   }

@@ -1,3 +1,4 @@
+import { isEndDue } from '../../built/built.ts';
 import type { Ports } from '../ports.ts';
 import type { Size, World } from './world.ts';
 
@@ -15,12 +16,14 @@ export interface SessionSettings {
 /** The world as it is at the start. */
 export function worldOf(ports: Ports, settings: SessionSettings): World {
   const { cluster, content, progress, simulator, workspace, editor } = ports;
+  const outline = content.outline();
+  const now = progress.read();
   return {
     ...settings,
-    outline: content.outline(),
-    progress: progress.read(),
+    outline,
+    progress: now,
     runs: {},
-    completed: null,
+    completed: isEndDue(outline, now) ? { component: null } : null,
     news: [],
     conformanceScore: cluster.score(),
     workspace: workspace.path,

@@ -4,6 +4,7 @@ import { stepsBeside } from '../../input/way-keys.ts';
 import { findItem, hasPassed, lookUpExercise, type World } from '../../session/world.ts';
 import { edges, topOf } from '../../text/page.ts';
 import { matchesIn } from '../../text/search.ts';
+import { showingOf, type WatchFacts } from '../scene/watch-key.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExercisePages, ExerciseState, Folds, Sheet } from './exercise-state.ts';
 import { findHintlessGroup } from './hint-ladder.ts';
@@ -11,9 +12,7 @@ import { rungsOf } from './sheet-blocks.ts';
 import { isSelected, moveSelection } from './verdict/fold-page.ts';
 
 /** What the keys of an exercise look at. */
-export interface ExerciseFacts extends MoveFacts, SearchFacts, StepFacts, PlayFacts {
-  /** Was it ever passed? */
-  readonly passed: boolean;
+export interface ExerciseFacts extends MoveFacts, SearchFacts, StepFacts, PlayFacts, WatchFacts {
   /** Is there no verdict yet, does a test fail? */
   readonly untouched: boolean;
   readonly failing: boolean;
@@ -48,6 +47,7 @@ export function exerciseFacts(state: ExerciseState, world: World): ExerciseFacts
     matches: reading.search ? matchesIn(pages.brief.lines, reading.search.query).length : null,
     simulation: exercise?.simulation != null,
     passed: hasPassed(world.progress, id),
+    showing: showingOf(id, world),
     untouched: record === null,
     failing: testToReplay(state) !== undefined,
     undo: state.canUndo,

@@ -13,6 +13,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import { leaveCompleted } from '../part/completed.ts';
+import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { actInBrief, searchBrief } from './brief-reading.ts';
 import { type ExerciseFacts, nextDiff, testToReplay } from './exercise-facts.ts';
@@ -95,6 +96,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     blocked: ({ foldable }) => !foldable && 'Nothing to unfold here.',
     press: unfoldOrFold,
   },
+  watchKey(),
   nextStepKey(),
   {
     keys: ['e'],
@@ -131,7 +133,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     ...playKey(playSimulation),
     footer: ({ pane, done }) => ({
-      rank: done ? 2 : pane === 'verdict' ? 8 : 5,
+      rank: done ? 5 : pane === 'verdict' ? 8 : 5,
       word: 'play',
     }),
   },
@@ -163,7 +165,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       return { state, go: { to: 'item', item: { kind: 'lesson', id: lesson } } };
     },
   },
-  clusterKey(3),
+  { ...clusterKey(3), footer: ({ done }) => ({ rank: done ? 6 : 3, word: 'cluster' }) },
   findKey(9),
   previousStepKey(),
   {

@@ -7,6 +7,7 @@ import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
+import { type Showing, showingOf } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, inner } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Folds, Sheet } from './exercise-state.ts';
 import { sheetBlocks } from './sheet-blocks.ts';
@@ -63,7 +64,7 @@ function verdictPage(state: ExerciseState, world: World): FoldPage {
   const { size, spoken, outline, pathOf } = world;
   return layOutVerdict(
     ...([id, text, record, steps, folds, picture] as const),
-    ...([size, spoken, outline, pathOf] as const),
+    ...([size, spoken, outline, pathOf, showingOf(id, world)] as const),
   );
 }
 
@@ -83,6 +84,7 @@ const layOutVerdict = rememberLast(
     spoken: boolean,
     outline: World['outline'],
     pathOf: World['pathOf'],
+    showing: Showing,
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
     const exercise = lookUpExercise(outline, id);
@@ -92,13 +94,14 @@ const layOutVerdict = rememberLast(
     const parts = verdictParts(record, folds, {
       width,
       height: layout.height - 2,
-      simulation: exercise?.simulation != null,
       points: exercise?.points ?? {},
       rules: text && exercise ? rulesOf(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
       picture,
+      showing,
+      spoken,
       pathOf,
     });
     return foldPageOf(parts, layout.height - 2, typeNote(record, folds, width));

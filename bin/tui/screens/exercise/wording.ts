@@ -70,8 +70,7 @@ export const words = {
   noChanges: 'You have not changed the stub yet.',
   sameAsReference: 'Your file and the solution are exactly the same.',
   advice: (text: string) => `Advice, which costs no point: ${text}`,
-  afterPass: (played: boolean) =>
-    `This part of your cluster works. ${played ? 'p lets you watch it, s' : 's'} shows the solution, d compares it with yours.`,
+  afterPass: 's shows the solution, and d compares it with yours.',
   next: (title: string) => `Next: ${title}, with ]`,
 } as const;
 

@@ -7,6 +7,7 @@ import { matchKeys, searchKey } from '../../input/search-keys.ts';
 import { clusterKey, findKey, storyKey } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type World } from '../../session/world.ts';
+import { showCompleted } from '../part/completed.ts';
 import { createPartState } from '../part/part-state.ts';
 import { homeList, selectedItem } from './home-list.ts';
 import { type HomeAction, type HomeState, updateHome } from './home-state.ts';
@@ -55,6 +56,8 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
     footer: { rank: 2, word: 'continue' },
     blocked: nothingNext,
     press: (state, world) => {
+      const end = showCompleted(state, world);
+      if (end) return end;
       const item = nextItem(world.outline, world.progress)!;
       return { ...actAtHome(state, world, { type: 'select', item }), go: { to: 'item', item } };
     },

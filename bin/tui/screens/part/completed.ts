@@ -1,6 +1,7 @@
 import { type Line, span } from '../../../text/line.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
+import { createSceneState, finale } from '../scene/scene-state.ts';
 import { titleFor } from './part-page.ts';
 import { createPartState } from './part-state.ts';
 import { words } from './wording.ts';
@@ -11,10 +12,12 @@ export function completedLine(world: World): Line | null {
   return completed && [span(words.completed(titleFor(completed.component, true, world)), 'pass')];
 }
 
-/** Shows what a pass completed; null when there is nothing to show. */
-export function showCompleted<State>(state: State, { completed }: World): Outcome<State> | null {
+/** Shows what a pass completed, and the end of a way with its scene first; null when there is nothing to show. */
+export function showCompleted<State>(state: State, world: World): Outcome<State> | null {
+  const { completed } = world;
   if (!completed) return null;
-  const screen = createPartState(completed.component);
+  const { component } = completed;
+  const screen = component === null ? createSceneState(finale, world) : createPartState(component);
   return { state, go: { to: 'screen', screen, closes: 'all' }, world: { completed: null } };
 }
 
@@ -26,5 +29,6 @@ export function leaveCompleted<State>(state: State, world: World): Outcome<State
   const { component } = completed;
   const key = component === null ? 'I' : 'i';
   const says = words.seenLater(titleFor(component, true, world), key);
-  return { ...leaving, says, world: { completed: null } };
+  // The end of a way stays what comes next.
+  return { ...leaving, says, world: { completed: component === null ? completed : null } };
 }

@@ -1,4 +1,6 @@
 import { countNoun } from '../../../../exercises/words.ts';
+import { type Figures, findBuilt, findEnd, isBuilt } from '../../../built/built.ts';
+import { builtWords } from '../../../built/wording.ts';
 import { warmUp } from '../../../content/components.ts';
 import { sum } from '../../../sum.ts';
 import { cutLine, fillLine } from '../../../text/fill.ts';
@@ -7,7 +9,6 @@ import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { signOf } from '../../components/signs.ts';
 import type { ExerciseItem, OutlineItem } from '../../ports.ts';
-import { isBuilt } from '../../session/find-completed.ts';
 import {
   clusterItems,
   exerciseProgress,
@@ -23,6 +24,7 @@ import {
 import { type Page, pageOf } from '../../text/page.ts';
 import { bigMap, drawMap } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
+import { ownLines, shareLines, waysOnLines } from './end-blocks.ts';
 import type { PartState } from './part-state.ts';
 import { meanings, words } from './wording.ts';
 
@@ -34,8 +36,10 @@ export function partWidth({ size }: Pick<World, 'size'>): number {
 }
 
 /** What the screen is about, how it stands, what is in it. */
-export function partPage({ component }: PartState, world: World): Page {
+export function partPage(state: PartState, world: World): Page {
+  const { component } = state;
   const height = bodyRows(world.size);
+  if (isEndPage(state, world)) return pageOf(endBlocks(state.figures, world), height);
   const width = partWidth(world);
   const items = itemsIn(component, world);
   const map = height >= bigMap.rows + 16 && !world.spoken ? drawMap : drawSmallMap;
@@ -44,10 +48,36 @@ export function partPage({ component }: PartState, world: World): Page {
       withoutEnd(map(world, component)).map((row) => cutLine(row, world.size.columns - 2)),
       headLines(component, items, world, width),
       component === null ? partLines(world, width) : exerciseLines(items, world, width),
-      endLines(component, items, world, width),
+      nextLines(items, world, width),
     ],
     height,
   );
+}
+
+/** Does the screen show the end of a way? */
+export function isEndPage({ component }: PartState, { outline, progress }: World): boolean {
+  return component === null && findEnd(outline, progress) !== null;
+}
+
+/** What was built, part by part, and the ways to go on. */
+function endBlocks(files: Figures, world: World): Line[][] {
+  const width = partWidth(world);
+  const built = findBuilt(world.outline, world.progress);
+  const items = built.end === 'course' ? clusterItems(world.outline) : [];
+  const notes = [...(items.length > 0 ? [`${figures(items, world)}.`] : []), words.files(world.workspace)];
+  return [
+    [titleLine(null, true, world), ...shareLines(built, files, width)],
+    ownLines(built, files, width),
+    waysOnLines(world, width),
+    notes.flatMap((note) => wrapLine([span(note, 'muted')], width)),
+  ];
+}
+
+function titleLine(component: string | null, built: boolean, world: World): Line {
+  return [
+    span(built ? '✓ ' : '', 'pass'),
+    span(titleFor(component, built, world), built ? 'pass' : 'title', 'strong'),
+  ];
 }
 
 /** Without empty lines at the end. */
@@ -69,10 +99,7 @@ function headLines(
   const built = isBuilt(items, world.progress);
   const meaning = component === null ? courseMeaning(items, world) : (meanings[component] ?? '');
   return [
-    [
-      span(built ? '✓ ' : '', 'pass'),
-      span(titleFor(component, built, world), built ? 'pass' : 'title', 'strong'),
-    ],
+    titleLine(component, built, world),
     ...wrapLine([span(meaning)], width),
     [],
     ...wrapLine([span(figures(items, world), 'muted')], width),
@@ -87,8 +114,11 @@ function courseMeaning(items: readonly OutlineItem[], world: World): string {
 }
 
 /** The name of the part, or that it is complete. */
-export function titleFor(component: string | null, built: boolean, { outline }: World): string {
-  if (component === null) return built ? words.courseDone : 'Your cluster';
+export function titleFor(component: string | null, built: boolean, { outline, progress }: World): string {
+  if (component === null) {
+    const end = built && findEnd(outline, progress);
+    return end ? builtWords.ends[end] : 'Your cluster';
+  }
   const title = outline.components.find(({ id }) => id === component)?.title ?? component;
   return built ? words.partDone(title) : title;
 }
@@ -163,8 +193,7 @@ function tableLine(
   ];
 }
 
-function endLines(
-  component: string | null,
+function nextLines(
   items: readonly OutlineItem[],
   world: World,
   width: number,
@@ -173,7 +202,6 @@ function endLines(
   const built = isBuilt(items, world.progress);
   const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, world.progress));
   const texts = [
-    ...(component === null && built ? [words.files(world.workspace), words.solutions] : []),
     ...(unread.length > 0 && built ? [unreadText(unread.map(titleOf))] : []),
     ...(next
       ? [

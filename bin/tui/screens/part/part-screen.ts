@@ -1,3 +1,5 @@
+import { findBuilt } from '../../../built/built.ts';
+import { builtWords } from '../../../built/wording.ts';
 import { fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, span } from '../../../text/line.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -5,15 +7,23 @@ import { appKeys, backKey } from '../../input/app-keys.ts';
 import { nothingNext } from '../../input/block-reasons.ts';
 import type { GoOnFacts, MoveFacts } from '../../input/key-facts.ts';
 import { textKeys } from '../../input/move-keys.ts';
-import { storyKey } from '../../input/way-keys.ts';
+import { clusterKey, storyKey } from '../../input/way-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
+import { createSceneState, finale } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
-import { partPage, partWidth, titleFor } from './part-page.ts';
+import { isEndPage, partPage, partWidth, titleFor } from './part-page.ts';
 import type { PartState } from './part-state.ts';
+import { words } from './wording.ts';
+
+interface PartFacts extends MoveFacts, GoOnFacts {
+  /** Is this the end of a way, and has any part passed? */
+  readonly end: boolean;
+  readonly own: boolean;
+}
 
 /** What the learner has built: the map, how it stands, what is in it, what comes next. */
-export const partScreen: Screen<PartState, MoveFacts & GoOnFacts> = {
+export const partScreen: Screen<PartState, PartFacts> = {
   kind: 'part',
   modes: {
     part: {
@@ -27,11 +37,30 @@ export const partScreen: Screen<PartState, MoveFacts & GoOnFacts> = {
           blocked: nothingNext,
           press: (state, { outline, progress }) => {
             const item = nextItem(outline, progress)!;
-            return { state, go: { to: 'item', item, closes: 'front' } };
+            return { state, go: { to: 'item', item, closes: 'front' }, ...markSeen(state) };
           },
         },
+        {
+          keys: ['s'],
+          does: 'Save what you have built as Markdown, for a README',
+          footer: ({ end }) => ({ rank: end ? 2 : 8, word: 'save' }),
+          blocked: ({ own }) => !own && builtWords.nothing,
+          press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
+        },
+        {
+          keys: ['w'],
+          does: 'Watch one Pod travel through your parts, at the end of a way',
+          footer: { rank: 3, word: 'watch' },
+          blocked: ({ end }) => !end && words.noEnd,
+          press: (state, world) => ({
+            state,
+            go: { to: 'screen', screen: createSceneState(finale, world) },
+            ...markSeen(state),
+          }),
+        },
+        clusterKey(6),
         storyKey,
-        backKey,
+        { ...backKey, press: (state) => ({ state, go: { to: 'back' }, ...markSeen(state) }) },
         ...appKeys,
       ],
     },
@@ -40,9 +69,24 @@ export const partScreen: Screen<PartState, MoveFacts & GoOnFacts> = {
   facts: (state, world) => ({
     ...edges(partPage(state, world), state.top),
     next: nextItem(world.outline, world.progress) !== undefined,
+    end: isEndPage(state, world),
+    own: findBuilt(world.outline, world.progress).own.length > 0,
   }),
-  picture: { header: drawHeader, body: drawBody },
+  begin: ({ component }) => (component === null ? [{ effect: 'measure-built' }] : []),
+  hear: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
+  picture: { header: drawHeader, status: drawStatus, body: drawBody },
 };
+
+/** An end that was seen is no longer what comes next. */
+function markSeen({ component }: PartState) {
+  return component === null ? { world: { completed: null } } : {};
+}
+
+function drawStatus(state: PartState, world: World): Line {
+  if (!isEndPage(state, world)) return [];
+  const { atEnd } = edges(partPage(state, world), state.top);
+  return [span(atEnd ? words.save : words.below, 'accent')];
+}
 
 function scroll(state: PartState, world: World, to: Movement) {
   return { state: { ...state, top: moveTop(to, state.top, partPage(state, world)) } };

@@ -14,20 +14,20 @@ export const meanings: Readonly<Record<string, string>> = {
 /** All that the screen about a part says. */
 export const words = {
   partDone: (title: string) => `${title} is complete`,
-  courseDone: 'Your cluster is complete',
+  waysOn: 'Ways to go on',
+  below: 'Below: ways to go on. s saves this page for a README.',
+  save: 's saves this page as Markdown, for a README.',
+  noEnd: 'The page of the whole cluster plays this scene after the last ★.',
   courseMeaning: (passed: number, exercises: number) => {
     if (passed === 0)
       return 'You have not built a part of it yet. Each exercise that you pass becomes a part of your cluster.';
-    if (passed < exercises)
-      return `You have written ${passed} of its ${exercises} parts. Each further exercise that you pass adds one.`;
-    return 'You have written every part of it. Your code stores objects, gives each Pod a node, starts the Pods, connects them and replaces those that fail.';
+    return `You have written ${passed} of its ${exercises} parts. Each further exercise that you pass adds one.`;
   },
   files: (folder: string) =>
-    `Your code is in ${folder}. You can keep it in git, show it and change it.`,
+    `Your code is in ${folder}. I on the map opens this page again.`,
   unread: (titles: readonly string[]) => `Still unread: ${titles.join(', ')}.`,
   unreadMany: (count: number, title: string) => `Still unread: ${title} and ${count - 1} more.`,
   toUnread: 'Press Enter to read on.',
-  solutions: 'In each exercise, s shows the solution, and d compares it with yours.',
   completed: (what: string) => `${what}. ] shows it.`,
   seenLater: (what: string, key: string) => `${what}; ${key} at home shows it.`,
   next: (title: string) => `Next: ${title}. Press Enter.`,

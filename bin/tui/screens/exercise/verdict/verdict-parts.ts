@@ -10,6 +10,8 @@ import {
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord } from '../../../ports.ts';
+import { invitationLines, type Showing } from '../../scene/watch-key.ts';
+import { words as sceneWords } from '../../scene/wording.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
 import { stepAtHand } from '../step-at-hand.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
@@ -33,8 +35,10 @@ export interface VerdictSetting {
   readonly width: number;
   /** Rows that are seen at once. */
   readonly height: number;
-  /** Has the exercise a simulation? */
-  readonly simulation: boolean;
+  /** How the file can be seen at work after a pass. */
+  readonly showing: Showing;
+  /** Does a screen reader read? */
+  readonly spoken: boolean;
   /** Points of each group, in the suite's order. */
   readonly points: Readonly<Record<string, number>>;
   /** The rules of the brief. */
@@ -73,16 +77,18 @@ export function verdictParts(record: ResultRecord, folds: Folds, setting: Verdic
 const air: Fold = { id: null, lines: [[]] };
 
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
-  const { width, simulation } = setting;
+  const { width, showing, spoken } = setting;
+  const passed = record.status === 'passed';
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    ...(record.status === 'passed' ? [span(words.afterPass(simulation))] : []),
+    ...(passed ? [span(`${sceneWords.passes[showing].works} ${words.afterPass}`)] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
   return [
     ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
+    ...(passed ? invitationLines(showing, width, spoken) : []),
   ];
 }
 

@@ -1,0 +1,36 @@
+import { storyId } from '../../cluster/index.ts';
+import type { Exercise } from '../../exercises/catalog.ts';
+import { type ResultRecord, simulationParts } from '../../grader/index.ts';
+import { findEnd, isEndDue } from '../built/built.ts';
+import { builtWords } from '../built/wording.ts';
+import type { LearnerSession } from '../learner-session.ts';
+import { aimCommands } from './cluster/cluster-here.ts';
+
+/** The commands that follow a pass: to see the file at work and, after the last pass of a way, its end. Else empty. */
+export function afterPassText(
+  { status }: ResultRecord,
+  exercise: Exercise,
+  session: LearnerSession,
+  options: { readonly workspace?: string },
+): string {
+  if (status !== 'passed') return '';
+  const lines = [...watchLines(exercise), ...endLines(session)];
+  return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
+}
+
+function watchLines({ id, hasScene }: Exercise): string[] {
+  if (hasScene) return [`Watch your code at work: npx course scene ${id}`];
+  return simulationParts(storyId).includes(id)
+    ? ['Run your code in your cluster: npx course cluster up']
+    : [];
+}
+
+function endLines({ outline, progress }: LearnerSession): string[] {
+  const now = progress.read();
+  if (!isEndDue(outline, now)) return [];
+  return [
+    `\n${builtWords.ends[findEnd(outline, now)!]}.`,
+    'Follow one Pod through your parts: npx course scene finale',
+    'See what you have built: npx course built',
+  ];
+}

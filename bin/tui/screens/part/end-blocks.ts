@@ -1,0 +1,45 @@
+import type { Built, Figures, FileFigures } from '../../../built/built.ts';
+import { builtWords } from '../../../built/wording.ts';
+import { spreadLine } from '../../../text/fill.ts';
+import { indentLines, type Line, line, lineWidth, span } from '../../../text/line.ts';
+import { wrapLine } from '../../../text/wrap.ts';
+import type { World } from '../../session/world.ts';
+import { commandLines } from '../cluster/pane-texts.ts';
+import { waysOn } from './ways-on.ts';
+import { words } from './wording.ts';
+
+/** How much the learner wrote, and what the course wrote. */
+export function shareLines({ own, references }: Built, figures: Figures, width: number): Line[] {
+  const files = own.flatMap(({ id }) => figures[id] ?? []);
+  const others = references > 0 ? builtWords.references(references) : builtWords.frame;
+  const written = builtWords.written('You', own.length, files);
+  return wrapLine([span(written), span(` ${others}`, 'muted')], width);
+}
+
+/** Each own part: its name, the learner's file, and what it does. */
+export function ownLines({ own }: Built, figures: Figures, width: number): Line[] {
+  return own.flatMap((exercise) => [
+    ...nameLines(exercise, figures[exercise.id], width),
+    ...(exercise.does ? indentLines(wrapLine(line(exercise.does), width - 2), '  ') : []),
+  ]);
+}
+
+/** The file stands for the part; its figures take a row of their own where both do not fit. */
+function nameLines({ file }: Built['own'][number], figures: FileFigures | undefined, width: number) {
+  const name = [span('● ', 'pass'), span(file, 'strong')];
+  if (!figures) return [name];
+  const note = line(`${builtWords.lines(figures)}, ${builtWords.tests(figures)}`, 'muted');
+  const fits = lineWidth(name) + lineWidth(note) + 2 <= width;
+  return fits ? [spreadLine(name, note, width)] : [name, [span('  '), ...note]];
+}
+
+/** The ways to go on that are open. */
+export function waysOnLines(world: World, width: number): Line[] {
+  const ways = waysOn.flatMap(({ title, text, command }) => {
+    const says = text(world);
+    if (says === null) return [];
+    const lines = wrapLine([span(title, 'strong'), span(` ${says}`)], width - 2);
+    return [...indentLines(lines, '• '), ...(command ? commandLines(command, width) : [])];
+  });
+  return [line(words.waysOn, 'heading'), ...ways];
+}

@@ -1,0 +1,40 @@
+import { findEnd } from '../../../built/built.ts';
+import { nextItem, titleOf, type World } from '../../session/world.ts';
+
+/** Something to do after an end. */
+export interface WayOn {
+  readonly title: string;
+  /** What it is and how it begins; null where it is not open to this learner. */
+  readonly text: (world: World) => string | null;
+  /** What to type in the workspace. */
+  readonly command?: string;
+}
+
+/** The ways to go on, in the order in which an end offers them. */
+export const waysOn: readonly WayOn[] = [
+  {
+    title: 'Go on with the course.',
+    text: ({ outline, progress }) => {
+      const next = nextItem(outline, progress);
+      return next ? `Enter opens “${titleOf(next)}”.` : null;
+    },
+  },
+  {
+    title: 'Repair a broken cluster.',
+    text: () => 'Each goal is a small puzzle for kubectl.',
+    command: 'npx course cluster goal',
+  },
+  {
+    title: 'Use your own cluster.',
+    text: () => 'K shows it live, and kubectl drives it in this shell:',
+    command: 'npx course cluster up && npx course cluster shell',
+  },
+  {
+    title: 'Measure your cluster.',
+    text: ({ outline, progress }) =>
+      findEnd(outline, progress) === 'course'
+        ? 'See how much it does of what the official conformance tests ask for.'
+        : null,
+    command: 'npx course cluster check',
+  },
+];

@@ -1,0 +1,59 @@
+import { warmUp } from '../../../content/components.ts';
+import { indentLines, type Line, line, span } from '../../../text/line.ts';
+import { wrapLine } from '../../../text/wrap.ts';
+import { panel, panelBorder } from '../../components/panel.ts';
+import type { Key } from '../../input/key.ts';
+import type { Outcome } from '../../session/outcome.ts';
+import { isClusterPart, lookUpExercise, type World } from '../../session/world.ts';
+import { openedCluster } from '../cluster/cluster-state.ts';
+import { createSceneState } from './scene-state.ts';
+import { words } from './wording.ts';
+
+/** How an exercise's file can be seen at work. */
+export type Showing = keyof typeof words.passes;
+
+/** What the key looks at. */
+export interface WatchFacts {
+  readonly showing: Showing;
+  /** Has the file ever passed, and does it pass as it stands? */
+  readonly passed: boolean;
+  readonly done: boolean;
+}
+
+/** In a scene if the exercise has one, else on the live screen if the cluster runs the file. */
+export function showingOf(id: string, world: Pick<World, 'outline' | 'partsOf'>): Showing {
+  const exercise = lookUpExercise(world.outline, id);
+  if (exercise?.hasScene) return exercise.component === warmUp ? 'warmUp' : 'scene';
+  return isClusterPart(id, world) ? 'live' : 'none';
+}
+
+/** `w` shows the file of a passed exercise at work. */
+export function watchKey<State extends { readonly id: string }>(): Key<State, WatchFacts> {
+  return {
+    keys: ['w'],
+    does: 'Watch your code at work in your cluster, after a pass',
+    footer: ({ done }) => ({ rank: done ? 1 : 7, word: 'watch it work' }),
+    blocked: ({ showing, passed }) =>
+      (showing === 'none' && words.notUsed) || (!passed && words.notPassed),
+    press: (state, world) =>
+      showingOf(state.id, world) === 'live'
+        ? watchLive(state)
+        : { state, go: { to: 'screen', screen: createSceneState(state.id, world) } },
+  };
+}
+
+/** Opens the live screen at what the learner and their code do. The cluster starts if it must. */
+export function watchLive<State>(state: State): Outcome<State> {
+  const screen = { ...openedCluster, standing: 'starting', onlyMine: true };
+  return { state, go: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
+}
+
+/** The invitation to press the key, in a frame; nothing where there is nothing to see. */
+export function invitationLines(showing: Showing, width: number, spoken: boolean): Line[] {
+  const { shows } = words.passes[showing];
+  if (!shows) return [];
+  const lines = wrapLine(line(shows), width - 2 - panelBorder.columns);
+  const title = [span(words.invitation, 'accent', 'strong')];
+  const height = lines.length + panelBorder.rows;
+  return indentLines(panel({ title, lines, width: width - 2, height, focused: true, spoken }), '  ');
+}

@@ -1,0 +1,31 @@
+/** All that the screens say about seeing one's code at work. */
+export const words = {
+  title: 'Your code at work',
+  finale: 'One Pod, through the parts that you wrote',
+  playing: 'The scene plays …',
+  playingStill: 'The scene plays. You can read it here when it is over.',
+  commands: 'You need not type the commands. The scene does the same.',
+  yourFile: (file: string) => `Your ${file}`,
+  asked: 'was asked',
+  answered: 'answered',
+  failed: 'The scene stopped. r plays it again, and Enter goes on.',
+  over: 'The scene is over.',
+  invitation: 'Press w to watch your code at work',
+  passes: {
+    warmUp: {
+      works: 'Your function works.',
+      shows: 'It is no part of your cluster, but it places real Pods in one scene.',
+    },
+    scene: {
+      works: 'This part of your cluster works.',
+      shows: 'A short scene plays in your cluster. You see what your file is asked, and what it answers.',
+    },
+    live: {
+      works: 'This part of your cluster works.',
+      shows: 'Your cluster runs with this file. You see live what you and your code ask for.',
+    },
+    none: { works: 'Your file works. The running cluster does not use it.', shows: null },
+  },
+  notPassed: 'You can watch your code at work after your file has passed.',
+  notUsed: 'The running cluster does not use this file.',
+} as const;
