@@ -30,7 +30,10 @@ export async function gradeOnSaves(
   const showRecord = (record: ResultRecord) =>
     options.reporter === 'json'
       ? show(resultsJson([applyView(record, exercise, options)]), printData)
-      : show(recordText(record, exercise, options, session.progress.read()) + afterPassText(record, exercise, session, options));
+      : show(
+          recordText(record, exercise, options, session.progress.read()) +
+            afterPassText(record, exercise, session, options),
+        );
   const work = {
     grade: (signal: AbortSignal, onTimeout: (early: ResultRecord) => void) =>
       gradeExercise(grader, session, exercise, { signal, onTimeout, seed: options.seed }),

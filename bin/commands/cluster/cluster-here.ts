@@ -19,7 +19,7 @@ export function aimCommands(text: string, { workspace }: ClusterOptions): string
   if (workspace === undefined) return text;
   const here = process.cwd();
   const named = ` --workspace ${quotePath(resolve(here, workspace), here)}`;
-  return text.replace(/npx course cluster [a-z]+/g, (command) => command + named);
+  return text.replace(/npx course (cluster [a-z]+|scene|built)/g, (command) => command + named);
 }
 
 /** An error whose advice reaches the same cluster. */

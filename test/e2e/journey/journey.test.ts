@@ -111,6 +111,19 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       expect(await first.waitFor(ended)).toContain('ended with 0');
     });
 
+    step("one key after the warm-up shows the learner's answer in the cluster", async (first) => {
+      const ended = start(first, 'npx course launch');
+      await first.waitFor('? keys');
+      first.send('[');
+      await first.waitFor('Press w to watch');
+      first.send('w');
+      await first.waitFor(/Your start\/warm-up\.ts.*answered +\S*node-/s);
+      await first.waitFor('r again');
+      first.send('q');
+      expect(await first.waitFor(ended)).toContain('ended with 0');
+      await type(first, 'npx course cluster down --delete');
+    });
+
     step('doctor finds nothing that keeps the course from working', async (first) => {
       await type(first, 'npx course doctor --json > report.json');
       const { findings } = JSON.parse(readFileSync(join(computer!.folder, 'report.json'), 'utf8'));

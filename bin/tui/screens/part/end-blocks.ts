@@ -25,7 +25,11 @@ export function ownLines({ own }: Built, figures: Figures, width: number): Line[
 }
 
 /** The file stands for the part; its figures take a row of their own where both do not fit. */
-function nameLines({ file }: Built['own'][number], figures: FileFigures | undefined, width: number) {
+function nameLines(
+  { file }: Built['own'][number],
+  figures: FileFigures | undefined,
+  width: number,
+) {
   const name = [span('● ', 'pass'), span(file, 'strong')];
   if (!figures) return [name];
   const note = line(`${builtWords.lines(figures)}, ${builtWords.tests(figures)}`, 'muted');

@@ -64,7 +64,10 @@ function endBlocks(files: Figures, world: World): Line[][] {
   const width = partWidth(world);
   const built = findBuilt(world.outline, world.progress);
   const items = built.end === 'course' ? clusterItems(world.outline) : [];
-  const notes = [...(items.length > 0 ? [`${figures(items, world)}.`] : []), words.files(world.workspace)];
+  const notes = [
+    ...(items.length > 0 ? [`${figures(items, world)}.`] : []),
+    words.files(world.workspace),
+  ];
   return [
     [titleLine(null, true, world), ...shareLines(built, files, width)],
     ownLines(built, files, width),
@@ -114,7 +117,11 @@ function courseMeaning(items: readonly OutlineItem[], world: World): string {
 }
 
 /** The name of the part, or that it is complete. */
-export function titleFor(component: string | null, built: boolean, { outline, progress }: World): string {
+export function titleFor(
+  component: string | null,
+  built: boolean,
+  { outline, progress }: World,
+): string {
   if (component === null) {
     const end = built && findEnd(outline, progress);
     return end ? builtWords.ends[end] : 'Your cluster';
@@ -193,11 +200,7 @@ function tableLine(
   ];
 }
 
-function nextLines(
-  items: readonly OutlineItem[],
-  world: World,
-  width: number,
-): Line[] {
+function nextLines(items: readonly OutlineItem[], world: World, width: number): Line[] {
   const next = nextItem(world.outline, world.progress);
   const built = isBuilt(items, world.progress);
   const unread = items.filter((item) => item.kind === 'lesson' && !isDone(item, world.progress));

@@ -63,14 +63,14 @@ it.each([
   ['120x40', large],
 ])('the last exercise of all leads to the last screen, at %s', async (name, size) => {
   passLast(passAllBut(last), last, size);
-  stage.press(']');
+  stage.press(']', 'enter');
   expectGolden(folder, `course-${name}`, await stage.picture());
 });
 
 it('after the very last exercise ] leads there too', async () => {
   passLast(passAllBut('addons/cluster-dns'), 'addons/cluster-dns');
   expect(await stage.picture()).toContain('] next');
-  stage.press(']');
+  stage.press(']', 'enter');
   expect(await stage.picture()).toContain('Your cluster is complete');
 });
 
@@ -140,7 +140,7 @@ it('I says how many parts the learner has written, and the warm-up is none', asy
   stage.end();
   stage = play({ progress: passAllBut() }, small);
   stage.press('I');
-  expect(await stage.picture()).toContain('You have written every part of it.');
+  expect(await stage.picture()).toContain('You wrote 24 parts');
 });
 
 it('an exercise that the cluster does not run is no part of it, as in cluster status', async () => {

@@ -92,5 +92,12 @@ function callLines(call: Call, width: number, { outline, spoken }: World): Line[
   ];
   const file = lookUpExercise(outline, call.exercise)?.file ?? call.exercise;
   const title = [span(words.yourFile(file), 'accent', 'strong')];
-  return panel({ title, lines, width, height: lines.length + panelBorder.rows, focused: true, spoken });
+  return panel({
+    title,
+    lines,
+    width,
+    height: lines.length + panelBorder.rows,
+    focused: true,
+    spoken,
+  });
 }

@@ -84,7 +84,10 @@ function goOn(state: SceneState, world: World): Outcome<SceneState> {
 
 function drawHeader({ id }: SceneState, { outline }: World): readonly [Line, Line] {
   const title = id === finale ? words.finale : (lookUpExercise(outline, id)?.title ?? id);
-  return [[span(id === finale ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')], []];
+  return [
+    [span(id === finale ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')],
+    [],
+  ];
 }
 
 function drawStatus(state: SceneState, world: World): Line {

@@ -55,5 +55,8 @@ export function invitationLines(showing: Showing, width: number, spoken: boolean
   const lines = wrapLine(line(shows), width - 2 - panelBorder.columns);
   const title = [span(words.invitation, 'accent', 'strong')];
   const height = lines.length + panelBorder.rows;
-  return indentLines(panel({ title, lines, width: width - 2, height, focused: true, spoken }), '  ');
+  return indentLines(
+    panel({ title, lines, width: width - 2, height, focused: true, spoken }),
+    '  ',
+  );
 }

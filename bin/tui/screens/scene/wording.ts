@@ -18,7 +18,8 @@ export const words = {
     },
     scene: {
       works: 'This part of your cluster works.',
-      shows: 'A short scene plays in your cluster. You see what your file is asked, and what it answers.',
+      shows:
+        'A short scene plays in your cluster. You see what your file is asked, and what it answers.',
     },
     live: {
       works: 'This part of your cluster works.',

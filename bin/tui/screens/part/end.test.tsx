@@ -1,0 +1,104 @@
+import { afterEach, expect, it } from 'vitest';
+import { noProgress, recordGrading } from '../../../learner/progress/progress-state.ts';
+import { fixtureOutline } from '../../fixture/outline.ts';
+import type { FixtureFacts } from '../../fixture/ports.ts';
+import { passedRecord } from '../../fixture/records.ts';
+import type { Progress } from '../../ports.ts';
+import { itemsOf } from '../../session/world.ts';
+import { expectGolden } from '../../testing/golden.ts';
+import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+const stars = itemsOf(fixtureOutline)
+  .filter(({ kind, heart }) => kind === 'exercise' && heart)
+  .map(({ id }) => id);
+const last = stars.at(-1)!;
+const complete = '✓ The short way is complete';
+
+function passAll(ids: readonly string[], at: string): Progress {
+  const passed = ids.reduce(
+    (progress, exercise) => recordGrading(progress, { ...passedRecord, exercise }, 0),
+    noProgress,
+  );
+  return {
+    ...passed,
+    current: { kind: 'exercise', id: at },
+    place: { screen: 'exercise', id: at },
+  };
+}
+
+function passAsLast(id: string, size = small, facts: FixtureFacts = {}): void {
+  const others = stars.filter((star) => star !== id);
+  stage = play({ progress: passAll(others, id), ...facts }, size);
+  stage.ports.save();
+  stage.ports.verdict({ ...passedRecord, exercise: id });
+}
+
+it.each(stars)(
+  'with %s as the last ★, ] leads to the last scene and then to the end',
+  async (id) => {
+    passAsLast(id);
+    expect(await stage.picture()).toContain('The short way is complete. ] shows it.');
+    stage.press(']');
+    await stage.picture();
+    expect(stage.ports.done).toContain('play scene finale');
+    stage.press('enter');
+    expect(await stage.picture()).toContain(complete);
+  },
+);
+
+it.each([
+  ['60x20', narrow],
+  ['80x24', small],
+  ['120x40', large],
+])('the end shows what was built and the ways to go on, at %s', async (name, size) => {
+  passAsLast(last, size);
+  stage.press(']', 'enter');
+  const top = await stage.picture();
+  stage.press('G');
+  expectGolden(import.meta.dirname, `end-${name}`, `${top}\n${await stage.picture()}`);
+});
+
+it('a last scene that fails does not keep the learner from the end', async () => {
+  passAsLast(last, small, { scene: [new Error('Port 6443 is in use.')] });
+  stage.press(']');
+  expect(await stage.picture()).toContain('Port 6443 is in use.');
+  stage.press('enter');
+  expect(await stage.picture()).toContain(complete);
+});
+
+it('the scene of the last exercise leads to the end, too', async () => {
+  passAsLast(last);
+  stage.press('w', 'enter', 'enter');
+  expect(await stage.picture()).toContain(complete);
+});
+
+it('on the map, c leads to an end that was not seen, and I opens it again', async () => {
+  passAsLast(last);
+  stage.press('esc', 'c', 'enter');
+  expect(await stage.picture()).toContain(complete);
+  stage.press('esc', 'c');
+  expect(stage.session.current().screens.at(-1)!.kind).toBe('lesson');
+  stage.press('esc', 'I');
+  expect(await stage.picture()).toContain(complete);
+});
+
+it('a learner who quit after the last pass comes back to the end, until they go on', async () => {
+  stage = play({ progress: passAll(stars, last) });
+  expect(await stage.picture()).toContain(complete);
+  stage.press('enter');
+  await stage.picture();
+  const progress = stage.ports.progress.read();
+  stage.end();
+  stage = play({ progress });
+  expect(await stage.picture()).not.toContain('is complete');
+});
+
+it('s saves the page and names the file', async () => {
+  stage = play({ progress: passAll(stars, last) });
+  stage.press('s');
+  expect(stage.ports.done).toContain('save built');
+  expect(await stage.picture()).toContain('Saved as what-i-built.md');
+});

@@ -1,0 +1,145 @@
+import { afterEach, expect, it } from 'vitest';
+import { fixtureCluster } from '../../fixture/cluster.ts';
+import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
+import { passedRecord } from '../../fixture/records.ts';
+import { fixtureScene } from '../../fixture/scene.ts';
+import { expectGolden } from '../../testing/golden.ts';
+import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+const store = 'etcd/mvcc-store';
+
+/** An exercise that was passed on an earlier day. */
+function passedAt(id: string, facts: FixtureFacts = {}): FixtureFacts {
+  return {
+    progress: {
+      ...begunProgress,
+      current: null,
+      place: { screen: 'exercise', id, pane: 'verdict' },
+    },
+    lastVerdict: { ...passedRecord, exercise: id },
+    ...facts,
+  };
+}
+
+/** The picture after so many pauses for reading. */
+async function pictureAfter(pauses: number): Promise<string> {
+  await stage.picture();
+  for (let pause = 0; pause < pauses; pause++) stage.ports.pass();
+  return stage.picture();
+}
+
+it.each([
+  ['60x20', narrow],
+  ['80x24', small],
+  ['120x40', large],
+])('w plays the scene of a passed exercise, at %s', async (name, size) => {
+  stage = play(passedAt(store), size);
+  expect(await stage.picture()).toContain('Press w to watch your code at work');
+  stage.press('w');
+  expectGolden(import.meta.dirname, `over-${name}`, await pictureAfter(3));
+});
+
+it('the steps appear one after the other, and r plays them again', async () => {
+  stage = play(passedAt(store));
+  stage.press('w');
+  expect(await pictureAfter(0)).toContain('$ etcdctl put');
+  expect(await pictureAfter(0)).not.toContain('was asked');
+  expect(await pictureAfter(1)).toContain('was asked');
+  expect(await pictureAfter(2)).toContain('Your store keeps the past.');
+  stage.press('r');
+  expect(await pictureAfter(0)).not.toContain('was asked');
+  expect((await pictureAfter(3)).match(/was asked/g)).toHaveLength(1);
+});
+
+it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
+  stage = play(passedAt(store));
+  stage.press('w');
+  await pictureAfter(0);
+  expect(stage.ports.done).not.toContain(`stop scene ${store}`);
+  stage.press(key);
+  expect(stage.ports.done).toContain(`stop scene ${store}`);
+});
+
+it('Enter goes on to where ] leads from the exercise', async () => {
+  stage = play(passedAt(store));
+  stage.press(']');
+  const next = await stage.picture();
+  stage.end();
+  stage = play(passedAt(store));
+  stage.press('w', 'enter');
+  expect(await stage.picture()).toBe(next);
+});
+
+it.each([
+  { kind: 'end', ok: false, text: 'Port 6443 is in use. Stop the other program.' } as const,
+  new Error('Port 6443 is in use. Stop the other program.'),
+])('a scene that fails tells why, and what the keys do', async (trouble) => {
+  stage = play(passedAt(store, { scene: [trouble] }));
+  stage.press('w');
+  expect(await pictureAfter(0)).toContain('✗ Port 6443 is in use. Stop the other program.');
+  expect(await stage.picture()).toContain('r plays it again');
+});
+
+it('a long scene ends with its last call in sight', async () => {
+  const [, step, call, seen, end] = fixtureScene(store);
+  const scene = [step!, call!, ...Array(20).fill(seen), end!];
+  stage = play(passedAt(store, { scene }));
+  stage.press('w');
+  expect(await pictureAfter(22)).toContain('was asked');
+  expect(await stage.picture()).toContain('lines below');
+  stage.press('G');
+  expect(await stage.picture()).toContain('Your store keeps the past.');
+});
+
+it('with reduced motion nothing appears until the scene is over', async () => {
+  const still = { REDUCED_MOTION: '1' };
+  stage = play(passedAt(store, { scene: fixtureScene(store).slice(0, -1) }), small, false, still);
+  stage.press('w');
+  expect(await pictureAfter(3)).not.toContain('etcdctl');
+  stage.end();
+  stage = play(passedAt(store), small, false, still);
+  stage.press('w');
+  expect(await pictureAfter(0)).toContain('Your store keeps the past.');
+});
+
+it('a screen reader gets the scene in sentences', async () => {
+  stage = play(passedAt(store), small, true);
+  stage.press('w');
+  expectGolden(import.meta.dirname, 'spoken-80x24', await pictureAfter(0));
+});
+
+it('the warm-up is not called a part of the cluster', async () => {
+  stage = play(passedAt('start/warm-up'), large);
+  expect(await stage.picture()).toContain('It is no part of your cluster');
+  expect(await stage.picture()).not.toContain('This part of your cluster');
+});
+
+it('without a scene, w starts the cluster and shows only you and your code', async () => {
+  const facts = { cluster: fixtureCluster(), clusterWaits: true };
+  stage = play(passedAt('scheduler/node-affinity', facts));
+  stage.press('w');
+  expect(await stage.picture()).toContain('only you and your code');
+  expect(stage.ports.done).toContain('start cluster');
+});
+
+it('a cluster that does not start is told', async () => {
+  stage = play(passedAt('scheduler/node-affinity'));
+  stage.press('w');
+  expect(await stage.picture()).toContain('Port 6443 is in use.');
+});
+
+it('before a pass, w says when it works', async () => {
+  stage = play({ ...passedAt('etcd/watch'), lastVerdict: null });
+  stage.press('w');
+  expect(await stage.picture()).toContain('after your file has passed');
+});
+
+it('a file that the cluster does not run gets no invitation', async () => {
+  const simulator = { parts: () => [], open: () => Promise.reject(new Error('not played')) };
+  stage = play(passedAt('scheduler/node-affinity', { real: { simulator } }));
+  expect(await stage.picture()).toContain('Your file works.');
+  expect(await stage.picture()).not.toContain('watch');
+});
