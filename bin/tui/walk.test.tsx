@@ -76,7 +76,9 @@ const steps: readonly Step[] = [
     keys: ['esc'],
     happens: () => saveAndGrade(store),
   },
-  { says: '] goes on: etcd is complete', keys: [']'] },
+  { says: 'w plays the scene of the exercise', keys: ['w'] },
+  { says: 'Enter goes on to the last scene of the short way', keys: ['enter'] },
+  { says: 'Enter skips it: the short way is complete', keys: ['enter'] },
   { says: 'Enter goes on with what is next', keys: ['enter'] },
   { says: 'Esc goes home, where the map has changed', keys: ['esc'] },
   { says: 'K shows the running cluster', keys: ['K'] },
@@ -88,7 +90,7 @@ const steps: readonly Step[] = [
     happens: () => endGrading(affinity, failedRecord),
   },
   { says: 'The learner saves, and it passes', happens: () => saveAndGrade(affinity) },
-  { says: '] leads to the last screen', keys: [']'] },
+  { says: '] and Enter lead through the scene to the last screen', keys: [']', 'enter'] },
 ];
 
 it.each([

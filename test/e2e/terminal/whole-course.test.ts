@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,6 +20,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   terminal.close();
+  spawnSync(process.execPath, [program, 'cluster', 'down', '--delete'], { cwd: folder });
   rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
@@ -40,7 +42,12 @@ describe.runIf(hasTmux())('the whole course in one sitting', () => {
       await terminal.waitFor(`${Math.max(0, index - 1)} of ${catalog.length - 1} exercises`);
       await passes(exercise);
       if (terminal.screen().includes('is complete. ] shows it.')) {
+        const isEnd = /(The short way|Your cluster) is complete/.test(terminal.screen());
         terminal.send(']');
+        if (isEnd) {
+          await terminal.waitFor('r again');
+          terminal.send('Enter');
+        }
         await terminal.waitFor(/is complete\n/);
       }
       if (index === catalog.length - 1) break;

@@ -22,7 +22,7 @@ export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-c
     'cluster-absent': (state, { trouble }) =>
       state.standing === 'starting' && trouble === null
         ? state
-        : { ...state, standing: 'absent', trouble },
+        : { ...state, standing: 'absent', trouble: trouble ?? state.trouble },
     interfered: (state, { note }) => ({ ...state, note }),
   },
   inFront: () => ({ live: true }),

@@ -165,7 +165,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       return { state, go: { to: 'item', item: { kind: 'lesson', id: lesson } } };
     },
   },
-  { ...clusterKey(3), footer: ({ done }) => ({ rank: done ? 6 : 3, word: 'cluster' }) },
+  clusterKey(3),
   findKey(9),
   previousStepKey(),
   {

@@ -78,7 +78,8 @@ it('without anything left on the short way, only the rest has a time', async () 
     );
   stage = play({ progress }, small);
   expect(await stage.picture()).toMatch(/5 of 24 exercises {2}about \d+ h left/);
-  stage.press('c');
+  // Through the last scene and the end of the short way.
+  stage.press('c', 'enter', 'enter');
   expect(await stage.picture()).toContain('What etcd is for');
 });
 

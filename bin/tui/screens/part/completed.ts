@@ -17,7 +17,10 @@ export function showCompleted<State>(state: State, world: World): Outcome<State>
   const { completed } = world;
   if (!completed) return null;
   const { component } = completed;
-  const screen = component === null ? createSceneState(finale, world) : createPartState(component);
+  // The end of a way stays what comes next until its page was seen.
+  if (component === null)
+    return { state, go: { to: 'screen', screen: createSceneState(finale, world), closes: 'all' } };
+  const screen = createPartState(component);
   return { state, go: { to: 'screen', screen, closes: 'all' }, world: { completed: null } };
 }
 
@@ -29,6 +32,5 @@ export function leaveCompleted<State>(state: State, world: World): Outcome<State
   const { component } = completed;
   const key = component === null ? 'I' : 'i';
   const says = words.seenLater(titleFor(component, true, world), key);
-  // The end of a way stays what comes next.
   return { ...leaving, says, world: { completed: component === null ? completed : null } };
 }

@@ -77,7 +77,7 @@ it('the scene of the last exercise leads to the end, too', async () => {
 
 it('on the map, c leads to an end that was not seen, and I opens it again', async () => {
   passAsLast(last);
-  stage.press('esc', 'c', 'enter');
+  stage.press('esc', 'c', 'esc', 'c', 'enter');
   expect(await stage.picture()).toContain(complete);
   stage.press('esc', 'c');
   expect(stage.session.current().screens.at(-1)!.kind).toBe('lesson');

@@ -75,7 +75,7 @@ it('after the very last exercise ] leads there too', async () => {
 });
 
 it('whoever plays first with what has passed sees it afterwards', async () => {
-  const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/patch').exercises;
+  const { 'etcd/mvcc-store': _, ...exercises } = passAllBut('apiserver/registry').exercises;
   passLast({ ...begunProgress, exercises }, 'etcd/mvcc-store');
   stage.press('p');
   await stage.picture();

@@ -26,7 +26,7 @@ export const waysOn: readonly WayOn[] = [
   },
   {
     title: 'Use your own cluster.',
-    text: () => 'K shows it live, and kubectl drives it in this shell:',
+    text: () => 'K shows it live. For kubectl, type:',
     command: 'npx course cluster up && npx course cluster shell',
   },
   {

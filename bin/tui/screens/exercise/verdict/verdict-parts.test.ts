@@ -49,7 +49,8 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
   const parts = verdictParts(changed, foldsOf(changed), {
     width: 74,
     height,
-    simulation: false,
+    showing: 'scene',
+    spoken: false,
     points,
     rules,
     hasLesson: false,

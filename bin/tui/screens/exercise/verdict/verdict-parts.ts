@@ -81,7 +81,7 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const passed = record.status === 'passed';
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    ...(passed ? [span(`${sceneWords.passes[showing].works} ${words.afterPass}`)] : []),
+    ...(passed ? [span(sceneWords.passes[showing].works), span(words.afterPass, 'muted')] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
