@@ -6,13 +6,13 @@ import { chooseOwnParts, theCluster } from '../own-parts.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** The running cluster of the learner's workspace. */
-export function clusterPort(desk: Pick<LearnerDesk, 'path' | 'sessionNow'>): ClusterPort {
+export function clusterPort(desk: Pick<LearnerDesk, 'path'>): ClusterPort {
   return {
     connect: () => connectCluster(desk.path),
     score: () => readScore(desk.path),
     async *playScene(scene, signal) {
       const { playScene } = await import('../scene/play.ts');
-      yield* playScene(desk.sessionNow, scene, signal);
+      yield* playScene(desk.path, scene, signal);
     },
     async start() {
       const own = chooseOwnParts(theCluster, readCatalog(courseRoot), { workspace: desk.path }).own;

@@ -117,7 +117,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       first.send('[');
       await first.waitFor('Press w to watch');
       first.send('w');
-      await first.waitFor(/Your start\/warm-up\.ts.*answered +\S*node-/s);
+      await first.waitFor(/Your start\/warm-up\.ts.*answers +\S*node-/s);
       await first.waitFor('r again');
       first.send('q');
       expect(await first.waitFor(ended)).toContain('ended with 0');

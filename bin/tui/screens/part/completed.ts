@@ -1,7 +1,8 @@
+import { finaleId } from '../../../../cluster/index.ts';
 import { type Line, span } from '../../../text/line.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
-import { createSceneState, finale } from '../scene/scene-state.ts';
+import { createSceneState } from '../scene/scene-state.ts';
 import { titleFor } from './part-page.ts';
 import { createPartState } from './part-state.ts';
 import { words } from './wording.ts';
@@ -19,7 +20,7 @@ export function showCompleted<State>(state: State, world: World): Outcome<State>
   const { component } = completed;
   // The end of a way stays what comes next until its page was seen.
   if (component === null)
-    return { state, go: { to: 'screen', screen: createSceneState(finale, world), closes: 'all' } };
+    return { state, go: { to: 'screen', screen: createSceneState(finaleId, world), closes: 'all' } };
   const screen = createPartState(component);
   return { state, go: { to: 'screen', screen, closes: 'all' }, world: { completed: null } };
 }

@@ -1,3 +1,4 @@
+import { finaleId } from '../../../../cluster/index.ts';
 import { findBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { fillBlock } from '../../../text/fill.ts';
@@ -10,7 +11,7 @@ import { textKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/way-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
-import { createSceneState, finale } from '../scene/scene-state.ts';
+import { createSceneState } from '../scene/scene-state.ts';
 import type { Screen } from '../screen.ts';
 import { isEndPage, partPage, partWidth, titleFor } from './part-page.ts';
 import type { PartState } from './part-state.ts';
@@ -54,7 +55,7 @@ export const partScreen: Screen<PartState, PartFacts> = {
           blocked: ({ end }) => !end && words.noEnd,
           press: (state, world) => ({
             state,
-            go: { to: 'screen', screen: createSceneState(finale, world) },
+            go: { to: 'screen', screen: createSceneState(finaleId, world) },
             ...markSeen(state),
           }),
         },

@@ -1,6 +1,5 @@
 import { indentLines, type Line, line, span } from '../../../text/line.ts';
-import { breakCommand } from '../../../text/markdown/break-command.ts';
-import type { Meaning } from '../../../text/meaning.ts';
+import { sceneLines } from '../../../text/scene-lines.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
@@ -23,12 +22,11 @@ export function sceneWidth({ size }: Pick<World, 'size'>): number {
 export function scenePage(state: SceneState, world: World): Page {
   const lines: Line[] = [];
   const starts = shownEvents(state).map((event) => {
-    if (lines.length > 0 && (event.kind === 'step' || event.kind === 'end')) lines.push([]);
     const start = lines.length;
     lines.push(...eventLines(event, world));
     return start;
   });
-  return { lines, starts, height: bodyRows(world.size) - 1 };
+  return { lines, starts, height: bodyRows(world.size) };
 }
 
 /** The first visible line. The screen follows what is new, but a scene that went well ends with its last call in sight. */
@@ -51,32 +49,8 @@ function shownEvents(state: SceneState): readonly SceneEvent[] {
 
 function eventLines(event: SceneEvent, world: World): Line[] {
   const width = sceneWidth(world);
-  const marked = (mark: Line, text: string, ...as: Meaning[]) =>
-    indentLines(wrapLine(line(text, ...as), width - 2), mark);
-  switch (event.kind) {
-    case 'preparing':
-      return marked(line('  '), event.text, 'muted');
-    case 'step':
-      return [
-        ...marked(line('• ', 'muted'), event.text),
-        ...event.commands.flatMap((command) => commandLines(command, width)),
-      ];
-    case 'call':
-      return indentLines(callLines(event, width - 2, world), '  ');
-    case 'seen':
-      return marked(line('  '), event.text);
-    case 'end':
-      return event.ok
-        ? marked(line('✓ ', 'pass'), event.text, 'pass', 'strong')
-        : marked(line('✗ ', 'fail'), event.text, 'fail');
-  }
-}
-
-function commandLines(command: string, width: number): Line[] {
-  const rows = breakCommand(command, width - 4).flatMap((row) =>
-    row.length > width - 4 ? wrapLine(line(row, 'muted'), width - 4) : [line(row, 'muted')],
-  );
-  return indentLines(rows, line('  $ ', 'muted'));
+  if (event.kind !== 'call') return sceneLines(event, width);
+  return indentLines(callLines(event, width - 2, world), '  ');
 }
 
 /** The learner's file at work: the only thing on the screen that has a frame. */

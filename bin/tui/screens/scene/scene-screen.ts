@@ -1,3 +1,4 @@
+import { finaleId } from '../../../../cluster/index.ts';
 import { fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, line, span } from '../../../text/line.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
@@ -14,7 +15,7 @@ import { edges, type Movement, moveTop, visibleLines } from '../../text/page.ts'
 import { createPartState } from '../part/part-state.ts';
 import type { Screen } from '../screen.ts';
 import { scenePage, sceneTop, sceneWidth } from './scene-page.ts';
-import { endOf, finale, type SceneState } from './scene-state.ts';
+import { endOf, type SceneState } from './scene-state.ts';
 import { watchLive } from './watch-key.ts';
 import { words } from './wording.ts';
 
@@ -76,16 +77,16 @@ function scroll(state: SceneState, world: World, to: Movement): Outcome<SceneSta
 /** After an exercise's scene comes what comes after the exercise. After the last scene comes the page of what was built. */
 function goOn(state: SceneState, world: World): Outcome<SceneState> {
   const exercise = { kind: 'exercise', id: state.id } as const;
-  if (state.id === finale || !stepsBeside(exercise, world).after)
+  if (state.id === finaleId || !stepsBeside(exercise, world).after)
     return { state, go: { to: 'screen', screen: createPartState(null), closes: 'all' } };
   const { go, ...outcome } = nextStepKey().press(exercise, world, ']');
   return { ...outcome, state, go: go?.to === 'item' ? { ...go, closes: 'all' } : go };
 }
 
 function drawHeader({ id }: SceneState, { outline }: World): readonly [Line, Line] {
-  const title = id === finale ? words.finale : (lookUpExercise(outline, id)?.title ?? id);
+  const title = id === finaleId ? words.finale : (lookUpExercise(outline, id)?.title ?? id);
   return [
-    [span(id === finale ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')],
+    [span(id === finaleId ? 'my-cluster › ' : `${words.title} › `, 'muted'), span(title, 'title')],
     [],
   ];
 }
@@ -105,5 +106,5 @@ function drawBody(state: SceneState, world: World): Line[] {
   const page = scenePage(state, world);
   const left = ' '.repeat(Math.floor((columns - sceneWidth(world)) / 2));
   const lines = indentLines(visibleLines(page, sceneTop(state, page)), left);
-  return fillBlock([[], ...lines], columns, bodyRows(world.size));
+  return fillBlock(lines, columns, bodyRows(world.size));
 }

@@ -14,9 +14,6 @@ export interface SceneState {
   readonly still: boolean;
 }
 
-/** The scene in which one Pod travels through all parts of the short way. */
-export const finale = 'finale';
-
 /** The screen as it is when it opens. */
 export function createSceneState(id: string, { spoken, still }: World): SceneState {
   return { kind: 'scene', id, events: [], top: null, still: spoken || still };

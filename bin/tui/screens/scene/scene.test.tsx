@@ -46,12 +46,12 @@ it('the steps appear one after the other, and r plays them again', async () => {
   stage = play(passedAt(store));
   stage.press('w');
   expect(await pictureAfter(0)).toContain('$ etcdctl put');
-  expect(await pictureAfter(0)).not.toContain('was asked');
-  expect(await pictureAfter(1)).toContain('was asked');
+  expect(await pictureAfter(0)).not.toContain('is asked');
+  expect(await pictureAfter(1)).toContain('is asked');
   expect(await pictureAfter(2)).toContain('Your store keeps the past.');
   stage.press('r');
-  expect(await pictureAfter(0)).not.toContain('was asked');
-  expect((await pictureAfter(3)).match(/was asked/g)).toHaveLength(1);
+  expect(await pictureAfter(0)).not.toContain('is asked');
+  expect((await pictureAfter(3)).match(/is asked/g)).toHaveLength(1);
 });
 
 it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
@@ -88,7 +88,7 @@ it('a long scene ends with its last call in sight', async () => {
   const scene = [step!, call!, ...Array(20).fill(seen), end!];
   stage = play(passedAt(store, { scene }));
   stage.press('w');
-  expect(await pictureAfter(22)).toContain('was asked');
+  expect(await pictureAfter(22)).toContain('is asked');
   expect(await stage.picture()).toContain('lines below');
   stage.press('G');
   expect(await stage.picture()).toContain('Your store keeps the past.');
