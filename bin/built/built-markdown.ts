@@ -21,10 +21,10 @@ export function builtMarkdown({ own, references }: Built, figures: Figures): str
   return `${blocks.join('\n\n')}\n`;
 }
 
-function tableRow({ component, title, does, file }: Built['own'][number], figures: FileFigures) {
+function tableRow({ component, does, file }: Built['own'][number], figures: FileFigures) {
   const home = components.find(({ id }) => id === component)?.title ?? component;
   const cells = [
-    `${home}: ${title}`,
+    home,
     does ?? '',
     `[${file}](${file}), ${words.lines(figures)}`,
     words.tests(figures),

@@ -115,7 +115,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       const ended = start(first, 'npx course launch');
       await first.waitFor('? keys');
       first.send('[');
-      await first.waitFor('Press w to watch');
+      await first.waitFor('w watch');
       first.send('w');
       await first.waitFor(/Your start\/warm-up\.ts.*answers +\S*node-/s);
       await first.waitFor('r again');

@@ -12,6 +12,7 @@ export interface ClusterFacts {
   readonly pane: Pane;
   readonly nextPane: Pane;
   readonly paused: boolean;
+  readonly onlyMine: boolean;
   /** Does nothing move by itself? */
   readonly still: boolean;
   /** Does the selected line belong to an exercise, does it name a place in the learner's file? */
@@ -40,6 +41,7 @@ export function clusterFacts(state: ClusterState, world: World): ClusterFacts {
     pane,
     nextPane: paneBeside(pane, 1),
     paused,
+    onlyMine: state.onlyMine,
     still: isStill(world),
     exercise: Boolean(row?.exercise && lookUpExercise(world.outline, row.exercise)),
     place: row?.place !== undefined,

@@ -78,7 +78,8 @@ export const clusterKeys: readonly ClusterKey[] = [
   {
     keys: ['m'],
     does: 'Only requests of you and your code, or all requests',
-    footer: ({ pane }) => (pane === 'log' ? { rank: 3, word: 'only mine' } : null),
+    footer: ({ pane, onlyMine }) =>
+      pane === 'log' ? { rank: 3, word: onlyMine ? 'others too' : 'only mine' } : null,
     press: (state) => ({ state: { ...state, onlyMine: !state.onlyMine } }),
   },
   {

@@ -20,7 +20,10 @@ export function showCompleted<State>(state: State, world: World): Outcome<State>
   const { component } = completed;
   // The end of a way stays what comes next until its page was seen.
   if (component === null)
-    return { state, go: { to: 'screen', screen: createSceneState(finaleId, world), closes: 'all' } };
+    return {
+      state,
+      go: { to: 'screen', screen: createSceneState(finaleId, world), closes: 'all' },
+    };
   const screen = createPartState(component);
   return { state, go: { to: 'screen', screen, closes: 'all' }, world: { completed: null } };
 }

@@ -23,7 +23,8 @@ export const words = {
       return 'You have not built a part of it yet. Each exercise that you pass becomes a part of your cluster.';
     return `You have written ${passed} of its ${exercises} parts. Each further exercise that you pass adds one.`;
   },
-  files: (folder: string) => `Your code is in ${folder}. I on the map opens this page again.`,
+  files: (folder: string) =>
+    `Your code is in ${folder}. To see this page again, press I on the map.`,
   unread: (titles: readonly string[]) => `Still unread: ${titles.join(', ')}.`,
   unreadMany: (count: number, title: string) => `Still unread: ${title} and ${count - 1} more.`,
   toUnread: 'Press Enter to read on.',

@@ -77,19 +77,26 @@ export function verdictParts(record: ResultRecord, folds: Folds, setting: Verdic
 const air: Fold = { id: null, lines: [[]] };
 
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
-  const { width, showing, spoken } = setting;
+  const { width, showing } = setting;
   const passed = record.status === 'passed';
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    ...(passed ? [span(sceneWords.passes[showing].works), span(words.afterPass, 'muted')] : []),
+    ...(passed ? [span(sceneWords.passes[showing].works)] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
   return [
     ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
-    ...(passed ? invitationLines(showing, width, spoken) : []),
+    ...(passed ? afterPassLines(setting) : []),
   ];
+}
+
+function afterPassLines({ width, showing, spoken, picture }: VerdictSetting): Line[] {
+  const invitation = invitationLines(showing, width, spoken);
+  const solution = indentLines(wrapLine(line(words.afterPass, 'muted'), width - 2), '  ');
+  // Below a picture, there is no room for air.
+  return [...(picture || invitation.length === 0 ? [] : [[]]), ...invitation, ...solution];
 }
 
 function nextText({ tests }: ResultRecord, steps: readonly JudgedStep[]): string | null {
