@@ -23,7 +23,7 @@ export const words = {
     },
     live: {
       works: 'This part of your cluster works.',
-      shows: 'Your cluster runs with this file. You see live what you and your code ask for.',
+      shows: 'Your cluster runs with this file. You see live what you and your code do.',
     },
     none: { works: 'Your file works. The running cluster does not use it.', shows: null },
   },
