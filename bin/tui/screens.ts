@@ -7,6 +7,7 @@ import { helpScreen } from './screens/help/help-screen.ts';
 import { homeScreen } from './screens/home/home-screen.ts';
 import { lessonScreen } from './screens/lesson/lesson-screen.ts';
 import { partScreen } from './screens/part/part-screen.ts';
+import { sceneScreen } from './screens/scene/scene-screen.ts';
 import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { simulationScreen } from './screens/simulation/simulation-screen.ts';
@@ -21,6 +22,7 @@ export const screens = [
   simulationScreen,
   exerciseScreen,
   typesScreen,
+  sceneScreen,
   clusterScreen,
   findScreen,
   goalScreen,

@@ -10,6 +10,10 @@ export function clusterPort(desk: Pick<LearnerDesk, 'path'>): ClusterPort {
   return {
     connect: () => connectCluster(desk.path),
     score: () => readScore(desk.path),
+    async *playScene(scene, signal) {
+      const { playScene } = await import('../scene/play.ts');
+      yield* playScene(desk.path, scene, signal);
+    },
     async start() {
       const own = chooseOwnParts(theCluster, readCatalog(courseRoot), { workspace: desk.path }).own;
       await startCluster({ root: desk.path, own });

@@ -13,6 +13,7 @@ import type { Outcome } from '../../session/outcome.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 import type { Movement } from '../../text/page.ts';
 import { leaveCompleted } from '../part/completed.ts';
+import { watchKey } from '../scene/watch-key.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
 import { openedTypes } from '../types/types-state.ts';
 import { actInBrief, searchBrief } from './brief-reading.ts';
@@ -96,6 +97,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     blocked: ({ foldable }) => !foldable && 'Nothing to unfold here.',
     press: unfoldOrFold,
   },
+  watchKey(),
   nextStepKey(),
   {
     keys: ['e'],
@@ -138,7 +140,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   {
     ...playKey(playSimulation),
     footer: ({ pane, done }) => ({
-      rank: done ? 2 : pane === 'verdict' ? 8 : 5,
+      rank: done ? 5 : pane === 'verdict' ? 8 : 5,
       word: 'play',
     }),
   },

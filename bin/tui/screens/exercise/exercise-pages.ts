@@ -1,5 +1,4 @@
 import { readRules, stepsOf } from '../../../../grader/index.ts';
-import { warmUp } from '../../../content/components.ts';
 import { type Line, plainText } from '../../../text/line.ts';
 import type { Block } from '../../../text/markdown/block.ts';
 import { parseMarkdown } from '../../../text/markdown/parse.ts';
@@ -8,6 +7,7 @@ import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';
 import { rememberLast } from '../../text/remember-last.ts';
+import { type Showing, showingOf } from '../scene/watch-key.ts';
 import { cursorWidth, exerciseLayout, inner } from './exercise-layout.ts';
 import type { ExercisePages, ExerciseState, Folds, Sheet } from './exercise-state.ts';
 import { sheetBlocks } from './sheet-blocks.ts';
@@ -64,7 +64,7 @@ function verdictPage(state: ExerciseState, world: World): FoldPage {
   const { size, spoken, outline, pathOf } = world;
   return layOutVerdict(
     ...([id, text, record, steps, folds, picture] as const),
-    ...([size, spoken, outline, pathOf] as const),
+    ...([size, spoken, outline, pathOf, showingOf(id, world)] as const),
   );
 }
 
@@ -84,6 +84,7 @@ const layOutVerdict = rememberLast(
     spoken: boolean,
     outline: World['outline'],
     pathOf: World['pathOf'],
+    showing: Showing,
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
     const exercise = lookUpExercise(outline, id);
@@ -93,14 +94,14 @@ const layOutVerdict = rememberLast(
     const parts = verdictParts(record, folds, {
       width,
       height: layout.height - 2,
-      simulation: exercise?.simulation != null,
       points: exercise?.points ?? {},
       rules: text && exercise ? rulesOf(text, exercise) : [],
       hasLesson: lesson !== undefined,
-      isClusterPart: exercise?.component !== warmUp,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
       picture,
+      showing,
+      spoken,
       pathOf,
     });
     return foldPageOf(parts, layout.height - 2, typeNote(record, folds, width));

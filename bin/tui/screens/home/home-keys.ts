@@ -8,6 +8,7 @@ import { clusterKey, findKey, storyKey } from '../../input/way-keys.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import { componentOf, nextItem, type World } from '../../session/world.ts';
 import { createGoalState } from '../goal/goal-state.ts';
+import { showCompleted } from '../part/completed.ts';
 import { createPartState } from '../part/part-state.ts';
 import { selectedEntry } from './home-list.ts';
 import type { HomeState } from './home-state.ts';
@@ -56,6 +57,8 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
     footer: { rank: 2, word: 'continue' },
     blocked: nothingNext,
     press: (state, world) => {
+      const end = showCompleted(state, world);
+      if (end) return end;
       const item = nextItem(world.outline, world.progress)!;
       return { state, go: { to: 'item', item } };
     },

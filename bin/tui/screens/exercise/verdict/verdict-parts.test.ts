@@ -49,11 +49,11 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
   const parts = verdictParts(changed, foldsOf(changed), {
     width: 74,
     height,
-    simulation: false,
+    showing: 'scene',
+    spoken: false,
     points,
     rules,
     hasLesson: false,
-    isClusterPart: true,
     hinted: new Set(),
     steps: judgeSteps(stepsOf({ points }), tests, worked),
     picture: null,

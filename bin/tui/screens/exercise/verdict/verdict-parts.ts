@@ -10,6 +10,8 @@ import {
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord } from '../../../ports.ts';
+import { invitationLines, type Showing } from '../../scene/watch-key.ts';
+import { words as sceneWords } from '../../scene/wording.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
 import { stepAtHand } from '../step-at-hand.ts';
 import { warmUpLines } from '../warm-up-lines.ts';
@@ -33,15 +35,15 @@ export interface VerdictSetting {
   readonly width: number;
   /** Rows that are seen at once. */
   readonly height: number;
-  /** Has the exercise a simulation? */
-  readonly simulation: boolean;
+  /** How the file can be seen at work after a pass. */
+  readonly showing: Showing;
+  /** Does a screen reader read? */
+  readonly spoken: boolean;
   /** Points of each group, in the suite's order. */
   readonly points: Readonly<Record<string, number>>;
   /** The rules of the brief. */
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
-  /** Does the cluster run this code? It does not run the warm-up. */
-  readonly isClusterPart: boolean;
   /** Groups that have hints. */
   readonly hinted: ReadonlySet<string>;
   /** How each step stands; empty where no test ran. */
@@ -75,19 +77,26 @@ export function verdictParts(record: ResultRecord, folds: Folds, setting: Verdic
 const air: Fold = { id: null, lines: [[]] };
 
 function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
-  const { width, simulation } = setting;
+  const { width, showing } = setting;
+  const passed = record.status === 'passed';
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
-    ...(record.status === 'passed'
-      ? [span(words.afterPass(simulation, setting.isClusterPart))]
-      : []),
+    ...(passed ? [span(sceneWords.passes[showing].works)] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
   ];
   return [
     ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
+    ...(passed ? afterPassLines(setting) : []),
   ];
+}
+
+function afterPassLines({ width, showing, spoken, picture }: VerdictSetting): Line[] {
+  const invitation = invitationLines(showing, width, spoken);
+  const solution = indentLines(wrapLine(line(words.afterPass, 'muted'), width - 2), '  ');
+  // Below a picture, there is no room for air.
+  return [...(picture || invitation.length === 0 ? [] : [[]]), ...invitation, ...solution];
 }
 
 function nextText({ tests }: ResultRecord, steps: readonly JudgedStep[]): string | null {
