@@ -66,5 +66,7 @@ export function awaitReady(stage: Stage, count: number): Promise<Stored<Pod>[]> 
 
 /** `web-1 runs on node-2.`, for each Pod. */
 export function tellPlaces(pods: readonly Stored<Pod>[]): string {
-  return pods.map(({ metadata, spec }) => `${metadata.name} runs on ${spec?.nodeName}.`).join(' ');
+  return pods
+    .map(({ metadata, spec }) => `Pod ${metadata.name} runs on ${spec?.nodeName}.`)
+    .join(' ');
 }

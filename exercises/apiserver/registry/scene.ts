@@ -17,7 +17,7 @@ export const scene: Scene = {
     await stage.cluster.delete('configmaps', 'settings');
     await stage.show('Registry.delete', ({ args: [namespace, name], result }: Call<string[]>) => ({
       asked: `delete("${namespace}", "${name}")`,
-      answered: result ? 'the object, which stays for now' : 'undefined',
+      answered: result ? 'the object, which stays for now' : 'undefined: the object is gone',
       meaning: 'Your registry removes the key from etcd if nothing holds the object.',
     }));
     return 'Each object in your cluster now passes through your registry.';

@@ -23,7 +23,7 @@ export const scene: Scene = {
     }
     await createPod(stage, 'giant', 64_000);
     await showVerdicts(stage, 'giant', rooms.length);
-    stage.seen(`giant stays Pending: ${await awaitRefusal(stage)}`);
+    stage.seen(`Pod giant stays Pending: ${await awaitRefusal(stage)}`);
     return 'The scheduler asks your file about each new Pod in your cluster.';
   },
 };

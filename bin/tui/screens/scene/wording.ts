@@ -2,7 +2,7 @@
 export const words = {
   title: 'Your code at work',
   finale: 'One Pod, through the parts that you wrote',
-  playing: 'The scene plays …',
+  playing: 'The scene plays … You need not type its commands.',
   playingStill: 'The scene plays. You can read it here when it is over.',
   commands: 'You need not type the commands. The scene does the same.',
   yourFile: (file: string) => `Your ${file}`,
