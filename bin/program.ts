@@ -221,6 +221,7 @@ export function courseProgram(endWith: EndWith): Command {
     );
 
   command('built', 'print what you have built, as Markdown for a README', 'npx course built --save')
+    .helpGroup(groups.watch)
     .addOption(workspace())
     .option('--save', 'write it to what-i-built.md in your workspace; never overwrites')
     .action(async (options) => (await import('./commands/built.ts')).built(options));

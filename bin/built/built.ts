@@ -64,6 +64,11 @@ export function isEndDue(outline: Outline, progress: Progress): boolean {
   return !isOpen && !Object.hasOwn(next.kind === 'lesson' ? lessons : exercises, next.id);
 }
 
+/** The end that comes next; null if a lesson or an exercise does. */
+export function findDueEnd(outline: Outline, progress: Progress): End | null {
+  return isEndDue(outline, progress) ? findEnd(outline, progress) : null;
+}
+
 /** Are there exercises among these, and is every one passed? */
 export function isBuilt(items: readonly OutlineItem[], progress: Progress): boolean {
   const exercises = exercisesAmong(items);

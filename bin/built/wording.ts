@@ -5,6 +5,7 @@ import type { FileFigures } from './built.ts';
 /** What the screen, the Markdown page and the commands say about what was built. */
 export const builtWords = {
   ends: { 'short-way': 'The short way is complete', course: 'Your cluster is complete' },
+  endTitles: { 'short-way': 'The end of the short way', course: 'The end of the course' },
   pageTitle: 'My Kubernetes cluster',
   written: (who: 'I' | 'You', parts: number, files: readonly FileFigures[]) =>
     `${who} wrote ${countNoun(parts, 'part')} of a Kubernetes cluster in TypeScript${totalsText(files)}.`,

@@ -1,7 +1,7 @@
 import { storyId } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { type ResultRecord, simulationParts } from '../../grader/index.ts';
-import { findEnd, isEndDue } from '../built/built.ts';
+import { findDueEnd } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 import type { LearnerSession } from '../learner-session.ts';
 import { aimCommands } from './cluster/cluster-here.ts';
@@ -26,10 +26,10 @@ function watchLines({ id, hasScene }: Exercise): string[] {
 }
 
 function endLines({ outline, progress }: LearnerSession): string[] {
-  const now = progress.read();
-  if (!isEndDue(outline, now)) return [];
+  const end = findDueEnd(outline, progress.read());
+  if (!end) return [];
   return [
-    `\n${builtWords.ends[findEnd(outline, now)!]}.`,
+    `\n${builtWords.ends[end]}.`,
     'Follow one Pod through your parts: npx course scene finale',
     'See what you have built: npx course built',
   ];

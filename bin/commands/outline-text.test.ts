@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { plainPaint } from '../../grader/index.ts';
 import { markLessonRead } from '../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
+import { passAll, stars } from '../tui/fixture/passes.ts';
 import { begunProgress } from '../tui/fixture/ports.ts';
 import { outlineText } from './outline-text.ts';
 
@@ -10,6 +11,17 @@ it('the short list has only the short way, and says how to see the rest', () => 
   expect(text).toContain('etcd/watch');
   expect(text).not.toContain('etcd/lease');
   expect(text).toContain('npx course list --all');
+});
+
+it('after the last ★ the end is next, until something else is begun', () => {
+  const atEnd = passAll(stars, stars.at(-1)!);
+  const due = outlineText(fixtureOutline, atEnd, true, plainPaint);
+  expect(due).toContain('Next: The end of the short way.');
+  expect(due).not.toContain('<- next');
+  const goneOn = { ...atEnd, current: { kind: 'lesson', id: 'etcd/leases' } } as const;
+  const later = outlineText(fixtureOutline, goneOn, true, plainPaint);
+  expect(later).toContain('<- next');
+  expect(later).not.toContain('The end of');
 });
 
 it('the time counts the way that the learner is on', () => {

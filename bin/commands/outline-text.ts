@@ -1,4 +1,6 @@
 import type { Paint } from '../../grader/index.ts';
+import { findDueEnd } from '../built/built.ts';
+import { builtWords } from '../built/wording.ts';
 import { isDone, maxPoints, nextItem, type Outline, type OutlineItem } from '../content/outline.ts';
 import { shortWay, wayText } from '../content/way-at-hand.ts';
 import { exerciseProgress, type Progress } from '../learner/progress/progress-state.ts';
@@ -12,7 +14,8 @@ export function outlineText(
   isWhole: boolean,
   paint: Paint,
 ): string {
-  const next = nextItem(outline, progress);
+  const due = findDueEnd(outline, progress);
+  const next = due ? undefined : nextItem(outline, progress);
   const mark = (item: OutlineItem) => markOf(item, progress, item === next, paint);
   const line = (item: OutlineItem) =>
     `${item.heart ? star : ' '} ${mark(item)}  ${item.id.padEnd(26)}  ${factsOf(item, progress)}${item === next ? paint('warning', '  <- next') : ''}`;
@@ -22,6 +25,7 @@ export function outlineText(
   const end = [
     `✓ done  > next${isWhole ? `  ${star} the short way, which builds the main parts of a cluster` : ''}`,
     wayText(outline, progress),
+    ...(due ? [`Next: ${builtWords.endTitles[due]}. npx course launch shows it.`] : []),
     isWhole ? 'More to do: npx course cluster goal' : 'The whole course: npx course list --all',
   ];
   return `${[...parts, end].map((lines) => lines.join('\n')).join('\n\n')}\n`;

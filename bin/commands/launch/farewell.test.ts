@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { fixtureOutline } from '../../tui/fixture/outline.ts';
+import { passAll, stars } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
-import { farewellText } from './farewell.ts';
+import { farewellText, nextTitle } from './farewell.ts';
 
 const back = 'npx course launch goes on.';
 
@@ -15,4 +17,10 @@ it('who leaves reads one line: the verdict, what is next, how to come back', () 
   expect(farewellText(passedRecord, null)).toBe(
     `etcd/mvcc-store: ✓ passed, 100 of 100 points. ${back}`,
   );
+});
+
+it('the end is next after the last ★, and not before', () => {
+  const last = stars.at(-1)!;
+  expect(nextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the short way');
+  expect(nextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
 });

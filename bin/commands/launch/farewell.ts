@@ -1,8 +1,12 @@
 import { constants } from 'node:os';
 import type { ResultRecord } from '../../../grader/index.ts';
+import { findDueEnd } from '../../built/built.ts';
+import { builtWords } from '../../built/wording.ts';
+import type { Outline } from '../../content/outline.ts';
 import { nextFromPlace, wayText } from '../../content/way-at-hand.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { hangUp } from '../../hang-up.ts';
+import type { Progress } from '../../learner/progress/progress-state.ts';
 import { printText } from '../../terminal.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -10,8 +14,10 @@ import type { LearnerDesk } from './learner-desk.ts';
 /** What stands on the normal screen once the UI is left: how far the learner is, and after a crash where the log is. */
 export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: LearnerDesk): ExitCode {
   if (desk.session) {
-    const way = wayText(desk.course.outline, desk.session.progress.read());
-    printText(`${way}\n${farewellText(lastVerdict, nextTitle(desk))}\n`);
+    const { outline } = desk.course;
+    const progress = desk.session.progress.read();
+    const next = nextTitle(outline, progress);
+    printText(`${wayText(outline, progress)}\n${farewellText(lastVerdict, next)}\n`);
   }
   if (desk.session?.news.notice) printText(`${desk.session.news.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.done;
@@ -37,8 +43,11 @@ export function farewellText(verdict: ResultRecord | null, next: string | null):
   ].join(' ');
 }
 
-function nextTitle({ course, session }: LearnerDesk): string | null {
-  const next = session && nextFromPlace(course.outline, session.progress.read());
+/** What the next start goes on with: the end of a way, or a lesson or an exercise. */
+export function nextTitle(outline: Outline, progress: Progress): string | null {
+  const end = findDueEnd(outline, progress);
+  if (end) return builtWords.endTitles[end];
+  const next = nextFromPlace(outline, progress);
   if (!next) return null;
   return next.kind === 'lesson' ? next.lesson.title : next.exercise.title;
 }

@@ -1,3 +1,4 @@
+import { countNoun } from '../../../../exercises/words.ts';
 import { countWay, durationText } from '../../../content/way-at-hand.ts';
 import { centerLine, fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, span } from '../../../text/line.ts';
@@ -50,7 +51,7 @@ function textLines(state: FirstRunState, world: World, width: number): Line[] {
     ...wrapLine(
       [
         span(
-          `You write its parts in TypeScript, and each save is graded at once. You need no cluster and no Docker. The short way builds ${parts} parts in about ${durationText(minutes)}.`,
+          `You write its parts in TypeScript, and each save is graded at once. You need no cluster and no Docker. The short way builds ${countNoun(parts, 'part')} in about ${durationText(minutes)}.`,
         ),
       ],
       width,

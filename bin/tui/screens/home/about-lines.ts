@@ -1,3 +1,5 @@
+import { findEnd } from '../../../built/built.ts';
+import { builtWords } from '../../../built/wording.ts';
 import { cutAtWord, cutLine } from '../../../text/fill.ts';
 import { indentLines, type Line, line, span } from '../../../text/line.ts';
 import { parseMarkdown } from '../../../text/markdown/parse.ts';
@@ -70,8 +72,15 @@ function summaryOf(item: Entry, world: World): string {
 /** What is next, in a few words. */
 export function nextLine(world: World): Line {
   const next = nextItem(world.outline, world.progress);
-  if (!next) return [span('everything is done', 'pass')];
-  return [span('next: ', 'muted'), span(titleOf(next), 'accent'), span(' (c)', 'muted')];
+  const title = dueEndTitle(world) ?? (next && titleOf(next));
+  if (!title) return [span('everything is done', 'pass')];
+  return [span('next: ', 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
+}
+
+/** The end of a way, as long as `c` leads there: until its page was seen. */
+export function dueEndTitle({ completed, outline, progress }: World): string | null {
+  const end = completed?.component === null && findEnd(outline, progress);
+  return end ? builtWords.endTitles[end] : null;
 }
 
 function factsOf(item: Entry, { progress }: World): string {

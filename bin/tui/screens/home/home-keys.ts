@@ -20,6 +20,8 @@ export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
   readonly outermost: boolean;
   /** Is the whole course shown? */
   readonly all: boolean;
+  /** Has the learner reached the end of a way? */
+  readonly hasEnd: boolean;
   /** Is the first or the last part of the cluster selected? */
   readonly firstPart: boolean;
   readonly lastPart: boolean;
@@ -66,7 +68,7 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   {
     keys: ['a'],
     does: 'Show all of the course with its goals, or only the short way',
-    footer: ({ all }) => ({ rank: 2, word: all ? 'short way' : 'show all' }),
+    footer: ({ all, hasEnd }) => ({ rank: hasEnd ? 4 : 2, word: all ? 'short way' : 'show all' }),
     press: switchList,
   },
   {
@@ -83,6 +85,7 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   {
     keys: ['I'],
     does: 'What you have built of the whole cluster',
+    footer: ({ hasEnd }) => (hasEnd ? { rank: 2, word: 'built' } : null),
     press: (state) => showPart(state),
   },
   storyKey,

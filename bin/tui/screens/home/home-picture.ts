@@ -7,7 +7,7 @@ import { searchLine } from '../../components/search-line.ts';
 import { heartSign, legend } from '../../components/signs.ts';
 import { componentOf, durationText, type World } from '../../session/world.ts';
 import type { Picture } from '../screen.ts';
-import { aboutLines, nextLine, shortAboutLines } from './about-lines.ts';
+import { aboutLines, dueEndTitle, nextLine, shortAboutLines } from './about-lines.ts';
 import { drawMap } from './cluster-map.ts';
 import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
@@ -49,11 +49,12 @@ function bar(passed: number, exercises: number, width: number): Line {
   return [span('━'.repeat(filled), 'pass'), span('─'.repeat(width - filled), 'border')];
 }
 
-/** What the search is doing, else what is new. */
+/** What the search is doing, else what is new, else an end that waits: it has no row in the list. */
 function drawStatus(state: HomeState, world: World): Line {
-  if (!state.search) return [span(world.news.join(' '), 'note')];
-  const count = matchesOf(state.search.query, homeList(state, world)).length;
-  return searchLine(state.search, count);
+  const { search } = state;
+  if (search) return searchLine(search, matchesOf(search.query, homeList(state, world)).length);
+  const end = world.news.length === 0 && dueEndTitle(world);
+  return [end ? span(`Next: ${end}, with c`, 'pass') : span(world.news.join(' '), 'note')];
 }
 
 /** The map of the cluster, the list, a word about the selected item. */

@@ -1,3 +1,4 @@
+import { findEnd } from '../../../built/built.ts';
 import { isOnShortWay } from '../../../content/way-at-hand.ts';
 import { searchTable } from '../../input/search-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';
@@ -31,8 +32,9 @@ function homeFacts(state: HomeState, world: World): HomeFacts {
   return {
     ...homeEdges(state, list),
     all: isAllShown(state, world),
+    hasEnd: findEnd(world.outline, world.progress) !== null,
     outermost: state.search === null,
-    next: nextItem(world.outline, world.progress) !== undefined,
+    next: world.completed !== null || nextItem(world.outline, world.progress) !== undefined,
     matches: state.search ? matchesOf(state.search.query, list).length : null,
   };
 }

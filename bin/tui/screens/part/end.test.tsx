@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { noProgress, recordGrading } from '../../../learner/progress/progress-state.ts';
+import { markLessonRead } from '../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
+import { passAll, stars } from '../../fixture/passes.ts';
 import type { FixtureFacts } from '../../fixture/ports.ts';
 import { passedRecord } from '../../fixture/records.ts';
-import type { Progress } from '../../ports.ts';
 import { itemsOf } from '../../session/world.ts';
 import { expectGolden } from '../../testing/golden.ts';
 import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
@@ -11,23 +11,8 @@ import { large, narrow, type Play, play, small } from '../../testing/play.tsx';
 let stage: Play;
 afterEach(() => stage.end());
 
-const stars = itemsOf(fixtureOutline)
-  .filter(({ kind, heart }) => kind === 'exercise' && heart)
-  .map(({ id }) => id);
 const last = stars.at(-1)!;
 const complete = '✓ The short way is complete';
-
-function passAll(ids: readonly string[], at: string): Progress {
-  const passed = ids.reduce(
-    (progress, exercise) => recordGrading(progress, { ...passedRecord, exercise }, 0),
-    noProgress,
-  );
-  return {
-    ...passed,
-    current: { kind: 'exercise', id: at },
-    place: { screen: 'exercise', id: at },
-  };
-}
 
 function passAsLast(id: string, size = small, facts: FixtureFacts = {}): void {
   const others = stars.filter((star) => star !== id);
@@ -83,6 +68,50 @@ it('on the map, c leads to an end that was not seen, and I opens it again', asyn
   expect(stage.session.current().screens.at(-1)!.kind).toBe('lesson');
   stage.press('esc', 'I');
   expect(await stage.picture()).toContain(complete);
+});
+
+it.each([narrow, small, large])(
+  'the map of $columns columns calls the end next until it was seen, and then still offers I',
+  async (size) => {
+    passAsLast(last, size);
+    stage.press('esc', 'j');
+    expect(await stage.picture()).toContain('Next: The end of the short way, with c');
+    expect(await stage.picture()).not.toMatch(/next: (?!The end)/);
+    stage.press('c', 'enter', 'esc');
+    expect(await stage.picture()).not.toContain('The end of the short way');
+    expect(await stage.picture()).toContain('I built');
+  },
+);
+
+it('the map does not offer I before an end is reached', async () => {
+  stage = play({ progress: passAll(stars.slice(0, -1), last) });
+  stage.press('esc');
+  expect(await stage.picture()).toContain('c continue');
+  expect(await stage.picture()).not.toContain('I built');
+});
+
+it('c leads to the end of the course, though no lesson or exercise is left', async () => {
+  const items = itemsOf(fixtureOutline);
+  const idsOf = (wanted: string) => items.filter(({ kind }) => kind === wanted).map(({ id }) => id);
+  const others = idsOf('exercise').filter((id) => id !== last);
+  const read = idsOf('lesson').reduce(
+    (all, id) => markLessonRead(all, id, 0),
+    passAll(others, last),
+  );
+  const { current, place } = passAll([], last);
+  passAsLast(last, small, { progress: { ...read, current, place } });
+  stage.press('esc', 'j');
+  expect(await stage.picture()).toContain('Next: The end of the course');
+  stage.press('c', 'enter');
+  expect(await stage.picture()).toContain('✓ Your cluster is complete');
+});
+
+it('the footer of a passed exercise leaves the room of T to other keys', async () => {
+  stage = play({ progress: passAll([], last) }, large);
+  expect(await stage.picture()).toContain('T types');
+  stage.ports.save();
+  stage.ports.verdict({ ...passedRecord, exercise: last });
+  expect(await stage.picture()).not.toContain('T types');
 });
 
 it('a learner who quit after the last pass comes back to the end, until they go on', async () => {
