@@ -51,10 +51,10 @@ export function findEnd(outline: Outline, progress: Progress): End | null {
   return isBuilt(shortWay, progress) ? 'short-way' : null;
 }
 
-/** Was the learner's last work the pass that reached an end, with nothing begun since? Then that end comes next. */
+/** Was the learner's last work the pass that reached an end, with its page not seen and nothing begun since? Then it comes next. */
 export function isEndDue(outline: Outline, progress: Progress): boolean {
   const { current, exercises, lessons, place } = progress;
-  if (current?.kind !== 'exercise') return false;
+  if (current?.kind !== 'exercise' || progress.seenEnd === findEnd(outline, progress)) return false;
   const { [current.id]: _, ...others } = exercises;
   if (findEnd(outline, progress) === findEnd(outline, { ...progress, exercises: others }))
     return false;

@@ -47,6 +47,15 @@ export function spreadLine(left: Line, right: Line, columns: number): Line {
   return [...fillLine(cutLine(left, Math.max(0, room - gap)), room), ...end];
 }
 
+/** A header. Where room is short, the muted parts of `left` go whole, the last one first; then it is cut between words. */
+export function headerLine(left: Line, right: Line, columns: number): Line {
+  const room = columns - lineWidth(right) - 2;
+  const aside = left.findLastIndex(({ as }) => as?.includes('muted'));
+  if (lineWidth(left) > room && aside >= 0)
+    return headerLine(left.toSpliced(aside, 1), right, columns);
+  return spreadLine(cutAtWord(left, room), right, columns);
+}
+
 /** The line in the middle of `columns`. */
 export function centerLine(spans: Line, columns: number): Line {
   const kept = cutLine(spans, columns);

@@ -1,5 +1,6 @@
 import type { SceneEvent } from '../../cluster/index.ts';
 import { indentLines, type Line, line, span } from './line.ts';
+import { breakCommand } from './markdown/break-command.ts';
 import { wrapLine } from './wrap.ts';
 
 /** The lines of one event of a scene, for the plain command and for the screen. Those of a step and of the end begin with an empty one. */
@@ -16,7 +17,7 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
       return [
         [],
         ...wrapLine(line(event.text, 'strong'), columns),
-        ...event.commands.flatMap((each) => hang(line('  $ ', 'muted'), line(each, 'muted'))),
+        ...event.commands.flatMap((each) => commandLines(each, columns)),
       ];
     case 'call':
       return [
@@ -30,4 +31,12 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
     case 'end':
       return [[], ...hang(event.ok ? line('✓ ', 'pass') : line('✗ ', 'fail'), line(event.text))];
   }
+}
+
+/** Rows that run when they are copied together. A word that is wider than the screen is still seen whole. */
+function commandLines(command: string, columns: number): Line[] {
+  const prompt = '  $ ';
+  const room = columns - prompt.length;
+  const rows = breakCommand(command, room).flatMap((row) => wrapLine(line(row, 'muted'), room));
+  return indentLines(rows, line(prompt, 'muted'));
 }

@@ -100,6 +100,7 @@ export interface ProgressPort {
   read(): Progress;
   keepPlace(place: Place): void;
   keepShowsAll(all: boolean): void;
+  keepSeenEnd(end: string): void;
   keepPosition(lesson: string, position: Position): void;
   keepRead(lesson: string): void;
   keepAnswer(lesson: string, question: string, choice: number): void;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fixtureOutline } from '../../tui/fixture/outline.ts';
 import { passAll, stars } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
-import { farewellText, nextTitle } from './farewell.ts';
+import { farewellText, nextTitle, wrapFarewell } from './farewell.ts';
 
 const back = 'npx course launch goes on.';
 
@@ -23,4 +23,13 @@ it('the end is next after the last ★, and not before', () => {
   const last = stars.at(-1)!;
   expect(nextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the short way');
   expect(nextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
+});
+
+it('a long farewell breaks between words, and not in the command', () => {
+  expect(wrapFarewell(`Next: A store that is the whole memory. ${back}`, 36)).toBe(
+    `Next: A store that is the whole\nmemory. ${back}\n`,
+  );
+  expect(wrapFarewell(`Next: Watch the memory. ${back}`, 36)).toBe(
+    `Next: Watch the memory.\n${back}\n`,
+  );
 });

@@ -7,7 +7,10 @@ import { nextFromPlace, wayText } from '../../content/way-at-hand.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { hangUp } from '../../hang-up.ts';
 import type { Progress } from '../../learner/progress/progress-state.ts';
-import { printText } from '../../terminal.ts';
+import { printText, terminalFacts } from '../../terminal.ts';
+import { line } from '../../text/line.ts';
+import { printLines } from '../../text/print-lines.ts';
+import { wrapLine } from '../../text/wrap.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';
 
@@ -17,7 +20,8 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
     const { outline } = desk.course;
     const progress = desk.session.progress.read();
     const next = nextTitle(outline, progress);
-    printText(`${wayText(outline, progress)}\n${farewellText(lastVerdict, next)}\n`);
+    const text = `${wayText(outline, progress)}\n${farewellText(lastVerdict, next)}`;
+    printText(wrapFarewell(text, terminalFacts().columns));
   }
   if (desk.session?.news.notice) printText(`${desk.session.news.notice}\n`, process.stderr);
   if (reason === 'quit') return exitCode.done;
@@ -32,6 +36,15 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
   return exitCode.ourBug;
 }
 
+/** Breaks between words. The command moves to a row of its own before it would be broken. */
+export function wrapFarewell(text: string, columns: number): string {
+  const wrap = (whole: string) => printLines(wrapLine(line(whole), columns), {});
+  const wrapped = wrap(text);
+  return wrapped.includes(comeBack) ? wrapped : wrap(text.replace(` ${comeBack}`, `\n${comeBack}`));
+}
+
+const comeBack = 'npx course launch goes on.';
+
 /** One line: the last verdict, what is next, how to come back. */
 export function farewellText(verdict: ResultRecord | null, next: string | null): string {
   const reached = verdict && `${verdict.points} of ${verdict.maxPoints} points`;
@@ -39,7 +52,7 @@ export function farewellText(verdict: ResultRecord | null, next: string | null):
   return [
     ...(verdict ? [`${verdict.exercise}: ${stands} ${reached}.`] : []),
     ...(next && verdict?.status !== 'failed' ? [`Next: ${next}.`] : []),
-    'npx course launch goes on.',
+    comeBack,
   ].join(' ');
 }
 

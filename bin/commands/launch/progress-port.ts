@@ -14,6 +14,7 @@ export function progressPort(desk: LearnerDesk): ProgressPort {
     read: () => desk.session?.progress.read() ?? state.noProgress,
     keepPlace: (place) => update((before) => state.setPlace(before, place)),
     keepShowsAll: (all) => update((before) => state.setShowsAll(before, all)),
+    keepSeenEnd: (end) => update((before) => state.markEndSeen(before, end)),
     keepPosition: (lesson, position) =>
       update((before) => state.setPosition(before, lesson, position)),
     keepRead: (lesson) => update((before) => state.markLessonRead(before, lesson, Date.now())),

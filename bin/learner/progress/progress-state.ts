@@ -70,6 +70,8 @@ export interface Progress {
   readonly goals?: Readonly<Record<string, GoalProgress>>;
   /** Has the learner chosen to see the whole course on the map? Absent before the first choice. */
   readonly showsAll?: boolean;
+  /** The end whose page was shown last. Absent before the first. */
+  readonly seenEnd?: string;
 }
 
 /** What progress keeps of a result record; a record can be given as it is. */
@@ -221,6 +223,11 @@ export function setPlace(progress: Progress, place: Place): Progress {
 /** The learner chose between the whole course and the short way on the map. */
 export function setShowsAll(progress: Progress, showsAll: boolean): Progress {
   return { ...progress, showsAll };
+}
+
+/** The page of an end was shown. */
+export function markEndSeen(progress: Progress, seenEnd: string): Progress {
+  return { ...progress, seenEnd };
 }
 
 /** Has the learner neither opened nor done anything yet? */

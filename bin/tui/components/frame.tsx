@@ -1,5 +1,5 @@
 import { type ReactNode, useContext, useLayoutEffect } from 'react';
-import { cutAtWord, fillLine, spreadLine } from '../../text/fill.ts';
+import { cutAtWord, fillLine, headerLine } from '../../text/fill.ts';
 import { type Line, span } from '../../text/line.ts';
 import type { Size } from '../session/world.ts';
 import { Lines } from './lines.tsx';
@@ -25,7 +25,7 @@ export function Frame({ size, header, status, footer, children }: FrameProps) {
   );
   return (
     <Sheet rows={rows - 1}>
-      <Lines top={0} lines={[spreadLine([edge, ...left], [...right, edge], columns)]} />
+      <Lines top={0} lines={[headerLine([edge, ...left], [...right, edge], columns)]} />
       {children}
       <Lines top={rows - 3} lines={below} />
     </Sheet>

@@ -35,7 +35,7 @@ export interface Screen<
   /** Shows these words in its text. */
   readonly seek?: (state: State, words: string, world: World) => State;
   /** What it asks for once it is opened. */
-  readonly begin?: (state: State) => readonly Effect[];
+  readonly begin?: (state: State, world: World) => readonly Effect[];
   readonly inFront?: (state: State) => InFront;
 }
 

@@ -92,7 +92,7 @@ const mostBetween = 2;
 function openScreen(screens: readonly ScreenState[], screen: ScreenState, world: World): Way {
   const between = screens.slice(1).slice(-mostBetween);
   const way = showFront([...screens.slice(0, 1), ...between, screen], world);
-  return { ...way, effects: [...(screenOf(screen).begin?.(screen) ?? []), ...way.effects] };
+  return { ...way, effects: [...(screenOf(screen).begin?.(screen, world) ?? []), ...way.effects] };
 }
 
 /** What another screen in front needs: to be remembered, its file watched or no file any more. */

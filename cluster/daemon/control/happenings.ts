@@ -61,7 +61,7 @@ export class Happenings {
     return {
       at,
       kind: 'request',
-      who: byPerson ? 'you' : by,
+      who: byPerson ? personBehind(key) : by,
       status: verb === 'create' ? 201 : 200,
       what: `${name} ${resource}${subresource} ${key.split('/').at(-1)}`,
       ...(part && { part }),
@@ -72,4 +72,9 @@ export class Happenings {
   #note(happenings: readonly Happening[]): void {
     this.#all = [...this.#all, ...happenings].slice(-most);
   }
+}
+
+/** A scene asks as the admin, too, but in a namespace of its own. */
+function personBehind(key: string): string {
+  return /(^|\/)scene-[0-9a-f]{4}(\/|$)/.test(key) ? 'a scene' : 'you';
 }

@@ -84,10 +84,8 @@ function drawWaiting({ standing, trouble }: ClusterState, { size, cd }: World): 
 /** What to watch for, else what is selected. */
 function aboutLines(state: ClusterState, columns: number): Line[] {
   const text = state.note ?? selectedRow(state)?.about() ?? '';
-  return indentLines(
-    wrapLine([span(text, ...(state.note ? (['note'] as const) : []))], columns - 2),
-    ' ',
-  );
+  const spans = text.split('`').map((part, at) => (at % 2 ? span(part, 'code') : span(part)));
+  return indentLines(wrapLine(state.note ? meaning(spans, 'note') : spans, columns - 2), ' ');
 }
 
 /** With an empty line above. A long text takes this line, too, and a longer one ends with an ellipsis. */

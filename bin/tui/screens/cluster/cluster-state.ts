@@ -21,6 +21,8 @@ export interface ClusterState {
   readonly selected: Readonly<Partial<Record<Pane, string>>>;
   /** Only what the learner and their code did. */
   readonly onlyMine: boolean;
+  /** The exercise that the learner came to watch, and the time of its first pass. */
+  readonly watched?: { readonly id: string; readonly since: number };
   /** Reads, heartbeats and events, too. */
   readonly all: boolean;
   readonly resource: string;

@@ -49,3 +49,8 @@ it('a term opens the first lesson that marks it, else the first that holds it, o
 it('no words find nothing', () => {
   expect(titles('  ')).toEqual([]);
 });
+
+it.each(['taints-tol', 'scheduler/taints'])('%s finds an exercise by its id', (query) => {
+  const taints = { ...text('exercise', 'Keep off', 'No.'), id: 'scheduler/taints-tolerations' };
+  expect(findInTexts([...texts, taints], query).map((found) => found.text)).toEqual([taints]);
+});

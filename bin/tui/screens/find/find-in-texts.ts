@@ -12,13 +12,13 @@ export interface Found {
   readonly opens: ItemName | null;
 }
 
-/** What holds all words of a query in one paragraph: first where the title does, then in the course's order. */
+/** What holds all words of a query in one paragraph: first where the title or the id does, then in the course's order. */
 export const findInTexts = rememberLast(
   (texts: readonly SearchText[], query: string): readonly Found[] => {
     const words = wordsOf(query);
     if (words.length === 0) return [];
     const found = texts.flatMap((text) => findInText(text, words, texts) ?? []);
-    const isInTitle = ({ text }: Found) => holdsAll(text.title.toLowerCase(), words);
+    const isInTitle = ({ text }: Found) => isNamed(text, words);
     return [...found.filter(isInTitle), ...found.filter((one) => !isInTitle(one))];
   },
 );
@@ -31,7 +31,7 @@ export function wordsOf(query: string): string[] {
 function findInText(text: SearchText, words: readonly string[], all: readonly SearchText[]) {
   const paragraphs = paragraphsOf(text);
   const hits = paragraphs.filter((paragraph) => holdsAll(paragraph.toLowerCase(), words));
-  const titled = holdsAll(text.title.toLowerCase(), words);
+  const titled = isNamed(text, words);
   if (hits.length === 0 && !titled) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
   return { text, excerpt, places: hits.length, opens: findItemToOpen(text, all) };
@@ -47,6 +47,12 @@ function findItemToOpen(
     lessons.find(({ text }) => text.toLowerCase().includes(words.toLowerCase()));
   const lesson = findLessonWith(`[[${title}`) ?? findLessonWith(title);
   return lesson ? { kind: 'lesson', id: lesson.id } : null;
+}
+
+/** An id counts without its component, unless the query has a slash: `etcd` must not find all that is in etcd. */
+function isNamed({ id, title }: SearchText, words: readonly string[]): boolean {
+  const name = words.some((word) => word.includes('/')) ? id : id.slice(id.indexOf('/') + 1);
+  return holdsAll(title.toLowerCase(), words) || holdsAll(name.toLowerCase(), words);
 }
 
 function holdsAll(text: string, words: readonly string[]): boolean {

@@ -131,3 +131,14 @@ it('s saves the page and names the file', async () => {
   expect(stage.ports.done).toContain('save built');
   expect(await stage.picture()).toContain('Saved as what-i-built.md');
 });
+
+it('an end that was seen is not offered again after a restart', async () => {
+  passAsLast(last);
+  stage.press(']', 'enter', 'esc');
+  await stage.picture();
+  const progress = stage.ports.progress.read();
+  stage.end();
+  stage = play({ progress });
+  expect(await stage.picture()).not.toContain('The end of the short way');
+  expect(stage.session.current().world.completed).toBeNull();
+});

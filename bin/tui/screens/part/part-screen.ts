@@ -1,5 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { findBuilt } from '../../../built/built.ts';
+import { findBuilt, findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, span } from '../../../text/line.ts';
@@ -9,6 +9,7 @@ import { nothingNext } from '../../input/block-reasons.ts';
 import type { GoOnFacts, MoveFacts } from '../../input/key-facts.ts';
 import { textKeys } from '../../input/move-keys.ts';
 import { clusterKey, storyKey } from '../../input/way-keys.ts';
+import type { Effect } from '../../session/effect.ts';
 import { nextItem, type World } from '../../session/world.ts';
 import { clampTop, edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
 import { createSceneState } from '../scene/scene-state.ts';
@@ -73,10 +74,17 @@ export const partScreen: Screen<PartState, PartFacts> = {
     end: isEndPage(state, world),
     own: findBuilt(world.outline, world.progress).own.length > 0,
   }),
-  begin: ({ component }) => (component === null ? [{ effect: 'measure-built' }] : []),
+  begin,
   hear: { 'built-measured': (state, { figures }) => ({ ...state, figures }) },
   picture: { header: drawHeader, status: drawStatus, body: drawBody },
 };
+
+/** That an end was shown is kept, so that the next start does not lead there again. */
+function begin({ component }: PartState, { outline, progress }: World): Effect[] {
+  if (component !== null) return [];
+  const end = findEnd(outline, progress);
+  return [{ effect: 'measure-built' }, ...(end ? [{ effect: 'keep-seen-end', end } as const] : [])];
+}
 
 /** An end that was seen is no longer what comes next. */
 function markSeen({ component }: PartState) {

@@ -4,7 +4,12 @@ import { wrapLine } from '../../../text/wrap.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { Key } from '../../input/key.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { isClusterPart, lookUpExercise, type World } from '../../session/world.ts';
+import {
+  exerciseProgress,
+  isClusterPart,
+  lookUpExercise,
+  type World,
+} from '../../session/world.ts';
 import { openedCluster } from '../cluster/cluster-state.ts';
 import { createSceneState } from './scene-state.ts';
 import { words } from './wording.ts';
@@ -37,14 +42,18 @@ export function watchKey<State extends { readonly id: string }>(): Key<State, Wa
       (showing === 'none' && words.notUsed) || (!passed && words.notPassed),
     press: (state, world) =>
       showingOf(state.id, world) === 'live'
-        ? watchLive(state)
+        ? watchLive(state, world)
         : { state, go: { to: 'screen', screen: createSceneState(state.id, world) } },
   };
 }
 
 /** Opens the live screen at what the learner and their code do. The cluster starts if it must. */
-export function watchLive<State>(state: State): Outcome<State> {
-  const screen = { ...openedCluster, standing: 'starting', onlyMine: true };
+export function watchLive<State extends { readonly id: string }>(
+  state: State,
+  { progress }: World,
+): Outcome<State> {
+  const watched = { id: state.id, since: exerciseProgress(progress, state.id).firstPassedAt ?? 0 };
+  const screen = { ...openedCluster, standing: 'starting', onlyMine: true, watched };
   return { state, go: { to: 'screen', screen }, effects: [{ effect: 'start-cluster' }] };
 }
 

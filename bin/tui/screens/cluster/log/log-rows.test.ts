@@ -10,6 +10,19 @@ it('"only you and your code" shows files that never ask the apiserver', () => {
     logRows({ happenings } as ClusterView, { onlyMine, all: false }).map((row) =>
       plainText(row.draw(60)),
     );
-  expect(draw(true)).toEqual(['your etcd                  Calls: mvcc-store 40, watch 12']);
+  expect(draw(true)).toEqual([
+    'your etcd                  Calls: mvcc-store 40',
+    'your etcd                  Calls: watch 12',
+  ]);
   expect(draw(false)).toEqual([]);
+});
+
+it('who watches a file sees its row last, and no rows from before its pass', () => {
+  const happenings: ClusterView['happenings'] = [
+    { at: 1, kind: 'work', component: 'etcd', calls: { 'etcd/lease': 1 } },
+    { at: 6, kind: 'work', component: 'etcd', calls: { 'etcd/watch': 1, 'etcd/mvcc-store': 1 } },
+  ];
+  const filter = { onlyMine: true, all: false, watched: { id: 'etcd/watch', since: 5 } };
+  const rows = logRows({ happenings } as ClusterView, filter);
+  expect(rows.map(({ exercise }) => exercise)).toEqual(['etcd/mvcc-store', 'etcd/watch']);
 });

@@ -9,20 +9,36 @@ import { explainRequest } from './explain-request.ts';
 import { isRoutine } from './read-request.ts';
 import { askerOf, requestWords } from './request-words.ts';
 
-/** What happened, the latest last. */
-export function logRows(
-  { happenings }: ClusterView,
-  filter: Pick<ClusterState, 'onlyMine' | 'all'>,
-): Row[] {
-  return happenings.flatMap((happening, index) =>
-    isShown(happening, filter) ? [rowOf(happening, String(index))] : [],
+type Filter = Pick<ClusterState, 'onlyMine' | 'all' | 'watched'>;
+
+/** What happened, the latest last. Who watches a file sees nothing from before its pass, and its latest row at the end. */
+export function logRows({ happenings }: ClusterView, filter: Filter): Row[] {
+  const watched = filter.onlyMine ? filter.watched : undefined;
+  const rows = happenings.flatMap((happening, index) =>
+    isShown(happening, filter) && !isOld(happening, watched)
+      ? splitByFile(happening).map((each, file) => rowOf(each, `${index}.${file}`))
+      : [],
   );
+  const at = watched ? rows.findLastIndex(({ exercise }) => exercise === watched.id) : -1;
+  return at < 0 ? rows : [...rows.toSpliced(at, 1), rows[at]!];
 }
 
-function isShown(
-  happening: ClusterHappening,
-  { onlyMine, all }: Pick<ClusterState, 'onlyMine' | 'all'>,
-): boolean {
+/** A line of work has the time of its first call, so the watched file may have joined it later. */
+function isOld(happening: ClusterHappening, watched: Filter['watched']): boolean {
+  if (!watched || (happening.kind === 'work' && watched.id in happening.calls)) return false;
+  return happening.at < watched.since;
+}
+
+/** Each file's calls have a row of their own, so that no name is cut. */
+function splitByFile(happening: ClusterHappening): ClusterHappening[] {
+  if (happening.kind !== 'work') return [happening];
+  return Object.entries(happening.calls).map(([id, count]) => ({
+    ...happening,
+    calls: { [id]: count },
+  }));
+}
+
+function isShown(happening: ClusterHappening, { onlyMine, all }: Filter): boolean {
   if (happening.kind === 'fault') return true;
   if (happening.kind === 'work') return onlyMine;
   // An event tells in other words what a request has told already; a warning tells more.
@@ -40,7 +56,7 @@ function rowOf(happening: ClusterHappening, key: string): Row {
     return { key, draw, about: () => `Event of ${object}. ${reason}: ${message}` };
   }
   if (happening.kind === 'work') {
-    const about = () => `Your files worked on this change. ${tellCalls(happening.calls)}.`;
+    const about = () => `Your file worked on this change. ${tellCalls(happening.calls)}.`;
     return { key, draw, about, exercise: Object.keys(happening.calls)[0] };
   }
   const place = findPlace(happening.message);
@@ -90,7 +106,7 @@ function wordsOf(happening: ClusterHappening): readonly [who: Line, ...what: Lin
   return [[who], ...refused, span(requestWords(happening))];
 }
 
-/** `Calls: watch 12, mvcc-store 40`. */
+/** `Calls: watch 12`. */
 function tellCalls(calls: Readonly<Record<string, number>>): string {
   const counts = Object.entries(calls).map(([id, count]) => `${id.split('/')[1]} ${count}`);
   return `Calls: ${counts.join(', ')}`;
