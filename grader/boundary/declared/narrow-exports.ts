@@ -40,7 +40,7 @@ const anyMethod: FunctionType = { kind: 'function', parameters: [], result: null
 class Narrower {
   /** What a copy or a proxy stands for. It takes its place again when it returns. */
   private readonly originals = { out: new WeakMap<object, object>(), in: new WeakMap() };
-  private readonly proxies = new Map<DeclaredType, WeakMap<object, object>>();
+  private readonly proxies = new WeakMap<FunctionType | LiveType, WeakMap<object, object>>();
   /** Undeclared fields that the file was given, as `<id of the type> <name>`. They are the caller's, who may need them back. */
   private readonly callersFields: Record<string, true> = create(null);
 
