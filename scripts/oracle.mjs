@@ -1,0 +1,20 @@
+// `npm run oracle`: bundles test/oracle/ with the cluster as it is now, and runs it.
+import { build } from 'esbuild';
+import { findClusterParts } from './find-cluster-parts.mjs';
+
+findClusterParts('.');
+const outfile = 'tmp/oracle.mjs';
+await build({
+  entryPoints: ['test/oracle/main.ts'],
+  outfile,
+  bundle: true,
+  platform: 'node',
+  format: 'esm',
+  target: 'node20',
+  alias: { 'course/kit': './exercises/kit/index.ts' },
+  banner: {
+    js: "import{createRequire as __createRequire}from'node:module';const require=__createRequire(import.meta.url);",
+  },
+  logLevel: 'warning',
+});
+await import(`../${outfile}`);
