@@ -5,6 +5,9 @@
 all kinds:
   - why: The course adds to the real message what to do next.
     kind: help
+  - why: The course warns of what it stores and does not act on.
+    kind: warnings
+    ours: ^this cluster (does not act on|stores \w+ objects)
 
 # Pod and PodTemplate.
 pods:

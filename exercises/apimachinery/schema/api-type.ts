@@ -23,6 +23,12 @@ export interface ApiField {
   readonly apply: MergeRule;
   /** Whether true or false can stand in place of the object. */
   readonly orBool?: boolean;
+  /** Whether '', 0 or false is another thing than no value: the field is a pointer in Go. */
+  readonly isPointer?: boolean;
+  /** Whether JSON has the field even when it is empty. */
+  readonly isAlwaysWritten?: boolean;
+  /** What Go calls a text that has a type of its own: `v1.Protocol`. */
+  readonly textType?: string;
 }
 
 /** A type of the API that has fields. */

@@ -53,13 +53,14 @@ const typeMeta: readonly ApiField[] = ['apiVersion', 'kind'].map((name) => ({
   apply: merge,
 }));
 
-const notation = /^(?:(\d+)=)?(\.\.\.)?([\w$-]+)(?::(\w+))?(?:(\{\})|\[(.*)\])?(?:!(\w+))?$/;
+const notation =
+  /^(?:(\d+)=)?(\.\.\.)?([\w$-]+)([*+]*)(?::(\w+)|:~([\w.]+))?(?:(\{\})|\[(.*)\])?(?:!(\w+))?$/;
 
 /** Reads the fields of one type after the other: most have the number after that of the field before. */
 function makeFieldReader(typeOf: (type: string) => string, atomic: ReadonlySet<string>) {
   let last = 0;
   return (word: string): ApiField => {
-    const [, number, inlined, name = '', type = 'string', map, list, mark] =
+    const [, number, inlined, name = '', signs = '', type = 'string', text, map, list, mark] =
       notation.exec(word) ?? [];
     if (!name) throw new Error(`the table of types cannot read ${word}`);
     last = number ? Number(number) : last + 1;
@@ -75,6 +76,9 @@ function makeFieldReader(typeOf: (type: string) => string, atomic: ReadonlySet<s
       retainKeys: mark === 'retainKeys',
       apply: list === undefined ? (whole ? replace : merge) : readListRule(apply),
       ...(mark === 'orBool' && { orBool: true }),
+      ...(signs.includes('*') && { isPointer: true }),
+      ...(signs.includes('+') && { isAlwaysWritten: true }),
+      ...(text && { textType: text.includes('.') ? text : `v1.${text}` }),
     };
   };
 }

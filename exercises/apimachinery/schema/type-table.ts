@@ -18,6 +18,8 @@ import { workloadTypes } from './types/workloads.ts';
  *
  * - `name`, `port:int32`, `spec:PodSpec`: a field and its type, which is a text if none is given. A type is looked for in its
  *   own group, then in the core group, then in `meta/v1`.
+ * - `protocol:~Protocol`: a text whose type has a name in Go, in the package `v1` if none is given.
+ * - `replicas*`: a pointer in Go, so '', 0 and false are values. `spec+`: JSON has the field even when it is empty.
  * - `17=managedFields`: the field has this number. Others have the number after that of the field before.
  * - `labels{}`, `limits:Quantity{}`: a map.
  * - `args[]`: a list. A new list replaces the old one.

@@ -1,6 +1,7 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
 import { patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
+import { keepEmptyFields, writeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
@@ -18,8 +19,8 @@ export function patchStored(call: ApiCall): WebAnswer {
   const patch = readPatch(call);
   const view = findView(call);
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
-  const { object, warnings } = patchView(call, before, patch);
-  const written = view.store(call, object);
+  const { object, warnings } = patchView(call, writeEmptyFields(before), patch);
+  const written = view.store(call, keepEmptyFields(object, before));
   return answerStored(call, view.show(written), { warnings });
 }
 

@@ -1,4 +1,5 @@
 import { type BookmarkEvent, badRequest, type KubernetesList, type Stored } from 'course/kit';
+import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import {
   type IncludeObject,
   type TableOptions,
@@ -36,7 +37,7 @@ export function readForm(call: ApiCall): Form {
 /** An object in a form. */
 export function presentObject(call: ApiCall, form: Form, object: Stored): object {
   if (form === 'Table') return makeTable(call, [object], object.metadata.resourceVersion);
-  return form === 'Object' ? object : leaveMetadata(object);
+  return form === 'Object' ? writeEmptyFields(object) : leaveMetadata(object);
 }
 
 /** A bookmark in the form of the objects around it. */
@@ -51,8 +52,8 @@ export function presentBookmark(call: ApiCall, form: Form, { metadata }: Bookmar
 /** Answers with a list in the form that the client wants. */
 export function answerList(call: ApiCall, list: KubernetesList<Stored>): WebAnswer {
   const form = readForm(call);
-  if (form === 'Object') return answerObject(list);
   const { metadata, items } = list;
+  if (form === 'Object') return answerObject({ ...list, items: items.map(writeEmptyFields) });
   if (form === 'Table') {
     const table = makeTable(call, items, metadata.resourceVersion);
     return answerObject({ ...table, metadata });
@@ -69,7 +70,11 @@ const scaleType = { apiVersion: 'autoscaling/v1', kind: 'Scale' };
 
 function makeTable(call: ApiCall, items: readonly Stored[], resourceVersion: string): object {
   const type = call.info.subresource === 'scale' ? scaleType : {};
-  return toTable({ ...call.resource, ...type }, items, readTableOptions(call, resourceVersion));
+  const options = readTableOptions(call, resourceVersion);
+  const table = toTable({ ...call.resource, ...type }, items, options);
+  if (options.includeObject !== 'Object') return table;
+  const rows = table.rows.map((row, i) => ({ ...row, object: writeEmptyFields(items[i]!) }));
+  return { ...table, rows };
 }
 
 function readTableOptions(call: ApiCall, resourceVersion: string): TableOptions {

@@ -1,4 +1,5 @@
 import { badRequest, type Unstructured } from 'course/kit';
+import { keepEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -22,7 +23,9 @@ export function createObject(call: ApiCall): WebAnswer {
 export function updateObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   const view = findView(call);
-  const written = view.store(call, placeObject(call, object));
+  const placed = placeObject(call, object);
+  const before = view.show(call.registry.get(call.info.namespace, call.info.name));
+  const written = view.store(call, keepEmptyFields(placed, before));
   return answerStored(call, view.show(written), { warnings });
 }
 

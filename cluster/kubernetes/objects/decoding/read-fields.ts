@@ -42,7 +42,7 @@ function readFields(
     if (!field) complain('unknown', place, reading);
     if (!field || value === null || value === undefined) continue;
     const read = readField(value, field, place, reading);
-    if (!saysNothing(name, read)) fields[name] = read;
+    if (!saysNothing(field, read)) fields[name] = read;
   }
   for (const name of reading.repeated.get(object) ?? [])
     if (findField(type, name)) complain('duplicate', { above, owner: type, name }, reading);
@@ -72,12 +72,12 @@ function readSingle(value: unknown, field: ApiField, place: Place, reading: Read
   return readFields(value, type, place, reading);
 }
 
-function readAt(value: unknown, { type, shape }: ApiField, place: Place): unknown {
+function readAt(value: unknown, { type, shape, textType }: ApiField, place: Place): unknown {
   try {
     const read = readScalar(value, type);
     return type === 'Quantity' && shape === 'map' ? roundUp(read as string) : read;
   } catch (error) {
-    if (error instanceof TypeMismatch) throw refuse(error.found, error.wanted, place);
+    if (error instanceof TypeMismatch) throw refuse(error.found, textType ?? error.wanted, place);
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import type { ApiField, ApiType } from '#apimachinery';
 
-/** How the texts of the real server call types: by their names in Go. Named kinds of text are called `string` here. */
+/** How the texts of the real server call types: by their names in Go. */
 const scalarWords: Readonly<Record<string, string>> = {
   bytes: '[]uint8',
   Quantity: 'resource.Quantity',
@@ -29,10 +29,10 @@ export function versionOf(apiVersion: string): string {
 }
 
 /** `[]v1.Container`, `map[string]string`, `int32`. */
-export function nameFieldType({ type, shape }: ApiField): string {
+export function nameFieldType({ type, shape, textType }: ApiField): string {
   if (shape === 'map' && type === 'Quantity') return 'v1.ResourceList';
   const prefix = { one: '', list: '[]', map: 'map[string]' }[shape];
-  return prefix + nameType(type);
+  return prefix + (textType ?? nameType(type));
 }
 
 /** `v1.Container`, `int32`. */

@@ -1,13 +1,5 @@
 import { isObject } from 'course/kit';
-
-/** Texts that say something even when they are empty. */
-const emptyTexts: ReadonlySet<string> = new Set([
-  'storageClassName',
-  'volumeAttributesClassName',
-  // In the schema of a definition.
-  'default',
-  'example',
-]);
+import type { ApiField } from '#apimachinery';
 
 /** Numbers that say nothing when they are 0. Others do: `replicas: 0`. */
 const countsFromOne: ReadonlySet<string> = new Set([
@@ -48,8 +40,9 @@ const maps: ReadonlySet<string> = new Set(['labels', 'annotations']);
  * Whether a field with this value means the same as no field. Protobuf sends such values, and some clients send them in JSON.
  * Settled by the fields of kubernetes api types.go that are no pointers.
  */
-export function saysNothing(name: string, value: unknown): boolean {
-  if (value === '') return !emptyTexts.has(name);
+export function saysNothing({ name, type, isPointer }: ApiField, value: unknown): boolean {
+  if (isPointer || type === 'JSON') return false;
+  if (value === '') return true;
   // A client that writes back what it has, whatever is there now.
   if (value === '0') return name === 'resourceVersion';
   if (value === 0) return countsFromOne.has(name);
