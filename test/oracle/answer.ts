@@ -19,7 +19,7 @@ const passing: readonly (readonly [RegExp, string])[] = [
   [/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '<time>'],
   [/\b10\.96\.\d+\.\d+\b/g, '<address>'],
   [/(?<=[nN]odePort\\?": ?)3[0-2]\d{3}\b/g, '30000'],
-  [/(?<=resourceVersion\\?": ?\\?")\d+/g, '<version>'],
+  [/(?<=resourceVersion\\*": ?\\*"|ResourceVersion in record \()\d+/g, '<version>'],
   [/(?<="continue": ?")[^"]+/g, '<continue>'],
   [/\beyJ[\w-]+\.[\w-]+\.[\w-]+/g, '<token>'],
   [/(?<=kube-api-access-|generated-)[b-z2-9]{5}\b/g, '<random>'],
@@ -62,8 +62,8 @@ function steady(text: string, said: string): string {
 }
 
 function isSaid(found: string, said: string): boolean {
-  // A short number is in each text by chance.
-  return found.length > 4 && said.includes(found);
+  // Another number can be in a text by chance.
+  return /\D.|^3\d{4}$/.test(found) && said.includes(found);
 }
 
 /** JSON, or else the text itself. */

@@ -51,10 +51,13 @@ function compareAnswers(real: Answer, ours: Answer): Found[] {
   return [...whole, ...compareObjects(real.object, ours.object), ...compareWarnings(real, ours)];
 }
 
+/** The real server names a field twice when two of its checks have the same rule. */
+const listFields = ({ fields }: Answer) => [...new Set(fields)].join();
+
 function findKind(real: Answer, ours: Answer): Kind | undefined {
   if (isTaken(real) !== isTaken(ours)) return isTaken(ours) ? 'taken' : 'refused';
   if (real.code !== ours.code || real.reason !== ours.reason) return 'code';
-  if (`${real.fields}` !== `${ours.fields}`) return 'fields';
+  if (listFields(real) !== listFields(ours)) return 'fields';
   const [wanted = '', given = ''] = [real.message, ours.message];
   if (wanted === given) return undefined;
   if (given.startsWith(wanted)) return 'help';

@@ -8,6 +8,47 @@ all kinds:
   - why: The course warns of what it stores and does not act on.
     kind: warnings
     ours: ^this cluster (does not act on|stores \w+ objects)
+  - why: The real program warns of what comes in 1.33, even when it emulates 1.32.
+    kind: warnings
+    real: deprecated in v1\.33
+  - why: The items of a list keep their type. Clients fill it in anyway, and people's scripts for this cluster may read it.
+    real: '^items\[\d+\]\.(apiVersion|kind): absent'
+  - why: The real server blames itself with 500 for these mistakes of the client. The course says what is wrong, or ignores it.
+    subject: ^(metadata|requests)$
+    real: ^500 (resourceVersion. Invalid|strconv|map. |unknown patch type|couldn't get|failed to create typed)
+  - why: A broken body, patch or token is refused with the same code, in the words of the course's own parser.
+    subject: ^requests$
+    kind: message
+    real: ^400 .*(error decoding patch|cannot unmarshal array|yaml. |invalid continue token)
+  - why: The learner's own parser of selectors says what is wrong.
+    kind: message
+    real: ^400 BadRequest unable to parse requirement
+  - why: A refused patch is shown as it was sent. The real server shows the whole object, or a map of Go.
+    kind: message
+    real: '^422 Invalid  "" is invalid: patch: '
+  - why: The course names the paths and media types that it has, where the real server has only a code.
+    subject: ^requests$
+    real: '^(404 404 page|406 NotAcceptable 406|415 UnsupportedMediaType 415)'
+  - why: The learner's registry has one message for each conflict. The real one shows its key in etcd.
+    kind: message
+    real: 'StorageError: invalid object'
+  - why: A version that is no number is refused as a wrong option, for lists and watches alike.
+    request: ^list with a wrong version$
+    kind: code
+  - why: Control characters are quoted as in JSON, and not as in Go.
+    request: unprintable manager
+    kind: message
+  - why: The learner's registry sets the generation of a new object, whatever was sent.
+    subject: ^metadata$
+    request: ^a (negative )?generation$
+  - why: A manager owns the fields that it sent, but not their defaults.
+    request: ^apply against another manager$
+    kind: taken
+  - why: Only the option orphanDependents, deprecated since 1.7, makes the real server answer 202.
+    real: ^202$
+  - why: A field that stands twice in a patch counts once, without a warning.
+    request: ^merge a field twice$
+    kind: warnings
 
 # Pod and PodTemplate.
 pods:

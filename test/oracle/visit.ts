@@ -54,11 +54,11 @@ export class Visit {
       .replaceAll(shownNamespace, this.#namespace);
   }
 
-  #note({ method, url }: Request, { body }: Response): void {
+  #note({ url }: Request, { body }: Response): void {
     const [path = ''] = url.split('?');
     const { name, uid } = (readPath(parseBody(body), 'metadata') ?? {}) as Tree;
-    if (uid)
-      this.created.push(method === 'POST' ? `${path}/${encodeURIComponent(`${name}`)}` : path);
+    const end = `/${encodeURIComponent(`${name}`)}`;
+    if (uid) this.created.push(path.endsWith(end) ? path : path + end);
   }
 }
 

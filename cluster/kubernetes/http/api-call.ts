@@ -17,6 +17,8 @@ export interface ApiCall {
   readonly health: () => Health;
   /** Whether Pods are plain processes of this computer. */
   readonly hasUnconfinedPods: boolean;
+  /** Tells the client something, whether the call succeeds or not. */
+  warn(texts: readonly string[]): void;
   /** The registry of the call's resource. */
   readonly registry: ResourceRegistry;
   /** That of another one, for the same user. */

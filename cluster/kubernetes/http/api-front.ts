@@ -1,10 +1,4 @@
-import {
-  ApiError,
-  badRequest,
-  type RequestAttributes,
-  type RequestInfo,
-  type User,
-} from 'course/kit';
+import { ApiError, type RequestAttributes, type RequestInfo, type User } from 'course/kit';
 import { refuseRequest } from '../apiserver/auth/refusal.ts';
 import { type Metrics, noMetrics } from '../node/metrics/metrics-server.ts';
 import { answerPath } from './answer-path.ts';
@@ -14,9 +8,11 @@ import type { ApiCall } from './api-call.ts';
 import { findResource } from './discovery/served-row.ts';
 import { findHandler } from './handlers.ts';
 import { allWell, type Health } from './health/component-statuses.ts';
+import { isApply } from './objects/apply-object.ts';
 import { chooseForm } from './objects/forms.ts';
 import { warnOfUnconfinedExec } from './objects/unconfined-pods.ts';
 import { readSelection } from './options/read-selection.ts';
+import { checkWriteOptions, readDryRun } from './options/write-options.ts';
 import { printForPeople } from './print-for-people.ts';
 import { describeUnread, readRequest } from './read-request.ts';
 import type { WebAnswer, WebRequest } from './web-request.ts';
@@ -46,6 +42,7 @@ export interface FrontOptions {
 export class ApiFront {
   readonly #door: ApiBackend;
   readonly #options: FrontOptions;
+  readonly #warnings: string[] = [];
 
   constructor(door: ApiBackend, options: FrontOptions = {}) {
     this.#door = door;
@@ -73,13 +70,17 @@ export class ApiFront {
         this.#options.hasUnconfinedPods && info.resource === 'pods' && !info.subresource
           ? warnOfUnconfinedExec(request)
           : [];
-      return addWarnings(answer, [...this.#door.takeWarnings(), ...ofExec]);
+      return addWarnings(answer, [...this.#takeWarnings(), ...ofExec]);
     } catch (error) {
-      const answer = addWarnings(answerError(error), this.#door.takeWarnings());
+      const answer = addWarnings(answerError(error), this.#takeWarnings());
       const fault = error instanceof ApiError ? {} : { fault: error };
       note({ info, user, status: answer.status, ...fault });
       return answer;
     }
+  }
+
+  #takeWarnings(): string[] {
+    return [...this.#warnings.splice(0), ...this.#door.takeWarnings()];
   }
 
   #authorize(attributes: RequestAttributes): void {
@@ -106,8 +107,9 @@ export class ApiFront {
     } = this.#options;
     const resource = findResource(info, door);
     const query = new URL(request.url, 'http://apiserver').searchParams;
+    checkWriteOptions(isApply({ info, request }) ? 'apply' : info.verb, query);
     door.checkSelection(resource, readSelection(query));
-    const options = { dryRun: readDryRun(query) };
+    const options = { dryRun: readDryRun(query).length > 0 };
     const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, options);
     return {
       request,
@@ -119,17 +121,11 @@ export class ApiFront {
       metrics,
       health,
       hasUnconfinedPods,
+      warn: (texts) => this.#warnings.push(...texts),
       registryOf,
       get registry() {
         return registryOf(resource);
       },
     };
   }
-}
-
-/** Settled by apimachinery pkg/apis/meta/v1/validation/validation.go, ValidateDryRun. */
-function readDryRun(query: URLSearchParams): boolean {
-  const asked = query.getAll('dryRun').filter(Boolean);
-  if (asked.every((each) => each === 'All')) return asked.length > 0;
-  throw badRequest(`dryRun: Unsupported value: ${JSON.stringify(asked)}: supported values: "All"`);
 }

@@ -64,13 +64,10 @@ export function findCallType({ resource, info }: ApiCall): ApiType | undefined {
   return findKindType(type.group ? `${type.group}/${type.version}` : type.version, type.kind);
 }
 
-/** What a client wants done about fields that do not exist. Throws ApiError 400. */
+/** What a client wants done about fields that do not exist. */
 export function readValidation(query: URLSearchParams): FieldValidation {
-  const asked = query.get('fieldValidation') || 'Warn';
-  if (asked === 'Strict' || asked === 'Warn' || asked === 'Ignore') return asked;
-  throw badRequest(
-    `fieldValidation: Unsupported value: "${asked}": supported values: "Ignore", "Strict", "Warn"`,
-  );
+  const asked = query.get('fieldValidation');
+  return asked === 'Strict' || asked === 'Ignore' ? asked : 'Warn';
 }
 
 /** Reads a body of JSON. Throws ApiError 400. */

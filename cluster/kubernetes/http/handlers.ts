@@ -3,15 +3,11 @@ import { findServedRow } from './discovery/served-row.ts';
 import { readHealth } from './health/component-statuses.ts';
 import { readMetrics } from './metrics/read-metrics.ts';
 import { applyStored, isApply } from './objects/apply-object.ts';
+import { deleteObject, deleteObjects } from './objects/delete-objects.ts';
 import { patchStored } from './objects/patch-object.ts';
 import { getObject, listObjects } from './objects/read-objects.ts';
 import { watchObjects } from './objects/watch-objects.ts';
-import {
-  createObject,
-  deleteObject,
-  deleteObjects,
-  updateObject,
-} from './objects/write-objects.ts';
+import { createObject, updateObject } from './objects/write-objects.ts';
 import { reviewAccess, reviewOwnAccess, reviewOwnRules } from './reviews/review-access.ts';
 import { reviewSelf, reviewToken } from './reviews/review-users.ts';
 import { bindToNode } from './subresources/bind-pod.ts';

@@ -10,10 +10,11 @@ import { findResourceType } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
 import type { ExpressionBook } from '../admission/cel/expression-book.ts';
+import { hasHabit } from '../catalog/habits.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
-import { checkMetadata } from './fields/metadata.ts';
+import { checkMetadata, checkShortFinalizers } from './fields/metadata.ts';
 import { findNewErrors } from './fields/new-errors.ts';
 import { limitRangeStrategy } from './limit-ranges.ts';
 import { nameFormatOf } from './names.ts';
@@ -75,6 +76,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
     validate(object, old) {
       const check = (each: Unstructured) => [
         ...checkMetadata(each, nameFormatOf(resource), !old),
+        ...(hasHabit(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
         ...(validate?.(each, old) ?? []),
       ];
       return findNewErrors(check, object, old);

@@ -1,4 +1,4 @@
-import { type APIResource, ApiError, methodNotSupported, type RequestInfo } from 'course/kit';
+import { type APIResource, ApiError, type RequestInfo } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import type { ApiBackend } from '../api-backend.ts';
 import { listResources } from './plain.ts';
@@ -17,12 +17,29 @@ export function findResource(info: RequestInfo, { requests, catalog }: Table): S
 /** Finds what serves a request in the table that discovery shows. Throws ApiError 404 or 405. */
 export function findServedRow(info: RequestInfo, { requests, catalog }: Table): APIResource {
   const row = requests.findRow(listAll(catalog), info);
+  if (!row || !isAtItsPlace(info, row)) {
+    const message = 'the server could not find the requested resource';
+    throw new ApiError({ code: 404, reason: 'NotFound', message, details: {} });
+  }
   // Whoever is behind a proxy decides what a method means.
-  if (row?.verbs.includes(info.verb) || row?.kind.endsWith('ProxyOptions')) return row!;
-  const { apiGroup: group, resource, verb } = info;
-  if (row) throw methodNotSupported({ group, resource }, verb);
-  const message = 'the server could not find the requested resource';
-  throw new ApiError({ code: 404, reason: 'NotFound', message, details: {} });
+  if (row.kind.endsWith('ProxyOptions')) return row;
+  if (row.verbs.includes(info.verb) && takesVerb(info, row)) return row;
+  const message = 'the server does not allow this method on the requested resource';
+  throw new ApiError({ code: 405, reason: 'MethodNotAllowed', message, details: {} });
+}
+
+/** A namespace is in itself, as far as its URL tells. */
+function isAtItsPlace({ resource, namespace, name, verb }: RequestInfo, row: APIResource): boolean {
+  if (!row.namespaced) return !namespace || resource === 'namespaces';
+  // A selector can give a list a name.
+  return Boolean(namespace) || !name || verb === 'list' || verb === 'watch';
+}
+
+/** All namespaces at once can only be read. A collection takes new objects, and an object takes changes. */
+function takesVerb({ verb, namespace, name, subresource }: RequestInfo, row: APIResource): boolean {
+  if (verb === 'list' || verb === 'watch' || subresource) return true;
+  if (row.namespaced && !namespace) return false;
+  return Boolean(name) !== (verb === 'create' || verb === 'deletecollection');
 }
 
 function listAll(catalog: Table['catalog']) {

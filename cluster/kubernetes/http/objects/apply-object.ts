@@ -1,31 +1,33 @@
-import { ApiError, invalid, type Stored, type Unstructured } from 'course/kit';
+import { ApiError, badRequest } from 'course/kit';
 import { applyObject } from '../../objects/apply/apply-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import {
   findCallType,
+  readJson,
   readSentObject,
   readValidation,
   refuseRepeated,
   type SentObject,
 } from '../bodies.ts';
 import { isTrue } from '../query-flag.ts';
+import { readBody } from '../read-body.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { warnOfOnlyStored } from './only-stored.ts';
 import { answerStored } from './present.ts';
+import { checkChangedMetadata, placeObject } from './sent-metadata.ts';
 import { describeWrite } from './track-fields.ts';
 import { findAppliedView } from './views.ts';
-import { placeObject } from './write-objects.ts';
+import { findStored, storeNew } from './write-objects.ts';
 
 /** True for a server-side apply: a patch that says all that its manager wants of the object. */
-export function isApply({ info, request }: ApiCall): boolean {
+export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): boolean {
   const [type = ''] = request.headers['content-type'] ?? [];
   return info.verb === 'patch' && type.startsWith('application/apply-patch+');
 }
 
 /** Server-side apply. What does not exist yet is created. */
 export function applyStored(call: ApiCall): WebAnswer {
-  requireManager(call.query);
   const { object, warnings } = readApplied(call);
+  call.warn(warnings);
   const view = findAppliedView(call);
   const live = findStored(call);
   const merged = applyObject({
@@ -34,10 +36,9 @@ export function applyStored(call: ApiCall): WebAnswer {
     applied: placeObject(call, object),
     force: isTrue(call.query.get('force')),
   });
-  const written = live ? view.store(call, merged) : call.registry.create(merged);
-  if (live) return answerStored(call, view.show(written), { warnings });
-  const said = [...warnings, ...warnOfOnlyStored(call, merged)];
-  return answerStored(call, view.show(written), { status: 201, warnings: said });
+  if (!live) return storeNew(call, merged);
+  checkChangedMetadata(call, merged, live);
+  return answerStored(call, view.show(view.store(call, merged)));
 }
 
 /**
@@ -47,10 +48,19 @@ export function applyStored(call: ApiCall): WebAnswer {
 function readApplied(call: ApiCall): SentObject {
   const validation = readValidation(call.query);
   const { object, warnings } = readSentObject(call, findCallType(call), 'Warn');
+  requireType(call);
   const unknown = warnings.flatMap((each) => /^unknown field "(.*)"$/.exec(each)?.[1] ?? []);
   if (unknown.length > 0) throw refuseUnknown(call, unknown);
   if (validation === 'Strict' && warnings.length > 0) throw refuseRepeated(warnings);
   return { object, warnings: validation === 'Warn' ? warnings : [] };
+}
+
+/** Other requests can leave the type to the URL. */
+function requireType(call: ApiCall): void {
+  const { apiVersion = '', kind = '' } = readJson(readBody(call).body);
+  if (apiVersion && kind) return;
+  const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
+  throw badRequest(`invalid object type: ${version}, Kind=${kind}`);
 }
 
 function refuseUnknown({ info, resource }: ApiCall, paths: readonly string[]): ApiError {
@@ -61,22 +71,4 @@ function refuseUnknown({ info, resource }: ApiCall, paths: readonly string[]): A
   const what = `${info.namespace}/${info.name}; ${resource.apiVersion}, Kind=${resource.kind}`;
   const message = `failed to create typed patch object (${what}): ${why}`;
   return new ApiError({ code: 500, message });
-}
-
-/** Settled by apimachinery pkg/apis/meta/v1/validation/validation.go, ValidatePatchOptions. */
-function requireManager(query: URLSearchParams): void {
-  if (query.get('fieldManager')) return;
-  const detail = 'is required for apply patch';
-  throw invalid({ group: 'meta.k8s.io', kind: 'PatchOptions' }, '', [
-    { type: 'FieldValueRequired', field: 'fieldManager', detail },
-  ]);
-}
-
-function findStored({ registry, info }: ApiCall): Stored<Unstructured> | undefined {
-  try {
-    return registry.get(info.namespace, info.name);
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 404 && !info.subresource) return undefined;
-    throw error;
-  }
 }

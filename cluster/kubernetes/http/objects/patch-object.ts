@@ -1,12 +1,13 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
 import { patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
-import { keepEmptyFields, writeEmptyFields } from '../../objects/empty-fields.ts';
+import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { answerStored } from './present.ts';
+import { placeObject } from './sent-metadata.ts';
 import { findView } from './views.ts';
+import { storeChanged } from './write-objects.ts';
 
 const types: Readonly<Record<string, Patch['type']>> = {
   'application/json-patch+json': 'json',
@@ -20,8 +21,8 @@ export function patchStored(call: ApiCall): WebAnswer {
   const view = findView(call);
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
   const { object, warnings } = patchView(call, writeEmptyFields(before), patch);
-  const written = view.store(call, keepEmptyFields(object, before));
-  return answerStored(call, view.show(written), { warnings });
+  call.warn(warnings);
+  return storeChanged(call, placeObject(call, object), before);
 }
 
 function readPatch({ request }: ApiCall): Patch {
@@ -35,6 +36,8 @@ function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {
   const type = findCallType(call);
   const patched = patchTypedObject(before, patch, { type, merges: call.door.merges });
   try {
+    if (patched.kind && patched.kind !== before.kind)
+      throw new Error(`kind must be ${before.kind}`);
     return pruneCustom(call, checkObject(patched, type, readValidation(call.query)));
   } catch (error) {
     if (error instanceof ApiError) throw error;

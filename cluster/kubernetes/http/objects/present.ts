@@ -1,4 +1,12 @@
-import { type BookmarkEvent, badRequest, type KubernetesList, type Stored } from 'course/kit';
+import {
+  type BookmarkEvent,
+  badRequest,
+  type KubernetesList,
+  type Stored,
+  type Unstructured,
+} from 'course/kit';
+import { dropGeneration } from '../../apiserver/defaults-and-validation/uncounted.ts';
+import { isBuiltIn } from '../../apiserver/registries/registries.ts';
 import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import {
   type IncludeObject,
@@ -37,7 +45,7 @@ export function readForm(call: ApiCall): Form {
 /** An object in a form. */
 export function presentObject(call: ApiCall, form: Form, object: Stored): object {
   if (form === 'Table') return makeTable(call, [object], object.metadata.resourceVersion);
-  return form === 'Object' ? writeEmptyFields(object) : leaveMetadata(object);
+  return form === 'Object' ? writeObject(call, object) : leaveMetadata(object);
 }
 
 /** A bookmark in the form of the objects around it. */
@@ -53,13 +61,20 @@ export function presentBookmark(call: ApiCall, form: Form, { metadata }: Bookmar
 export function answerList(call: ApiCall, list: KubernetesList<Stored>): WebAnswer {
   const form = readForm(call);
   const { metadata, items } = list;
-  if (form === 'Object') return answerObject({ ...list, items: items.map(writeEmptyFields) });
+  if (form === 'Object')
+    return answerObject({ ...list, items: items.map((item) => writeObject(call, item)) });
   if (form === 'Table') {
     const table = makeTable(call, items, metadata.resourceVersion);
     return answerObject({ ...table, metadata });
   }
   const type = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1' };
   return answerObject({ ...type, metadata, items: items.map(leaveMetadata) });
+}
+
+/** A registry counts a deletion as a generation, even for a resource that has none. */
+function writeObject({ resource }: ApiCall, object: Stored): object {
+  const all: Unstructured = { ...object };
+  return writeEmptyFields(isBuiltIn(resource) ? dropGeneration(resource.resource, all) : all);
 }
 
 function leaveMetadata({ metadata }: Stored): object {
@@ -73,7 +88,7 @@ function makeTable(call: ApiCall, items: readonly Stored[], resourceVersion: str
   const options = readTableOptions(call, resourceVersion);
   const table = toTable({ ...call.resource, ...type }, items, options);
   if (options.includeObject !== 'Object') return table;
-  const rows = table.rows.map((row, i) => ({ ...row, object: writeEmptyFields(items[i]!) }));
+  const rows = table.rows.map((row, i) => ({ ...row, object: writeObject(call, items[i]!) }));
   return { ...table, rows };
 }
 

@@ -16,7 +16,7 @@ const bookmarkMs = 60_000;
 export function watchObjects(call: ApiCall): WebAnswer {
   const { query, info, registry, door } = call;
   const form = readForm(call);
-  const seconds = readNumber(query, 'timeoutSeconds') || defaultSeconds;
+  const seconds = Math.max(0, readNumber(query, 'timeoutSeconds') ?? 0) || defaultSeconds;
   const { first, rest } = beginWatch(call);
   const watch = registry.watch(info.namespace, rest);
   const end = door.clock.now() + seconds * 1000;

@@ -1,71 +1,75 @@
-import { badRequest, type Unstructured } from 'course/kit';
+import { ApiError, type Stored, type Unstructured } from 'course/kit';
+import { refuseRequest } from '../../apiserver/auth/refusal.ts';
+import { hasHabit } from '../../apiserver/catalog/habits.ts';
 import { keepEmptyFields } from '../../objects/empty-fields.ts';
-import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { findDeleter, readDeleteOptions } from '../options/delete-options.ts';
-import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { warnOfOnlyStored } from './only-stored.ts';
 import { answerStored } from './present.ts';
+import {
+  checkChangedMetadata,
+  checkNewMetadata,
+  checkTarget,
+  placeObject,
+} from './sent-metadata.ts';
 import { track } from './track-fields.ts';
 import { findView } from './views.ts';
 
 /** `POST`: a new object. */
 export function createObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
-  const placed = track(call, undefined, placeObject(call, object));
-  const said = [...warnings, ...warnOfOnlyStored(call, placed)];
-  return answerStored(call, call.registry.create(placed), { status: 201, warnings: said });
+  call.warn(warnings);
+  return storeNew(call, track(call, undefined, placeObject(call, object)));
+}
+
+/** Stores an object that was not there, and answers with it. */
+export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
+  if (call.info.verb !== 'create') authorizeCreation(call);
+  checkNewMetadata(call, object);
+  const created = call.registry.create(object);
+  return answerStored(call, created, { status: 201, warnings: warnOfOnlyStored(call, object) });
+}
+
+/** The guards were asked about an update or a patch. Settled by apiserver pkg/endpoints/handlers/update.go, withAuthorization. */
+function authorizeCreation({ info, user, door }: ApiCall): void {
+  const attributes = { ...info, verb: 'create', user };
+  const { allowed, reason } = door.guards.authorize(attributes);
+  if (!allowed) throw refuseRequest(attributes, reason);
 }
 
 /** `PUT`: the new state of an object, of its status or of its size. */
 export function updateObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
-  const view = findView(call);
+  call.warn(warnings);
   const placed = placeObject(call, object);
-  const before = view.show(call.registry.get(call.info.namespace, call.info.name));
-  const written = view.store(call, keepEmptyFields(placed, before));
-  return answerStored(call, view.show(written), { warnings });
+  // With a uid, the client means an object that is gone.
+  if (hasHabit(call.resource, 'createsOnUpdate') && !placed.metadata?.uid && !findStored(call)) {
+    const metadata = { ...placed.metadata, resourceVersion: undefined };
+    return storeNew(call, track(call, undefined, { ...placed, metadata }));
+  }
+  const before = findView(call).show(call.registry.get(call.info.namespace, call.info.name));
+  checkTarget(call, object);
+  return storeChanged(call, placed, before);
 }
 
-/** The object with the place that the URL says. Throws ApiError 400 when the object itself says another one. */
-export function placeObject({ info, resource }: ApiCall, object: Unstructured): Unstructured {
-  const { name = '', namespace = '' } = object.metadata ?? {};
-  if (info.name && name && name !== info.name)
-    throw badRequest(
-      `the name of the object (${name}) does not match the name on the URL (${info.name})`,
-    );
-  if (namespace && namespace !== info.namespace && resource.namespaced)
-    throw badRequest(
-      'the namespace of the provided object does not match the namespace sent on the request',
-    );
-  const place = {
-    ...(info.name && { name: info.name }),
-    ...(resource.namespaced && { namespace: info.namespace }),
-  };
-  return { ...object, metadata: { ...object.metadata, ...place } };
+/** Stores what a client has made of what it saw, and answers with it. */
+export function storeChanged(
+  call: ApiCall,
+  changed: Unstructured,
+  before: Stored<Unstructured>,
+): WebAnswer {
+  checkChangedMetadata(call, changed, before);
+  const view = findView(call);
+  return answerStored(call, view.show(view.store(call, keepEmptyFields(changed, before))));
 }
 
-/** `DELETE` of one object. */
-export function deleteObject(call: ApiCall): WebAnswer {
-  const { info, resource } = call;
-  const { namespace, name } = info;
-  const options = readDeleteOptions(call);
-  const registry = findDeleter(call, options);
-  const { uid } = registry.get(namespace, name).metadata;
-  const left = registry.delete(namespace, name, options);
-  if (left) return answerStored(call, left);
-  const { group, resource: kind } = resource;
-  return answerObject(makeSuccess({ details: { name, ...(group && { group }), kind, uid } }));
-}
-
-/** `DELETE` of all that a selection means. */
-export function deleteObjects(call: ApiCall): WebAnswer {
-  const options = readDeleteOptions(call);
-  const registry = findDeleter(call, options);
-  const list = registry.list(call.info.namespace, readListOptions(call.query));
-  for (const { metadata } of list.items)
-    registry.delete(metadata.namespace ?? '', metadata.name, options);
-  return answerObject(list);
+/** The object that a call names, if it is there. Throws ApiError 404 for a subresource of one that is not. */
+export function findStored({ registry, info }: ApiCall): Stored<Unstructured> | undefined {
+  try {
+    return registry.get(info.namespace, info.name);
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 404 && !info.subresource) return undefined;
+    throw error;
+  }
 }

@@ -5,17 +5,23 @@ import type { ApiCall } from '../api-call.ts';
 import { isTrue } from '../query-flag.ts';
 import type { WebRequest } from '../web-request.ts';
 import { readNumber } from './read-number.ts';
+import { checkDryRun, readDryRun } from './write-options.ts';
 
 /** Their Pods stay unless the client wants something else: so it was before there was a garbage collector. kubectl always says it. */
 const leavesPods: ReadonlySet<string> = new Set(['v1 replicationcontrollers', 'batch/v1 jobs']);
+
+const podsStay =
+  'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
 /**
  * What a client wants of a deletion. It is in the body, or else in the query. Throws ApiError 400 and 422.
  * Settled by apiserver pkg/endpoints/handlers/delete.go, and DefaultGarbageCollectionPolicy of the resources.
  */
-export function readDeleteOptions({ request, query, resource }: ApiCall): DeleteOptions {
-  const options = checkDeleteOptions(request.body ? readBody(request) : readQuery(query));
+export function readDeleteOptions({ request, query, resource, warn }: ApiCall): DeleteOptions {
+  const sent = request.body ? readBody(request) : readQuery(query);
+  const options = checkDeleteOptions({ dryRun: readDryRun(query), ...sent });
   const isOld = leavesPods.has(`${resource.apiVersion} ${resource.resource}`);
+  if (isOld && resource.resource === 'jobs' && !options.propagationPolicy) warn([podsStay]);
   return { ...(isOld && { propagationPolicy: 'Orphan' }), ...options };
 }
 
@@ -25,6 +31,8 @@ export function checkDeleteOptions(options: DeleteOptions): DeleteOptions {
   if (mistakes.length > 0)
     throw invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', mistakes);
   const { orphanDependents, ...others } = options;
+  // The real server reads a negative period as one second.
+  if ((others.gracePeriodSeconds ?? 0) < 0) others.gracePeriodSeconds = 1;
   if (orphanDependents === undefined) return others;
   return { ...others, propagationPolicy: orphanDependents ? 'Orphan' : 'Background' };
 }
@@ -62,7 +70,9 @@ function findMistakes(options: DeleteOptions): FieldError[] {
     ...(policy && orphanDependents !== undefined
       ? [invalidValue('propagationPolicy', policy, both)]
       : []),
-    ...checkChoice('propagationPolicy', policy, ['Foreground', 'Background', 'Orphan']),
-    ...dryRun.flatMap((each) => checkChoice('dryRun', each, ['All'])),
+    ...checkChoice('propagationPolicy', policy, ['Foreground', 'Background', 'Orphan']).map(
+      (error) => ({ ...error, detail: `${error.detail}, "nil"` }),
+    ),
+    ...checkDryRun(dryRun),
   ];
 }

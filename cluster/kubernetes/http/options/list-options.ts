@@ -13,7 +13,8 @@ export function readListOptions(query: URLSearchParams): ListOptions {
     query.get(match),
     query.get('continue'),
   ];
-  const limit = readNumber(query, 'limit');
+  const limit = Math.max(0, readNumber(query, 'limit') ?? 0);
+  readNumber(query, 'timeoutSeconds');
   return {
     ...readSelection(query),
     ...(resourceVersion && { resourceVersion }),

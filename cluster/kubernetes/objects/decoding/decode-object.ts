@@ -60,7 +60,7 @@ function fillKind({ apiVersion, kind }: Kind, type: ApiType | undefined): Kind {
 function findSentType({ apiVersion, kind }: Kind, type: ApiType | undefined): ApiType | undefined {
   const found = findKindType(apiVersion, kind);
   if (!type || found === type) return found;
-  if (!found)
+  if (!found && !(kind === kindOf(type) && isRetired(apiVersion)))
     throw new Error(
       `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`,
     );
@@ -70,8 +70,13 @@ function findSentType({ apiVersion, kind }: Kind, type: ApiType | undefined): Ap
       `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
     );
   throw new Error(
-    `converting (${nameType(found.name)}) to (${nameInternalType(type)}): unknown conversion`,
+    `converting (${nameType(found!.name)}) to (${nameInternalType(type)}): unknown conversion`,
   );
+}
+
+/** The real server still knows the versions that it no longer serves, and old manifests have them. */
+function isRetired(apiVersion: string): boolean {
+  return /^[\w.]+\/v[12]beta[123]$/.test(apiVersion);
 }
 
 /** Whatever cannot be read is a 400. */

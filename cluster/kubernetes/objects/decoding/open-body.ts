@@ -25,7 +25,7 @@ export function openBody(contentType: string, body: string): OpenBody {
   const [mediaType = ''] = contentType.split(';');
   const reader = readers[mediaType.trim().toLowerCase() || 'application/json'];
   if (reader) return reader(body);
-  const accepted = Object.keys(readers).join(', ');
+  const accepted = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted}`;
   throw new ApiError({ code: 415, reason: 'UnsupportedMediaType', message });
 }

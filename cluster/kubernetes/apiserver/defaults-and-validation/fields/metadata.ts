@@ -1,5 +1,5 @@
-import type { FieldError, ObjectMeta, StringMap, Unstructured } from 'course/kit';
-import { checkText, invalidValue, requiredValue } from '#apimachinery';
+import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
+import { checkText, invalidValue } from '#apimachinery';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
 
 const mostAnnotationBytes = 256 * 1024;
@@ -18,9 +18,7 @@ export function checkMetadata(
     ...checkLabels('metadata.labels', metadata.labels),
     ...checkAnnotations('metadata.annotations', metadata.annotations),
     ...checkOwners(metadata),
-    ...(metadata.finalizers ?? []).flatMap((finalizer) =>
-      checkText('metadata.finalizers', finalizer, qualifiedName),
-    ),
+    ...checkFinalizers(metadata),
   ];
 }
 
@@ -47,7 +45,7 @@ export function checkLabels(field: string, labels: StringMap = {}): FieldError[]
 /** What is wrong with annotations. Their keys may have capitals. */
 export function checkAnnotations(field: string, annotations: StringMap = {}): FieldError[] {
   const entries = Object.entries(annotations);
-  const size = entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0);
+  const size = entries.reduce((sum, [key, value]) => sum + countBytes(key + value), 0);
   const detail = `may not be more than ${mostAnnotationBytes} bytes`;
   return [
     ...entries.flatMap(([key]) =>
@@ -57,10 +55,62 @@ export function checkAnnotations(field: string, annotations: StringMap = {}): Fi
   ];
 }
 
-function checkOwners({ ownerReferences = [] }: ObjectMeta): FieldError[] {
-  return ownerReferences.flatMap((owner, i) =>
-    (['apiVersion', 'kind', 'name', 'uid'] as const)
+function countBytes(text: string): number {
+  return /^\p{ASCII}*$/u.test(text) ? text.length : new TextEncoder().encode(text).length;
+}
+
+function checkOwners({ ownerReferences: owners = [] }: ObjectMeta): FieldError[] {
+  const field = 'metadata.ownerReferences';
+  const [first, ...more] = owners.filter(({ controller }) => controller);
+  const name = (owner: OwnerReference) => `${owner.kind}/${owner.name}`;
+  return [
+    ...owners.flatMap((owner) => checkOwner(field, owner)),
+    ...more.map((other) =>
+      invalidValue(
+        field,
+        owners,
+        `Only one reference can have Controller set to true. Found "true" in references for ${name(first!)} and ${name(other)}`,
+      ),
+    ),
+  ];
+}
+
+function checkOwner(field: string, owner: OwnerReference): FieldError[] {
+  const { apiVersion = '', kind } = owner;
+  return [
+    ...(/^([^/]*\/)?[^/]+$/.test(apiVersion)
+      ? []
+      : [invalidValue(`${field}.apiVersion`, apiVersion, 'version must not be empty')]),
+    ...(['kind', 'name', 'uid'] as const)
       .filter((name) => !owner[name])
-      .map((name) => requiredValue(`metadata.ownerReferences[${i}].${name}`, 'must not be empty')),
+      .map((name) => invalidValue(`${field}.${name}`, '', 'must not be empty')),
+    ...(apiVersion === 'v1' && kind === 'Event'
+      ? [invalidValue(field, owner, '/v1, Kind=Event is disallowed from being an owner')]
+      : []),
+  ];
+}
+
+function checkFinalizers({ finalizers = [] }: ObjectMeta): FieldError[] {
+  const field = 'metadata.finalizers';
+  const both = 'finalizer orphan and foregroundDeletion cannot be both set';
+  const hasBoth = finalizers.includes('orphan') && finalizers.includes('foregroundDeletion');
+  return [
+    ...finalizers.flatMap((finalizer) => checkText(field, finalizer, qualifiedName)),
+    ...(hasBoth ? [invalidValue(field, finalizers, both)] : []),
+  ];
+}
+
+/** The finalizers that have no domain, and are not those of Kubernetes itself. */
+export function findShortFinalizers(names: readonly string[]): string[] {
+  const standard = ['kubernetes', 'orphan', 'foregroundDeletion'];
+  return names.filter((name) => !name.includes('/') && !standard.includes(name));
+}
+
+/** Most built-in resources refuse them. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateObjectMeta. */
+export function checkShortFinalizers({ metadata }: Unstructured): FieldError[] {
+  const names = metadata?.finalizers ?? [];
+  const why = 'name is neither a standard finalizer name nor is it fully qualified';
+  return findShortFinalizers(names).map((name) =>
+    invalidValue(`metadata.finalizers[${names.indexOf(name)}]`, name, why),
   );
 }
