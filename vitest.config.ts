@@ -7,7 +7,11 @@ import { listLoneTests } from './test/support/lone-tests.ts';
 const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
 const folders = ['bench', 'bin', 'cluster', 'exercises', 'grader', 'scripts'];
-const unit = [`{${folders}}/**/*.test.{ts,tsx}`, 'test/*.test.ts', 'test/support/**/*.test.ts'];
+const unit = [
+  `{${folders}}/**/*.test.{ts,tsx}`,
+  'test/*.test.ts',
+  'test/{oracle,support}/**/*.test.ts',
+];
 const lone = listLoneTests(pathOf('.'), folders);
 /** They need a real etcd, but an answer key is one folder, which a school can replace. */
 const besideAnswerKeys = 'grader/answer-keys/*/*/etcd.test.ts';

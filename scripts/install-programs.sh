@@ -7,3 +7,12 @@ apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewra
   tmux zsh fish curl wget bind9-dnsutils postgresql >/dev/null
 # Without it, the tests of pages say that they are skipped.
 apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chromium cannot be installed here."
+# Without it, the recorded answers of the real apiserver are not checked, and that test says so. Every user has /usr/local/bin on the PATH.
+kubernetes=/usr/local/lib/kubernetes-1.34.3
+if [ -x "$kubernetes/bin/kube-apiserver" ] || { command -v micromamba >/dev/null &&
+  micromamba create -y -q --always-copy -p "$kubernetes" --override-channels -c conda-forge kubernetes-server=1.34.3; }; then
+  chmod -R a+rX "$kubernetes"
+  ln -sf "$kubernetes/bin/kube-apiserver" /usr/local/bin/kube-apiserver
+else
+  echo "kube-apiserver cannot be installed here: it needs micromamba and conda-forge."
+fi

@@ -1,12 +1,14 @@
 import { parseArgs } from 'node:util';
 import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
 import { ask } from './ask.ts';
-import { compare, type Difference } from './compare.ts';
+import type { Difference } from './compare.ts';
+import { compareSubject } from './compare-subject.ts';
 import { openCourseServer } from './course-server.ts';
+import { KubeApiserver } from './kube-apiserver.ts';
 import { makeCases } from './make-cases.ts';
 import { explains, readMeant } from './meant.ts';
 import { openKubeconfig } from './real-server.ts';
-import { readRecording, writeRecording } from './recording.ts';
+import { writeRecording } from './recording.ts';
 import { countRequests, formatDifferences } from './report.ts';
 import type { Server } from './server.ts';
 import { listSubjects, readSubject, type Subject } from './subject.ts';
@@ -24,8 +26,11 @@ const options = {
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
   const subjects = chooseSubjects(positionals);
-  if (values.record) await record(openKubeconfig(values.kubeconfig!), subjects);
-  const { requests, differences } = await compareAll(subjects);
+  if (values.record && values.kubeconfig) await record(openKubeconfig(values.kubeconfig), subjects);
+  else if (values.record) await recordFromOwn(subjects);
+  const differences = await compareAll(subjects);
+  const requests = subjects.reduce((sum, subject) => sum + makeCases(subject).size, 0);
+  const taken = differences.filter(({ kind }) => kind === 'taken').length;
   const meant = readMeant();
   const open = differences.filter((each) => !meant.some((entry) => explains(entry, each)));
   const shown = (values.meant ? differences : open).filter(
@@ -33,7 +38,7 @@ async function main(): Promise<void> {
   );
   console.log(formatDifferences(shown, Number(values.most)));
   console.log(
-    `${subjects.length} subjects, ${requests} requests. ${countRequests(differences)} answers differ, ${countRequests(open)} of them in a way that is not meant.`,
+    `${subjects.length} subjects, ${requests} requests. ${countRequests(differences)} answers differ, ${countRequests(open)} of them in a way that is not meant. ${taken} invalid requests are taken.`,
   );
   process.exitCode = open.length > 0 ? 1 : 0;
 }
@@ -60,17 +65,21 @@ async function record(server: Server, subjects: readonly Subject[]): Promise<voi
   }
 }
 
-async function compareAll(subjects: readonly Subject[]) {
+async function recordFromOwn(subjects: readonly Subject[]): Promise<void> {
+  const apiserver = new KubeApiserver();
+  try {
+    await record(await apiserver.start(), subjects);
+  } finally {
+    await apiserver.close();
+  }
+}
+
+async function compareAll(subjects: readonly Subject[]): Promise<Difference[]> {
   const parts = await loadReferences();
   const differences: Difference[] = [];
-  let requests = 0;
-  for (const subject of subjects) {
-    const real = readRecording(subject);
-    const ours = await ask(openCourseServer(parts), subject, makeCases(subject));
-    differences.push(...compare(subject.name, real, ours));
-    requests += real.size;
-  }
-  return { requests, differences };
+  for (const subject of subjects)
+    differences.push(...(await compareSubject(openCourseServer(parts), subject)));
+  return differences;
 }
 
 await main().catch((error: Error) => {

@@ -250,9 +250,9 @@ describe('the apiserver over HTTP', () => {
       ['GET', pods, { accept: ['application/yaml'] }, 406, 'only the following media types'],
       ['GET', `${pods}?limit=many`, {}, 400, 'limit'],
       ['GET', `${pods}?labelSelector=a%3D%3Db%3D`, {}, 400, 'unable to parse requirement'],
-      ['GET', `${pods}?dryRun=Some`, {}, 400, 'dryRun: Unsupported value: ["Some"]'],
+      ['POST', `${pods}?dryRun=Some`, {}, 422, 'dryRun: Unsupported value: ["Some"]'],
       ['PATCH', `${pods}/one`, { 'content-type': ['text/plain'] }, 415, 'merge-patch+json'],
-      ['DELETE', '/api/v1/namespaces', {}, 405, 'deletecollection is not supported'],
+      ['DELETE', '/api/v1/namespaces', {}, 405, 'does not allow this method'],
       ['GET', `${pods}/one/nonsense`, {}, 404, 'could not find'],
     ])('%s %s with %o is a %i', (method, url, headers, code, text) => {
       const answer = read(method, url, { headers });

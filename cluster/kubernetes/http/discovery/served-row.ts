@@ -17,13 +17,14 @@ export function findResource(info: RequestInfo, { requests, catalog }: Table): S
 /** Finds what serves a request in the table that discovery shows. Throws ApiError 404 or 405. */
 export function findServedRow(info: RequestInfo, { requests, catalog }: Table): APIResource {
   const row = requests.findRow(listAll(catalog), info);
+  const isOffered = row?.verbs.includes(info.verb);
   if (!row || !isAtItsPlace(info, row)) {
     const message = 'the server could not find the requested resource';
     throw new ApiError({ code: 404, reason: 'NotFound', message, details: {} });
   }
   // Whoever is behind a proxy decides what a method means.
   if (row.kind.endsWith('ProxyOptions')) return row;
-  if (row.verbs.includes(info.verb) && takesVerb(info, row)) return row;
+  if (isOffered && takesVerb(info, row)) return row;
   const message = 'the server does not allow this method on the requested resource';
   throw new ApiError({ code: 405, reason: 'MethodNotAllowed', message, details: {} });
 }

@@ -78,7 +78,7 @@ describe.each([
 it('options that contradict each other, or that there are not, are refused', () => {
   const refuse = (body: object) => api.ask('DELETE', `${maps}/a`, body).message;
   expect(refuse({ propagationPolicy: 'Later' })).toBe(
-    'DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Later": supported values: "Foreground", "Background", "Orphan"',
+    'DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Later": supported values: "Foreground", "Background", "Orphan", "nil"',
   );
   expect(refuse({ dryRun: ['Some'] })).toContain('dryRun: Unsupported value: "Some"');
   expect(refuse({ propagationPolicy: 'Orphan', orphanDependents: true })).toContain(

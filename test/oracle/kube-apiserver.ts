@@ -1,0 +1,121 @@
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { freePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';
+import { openRealServer } from './real-server.ts';
+import type { Server } from './server.ts';
+
+const program = process.env.KUBE_APISERVER || 'kube-apiserver';
+
+/** Another version has other messages, even when it emulates the course's. scripts/install-programs.sh names it, too. */
+const recordedVersion = 'v1.34.3';
+
+const patienceMs = 240_000;
+
+/** Why the real apiserver cannot be started here; undefined if it can. */
+export function findMissingProgram(): string | undefined {
+  const how = 'Run scripts/install-programs.sh on a computer with micromamba';
+  if (spawnSync('etcd', ['--version']).status !== 0) return `etcd is missing. ${how}.`;
+  const { stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  if (stdout?.includes(recordedVersion)) return undefined;
+  const found = stdout ? `is ${stdout.trim()}, and not ${recordedVersion}` : 'is missing';
+  return `${program} ${found}. ${how}, or set KUBE_APISERVER to the program.`;
+}
+
+/** A real kube-apiserver with its etcd on free ports of 127.0.0.1. It has no controllers and no nodes. */
+export class KubeApiserver {
+  readonly #folder = mkdtempSync(join(tmpdir(), 'kube-apiserver-'));
+  readonly #token = randomUUID();
+  readonly #programs: ChildProcess[] = [];
+
+  /** Gives the server when it is ready. Call `close` even if this throws. */
+  async start(): Promise<Server> {
+    const missing = findMissingProgram();
+    if (missing) throw new Error(missing);
+    const [port = 0, ...others] = await freePorts(3);
+    const [client = '', peer = ''] = others.map((each) => `http://127.0.0.1:${each}`);
+    this.#run('etcd', this.#describeEtcd(client, peer));
+    this.#run(program, this.#describeApiserver(port, client));
+    for (const end = Date.now() + patienceMs; Date.now() < end; await setTimeout(250)) {
+      if (this.#programs.some(hasEnded)) break;
+      const server = await this.#openIfReady(port).catch(() => undefined);
+      if (server) return server;
+    }
+    const log = readFileSync(join(this.#folder, 'log'), 'utf8').slice(-2000);
+    throw new Error(`${program} did not become ready. Its log ends with:\n${log}`);
+  }
+
+  async close(): Promise<void> {
+    const running = this.#programs.filter((each) => !hasEnded(each));
+    const ends = running.map((each) => once(each, 'exit'));
+    for (const each of running) each.kill('SIGKILL');
+    await Promise.all(ends);
+    rmSync(this.#folder, { recursive: true });
+  }
+
+  async #openIfReady(port: number): Promise<Server | undefined> {
+    const ca = readFileSync(join(this.#folder, 'apiserver.crt'), 'utf8');
+    const server = openRealServer(port, ca, this.#token);
+    const { code } = await server.send({ method: 'GET', url: '/readyz', headers: {}, body: '' });
+    return code === 200 ? server : undefined;
+  }
+
+  #run(command: string, flags: Flags): void {
+    const log = openSync(join(this.#folder, 'log'), 'a');
+    const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+    // Without the user's variables, so that neither a proxy nor another etcd is asked.
+    const env = { PATH: process.env.PATH };
+    this.#programs.push(spawn(command, args, { env, stdio: ['ignore', log, log] }));
+    closeSync(log);
+  }
+
+  #write(name: string, text: string): string {
+    writeFileSync(join(this.#folder, name), text);
+    return join(this.#folder, name);
+  }
+
+  #describeEtcd(client: string, peer: string): Flags {
+    return {
+      'data-dir': join(this.#folder, 'etcd'),
+      'listen-client-urls': client,
+      'advertise-client-urls': client,
+      'listen-peer-urls': peer,
+      'initial-advertise-peer-urls': peer,
+      'initial-cluster': `default=${peer}`,
+    };
+  }
+
+  #describeApiserver(port: number, etcd: string): Flags {
+    const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+    const key = this.#write(
+      'accounts.key',
+      `${privateKey.export({ type: 'pkcs1', format: 'pem' })}`,
+    );
+    return {
+      'emulated-version': '1.32',
+      'etcd-servers': etcd,
+      'bind-address': '127.0.0.1',
+      'advertise-address': '127.0.0.1',
+      'secure-port': port,
+      'endpoint-reconciler-type': 'none',
+      'cert-dir': this.#folder,
+      'token-auth-file': this.#write('tokens.csv', `${this.#token},you,you,system:masters\n`),
+      'authorization-mode': 'Node,RBAC',
+      'service-cluster-ip-range': '10.96.0.0/16',
+      'service-account-issuer': 'https://kubernetes.default.svc',
+      'service-account-key-file': key,
+      'service-account-signing-key-file': key,
+      'allow-privileged': true,
+    };
+  }
+}
+
+type Flags = Readonly<Record<string, string | number | boolean>>;
+
+function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null;
+}
