@@ -27,9 +27,14 @@ function targetPort(servicePort: ServicePort, { spec }: Pod): number | undefined
     ?.containerPort;
 }
 
-/** A text that is the same for the same ports. */
-export function portsKey(ports: readonly EndpointPort[] = []): string {
+/** A text that is the same for the same ports. For no ports, the real apiserver sends null. */
+export function portsKey(ports?: readonly EndpointPort[] | null): string {
   return JSON.stringify(
-    ports.map(({ name, port, protocol, appProtocol }) => [name, port, protocol, appProtocol]),
+    (ports ?? []).map(({ name, port, protocol, appProtocol }) => [
+      name,
+      port,
+      protocol,
+      appProtocol,
+    ]),
   );
 }

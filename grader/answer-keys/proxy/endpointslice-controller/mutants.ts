@@ -85,9 +85,9 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'keeps-pods-as-they-were',
-    find: 'const kept = slice.endpoints.flatMap(({ targetRef }) => take(newPods, targetRef?.name));',
+    find: 'const kept = listed.flatMap(({ targetRef }) => take(newPods, targetRef?.name));',
     replace:
-      'const kept = slice.endpoints.filter(({ targetRef }) => take(newPods, targetRef?.name).length);',
+      'const kept = listed.filter(({ targetRef }) => take(newPods, targetRef?.name).length);',
     fails: ['Pods that stay > a Pod that has changed is updated where it is'],
   },
   {

@@ -110,7 +110,9 @@ function keepPods(
   const untouched: Stored<EndpointSlice>[] = [];
   const emptied: Stored<EndpointSlice>[] = [];
   for (const slice of existing) {
-    const kept = slice.endpoints.flatMap(({ targetRef }) => take(newPods, targetRef?.name));
+    // For an empty slice, the real apiserver sends null.
+    const listed = slice.endpoints ?? [];
+    const kept = listed.flatMap(({ targetRef }) => take(newPods, targetRef?.name));
     const next = rewriteSlice(slice, { ...empty, endpoints: kept });
     if (kept.length === 0) emptied.push(slice);
     else if (deepEqual(next, slice)) untouched.push(slice);

@@ -1,7 +1,13 @@
 import type { EndpointSlice, Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { node, on8080, pod, slice, web } from './objects.ts';
-import { EndpointSliceController, endpointOf, endpointPorts, sliceLabels } from './reference.ts';
+import {
+  EndpointSliceController,
+  endpointOf,
+  endpointPorts,
+  planSlices,
+  sliceLabels,
+} from './reference.ts';
 import * as upstream from './upstream-cases.ts';
 import { World } from './world.ts';
 
@@ -111,3 +117,15 @@ function slicesOf({ slices = [], change }: Scene): EndpointSlice[] {
     });
   });
 }
+
+it.each([[on8080], [[]]])(
+  'fills an empty slice as the real apiserver sends it, with %j',
+  (ports) => {
+    const service = web();
+    const [placeholder] = planSlices(service, 'IPv4', [], [], 100).create;
+    const sent = { ...placeholder, ports: null, endpoints: null } as never;
+    const endpoint = endpointOf(pod('a'), service, 'IPv4');
+    const { update } = planSlices(service, 'IPv4', [{ ports, endpoint }], [sent], 100);
+    expect(update).toMatchObject([{ ports, endpoints: [endpoint] }]);
+  },
+);
