@@ -27,6 +27,8 @@ export interface ApiField {
   readonly isPointer?: boolean;
   /** Whether JSON has the field even when it is empty. */
   readonly isAlwaysWritten?: boolean;
+  /** Whether `kubectl explain` says that it must be there. */
+  readonly isRequired?: boolean;
   /** What Go calls a text that has a type of its own: `v1.Protocol`. */
   readonly textType?: string;
 }

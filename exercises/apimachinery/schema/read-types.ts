@@ -54,7 +54,7 @@ const typeMeta: readonly ApiField[] = ['apiVersion', 'kind'].map((name) => ({
 }));
 
 const notation =
-  /^(?:(\d+)=)?(\.\.\.)?([\w$-]+)([*+]*)(?::(\w+)|:~([\w.]+))?(?:(\{\})|\[(.*)\])?(?:!(\w+))?$/;
+  /^(?:(\d+)=)?(\.\.\.)?([\w$-]+)([*+^]*)(?::(\w+)|:~([\w.]+))?(?:(\{\})|\[(.*)\])?(?:!(\w+))?$/;
 
 /** Reads the fields of one type after the other: most have the number after that of the field before. */
 function makeFieldReader(typeOf: (type: string) => string, atomic: ReadonlySet<string>) {
@@ -78,6 +78,7 @@ function makeFieldReader(typeOf: (type: string) => string, atomic: ReadonlySet<s
       ...(mark === 'orBool' && { orBool: true }),
       ...(signs.includes('*') && { isPointer: true }),
       ...(signs.includes('+') && { isAlwaysWritten: true }),
+      ...(signs.includes('^') && { isRequired: true }),
       ...(text && { textType: text.includes('.') ? text : `v1.${text}` }),
     };
   };

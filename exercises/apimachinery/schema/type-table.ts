@@ -20,6 +20,7 @@ import { workloadTypes } from './types/workloads.ts';
  *   own group, then in the core group, then in `meta/v1`.
  * - `protocol:~Protocol`: a text whose type has a name in Go, in the package `v1` if none is given.
  * - `replicas*`: a pointer in Go, so '', 0 and false are values. `spec+`: JSON has the field even when it is empty.
+ * - `name^`: the OpenAPI document lists the field as required.
  * - `17=managedFields`: the field has this number. Others have the number after that of the field before.
  * - `labels{}`, `limits:Quantity{}`: a map.
  * - `args[]`: a list. A new list replaces the old one.

@@ -64,6 +64,7 @@ cases:
   create an old version: { create: { apiVersion: extensions/v1beta1 } }
   create in the core group: { create: { apiVersion: v1 } }
   create with a status: { create: { status.replicas: 3 } }
+  a field on which nothing acts: { create: { spec.template.spec.hostIPC: true } }
   a fraction: { create: { spec.replicas: 1.5 } }
   a number that is too large: { create: { spec.replicas: 2147483648 } }
   a list for a number: { create: { spec.replicas: [] } }

@@ -38,8 +38,7 @@ export function readScalar(value: unknown, type: string): unknown {
     case 'MicroTime':
       return parseGoTime(requireText(value), type);
     case 'bytes':
-      fromBase64(requireText(value, '[]uint8'));
-      return value;
+      return readBase64(requireText(value, '[]uint8'));
     case 'bool':
       if (typeof value === 'boolean') return value;
       throw new TypeMismatch(describeValue(value), 'bool');
@@ -54,6 +53,18 @@ export function readScalar(value: unknown, type: string): unknown {
 function requireText(value: unknown, wanted = 'string'): string {
   if (typeof value === 'string') return value;
   throw new TypeMismatch(describeValue(value), wanted);
+}
+
+/** Go names the first character that does not belong there, or else the beginning of the last group. */
+function readBase64(text: string): string {
+  try {
+    fromBase64(text);
+    return text;
+  } catch {
+    const stray = text.search(/[^A-Za-z0-9+/=\r\n]/);
+    const at = stray >= 0 ? stray : text.length - (text.length % 4);
+    throw new Error(`illegal base64 data at input byte ${at}`);
+  }
 }
 
 function readInteger(value: unknown, type: 'int32' | 'int64'): number {

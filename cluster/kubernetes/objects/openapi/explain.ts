@@ -9,7 +9,7 @@ import { podExplanations } from './explanations/pods.ts';
 import { storageExplanations } from './explanations/storage.ts';
 import { workloadExplanations } from './explanations/workloads.ts';
 
-/** What is told about a type: under '' what the type is, then each field by its name. `name!` is a field that must be there. */
+/** What is told about a type: under '' what the type is, then each field by its name. */
 export type Explanations = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /** All texts, by type. */
@@ -44,11 +44,5 @@ const everywhere: Readonly<Record<string, string>> = {
 export function explainField(type: ApiType, { name }: ApiField): string {
   const told = explanations[type.name] ?? {};
   const isKind = type.fields[0]?.name === 'apiVersion' && type.fields[0].number === 0;
-  return told[name] ?? told[`${name}!`] ?? (isKind ? everywhere[name] : undefined) ?? '';
-}
-
-/** The fields that must be there. */
-export function requiredFields({ name }: ApiType): string[] {
-  const names = Object.keys(explanations[name] ?? {});
-  return names.filter((each) => each.endsWith('!')).map((each) => each.slice(0, -1));
+  return told[name] ?? (isKind ? everywhere[name] : undefined) ?? '';
 }

@@ -43,14 +43,22 @@ describe('the texts of explain', () => {
     for (const [name, texts] of Object.entries(explanations)) {
       const type = typeTable().get(name);
       expect(type, name).toBeDefined();
-      const fields = Object.keys(texts).map((field) => field.replace('!', ''));
-      for (const field of fields)
+      for (const field of Object.keys(texts))
         expect(field === '' || listFields(type!).has(field), `${name}.${field}`).toBe(true);
     }
   });
 });
 
 describe('the OpenAPI document', () => {
+  it('says which fields must be there, and which words a field takes', () => {
+    const text = JSON.stringify(openApiDocument('v1', [apiResources.pods]));
+    const { schemas } = JSON.parse(text).components;
+    expect(schemas['io.k8s.api.core.v1.TopologySpreadConstraint']).toMatchObject({
+      required: ['maxSkew', 'topologyKey', 'whenUnsatisfiable'],
+      properties: { whenUnsatisfiable: { enum: ['DoNotSchedule', 'ScheduleAnyway'] } },
+    });
+  });
+
   it('names only schemas that it has', () => {
     const text = JSON.stringify(openApiDocument('apps/v1', [apiResources.deployments]));
     const { schemas } = JSON.parse(text).components;

@@ -1,13 +1,14 @@
 import type { ApiField, ApiType, MergeRule } from '#apimachinery';
 import { findFieldType, listFields } from '#apimachinery';
-import { explainField, explainType, requiredFields } from './explain.ts';
+import { enums } from './enums.ts';
+import { explainField, explainType } from './explain.ts';
 import { scalarSchemas } from './scalar-schemas.ts';
 import { nameSchema, refer } from './schema-names.ts';
 
 /** The schema of a type: its fields, what they are for, and how kubectl merges them. */
 export function makeTypeSchema(type: ApiType): object {
   const fields = [...listFields(type).values()];
-  const required = requiredFields(type);
+  const required = fields.filter(({ isRequired }) => isRequired).map(({ name }) => name);
   return {
     ...describe(explainType(type)),
     type: 'object',
@@ -28,7 +29,10 @@ function describe(description: string) {
 function makeFieldSchema(field: ApiField): object {
   if (field.orBool) return { description: 'A schema, or true or false.' };
   const type = findFieldType(field);
-  const entry = type ? refer(nameSchema(type)) : scalarSchemas[field.type]!;
+  const words = enums[field.textType ?? ''];
+  const entry = type
+    ? refer(nameSchema(type))
+    : { ...scalarSchemas[field.type], ...(words && { enum: words }) };
   // A reference allows no neighbours, and a description is one.
   const one = '$ref' in entry ? { allOf: [entry], ...(type && { default: {} }) } : entry;
   if (field.shape === 'map')

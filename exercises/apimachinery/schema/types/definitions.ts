@@ -1,27 +1,27 @@
 /** How people define resources. `../type-table.ts` says how to read this. */
 export const definitionTypes = {
   'apiextensions.k8s.io/v1': `
-kind CustomResourceDefinition: metadata+:ObjectMeta spec+:CustomResourceDefinitionSpec
+kind CustomResourceDefinition: metadata+:ObjectMeta spec+^:CustomResourceDefinitionSpec
   status+:CustomResourceDefinitionStatus
-CustomResourceDefinitionSpec: group+ 3=names+:CustomResourceDefinitionNames scope+:~ResourceScope
-  7=versions+:CustomResourceDefinitionVersion[] 9=conversion:CustomResourceConversion preserveUnknownFields:bool
-CustomResourceDefinitionNames: plural+ singular shortNames[] kind+ listKind categories[]
-CustomResourceDefinitionVersion: name+ served+:bool storage+:bool schema:CustomResourceValidation
+CustomResourceDefinitionSpec: group+^ 3=names+^:CustomResourceDefinitionNames scope+^:~ResourceScope
+  7=versions+^:CustomResourceDefinitionVersion[] 9=conversion:CustomResourceConversion preserveUnknownFields:bool
+CustomResourceDefinitionNames: plural+^ singular shortNames[] kind+^ listKind categories[]
+CustomResourceDefinitionVersion: name+^ served+^:bool storage+^:bool schema:CustomResourceValidation
   subresources:CustomResourceSubresources additionalPrinterColumns:CustomResourceColumnDefinition[] deprecated:bool
   deprecationWarning* selectableFields:SelectableField[]
 CustomResourceValidation: openAPIV3Schema:JSONSchemaProps
 CustomResourceSubresources: status:CustomResourceSubresourceStatus scale:CustomResourceSubresourceScale
 CustomResourceSubresourceStatus:
-CustomResourceSubresourceScale: specReplicasPath+ statusReplicasPath+ labelSelectorPath*
-CustomResourceColumnDefinition: name+ type+ format description priority:int32 jsonPath+
-SelectableField: jsonPath+
-CustomResourceConversion: strategy+:~ConversionStrategyType webhook:WebhookConversion
-WebhookConversion: 2=clientConfig:WebhookClientConfig conversionReviewVersions+[]
+CustomResourceSubresourceScale: specReplicasPath+^ statusReplicasPath+^ labelSelectorPath*
+CustomResourceColumnDefinition: name+^ type+^ format description priority:int32 jsonPath+^
+SelectableField: jsonPath+^
+CustomResourceConversion: strategy+^:~ConversionStrategyType webhook:WebhookConversion
+WebhookConversion: 2=clientConfig:WebhookClientConfig conversionReviewVersions+^[]
 WebhookClientConfig: service:ServiceReference caBundle:bytes url*
-ServiceReference: namespace+ name+ path* port*:int32
+ServiceReference: namespace+^ name+^ path* port*:int32
 CustomResourceDefinitionStatus: conditions+:CustomResourceDefinitionCondition[/type]
   acceptedNames+:CustomResourceDefinitionNames storedVersions+[]
-CustomResourceDefinitionCondition: type+:~CustomResourceDefinitionConditionType status+:~ConditionStatus
+CustomResourceDefinitionCondition: type+^:~CustomResourceDefinitionConditionType status+^:~ConditionStatus
   lastTransitionTime+:Time reason message
 json JSONSchemaProps: id $schema:~JSONSchemaURL $ref* description type format title default:JSON maximum*:double
   exclusiveMaximum:bool minimum*:double exclusiveMinimum:bool maxLength*:int64 minLength*:int64 pattern maxItems*:int64
@@ -33,6 +33,6 @@ json JSONSchemaProps: id $schema:~JSONSchemaURL $ref* description type format ti
   x-kubernetes-embedded-resource:bool x-kubernetes-int-or-string:bool x-kubernetes-list-map-keys[] x-kubernetes-list-type*
   x-kubernetes-map-type* x-kubernetes-validations:ValidationRule[/rule]
 ExternalDocumentation: description url
-ValidationRule: rule+ message messageExpression reason*:~FieldValueErrorReason fieldPath optionalOldSelf*:bool
+ValidationRule: rule+^ message messageExpression reason*:~FieldValueErrorReason fieldPath optionalOldSelf*:bool
 `,
 };

@@ -9,17 +9,17 @@ IngressSpec: defaultBackend:IngressBackend tls:IngressTLS[] rules:IngressRule[] 
 IngressTLS: hosts[] secretName
 IngressRule: host ...IngressRuleValue
 IngressRuleValue: http:HTTPIngressRuleValue
-HTTPIngressRuleValue: paths+:HTTPIngressPath[]
-HTTPIngressPath: path backend+:IngressBackend pathType*+:~PathType
+HTTPIngressRuleValue: paths+^:HTTPIngressPath[]
+HTTPIngressPath: path backend+^:IngressBackend pathType*+^:~PathType
 IngressBackend: 3=resource:TypedLocalObjectReference service:IngressServiceBackend
-IngressServiceBackend: name+ port+:ServiceBackendPort
+IngressServiceBackend: name+^ port+:ServiceBackendPort
 atomic ServiceBackendPort: name number:int32
 IngressStatus: loadBalancer+:IngressLoadBalancerStatus
 IngressLoadBalancerStatus: ingress:IngressLoadBalancerIngress[]
 IngressLoadBalancerIngress: ip hostname 4=ports:IngressPortStatus[]
-IngressPortStatus: port+:int32 protocol+:~Protocol error*
+IngressPortStatus: port+^:int32 protocol+^:~Protocol error*
 IngressClassSpec: controller parameters:IngressClassParametersReference
-IngressClassParametersReference: apiGroup* kind+ name+ scope*+ namespace*
+IngressClassParametersReference: apiGroup* kind+^ name+^ scope*+ namespace*
 
 NetworkPolicySpec: podSelector+:LabelSelector ingress:NetworkPolicyIngressRule[] egress:NetworkPolicyEgressRule[]
   policyTypes:~PolicyType[]
@@ -27,15 +27,15 @@ NetworkPolicyIngressRule: ports:NetworkPolicyPort[] from:NetworkPolicyPeer[]
 NetworkPolicyEgressRule: ports:NetworkPolicyPort[] to:NetworkPolicyPeer[]
 NetworkPolicyPort: protocol*:~Protocol port*:IntOrString endPort*:int32
 NetworkPolicyPeer: podSelector:LabelSelector namespaceSelector:LabelSelector ipBlock:IPBlock
-IPBlock: cidr+ except[]
+IPBlock: cidr+^ except[]
 `,
   'discovery.k8s.io/v1': `
-kind EndpointSlice: metadata+:ObjectMeta endpoints+:Endpoint[] ports+:EndpointPort[] addressType+:~AddressType
-Endpoint: addresses+[/set] conditions+:EndpointConditions hostname* targetRef:ObjectReference deprecatedTopology{} nodeName*
-  zone* hints:EndpointHints
+kind EndpointSlice: metadata+:ObjectMeta endpoints+^:Endpoint[] ports+:EndpointPort[] addressType+^:~AddressType
+Endpoint: addresses+^[/set] conditions+:EndpointConditions hostname* targetRef:ObjectReference deprecatedTopology{}
+  nodeName* zone* hints:EndpointHints
 EndpointConditions: ready*:bool serving*:bool terminating*:bool
 EndpointHints: forZones:ForZone[]
-ForZone: name+
+ForZone: name+^
 atomic EndpointPort: name* protocol*:~Protocol port*:int32 appProtocol*
 `,
 };

@@ -1,27 +1,27 @@
 /** What nodes offer and report: storage, coordination, metrics. `../type-table.ts` says how to read this. */
 export const nodeTypes = {
   'storage.k8s.io/v1': `
-kind CSIDriver: metadata+:ObjectMeta spec+:CSIDriverSpec
-kind CSINode: metadata+:ObjectMeta spec+:CSINodeSpec
-kind CSIStorageCapacity: metadata+:ObjectMeta nodeTopology:LabelSelector storageClassName+ capacity:Quantity
+kind CSIDriver: metadata+:ObjectMeta spec+^:CSIDriverSpec
+kind CSINode: metadata+:ObjectMeta spec+^:CSINodeSpec
+kind CSIStorageCapacity: metadata+:ObjectMeta nodeTopology:LabelSelector storageClassName+^ capacity:Quantity
   maximumVolumeSize:Quantity
-kind StorageClass: metadata+:ObjectMeta provisioner+ parameters{} reclaimPolicy*:~PersistentVolumeReclaimPolicy
+kind StorageClass: metadata+:ObjectMeta provisioner+^ parameters{} reclaimPolicy*:~PersistentVolumeReclaimPolicy
   mountOptions[] allowVolumeExpansion*:bool volumeBindingMode*:~VolumeBindingMode allowedTopologies:TopologySelectorTerm[]
-kind VolumeAttachment: metadata+:ObjectMeta spec+:VolumeAttachmentSpec status+:VolumeAttachmentStatus
+kind VolumeAttachment: metadata+:ObjectMeta spec+^:VolumeAttachmentSpec status+:VolumeAttachmentStatus
 CSIDriverSpec: attachRequired*:bool podInfoOnMount*:bool volumeLifecycleModes:~VolumeLifecycleMode[/set]
   storageCapacity*:bool fsGroupPolicy*:~FSGroupPolicy tokenRequests:TokenRequest[] requiresRepublish*:bool
   seLinuxMount*:bool
-TokenRequest: audience+ expirationSeconds*:int64
-CSINodeSpec: drivers+:CSINodeDriver[name]
-CSINodeDriver: name+ nodeID+ topologyKeys+[] allocatable:VolumeNodeResources
+TokenRequest: audience+^ expirationSeconds*:int64
+CSINodeSpec: drivers+^:CSINodeDriver[name]
+CSINodeDriver: name+^ nodeID+^ topologyKeys+[] allocatable:VolumeNodeResources
 VolumeNodeResources: count*:int32
-VolumeAttachmentSpec: attacher+ source+:VolumeAttachmentSource nodeName+
+VolumeAttachmentSpec: attacher+^ source+^:VolumeAttachmentSource nodeName+^
 VolumeAttachmentSource: persistentVolumeName* inlineVolumeSpec:PersistentVolumeSpec
-VolumeAttachmentStatus: attached+:bool attachmentMetadata{} attachError:VolumeError detachError:VolumeError
+VolumeAttachmentStatus: attached+^:bool attachmentMetadata{} attachError:VolumeError detachError:VolumeError
 VolumeError: time+:Time message
 `,
   'node.k8s.io/v1': `
-kind RuntimeClass: metadata+:ObjectMeta handler+ overhead:Overhead scheduling:Scheduling
+kind RuntimeClass: metadata+:ObjectMeta handler+^ overhead:Overhead scheduling:Scheduling
 Overhead: podFixed:Quantity{}
 Scheduling: nodeSelector{}!atomic tolerations:Toleration[]
 `,
@@ -31,9 +31,9 @@ LeaseSpec: holderIdentity* leaseDurationSeconds*:int32 acquireTime:MicroTime ren
   strategy*:~CoordinatedLeaseStrategy preferredHolder*
 `,
   'events.k8s.io/v1': `
-kind Event: metadata+:ObjectMeta eventTime+:MicroTime series:EventSeries reportingController reportingInstance action reason
-  regarding+:ObjectReference related:ObjectReference note type deprecatedSource+:EventSource deprecatedFirstTimestamp+:Time
-  deprecatedLastTimestamp+:Time deprecatedCount:int32
+kind Event: metadata+:ObjectMeta eventTime+^:MicroTime series:EventSeries reportingController reportingInstance action
+  reason regarding+:ObjectReference related:ObjectReference note type deprecatedSource+:EventSource
+  deprecatedFirstTimestamp+:Time deprecatedLastTimestamp+:Time deprecatedCount:int32
 `,
   'metrics.k8s.io/v1beta1': `
 kind NodeMetrics: metadata:ObjectMeta timestamp:Time window:Duration usage:Quantity{}

@@ -15,7 +15,7 @@ export const accessExplanations = {
   },
   'rbac.authorization.k8s.io/v1.PolicyRule': {
     '': 'Allows some verbs for some resources.',
-    'verbs!':
+    verbs:
       'What one may do: `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, or `*` for all.',
     apiGroups: 'The groups of the resources. The core group, with Pods and Services, is `""`.',
     resources: 'The resources, in the plural: `pods`, `deployments`, `pods/log`.',
@@ -24,18 +24,18 @@ export const accessExplanations = {
   },
   'rbac.authorization.k8s.io/v1.RoleBinding': {
     '': 'Gives a Role or a ClusterRole to somebody, in one namespace.',
-    'roleRef!': roleRef,
+    roleRef: roleRef,
     subjects,
   },
   'rbac.authorization.k8s.io/v1.ClusterRoleBinding': {
     '': 'Gives a ClusterRole to somebody, in the whole cluster.',
-    'roleRef!': roleRef,
+    roleRef: roleRef,
     subjects,
   },
   'rbac.authorization.k8s.io/v1.Subject': {
     '': 'A user, a group or a ServiceAccount.',
-    'kind!': '`User`, `Group` or `ServiceAccount`.',
-    'name!': 'The name.',
+    kind: '`User`, `Group` or `ServiceAccount`.',
+    name: 'The name.',
     namespace: 'The namespace of a ServiceAccount.',
   },
   'certificates.k8s.io/v1.CertificateSigningRequest': {
@@ -43,10 +43,10 @@ export const accessExplanations = {
   },
   'certificates.k8s.io/v1.CertificateSigningRequestSpec': {
     '': 'Who asks for what. It cannot change.',
-    'request!': 'What `openssl req -new` writes, in base64.',
-    'signerName!':
+    request: 'What `openssl req -new` writes, in base64.',
+    signerName:
       'Who is to sign. `kubernetes.io/kube-apiserver-client` signs certificates with which people log in.',
-    'usages!': 'What the certificate is for: `client auth` to log in.',
+    usages: 'What the certificate is for: `client auth` to log in.',
     expirationSeconds: 'How long the certificate is to hold. At least 600, which are ten minutes.',
     username: 'Who asks. The apiserver fills it in.',
     groups: 'The groups of the user who asks. The apiserver fills them in.',
@@ -63,7 +63,7 @@ export const accessExplanations = {
   },
   'node.k8s.io/v1.RuntimeClass': {
     '': 'A way to run containers, such as a sandbox with a kernel of its own. Pods name it in `runtimeClassName`.',
-    'handler!': 'What the container runtime of a node calls it.',
+    handler: 'What the container runtime of a node calls it.',
     overhead: 'What the way itself needs, for each Pod.',
     scheduling: 'Which nodes know this way.',
   },
@@ -78,7 +78,7 @@ export const accessExplanations = {
   },
   'scheduling.k8s.io/v1.PriorityClass': {
     '': 'Says how important Pods are. If there is no room, less important Pods must go.',
-    'value!': 'The greater the number, the more important the Pod.',
+    value: 'The greater the number, the more important the Pod.',
     globalDefault: 'Whether this class counts for Pods that name none.',
     preemptionPolicy: 'With `Never`, Pods of this class wait, and no other Pod must go.',
     description: 'When to use this class.',

@@ -2,7 +2,7 @@
 export const containerExplanations = {
   'v1.Container': {
     '': 'A program that runs from an image, apart from other programs of the node.',
-    'name!': 'The name of the container. Each one in a Pod has another name.',
+    name: 'The name of the container. Each one in a Pod has another name.',
     image:
       'The image to run, such as `nginx:1.27`. Without a tag, this is `latest`, which can change from day to day.',
     imagePullPolicy:
@@ -35,7 +35,7 @@ export const containerExplanations = {
   },
   'v1.ContainerPort': {
     '': 'A port on which a program listens.',
-    'containerPort!': 'The number of the port in the container.',
+    containerPort: 'The number of the port in the container.',
     name: 'A name for the port. Services and probes can use it instead of the number.',
     protocol: '`TCP`, `UDP` or `SCTP`. The default is `TCP`.',
     hostPort:
@@ -43,7 +43,7 @@ export const containerExplanations = {
   },
   'v1.EnvVar': {
     '': 'An environment variable.',
-    'name!': 'The name of the variable.',
+    name: 'The name of the variable.',
     value: 'Its value, as a text. Write numbers in quotes: `"8080"`.',
     valueFrom: 'Takes the value from somewhere else, for example from a Secret.',
   },
@@ -76,7 +76,7 @@ export const containerExplanations = {
   },
   'v1.HTTPGetAction': {
     '': 'An HTTP request to a container.',
-    'port!': 'The number or the name of the port.',
+    port: 'The number or the name of the port.',
     path: 'The path to ask for. The default is `/`.',
     scheme: '`HTTP` or `HTTPS`. The default is `HTTP`.',
   },
@@ -92,8 +92,8 @@ export const containerExplanations = {
   },
   'v1.VolumeMount': {
     '': 'Shows a volume to a container as a directory.',
-    'name!': 'The name of the volume, as in `volumes` of the Pod.',
-    'mountPath!': 'The directory in the container.',
+    name: 'The name of the volume, as in `volumes` of the Pod.',
+    mountPath: 'The directory in the container.',
     readOnly: 'If true, the container cannot write there.',
     subPath: 'Only this part of the volume is shown.',
   },

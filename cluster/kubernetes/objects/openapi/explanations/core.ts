@@ -43,9 +43,9 @@ export const coreExplanations = {
   },
   'v1.Taint': {
     '': 'Keeps Pods away from a node, unless they tolerate it.',
-    'key!': 'The name of the taint, such as `disk`.',
+    key: 'The name of the taint, such as `disk`.',
     value: 'Any value. A toleration can ask for it.',
-    'effect!':
+    effect:
       '`NoSchedule` keeps new Pods away, `PreferNoSchedule` does so if possible, and `NoExecute` also evicts Pods that already run here.',
   },
   'v1.Event': {

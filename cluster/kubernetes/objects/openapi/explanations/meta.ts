@@ -28,10 +28,10 @@ export const metaExplanations = {
   },
   'meta/v1.OwnerReference': {
     '': 'Names an object to which another one belongs.',
-    'apiVersion!': 'The group and version of the owner, such as `apps/v1`.',
-    'kind!': 'The kind of the owner, such as `ReplicaSet`.',
-    'name!': 'The name of the owner.',
-    'uid!': 'The uid of the owner. A new object with the same name is not the owner.',
+    apiVersion: 'The group and version of the owner, such as `apps/v1`.',
+    kind: 'The kind of the owner, such as `ReplicaSet`.',
+    name: 'The name of the owner.',
+    uid: 'The uid of the owner. A new object with the same name is not the owner.',
     controller: 'Whether the owner is the one that manages this object. There is at most one.',
     blockOwnerDeletion:
       'Whether the owner must wait for this object when somebody deletes it with `--cascade=foreground`.',
@@ -43,16 +43,16 @@ export const metaExplanations = {
   },
   'meta/v1.LabelSelectorRequirement': {
     '': 'A condition for one label.',
-    'key!': 'The name of the label.',
-    'operator!': 'One of `In`, `NotIn`, `Exists` and `DoesNotExist`.',
+    key: 'The name of the label.',
+    operator: 'One of `In`, `NotIn`, `Exists` and `DoesNotExist`.',
     values: 'The values that are meant. `Exists` and `DoesNotExist` take none.',
   },
   'meta/v1.Condition': {
     '': 'One fact about the state of an object, and since when it is so.',
-    'type!': 'What the condition is about, such as `Ready`.',
-    'status!': '`True`, `False` or `Unknown`.',
-    'reason!': 'One word for the reason, for programs.',
-    'message!': 'The reason in a sentence, for people.',
-    'lastTransitionTime!': 'When `status` changed for the last time.',
+    type: 'What the condition is about, such as `Ready`.',
+    status: '`True`, `False` or `Unknown`.',
+    reason: 'One word for the reason, for programs.',
+    message: 'The reason in a sentence, for people.',
+    lastTransitionTime: 'When `status` changed for the last time.',
   },
 } as const;

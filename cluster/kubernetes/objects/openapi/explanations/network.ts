@@ -21,7 +21,7 @@ export const networkExplanations = {
   },
   'v1.ServicePort': {
     '': 'A port of a Service, and where its connections go.',
-    'port!': 'The port on which the Service is reached.',
+    port: 'The port on which the Service is reached.',
     targetPort:
       'The port of the Pods: a number, or a name from `containers.ports`. The default is the same as `port`.',
     nodePort: 'The port on each node, from 30000 to 32767. The server chooses one if you do not.',
@@ -30,13 +30,13 @@ export const networkExplanations = {
   },
   'discovery.k8s.io/v1.EndpointSlice': {
     '': 'Lists Pods of a Service with their addresses. A controller keeps it up to date, and kube-proxy reads it. If clients reach nobody, look here first.',
-    'addressType!': '`IPv4`, `IPv6` or `FQDN`.',
-    'endpoints!': 'The Pods, each with its address and whether it is ready.',
+    addressType: '`IPv4`, `IPv6` or `FQDN`.',
+    endpoints: 'The Pods, each with its address and whether it is ready.',
     ports: 'The ports of all these Pods.',
   },
   'discovery.k8s.io/v1.Endpoint': {
     '': 'One Pod behind a Service.',
-    'addresses!': 'The address of the Pod.',
+    addresses: 'The address of the Pod.',
     conditions: 'Whether the Pod can take connections.',
     nodeName: 'The node on which the Pod runs.',
     targetRef: 'The Pod itself.',
@@ -58,9 +58,9 @@ export const networkExplanations = {
   },
   'networking.k8s.io/v1.HTTPIngressPath': {
     '': 'Where requests for one path go.',
-    'backend!': 'The Service that answers.',
+    backend: 'The Service that answers.',
     path: 'The path, beginning with `/`.',
-    'pathType!': '`Exact` means this path only. `Prefix` means all that is below it, too.',
+    pathType: '`Exact` means this path only. `Prefix` means all that is below it, too.',
   },
   'networking.k8s.io/v1.NetworkPolicy': {
     '': 'Says which connections some Pods can have. Without any policy, all can speak with all.',

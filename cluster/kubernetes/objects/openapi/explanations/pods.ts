@@ -10,7 +10,7 @@ export const podExplanations = {
   },
   'v1.PodSpec': {
     '': 'What a Pod is like. Most of it cannot change while the Pod exists.',
-    'containers!': 'The programs of the Pod. All start at the same time.',
+    containers: 'The programs of the Pod. All start at the same time.',
     initContainers:
       'Containers that run before the others, one after the other. Each must succeed before the next one starts.',
     ephemeralContainers: 'Containers that `kubectl debug` adds to a running Pod.',
@@ -71,8 +71,8 @@ export const podExplanations = {
   },
   'v1.PodCondition': {
     '': 'One step in the life of a Pod, and whether it is done.',
-    'type!': 'The name of the step, such as `Ready`.',
-    'status!': '`True`, `False` or `Unknown`.',
+    type: 'The name of the step, such as `Ready`.',
+    status: '`True`, `False` or `Unknown`.',
     reason: 'One word for why it is so.',
     message: 'The same in a sentence.',
   },
@@ -100,9 +100,9 @@ export const podExplanations = {
   },
   'v1.TopologySpreadConstraint': {
     '': 'Spreads Pods over groups of nodes, such as zones.',
-    'maxSkew!': 'By how many Pods the fullest group can be ahead of the emptiest.',
-    'topologyKey!': 'The label of nodes that says to which group they belong.',
-    'whenUnsatisfiable!':
+    maxSkew: 'By how many Pods the fullest group can be ahead of the emptiest.',
+    topologyKey: 'The label of nodes that says to which group they belong.',
+    whenUnsatisfiable:
       '`DoNotSchedule` lets the Pod wait, `ScheduleAnyway` takes the best place there is.',
     labelSelector: 'The Pods that are counted.',
   },

@@ -2,7 +2,7 @@
 export const storageExplanations = {
   'v1.Volume': {
     '': 'A directory that the containers of a Pod can mount. Give it a name and exactly one source.',
-    'name!': 'The name by which `volumeMounts` find the volume.',
+    name: 'The name by which `volumeMounts` find the volume.',
     emptyDir: 'An empty directory that is gone together with the Pod.',
     configMap: 'Each entry of a ConfigMap as a file.',
     secret: 'Each entry of a Secret as a file.',
@@ -36,7 +36,7 @@ export const storageExplanations = {
   },
   'storage.k8s.io/v1.StorageClass': {
     '': 'A kind of storage, and who makes it when a claim asks for it.',
-    'provisioner!': 'The program that makes the volumes.',
+    provisioner: 'The program that makes the volumes.',
     reclaimPolicy: 'What becomes of the data when the claim is gone. The default is `Delete`.',
     volumeBindingMode:
       'With `WaitForFirstConsumer`, the volume is made when the first Pod needs it, near to that Pod.',

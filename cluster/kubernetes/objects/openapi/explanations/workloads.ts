@@ -11,8 +11,8 @@ export const workloadExplanations = {
   'apps/v1.DeploymentSpec': {
     '': 'What you want of a Deployment.',
     replicas: 'How many Pods shall run. The default is 1.',
-    'selector!': selector,
-    'template!': `${template} If you change this, a rollout begins.`,
+    selector: selector,
+    template: `${template} If you change this, a rollout begins.`,
     strategy: 'How old Pods are replaced by new ones.',
     revisionHistoryLimit:
       'How many old ReplicaSets stay, so that `kubectl rollout undo` can go back. The default is 10.',
@@ -49,7 +49,7 @@ export const workloadExplanations = {
   'apps/v1.ReplicaSetSpec': {
     '': 'What you want of a ReplicaSet.',
     replicas: 'How many Pods shall run. The default is 1.',
-    'selector!': selector,
+    selector: selector,
     template,
     minReadySeconds,
   },
@@ -58,8 +58,8 @@ export const workloadExplanations = {
   },
   'apps/v1.DaemonSetSpec': {
     '': 'What you want of a DaemonSet.',
-    'selector!': selector,
-    'template!': template,
+    selector: selector,
+    template: template,
     updateStrategy: 'How old Pods are replaced by new ones.',
     minReadySeconds,
   },
@@ -69,9 +69,9 @@ export const workloadExplanations = {
   'apps/v1.StatefulSetSpec': {
     '': 'What you want of a StatefulSet.',
     replicas: 'How many Pods shall run. The default is 1.',
-    'selector!': selector,
-    'template!': template,
-    'serviceName!': 'The headless Service that gives each Pod a DNS name.',
+    selector: selector,
+    template: template,
+    serviceName: 'The headless Service that gives each Pod a DNS name.',
     volumeClaimTemplates:
       'For each entry, every Pod gets a claim of its own. The claim stays when the Pod is replaced.',
     podManagementPolicy:
@@ -84,7 +84,7 @@ export const workloadExplanations = {
   },
   'batch/v1.JobSpec': {
     '': 'What you want of a Job.',
-    'template!': `${template} Its \`restartPolicy\` must be \`Never\` or \`OnFailure\`.`,
+    template: `${template} Its \`restartPolicy\` must be \`Never\` or \`OnFailure\`.`,
     completions: 'How many Pods must succeed. The default is 1.',
     parallelism: 'How many Pods run at the same time. The default is 1.',
     backoffLimit: 'After how many failures the Job gives up. The default is 6.',
@@ -98,9 +98,9 @@ export const workloadExplanations = {
   },
   'batch/v1.CronJobSpec': {
     '': 'What you want of a CronJob.',
-    'schedule!':
+    schedule:
       'Minute, hour, day, month and day of the week. `0 3 * * *` is every day at three, `*/5 * * * *` every five minutes.',
-    'jobTemplate!': 'What the Jobs are like.',
+    jobTemplate: 'What the Jobs are like.',
     timeZone: 'The time zone of the schedule, such as `Europe/Berlin`.',
     concurrencyPolicy:
       'What happens if the last Job still runs: `Allow` starts another one, `Forbid` leaves one out, `Replace` stops the old one.',
@@ -115,9 +115,9 @@ export const workloadExplanations = {
   },
   'autoscaling/v2.HorizontalPodAutoscalerSpec': {
     '': 'What you want of an autoscaler.',
-    'scaleTargetRef!': 'The object whose `replicas` are changed, mostly a Deployment.',
+    scaleTargetRef: 'The object whose `replicas` are changed, mostly a Deployment.',
     minReplicas: 'The least number of Pods. The default is 1.',
-    'maxReplicas!': 'The greatest number of Pods.',
+    maxReplicas: 'The greatest number of Pods.',
     metrics:
       'What is measured, and which value is wanted. The default is 80 % of the requested CPU.',
     behavior: 'How fast the number can change.',
