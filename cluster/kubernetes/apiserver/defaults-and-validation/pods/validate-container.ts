@@ -1,109 +1,106 @@
-import type { Container, FieldError } from 'course/kit';
-import {
-  checkChoice,
-  checkText,
-  forbiddenValue,
-  invalidValue,
-  missingReference,
-  repeatedValue,
-  requiredValue,
-} from '#apimachinery';
-import { checkInnerPath } from '#small-cluster';
+// Settled by kubernetes pkg/apis/core/validation/validation.go, validateContainers and its like for the two other lists.
+import type { Container, ContainerPort, EphemeralContainer, FieldError, PodSpec, VolumeMount } from 'course/kit';
+import { missingReference } from '#apimachinery';
 import { checkPortNumber, protocols } from '../fields/ports.ts';
-import { checkResources } from '../fields/quantities.ts';
 import { dnsLabel, portName } from '../fields/text-formats.ts';
-import { checkEnvironment } from './validate-environment.ts';
-import { checkHandler, checkProbe } from './validate-probe.ts';
+import { between, choice, each, fields, forbiddenIf, invalidIf, repeatedIf, required, text, without } from './rules.ts';
+import { checkVariableSources, checkVariables } from './validate-environment.ts';
+import { checkDevices, checkMounts, type KnownVolumes } from './validate-mounts.ts';
+import { checkCare } from './validate-probe.ts';
+import { checkResources } from './validate-resources.ts';
+import { checkContainerSecurity } from './validate-security.ts';
 
-/** The lists of containers that a Pod has. */
-export type ContainerList = 'containers' | 'initContainers';
+const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
 
-/**
- * What is wrong with a container. `volumes` are the names of those that can be mounted; undefined when others come later.
- * Settled by kubernetes pkg/apis/core/validation/validation.go, validateContainerCommon.
- */
-export function checkContainer(
-  field: string,
-  container: Container,
-  volumes: ReadonlySet<string> | undefined,
-): FieldError[] {
-  const { name, image, imagePullPolicy, terminationMessagePolicy, resources } = container;
-  const readPolicies = ['File', 'FallbackToLogsOnError'];
+/** What is wrong with the three lists of containers in the spec at `field`. */
+export function checkContainers(field: string, spec: PodSpec, volumes: KnownVolumes): FieldError[] {
+  const { containers = [], initContainers = [], terminationGracePeriodSeconds: grace = 30 } = spec;
+  const check = (at: string, container: Container) => checkContainer(at, container, volumes);
+  const main = each<Container>((at, container, before) => [
+    ...check(at, container),
+    ...checkUnique(at, container, before),
+    ...checkCare(at, container, grace),
+    ...without(['restartPolicy'], 'may not be set for non-init containers')(at, container),
+  ]);
+  const init = each<Container>((at, container, before) => [
+    ...check(at, container),
+    ...choice('Always')(`${at}.restartPolicy`, container.restartPolicy),
+    ...checkUnique(at, container, container.name ? [...containers, ...before] : []),
+    // They run one after the other, so each has the node's ports for itself.
+    ...checkHostPorts(`${field}.initContainers`, [container]),
+    ...(container.restartPolicy === 'Always' ? checkCare(at, container, grace) : checkEnding(at, container)),
+  ]);
+  const ephemeral = each<EphemeralContainer>((at, container, before) => [
+    ...check(at, container),
+    ...checkImageEnds(at, container),
+    ...checkUnique(at, container, [...containers, ...initContainers, ...before]),
+    ...checkGuest(at, container, [...containers, ...initContainers]),
+  ]);
   return [
-    ...(name ? checkText(`${field}.name`, name, dnsLabel) : [requiredValue(`${field}.name`)]),
-    ...(image ? [] : [requiredValue(`${field}.image`)]),
-    ...checkChoice(`${field}.terminationMessagePolicy`, terminationMessagePolicy, readPolicies),
-    ...checkPorts(`${field}.ports`, container.ports),
-    ...checkEnvironment(field, container),
-    ...checkMounts(`${field}.volumeMounts`, container.volumeMounts, volumes),
-    ...checkChoice(`${field}.imagePullPolicy`, imagePullPolicy, [
-      'Always',
-      'IfNotPresent',
-      'Never',
-    ]),
-    ...checkResources(`${field}.resources`, resources),
+    ...required(main)(`${field}.containers`, containers),
+    ...checkHostPorts(`${field}.containers`, containers),
+    ...init(`${field}.initContainers`, initContainers),
+    ...ephemeral(`${field}.ephemeralContainers`, spec.ephemeralContainers),
   ];
 }
 
-/** Probes and hooks: a container that prepares a Pod has none, for it ends. */
-export function checkCare(field: string, container: Container, list: ContainerList): FieldError[] {
-  const { lifecycle = {} } = container;
-  const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'] as const;
-  if (list === 'initContainers' && container.restartPolicy !== 'Always')
-    return (['lifecycle', ...probes] as const)
-      .filter((name) => container[name])
-      .map((name) =>
-        forbiddenValue(
-          `${field}.${name}`,
-          'may not be set for init containers without restartPolicy=Always',
-        ),
-      );
+/** A rule for Pods that templates are spared. */
+export const checkImageEnds = fields<Container>({
+  image: (field, image) => invalidIf(image !== image?.trim(), field, image, 'must not have leading or trailing whitespace'),
+});
+
+function checkContainer(field: string, container: Container, volumes: KnownVolumes): FieldError[] {
+  return fields<Container>({
+    name: required(text(dnsLabel)),
+    image: required(),
+    terminationMessagePolicy: choice('File', 'FallbackToLogsOnError'),
+    ports: each(checkPort),
+    env: checkVariables,
+    envFrom: checkVariableSources,
+    volumeMounts: (at) => checkMounts(at, container, volumes),
+    volumeDevices: (at) => checkDevices(at, container, volumes),
+    imagePullPolicy: choice('Always', 'IfNotPresent', 'Never'),
+    resources: checkResources,
+    securityContext: checkContainerSecurity,
+  })(field, container);
+}
+
+function checkUnique(field: string, { name }: Container, others: readonly Container[]): FieldError[] {
+  return repeatedIf(others.some((other) => other.name === name), `${field}.name`, name ?? '');
+}
+
+const checkEnding = without(['lifecycle', ...probes], 'may not be set for init containers without restartPolicy=Always');
+
+function checkGuest(field: string, guest: EphemeralContainer, hosts: readonly Container[]): FieldError[] {
+  const { targetContainerName: target, ports = [], resources = {}, volumeMounts } = guest;
+  const why = 'cannot be set for an Ephemeral Container';
+  const isLost = target && !hosts.some(({ name }) => name === target);
   return [
-    ...(['postStart', 'preStop'] as const).flatMap((name) => {
-      const handler = lifecycle[name];
-      return handler ? checkHandler(`${field}.lifecycle.${name}`, handler) : [];
-    }),
-    ...probes.flatMap((name) => checkProbe(`${field}.${name}`, container[name], name)),
+    ...(isLost ? [missingReference(`${field}.targetContainerName`, target)] : []),
+    ...forbiddenIf(ports.length > 0, `${field}.ports`, why),
+    ...forbiddenIf(Object.keys(resources).length > 0, `${field}.resources`, why),
+    ...without(['restartPolicy', ...probes, 'lifecycle'], why)(field, guest),
+    ...each<VolumeMount>(without(['subPath', 'subPathExpr'], why))(`${field}.volumeMounts`, volumeMounts),
   ];
 }
 
-function checkPorts(field: string, ports: Container['ports'] = []): FieldError[] {
-  const names = ports.map(({ name }) => name);
-  return ports.flatMap(({ name, containerPort, hostPort, protocol }, i) => {
-    const at = `${field}[${i}]`;
-    const wrong = name ? checkText(`${at}.name`, name, portName) : [];
-    const isRepeated = name && wrong.length === 0 && names.indexOf(name) < i;
-    return [
-      ...(isRepeated ? [repeatedValue(`${at}.name`, name)] : wrong),
-      ...(containerPort
-        ? checkPortNumber(`${at}.containerPort`, containerPort)
-        : [requiredValue(`${at}.containerPort`)]),
-      ...(hostPort ? checkPortNumber(`${at}.hostPort`, hostPort) : []),
-      ...checkChoice(`${at}.protocol`, protocol, protocols),
-    ];
-  });
+function checkPort(field: string, port: ContainerPort, before: readonly ContainerPort[]): FieldError[] {
+  return fields<ContainerPort>({
+    name(at, name) {
+      const wrong = text(portName)(at, name);
+      return wrong.length > 0 ? wrong : repeatedIf(name && before.some((other) => other.name === name), at, name);
+    },
+    containerPort: required(checkPortNumber),
+    hostPort: between(1, 65535),
+    protocol: choice(...protocols),
+  })(field, port);
 }
 
-function checkMounts(
-  field: string,
-  mounts: Container['volumeMounts'] = [],
-  volumes: ReadonlySet<string> | undefined,
-): FieldError[] {
-  const paths = mounts.map(({ mountPath }) => mountPath);
-  return mounts.flatMap(({ name, mountPath, subPath = '', subPathExpr = '' }, i) => {
-    const at = `${field}[${i}]`;
-    const isRepeated = mountPath && paths.indexOf(mountPath) < i;
-    return [
-      ...(name ? [] : [requiredValue(`${at}.name`)]),
-      ...(volumes && !volumes.has(name) ? [missingReference(`${at}.name`, name ?? '')] : []),
-      ...(mountPath ? [] : [requiredValue(`${at}.mountPath`)]),
-      ...(isRepeated ? [invalidValue(`${at}.mountPath`, mountPath, 'must be unique')] : []),
-      // Upstream names no place in the list here.
-      ...checkInnerPath(`${field}.subPath`, subPath),
-      ...(subPath && subPathExpr ? [invalidValue(`${at}.subPathExpr`, subPathExpr, onlyOne)] : []),
-      ...checkInnerPath(`${field}.subPathExpr`, subPathExpr),
-    ];
+function checkHostPorts(field: string, containers: readonly Container[]): FieldError[] {
+  const taken = new Set<string>();
+  const ports = each<ContainerPort>((at, { hostPort, hostIP = '', protocol }) => {
+    const place = `${protocol}/${hostIP}/${hostPort}`;
+    return repeatedIf(hostPort && (taken.has(place) || !taken.add(place)), `${at}.hostPort`, place);
   });
+  return each(fields<Container>({ ports }))(field, containers);
 }
-
-const onlyOne = 'subPathExpr and subPath are mutually exclusive';

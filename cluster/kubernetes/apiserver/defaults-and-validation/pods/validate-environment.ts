@@ -1,48 +1,48 @@
-import type { Container, EnvVar, FieldError } from 'course/kit';
-import { checkText, invalidValue, requiredValue } from '#apimachinery';
-import { dataKey, variableName } from '../fields/text-formats.ts';
+// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateEnv and ValidateEnvFrom.
+import type { ConfigMapKeySelector, EnvFromSource, EnvVar, EnvVarSource, FieldError } from 'course/kit';
+import { invalidValue } from '#apimachinery';
+import { dataKey, dnsSubdomain, type TextFormat, variableName } from '../fields/text-formats.ts';
+import { each, fields, givenText, invalidIf, required, text } from './rules.ts';
+import { checkFieldRef, checkResourceRef } from './validate-downward-api.ts';
 
-/** What is wrong with a container's environment variables. Settled by ValidateEnv and ValidateEnvFrom. */
-export function checkEnvironment(field: string, { env = [], envFrom = [] }: Container) {
-  return [
-    ...env.flatMap((variable, i) => checkVariable(`${field}.env[${i}]`, variable)),
-    ...envFrom.flatMap(({ configMapRef, secretRef }, i): FieldError[] => {
-      if (!configMapRef && !secretRef)
-        return [
-          invalidValue(
-            `${field}.envFrom`,
-            '',
-            'must specify one of: `configMapRef` or `secretRef`',
-          ),
-        ];
-      const way = configMapRef ? 'configMapRef' : 'secretRef';
-      const isNamed = (configMapRef ?? secretRef)?.name;
-      return isNamed ? [] : [requiredValue(`${field}.envFrom[${i}].${way}.name`)];
-    }),
-  ];
-}
+const onlyOne = 'may not have more than one field specified at a time';
 
-function checkVariable(field: string, { name, value, valueFrom }: EnvVar): FieldError[] {
-  return [
-    ...(name ? checkText(`${field}.name`, name, variableName) : [requiredValue(`${field}.name`)]),
-    ...(valueFrom ? checkSource(`${field}.valueFrom`, value, valueFrom) : []),
-  ];
-}
+const keyRef = fields<ConfigMapKeySelector>({ name: givenText(dnsSubdomain), key: required(text(dataKey)) });
 
-function checkSource(
-  field: string,
-  value: string | undefined,
-  source: NonNullable<EnvVar['valueFrom']>,
-): FieldError[] {
-  const { configMapKeyRef, secretKeyRef } = source;
-  const count = Object.keys(source).length;
+const source = fields<EnvVarSource>({
+  fieldRef: (field, selector) => (selector ? checkFieldRef(field, selector, 'variable') : []),
+  resourceFieldRef: (field, selector) => (selector ? checkResourceRef(field, selector, 'variable') : []),
+  configMapKeyRef: keyRef,
+  secretKeyRef: keyRef,
+});
+
+/** What is wrong with a container's `env`. */
+export const checkVariables = each(
+  fields<EnvVar>({
+    name: required(text(variableName)),
+    valueFrom: (field, from, { value }) =>
+      from ? [...source(field, from), ...checkSourceCount(field, from, value)] : [],
+  }),
+);
+
+function checkSourceCount(field: string, from: EnvVarSource, value?: string): FieldError[] {
+  const count = Object.keys(from).length;
   const sources = '`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`';
   if (count === 0) return [invalidValue(field, '', `must specify one of: ${sources}`)];
   if (value) return [invalidValue(field, '', 'may not be specified when `value` is not empty')];
-  if (count > 1)
-    return [invalidValue(field, '', 'may not have more than one field specified at a time')];
-  const reference = configMapKeyRef ?? secretKeyRef;
-  if (!reference) return [];
-  const at = `${field}.${configMapKeyRef ? 'configMapKeyRef' : 'secretKeyRef'}.key`;
-  return reference.key ? checkText(at, reference.key, dataKey) : [requiredValue(at)];
+  return invalidIf(count > 1, field, '', onlyOne);
+}
+
+/** Upstream reads these names as the beginning of a name, which may end with a dash. */
+const nameStart: TextFormat = (name) => dnsSubdomain(name.replace(/.-$/, 'a'));
+const wholeRef = fields<{ name?: string }>({ name: required(text(nameStart)) });
+const wholeSource = fields<EnvFromSource>({ prefix: text(variableName), configMapRef: wholeRef, secretRef: wholeRef });
+
+/** What is wrong with a container's `envFrom`. */
+export function checkVariableSources(field: string, sources?: readonly EnvFromSource[]): FieldError[] {
+  return each<EnvFromSource>((at, from) => [
+    ...wholeSource(at, from),
+    ...invalidIf(!from.configMapRef && !from.secretRef, field, '', 'must specify one of: `configMapRef` or `secretRef`'),
+    ...invalidIf(from.configMapRef && from.secretRef, field, '', onlyOne),
+  ])(field, sources);
 }

@@ -1,81 +1,64 @@
-import type { Container, FieldError, PodSpec } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import type { Container, ContainerPort, FieldError, PodReadinessGate, PodSchedulingGate, PodSpec } from 'course/kit';
 import { checkLabels } from '../fields/metadata.ts';
-import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { type ContainerList, checkCare, checkContainer } from './validate-container.ts';
-import { checkSysctls } from './validate-sysctls.ts';
+import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { between, choice, each, fields, givenText, invalidIf, largestInt32, repeatedIf, text } from './rules.ts';
+import { checkAffinity, checkSpread } from './validate-affinity.ts';
+import { checkContainers } from './validate-container.ts';
+import { checkHostAliases, checkResolver } from './validate-dns.ts';
+import { checkSystem } from './validate-os.ts';
+import { checkResources } from './validate-resources.ts';
+import { checkPodSecurity } from './validate-security.ts';
 import { checkTolerations } from './validate-tolerations.ts';
 import { checkVolumes } from './validate-volumes.ts';
 
-const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
-const longestDeadline = 2 ** 31 - 1;
+const samePorts = each(
+  fields<Container>({
+    ports: each(
+      fields<ContainerPort>({
+        hostPort: (field, port, { containerPort }) =>
+          invalidIf(port && port !== containerPort, field, port, 'must match `containerPort` when `hostNetwork` is true'),
+      }),
+    ),
+  }),
+);
+
+const settings = fields<PodSpec>({
+  containers: (field, containers, { hostNetwork }) => (hostNetwork ? samePorts(field, containers) : []),
+  restartPolicy: choice('Always', 'OnFailure', 'Never'),
+  dnsPolicy: choice('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
+  nodeSelector: checkLabels,
+  securityContext: (field, _, spec) => checkPodSecurity(field, spec),
+  affinity: checkAffinity,
+  dnsConfig: checkResolver,
+  readinessGates: each(fields<PodReadinessGate>({ conditionType: givenText(qualifiedName) })),
+  schedulingGates: each<PodSchedulingGate>((field, { name }, before) => [
+    ...givenText(qualifiedName)(field, name),
+    ...repeatedIf(before.some((other) => other.name === name), field, name ?? ''),
+  ]),
+  topologySpreadConstraints: checkSpread,
+  serviceAccountName: text(dnsSubdomain),
+  nodeName: text(dnsSubdomain),
+  activeDeadlineSeconds: between(1, largestInt32),
+  hostname: text(dnsLabel),
+  subdomain: text(dnsLabel),
+  tolerations: checkTolerations,
+  hostAliases: checkHostAliases,
+  priorityClassName: text(dnsSubdomain),
+  runtimeClassName: text(dnsSubdomain),
+  preemptionPolicy: choice('PreemptLowerPriority', 'Never'),
+  overhead: (field, limits = {}) => checkResources(field, { limits }),
+});
 
 /**
  * What is wrong with what a Pod shall be, in a Pod or in a template. `moreVolumes`: others will be there that the spec does not
  * name, as in a StatefulSet. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
  */
-export function checkPodSpec(
-  field: string,
-  spec: PodSpec,
-  { moreVolumes = false } = {},
-): FieldError[] {
-  const { containers = [], initContainers = [], activeDeadlineSeconds: deadline } = spec;
-  const volumes = moreVolumes ? undefined : new Set((spec.volumes ?? []).map(({ name }) => name));
-  const names = containers.map(({ name }) => name);
-  const check = (list: ContainerList, each: readonly Container[], before: readonly string[]) =>
-    checkContainers(`${field}.${list}`, list, each, before, volumes);
+export function checkPodSpec(field: string, spec: PodSpec, { moreVolumes = false } = {}): FieldError[] {
+  const { errors, sound } = checkVolumes(`${field}.volumes`, spec.volumes);
   return [
-    ...checkVolumes(`${field}.volumes`, spec.volumes),
-    ...(containers.length > 0 ? [] : [requiredValue(`${field}.containers`)]),
-    ...check('containers', containers, []),
-    ...check('initContainers', initContainers, names),
-    ...checkChoice(`${field}.restartPolicy`, spec.restartPolicy, ['Always', 'OnFailure', 'Never']),
-    ...checkChoice(`${field}.dnsPolicy`, spec.dnsPolicy, dnsPolicies),
-    ...checkLabels(`${field}.nodeSelector`, spec.nodeSelector),
-    ...checkNames(field, spec),
-    ...(deadline !== undefined && (deadline < 1 || deadline > longestDeadline)
-      ? [
-          invalidValue(
-            `${field}.activeDeadlineSeconds`,
-            deadline,
-            `must be between 1 and ${longestDeadline}, inclusive`,
-          ),
-        ]
-      : []),
-    ...checkTolerations(`${field}.tolerations`, spec.tolerations),
-    ...checkSysctls(`${field}.securityContext.sysctls`, spec.securityContext?.sysctls),
+    ...errors,
+    ...checkContainers(field, spec, moreVolumes ? undefined : sound),
+    ...settings(field, spec),
+    ...checkSystem(field, spec),
   ];
-}
-
-function checkContainers(
-  field: string,
-  list: ContainerList,
-  containers: readonly Container[],
-  before: readonly string[],
-  volumes: ReadonlySet<string> | undefined,
-): FieldError[] {
-  const names = [...before, ...containers.map(({ name }) => name)];
-  return containers.flatMap((container, i) => {
-    const at = `${field}[${i}]`;
-    const isRepeated = container.name && names.indexOf(container.name) < before.length + i;
-    return [
-      ...checkContainer(at, container, volumes),
-      ...(isRepeated ? [repeatedValue(`${at}.name`, container.name)] : []),
-      ...checkCare(at, container, list),
-    ];
-  });
-}
-
-function checkNames(field: string, spec: PodSpec): FieldError[] {
-  const formats = {
-    serviceAccountName: dnsSubdomain,
-    nodeName: dnsSubdomain,
-    hostname: dnsLabel,
-    subdomain: dnsLabel,
-    priorityClassName: dnsSubdomain,
-  };
-  return (Object.keys(formats) as (keyof typeof formats)[]).flatMap((name) => {
-    const text = spec[name];
-    return text ? checkText(`${field}.${name}`, text, formats[name]) : [];
-  });
 }

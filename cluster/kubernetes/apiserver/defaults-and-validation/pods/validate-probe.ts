@@ -1,52 +1,57 @@
-import type { FieldError, LifecycleHandler, Probe } from 'course/kit';
-import {
-  checkChoice,
-  checkNotNegative,
-  forbiddenValue,
-  invalidValue,
-  requiredValue,
-} from '#apimachinery';
+// Settled by kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
+import type { Container, ExecAction, FieldError, HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from 'course/kit';
+import { checkNotNegative, checkText } from '#apimachinery';
 import { checkPortReference } from '../fields/ports.ts';
+import type { TextFormat } from '../fields/text-formats.ts';
+import { between, choice, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
 
-/** What is wrong with a probe. Settled by kubernetes pkg/apis/core/validation/validation.go, validateProbe. */
-export function checkProbe(field: string, probe: Probe | undefined, kind: string): FieldError[] {
-  if (!probe) return [];
-  const { successThreshold = 1 } = probe;
-  const counts = [
-    ...(['initialDelaySeconds', 'timeoutSeconds', 'periodSeconds'] as const),
-    ...(['successThreshold', 'failureThreshold'] as const),
-  ];
-  return [
-    ...checkHandler(field, probe),
-    ...counts.flatMap((name) => checkNotNegative(`${field}.${name}`, probe[name])),
-    ...(kind !== 'readinessProbe' && successThreshold !== 1
-      ? [invalidValue(`${field}.successThreshold`, successThreshold, 'must be 1')]
-      : []),
-  ];
+const headerName: TextFormat = (name) =>
+  /^[-A-Za-z0-9]+$/.test(name)
+    ? []
+    : ["a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')"];
+
+const toPort = fields<{ port: number | string }>({ port: checkPortReference });
+const ways = {
+  exec: fields<ExecAction>({ command: required() }),
+  httpGet: fields<HTTPGetAction>({
+    port: checkPortReference,
+    scheme: choice('HTTP', 'HTTPS'),
+    httpHeaders: (field, headers = []) => headers.flatMap(({ name = '' }) => checkText(field, name, headerName)),
+  }),
+  tcpSocket: toPort,
+};
+
+const probeHandler = oneOf<Probe>({ ...ways, grpc: toPort }, 'handler');
+const probeCounts = fields<Probe>({
+  initialDelaySeconds: checkNotNegative,
+  timeoutSeconds: checkNotNegative,
+  periodSeconds: checkNotNegative,
+  successThreshold: checkNotNegative,
+  failureThreshold: checkNotNegative,
+  terminationGracePeriodSeconds: between(1, Infinity, 'must be greater than 0'),
+});
+
+function probe(own: Rule<Probe>): Rule<Probe | undefined> {
+  return (field, given) => (given ? [probeHandler, probeCounts, own].flatMap((rule) => rule(field, given)) : []);
 }
 
-const ways = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const;
+const killingProbe = probe(fields<Probe>({ successThreshold: between(1, 1, 'must be 1') }));
+const readinessProbe = probe(
+  fields<Probe>({
+    terminationGracePeriodSeconds: (field, seconds) =>
+      invalidIf(seconds !== undefined, field, seconds, 'must not be set for readinessProbes'),
+  }),
+);
 
-/** What is wrong with the way in which a container is asked or told something. There must be one. */
-export function checkHandler(field: string, handler: Probe & LifecycleHandler): FieldError[] {
-  const [first, ...others] = ways.filter((way) => way in handler);
-  if (!first) return [requiredValue(field, 'must specify a handler type')];
-  return [
-    ...checkWay(field, handler),
-    ...others.map((way) =>
-      forbiddenValue(`${field}.${way}`, 'may not specify more than 1 handler type'),
-    ),
-  ];
-}
-
-function checkWay(field: string, handler: Probe & LifecycleHandler): FieldError[] {
-  const { exec, httpGet, tcpSocket, grpc } = handler;
-  if (exec) return exec.command?.length ? [] : [requiredValue(`${field}.exec.command`)];
-  if (httpGet)
-    return [
-      ...checkPortReference(`${field}.httpGet.port`, httpGet.port),
-      ...checkChoice(`${field}.httpGet.scheme`, httpGet.scheme, ['HTTP', 'HTTPS']),
-    ];
-  if (tcpSocket) return checkPortReference(`${field}.tcpSocket.port`, tcpSocket.port);
-  return grpc ? checkPortReference(`${field}.grpc.port`, grpc.port) : [];
+/** What is wrong with a container's hooks and probes. `grace` is the time that its Pod has to end. */
+export function checkCare(field: string, container: Container, grace: number): FieldError[] {
+  const inTime = between(1, grace, `must be greater than 0 and less than terminationGracePeriodSeconds (${grace})`);
+  const handler = oneOf<LifecycleHandler>({ ...ways, sleep: (at, sleep) => inTime(at, sleep?.seconds ?? 0) }, 'handler');
+  const hook: Rule<LifecycleHandler | undefined> = (at, given) => (given ? handler(at, given) : []);
+  return fields<Container>({
+    lifecycle: fields<Lifecycle>({ postStart: hook, preStop: hook }),
+    livenessProbe: killingProbe,
+    readinessProbe,
+    startupProbe: killingProbe,
+  })(field, container);
 }

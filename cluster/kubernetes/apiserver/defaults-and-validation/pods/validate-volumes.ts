@@ -1,40 +1,99 @@
-import type { FieldError, Volume } from 'course/kit';
-import { checkText, forbiddenValue, repeatedValue, requiredValue } from '#apimachinery';
-import { dnsLabel } from '../fields/text-formats.ts';
-import { checkVolumePaths } from './validate-volume-paths.ts';
+// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes.
+import { compareQuantities, type FieldError, type Volume } from 'course/kit';
+import { checkBacksteps, checkInnerPath } from '#small-cluster';
+import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
+import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
+import { checkClaimSpec } from '../storage.ts';
+import { between, choice, fields, forbiddenIf, invalidIf, oneOf, type Rule, repeatedIf, required, text, without } from './rules.ts';
+import { checkConfigMapVolume, checkDownwardVolume, checkProjectedVolume, checkSecretVolume } from './validate-volume-files.ts';
 
-/** What each source of a volume cannot do without. */
-const needs: Readonly<Record<string, string>> = {
-  configMap: 'name',
-  hostPath: 'path',
-  persistentVolumeClaim: 'claimName',
-  secret: 'secretName',
-};
+type Source<Name extends keyof Volume> = NonNullable<Volume[Name]>;
+type ClaimTemplate = NonNullable<Source<'ephemeral'>['volumeClaimTemplate']>;
 
-/** What is wrong with a Pod's volumes. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes. */
-export function checkVolumes(field: string, volumes: readonly Volume[] = []): FieldError[] {
-  const names = volumes.map(({ name }) => name);
-  return volumes.flatMap(({ name, ...sources }, i) => {
-    const at = `${field}[${i}]`;
-    const wrong = name ? checkText(`${at}.name`, name, dnsLabel) : [requiredValue(`${at}.name`)];
-    const isRepeated = wrong.length === 0 && names.indexOf(name) < i;
-    return [
-      ...(isRepeated ? [repeatedValue(`${at}.name`, name)] : wrong),
-      ...checkSources(at, sources),
-      ...checkVolumePaths(at, sources),
-    ];
-  });
+const hostPathTypes = ['', 'BlockDevice', 'CharDevice', 'Directory', 'DirectoryOrCreate', 'File', 'FileOrCreate', 'Socket'];
+
+/** Of storage that this cluster cannot mount, only what it cannot do without is checked. */
+function needs(...names: readonly string[]): Rule<object | undefined> {
+  return fields(Object.fromEntries(names.map((name) => [name, required()])));
 }
 
-function checkSources(field: string, sources: Omit<Volume, 'name'>): FieldError[] {
-  const [source, ...others] = Object.entries(sources) as [string, Record<string, unknown>][];
-  if (!source) return [requiredValue(field, 'must specify a volume type')];
-  const [kind, settings] = source;
-  const needed = needs[kind];
-  return [
-    ...(needed && !settings[needed] ? [requiredValue(`${field}.${kind}.${needed}`)] : []),
-    ...others.map(([other]) =>
-      forbiddenValue(`${field}.${other}`, 'may not specify more than 1 volume type'),
-    ),
-  ];
+const claimTemplate = fields<ClaimTemplate>({
+  metadata: (field, { labels, annotations, ...others } = {}) => [
+    ...checkAnnotations(`${field}.annotations`, annotations),
+    ...checkLabels(`${field}.labels`, labels),
+    ...without(Object.keys(others), 'cannot be set')(field, others),
+  ],
+  spec: (field, spec = {}) => checkClaimSpec(field, spec),
+});
+
+const checkSource = oneOf<Volume>(
+  {
+    emptyDir: fields<Source<'emptyDir'>>({
+      sizeLimit: (field, size = '0') =>
+        forbiddenIf(compareQuantities(size, '0') < 0, field, 'SizeLimit field must be a valid resource quantity'),
+    }),
+    hostPath: (field, source) =>
+      source?.path
+        ? [...checkBacksteps(`${field}.path`, source.path), ...choice(...hostPathTypes)(`${field}.type`, source.type)]
+        : needs('path')(field, source),
+    gitRepo: fields<Source<'gitRepo'>>({
+      repository: required(),
+      directory: (field, path = '') => checkInnerPath(field, path),
+    }),
+    gcePersistentDisk: (field, disk) => needs('pdName')(field.replace(/gceP(\w+)$/, 'p$1'), disk),
+    awsElasticBlockStore: needs('volumeID'),
+    secret: checkSecretVolume,
+    nfs: fields<Source<'nfs'>>({
+      server: required(),
+      path: (field, path = '') => [
+        ...required()(field, path),
+        ...invalidIf(!path.startsWith('/'), field, path, 'must be an absolute path'),
+      ],
+    }),
+    iscsi: fields<Source<'iscsi'>>({ targetPortal: required(), iqn: required(), lun: between(0, 255) }),
+    glusterfs: needs('endpoints', 'path'),
+    flocker: needs(),
+    persistentVolumeClaim: needs('claimName'),
+    rbd: needs('monitors', 'image'),
+    cinder: needs('volumeID'),
+    cephfs: needs('monitors'),
+    quobyte: needs('volume'),
+    downwardAPI: checkDownwardVolume,
+    fc: needs(),
+    flexVolume: needs('driver'),
+    configMap: checkConfigMapVolume,
+    azureFile: needs('secretName', 'shareName'),
+    vsphereVolume: needs('volumePath'),
+    photonPersistentDisk: needs('pdID'),
+    portworxVolume: needs('volumeID'),
+    azureDisk: needs('diskName', 'diskURI'),
+    storageos: needs('volumeName'),
+    projected: checkProjectedVolume,
+    scaleIO: needs('gateway', 'system', 'volumeName'),
+    csi: fields<Source<'csi'>>({
+      driver: required(text((name) => dnsSubdomain(name.toLowerCase()))),
+      nodePublishSecretRef: fields<{ name?: string }>({ name: required(text(dnsSubdomain)) }),
+    }),
+    ephemeral: fields<Source<'ephemeral'>>({ volumeClaimTemplate: required(claimTemplate) }),
+  },
+  'volume',
+);
+
+/** What is wrong with a Pod's volumes, and those with which nothing is: only they can be mounted. */
+export function checkVolumes(
+  field: string,
+  volumes: readonly Volume[] = [],
+): { readonly errors: FieldError[]; readonly sound: ReadonlyMap<string, Volume> } {
+  const sound = new Map<string, Volume>();
+  const errors = volumes.flatMap((volume, i) => {
+    const at = `${field}[${i}]`;
+    const wrong = [
+      ...checkSource(at, volume),
+      ...required(text(dnsLabel))(`${at}.name`, volume.name),
+      ...repeatedIf(sound.has(volume.name), `${at}.name`, volume.name),
+    ];
+    if (wrong.length === 0) sound.set(volume.name, volume);
+    return wrong;
+  });
+  return { errors, sound };
 }
