@@ -1,5 +1,6 @@
 import type { AdmissionPlugin, Client } from 'course/kit';
 import type { Caches } from '../../manager/caches.ts';
+import { podWarnings } from '../defaults-and-validation/pods/pod-warnings.ts';
 import { certificateRequester } from './accounts/certificate-requester.ts';
 import { requireAccount } from './accounts/require-account.ts';
 import { limitRanger } from './limits/limit-ranger.ts';
@@ -39,6 +40,7 @@ export function listPlugins(surroundings: PluginSurroundings): { current(): Admi
     caches.of('validatingwebhookconfigurations'),
   ];
   const limits = limitRanger(caches.latest('limitranges'));
+  const warnings = podWarnings(given.warn);
   const security = podSecurity(around);
   const accounts = hasAccounts
     ? [requireAccount({ accounts: caches.latest('serviceaccounts'), hasTokens })]
@@ -54,6 +56,7 @@ export function listPlugins(surroundings: PluginSurroundings): { current(): Admi
       limits,
       ...accounts,
       certificateRequester,
+      warnings,
       security,
       ...listWebhooks(changing, 'change', around),
       policies,

@@ -22,7 +22,9 @@ import { endpointSliceStrategy } from './network/endpoint-slices.ts';
 import { ingressStrategy } from './network/ingresses.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
+import { dropDisabledFields } from './pods/drop-disabled-fields.ts';
 import { podStrategy } from './pods/pod-strategy.ts';
+import { podTemplateStrategy } from './pods/pod-templates.ts';
 import { policyBindingStrategy } from './policies/binding-strategy.ts';
 import { policyStrategy } from './policies/policy-strategy.ts';
 import { priorityClassStrategy } from './priority-classes.ts';
@@ -70,7 +72,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
     },
     admit(object, old) {
       if (type.namespaced && !old) requireNamespace(type, object, given.findNamespace);
-      return admit?.(object, old) ?? object;
+      return dropDisabledFields(resource, admit?.(object, old) ?? object, old);
     },
     validate(object, old) {
       const check = (each: Unstructured) => [
@@ -108,6 +110,7 @@ function findSpecial(
     persistentvolumes: volumeStrategy,
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
+    podtemplates: podTemplateStrategy,
     priorityclasses: priorityClassStrategy,
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,

@@ -1,6 +1,7 @@
 import { notFound, type Stored, type Unstructured } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { certificateRequestViews } from './certificate-requests.ts';
+import { podViews } from './pod-views.ts';
 import { customScale, workloadScale } from './scale.ts';
 import { statusView } from './status.ts';
 import { track } from './track-fields.ts';
@@ -31,8 +32,6 @@ const views: Readonly<Record<string, View>> = {
   status: statusView,
   scale: workloadScale,
   finalize: whole,
-  // The rules of Pods let nothing else in it change.
-  ephemeralcontainers: whole,
 };
 
 /** What a namespace waits for at its end is changed at `finalize` alone. */
@@ -48,6 +47,7 @@ const namespace: View = {
 const special: Readonly<Record<string, Readonly<Record<string, View>>>> = {
   certificatesigningrequests: certificateRequestViews,
   namespaces: { '': namespace },
+  pods: podViews(whole, statusView),
 };
 
 /** The same for a server-side apply, which keeps the books itself. */

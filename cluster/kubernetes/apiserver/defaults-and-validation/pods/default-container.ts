@@ -1,4 +1,4 @@
-import type { Container, EnvVar, Lifecycle, LifecycleHandler, Probe } from 'course/kit';
+import type { Container, EnvVar, EnvVarSource, Lifecycle, LifecycleHandler, Probe } from 'course/kit';
 
 /** A container with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container. */
 export function fillContainer(container: Container): Container {
@@ -18,14 +18,21 @@ export function fillContainer(container: Container): Container {
 
 /** `nginx` and `nginx:latest`, but neither `nginx:1.27` nor `nginx@sha256:...`. A registry can have a port: `localhost:5000/nginx`. */
 export function isLatest(image: string): boolean {
-  const [, tag] = /:([^:/@]+)$/.exec(image) ?? [];
-  return !image.includes('@') && (tag ?? 'latest') === 'latest';
+  const [, name = '', tag, digest] = /^(.*?)(?::([^:/@]+))?(@.*)?$/.exec(image) ?? [];
+  // What cannot be read as an image has no tag.
+  const isReadable = /^([\w.:-]+\/)?[a-z0-9][a-z0-9._/-]*$/.test(name) && name.length <= 255;
+  return isReadable && (tag ? tag === 'latest' : !digest);
 }
 
 function fillVariable(variable: EnvVar): EnvVar {
-  const { fieldRef } = variable.valueFrom ?? {};
-  if (!fieldRef) return variable;
-  return { ...variable, valueFrom: { fieldRef: { apiVersion: 'v1', ...fieldRef } } };
+  const { valueFrom } = variable;
+  return valueFrom ? { ...variable, valueFrom: fillFieldRef(valueFrom) } : variable;
+}
+
+/** A variable's source, or a file, that may name a field of its Pod. */
+export function fillFieldRef<T extends Pick<EnvVarSource, 'fieldRef'>>(source: T): T {
+  const { fieldRef } = source;
+  return fieldRef ? { ...source, fieldRef: { apiVersion: 'v1', ...fieldRef } } : source;
 }
 
 function fillProbes(container: Container): Partial<Container> {

@@ -1,17 +1,20 @@
-import type { Volume, VolumeProjection } from 'course/kit';
+import type { DownwardAPIProjection, Volume, VolumeProjection } from 'course/kit';
+import { fillFieldRef } from './default-container.ts';
 
 const mode = { defaultMode: 0o644 };
 
 /** A volume with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Volume and others. */
 export function fillVolume(volume: Volume): Volume {
-  const { configMap, secret, downwardAPI, projected, hostPath } = volume;
+  const { configMap, secret, downwardAPI, projected, hostPath, ephemeral } = volume;
+  const claim = ephemeral?.volumeClaimTemplate;
   if (Object.keys(volume).every((name) => name === 'name')) return { ...volume, emptyDir: {} };
   return {
     ...volume,
     ...(configMap && { configMap: { ...mode, ...configMap } }),
     ...(secret && { secret: { ...mode, ...secret } }),
-    ...(downwardAPI && { downwardAPI: { ...mode, ...downwardAPI } }),
+    ...(downwardAPI && { downwardAPI: { ...mode, ...fillFiles(downwardAPI) } }),
     ...(hostPath && { hostPath: { type: '', ...hostPath } }),
+    ...(claim && { ephemeral: { volumeClaimTemplate: { ...claim, spec: { volumeMode: 'Filesystem', ...claim.spec } } } }),
     ...(projected && {
       projected: { ...mode, ...projected, sources: (projected.sources ?? []).map(fillProjection) },
     }),
@@ -19,7 +22,14 @@ export function fillVolume(volume: Volume): Volume {
 }
 
 function fillProjection(projection: VolumeProjection): VolumeProjection {
-  const { serviceAccountToken } = projection;
-  if (!serviceAccountToken) return projection;
-  return { serviceAccountToken: { expirationSeconds: 3600, ...serviceAccountToken } };
+  const { serviceAccountToken: token, downwardAPI } = projection;
+  return {
+    ...projection,
+    ...(token && { serviceAccountToken: { expirationSeconds: 3600, ...token } }),
+    ...(downwardAPI && { downwardAPI: fillFiles(downwardAPI) }),
+  };
+}
+
+function fillFiles(source: DownwardAPIProjection): DownwardAPIProjection {
+  return source.items ? { ...source, items: source.items.map(fillFieldRef) } : source;
 }

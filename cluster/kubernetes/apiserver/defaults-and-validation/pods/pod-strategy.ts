@@ -1,11 +1,15 @@
-import { type Client, type Pod, type PodStatus, qosClass, type ResourceStrategy } from 'course/kit';
+import { type Client, type FieldError, type PodSpec, type Pod, type PodStatus, qosClass, type ResourceStrategy } from 'course/kit';
 import { podGracePeriod } from '#small-cluster';
 import type { ClusterParts } from '../../../parts.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { fillOwnSpec } from './default-pod-spec.ts';
 import { findPriority } from './priority.ts';
+import { followMetadata } from './prepare-pod.ts';
+import { each, fields, forbiddenIf } from './rules.ts';
+import { checkAnnotationUpdate, checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
+import { checkImageEnds } from './validate-container.ts';
 import { checkPodSpec } from './validate-pod-spec.ts';
-import { checkPodUpdate } from './validate-pod-update.ts';
+import { checkPodUpdate, isGated } from './validate-pod-update.ts';
 
 type Lifecycle = Pick<ClusterParts['controllers/node-lifecycle'], 'defaultTolerations'>;
 
@@ -27,15 +31,41 @@ export function podStrategy(
       const account = pod.spec.serviceAccountName ?? 'default';
       const accounts = { serviceAccountName: account, serviceAccount: account };
       const added = { ...findPriority(pod, registries()), ...applyRuntimeClass(pod, registries()) };
-      return { ...pod, spec: { ...pod.spec, ...accounts, ...added } };
+      return { ...pod, spec: { ...pod.spec, ...followMetadata(pod), ...accounts, ...added } };
     },
     validate(object, old) {
-      const { spec = { containers: [] } } = object as Pod;
-      const before = (old as Pod | undefined)?.spec;
-      return [...checkPodSpec('spec', spec), ...(before ? checkPodUpdate(spec, before) : [])];
+      const pod = object as Pod;
+      const { spec = { containers: [] } } = pod;
+      return [
+        ...checkPodAnnotations('metadata.annotations', pod),
+        ...checkPodSpec('spec', spec),
+        ...checkImages('spec', spec),
+        ...(old ? checkChange(pod, old) : checkNew(pod)),
+      ];
     },
     gracePeriodSeconds: (object, asked) => podGracePeriod(object as Pod, asked),
   };
+}
+
+const checkImages = fields<PodSpec>({ containers: each(checkImageEnds), initContainers: each(checkImageEnds) });
+
+/** Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate. */
+function checkNew(pod: Pod): FieldError[] {
+  const { spec = { containers: [] } } = pod;
+  const noGuests = 'cannot be set on create; use the ephemeralcontainers updates instead';
+  const noNode = 'cannot be set until all schedulingGates have been cleared';
+  return [
+    ...forbiddenIf(spec.ephemeralContainers?.length, 'spec.ephemeralContainers', noGuests),
+    ...forbiddenIf(spec.nodeName && isGated(spec), 'spec.nodeName', noNode),
+    ...checkSameAppArmor('spec', pod),
+  ];
+}
+
+function checkChange({ metadata, spec }: Pod, old: Pod): FieldError[] {
+  return [
+    ...checkAnnotationUpdate(metadata?.annotations, old.metadata?.annotations),
+    ...(spec && old.spec ? checkPodUpdate(spec, old.spec) : []),
+  ];
 }
 
 /** Settled by kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate and applySchedulingGatedCondition. */

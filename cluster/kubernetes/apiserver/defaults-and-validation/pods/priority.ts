@@ -10,19 +10,23 @@ import { findObject } from '#small-cluster';
 import { systemClasses } from '../priority-classes.ts';
 
 /**
- * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class.
+ * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class, or the Pod says something else.
  * Settled by kubernetes plugin/pkg/admission/priority/admission.go.
  */
 export function findPriority(pod: Pod, registries: Client): Partial<PodSpec> {
-  const { priorityClassName: name } = pod.spec ?? {};
+  const { priorityClassName: name, ...own } = pod.spec ?? { containers: [] };
   const found = name ? findClass(name, registries) : findUsualClass(registries);
-  if (name && !found)
-    throw forbidden(
-      apiResources.pods,
-      pod.metadata?.name ?? '',
-      `no PriorityClass with name ${name} was found`,
-    );
+  const refuse = (why: string) => forbidden(apiResources.pods, pod.metadata?.name ?? '', why);
+  if (name && !found) throw refuse(`no PriorityClass with name ${name} was found`);
   const { value: priority = 0, preemptionPolicy = 'PreemptLowerPriority', metadata } = found ?? {};
+  const compare = (what: string, given: unknown, computed: unknown) => {
+    if (given === undefined || given === computed) return;
+    throw refuse(
+      `the ${what} (${given}) must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
+    );
+  };
+  compare('integer value of priority', own.priority, priority);
+  compare('string value of PreemptionPolicy', own.preemptionPolicy, preemptionPolicy);
   const priorityClassName = name || metadata?.name;
   return { priority, preemptionPolicy, ...(priorityClassName && { priorityClassName }) };
 }

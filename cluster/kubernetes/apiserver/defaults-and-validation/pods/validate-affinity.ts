@@ -8,6 +8,7 @@ import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { between, choice, each, fields, forbiddenIf, invalidIf, type Rule, repeatedIf, required, requiredIf } from './rules.ts';
 
+const selected = 'exists in both matchLabelKeys and labelSelector';
 const when = 'when `operator` is';
 const some: Rule<number> = (field, count) => requiredIf(count === 0, field, `must be specified ${when} 'In' or 'NotIn'`);
 const none: Rule<number> = (field, count) => forbiddenIf(count > 0, field, `may not be specified ${when} 'Exists' or 'DoesNotExist'`);
@@ -58,6 +59,7 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
     ...namespaces.flatMap((name) => checkText(`${field}.namespace`, name, dnsLabel)),
     ...checkLabelKeys(`${field}.matchLabelKeys`, matchLabelKeys, labelSelector),
     ...checkLabelKeys(`${field}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
+    ...checkSelectedTwice(field, matchLabelKeys, labelSelector),
     ...each<string>((at, key) =>
       invalidIf(mismatchLabelKeys.includes(key), at, key, 'exists in both matchLabelKeys and mismatchLabelKeys'),
     )(`${field}.matchLabelKeys`, matchLabelKeys),
@@ -69,6 +71,17 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
 function checkLabelKeys(field: string, keys: readonly string[], selector?: LabelSelector): FieldError[] {
   if (!selector) return forbiddenIf(keys.length > 0, field, 'must not be specified when labelSelector is not set');
   return each<string>((at, key) => checkText(at, key, qualifiedName))(field, keys);
+}
+
+/** The server has added these keys to the selector, so one that was there before is there twice. */
+function checkSelectedTwice(field: string, keys: readonly string[], selector?: LabelSelector): FieldError[] {
+  return each<string>((at, key) =>
+    invalidIf(listKeys(selector).filter((other) => other === key).length > 1, at, key, selected),
+  )(field, keys);
+}
+
+function listKeys({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string[] {
+  return [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
 }
 
 const podAffinity = fields<PodAffinity>({
@@ -105,12 +118,10 @@ const spreadPods = fields<TopologySpreadConstraint>({
   nodeAffinityPolicy: policy,
   nodeTaintsPolicy: policy,
   matchLabelKeys(field, keys = [], { labelSelector }) {
-    const { matchLabels = {}, matchExpressions = [] } = labelSelector ?? {};
-    const named = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
-    const both = 'exists in both matchLabelKeys and labelSelector';
+    const named = listKeys(labelSelector);
     return [
       ...checkLabelKeys(field, keys, labelSelector),
-      ...each<string>((at, key) => invalidIf(named.includes(key), at, key, both))(field, keys),
+      ...each<string>((at, key) => invalidIf(named.includes(key), at, key, selected))(field, keys),
     ];
   },
   labelSelector: checkSelector,

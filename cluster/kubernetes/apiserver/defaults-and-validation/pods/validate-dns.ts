@@ -1,7 +1,7 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and ValidateHostAliases.
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
-import { ipAddress } from '../fields/addresses.ts';
+import { ipAddress } from '../network/ip-addresses.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { each, fields, givenText, invalidIf, requiredIf } from './rules.ts';
 

@@ -1,7 +1,7 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { checkChoice, missingReference } from '#apimachinery';
-import { checkInnerPath, hasBacksteps } from '#small-cluster';
+import { checkInnerPath } from '#small-cluster';
 import { each, forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
 /** The volumes that can be mounted, by name. Undefined when others come later. */
@@ -61,7 +61,7 @@ export function checkDevices(field: string, container: Container, volumes: Known
       ...(volumes && !volume ? [missingReference(atName, name)] : []),
       ...requiredIf(!path, atPath),
       ...invalidIf(before.some(({ devicePath }) => devicePath === path), atPath, path, 'must be unique'),
-      ...invalidIf(hasBacksteps(path), atPath, path, "can not contain backsteps ('..')"),
+      ...invalidIf(path.split('/').includes('..'), atPath, path, "can not contain backsteps ('..')"),
       ...invalidIf(mounts.some((mount) => mount.name === name), atName, name, 'must not already exist in volumeMounts'),
       ...invalidIf(mounts.some(({ mountPath }) => mountPath === path), atPath, path, 'must not already exist as a path in volumeMounts'),
     ];

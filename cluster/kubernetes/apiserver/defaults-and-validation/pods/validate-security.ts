@@ -2,6 +2,7 @@
 import type { AppArmorProfile, FieldError, PodSecurityContext, PodSpec, SeccompProfile, SecurityContext, Sysctl } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import { checkInnerPath } from '#small-cluster';
+import { asGoStruct } from '../fields/go-struct.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import { between, choice, each, fields, invalidIf, largestInt32, repeatedIf, required, requiredIf, text } from './rules.ts';
 
@@ -29,6 +30,8 @@ const appArmorProfile = fields<AppArmorProfile>({
   },
 });
 
+const contextFields = ['capabilities', 'privileged', 'sELinuxOptions', 'windowsOptions', 'runAsUser', 'runAsGroup', 'runAsNonRoot', 'readOnlyRootFilesystem', 'allowPrivilegeEscalation', 'procMount', 'seccompProfile', 'appArmorProfile'];
+
 /** What is wrong with a container's `securityContext`. */
 export function checkContainerSecurity(field: string, context: SecurityContext = {}): FieldError[] {
   const { allowPrivilegeEscalation, privileged, capabilities } = context;
@@ -39,7 +42,7 @@ export function checkContainerSecurity(field: string, context: SecurityContext =
   return [
     ...fields<SecurityContext>({ runAsUser: id, runAsGroup: id, seccompProfile })(field, context),
     ...(allowPrivilegeEscalation === false ? conflicts : []).map((other) =>
-      invalidValue(field, context, `cannot set \`allowPrivilegeEscalation\` to false and ${other}`),
+      invalidValue(field, asGoStruct(context, contextFields), `cannot set \`allowPrivilegeEscalation\` to false and ${other}`),
     ),
     ...appArmorProfile(`${field}.appArmorProfile`, context.appArmorProfile),
   ];
