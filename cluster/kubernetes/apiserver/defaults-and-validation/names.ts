@@ -11,7 +11,10 @@ import {
 const special: Partial<Record<ResourceName, TextFormat>> = {
   apiservices: pathSegment,
   certificatesigningrequests: pathSegment,
+  events: pathSegment,
   namespaces: dnsLabel,
+  poddisruptionbudgets: pathSegment,
+  statefulsets: dnsLabel,
   services: letterDnsLabel,
   roles: pathSegment,
   clusterroles: pathSegment,

@@ -1,6 +1,7 @@
 import {
   apiResources,
   forbidden,
+  type FieldError,
   type GroupResource,
   type Namespace,
   notFound,
@@ -8,6 +9,8 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
+import { checkText, invalidValue } from '#apimachinery';
+import { qualifiedName } from './fields/text-formats.ts';
 
 /** Namespaces that every cluster has from the beginning. */
 export const firstNamespaces = [
@@ -46,15 +49,27 @@ export const contentHold = 'kubernetes';
  */
 export const namespaceStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { metadata = {}, spec, status } = object as Namespace;
+    const { metadata = {}, status } = object as Namespace;
     const { name, deletionTimestamp } = metadata;
     const labels = { ...metadata.labels, ...(name && { 'kubernetes.io/metadata.name': name }) };
     const phase = deletionTimestamp ? 'Terminating' : 'Active';
     return {
       ...object,
       metadata: { ...metadata, labels },
-      spec: { finalizers: [contentHold], ...spec },
       status: { phase, ...status },
     };
   },
+  admit(object, old) {
+    const { finalizers = [] } = (object as Namespace).spec ?? {};
+    if (old || finalizers.includes(contentHold)) return object;
+    return { ...object, spec: { finalizers: [...finalizers, contentHold] } };
+  },
+  validate: (object) => ((object as Namespace).spec?.finalizers ?? []).flatMap(checkFinalizer),
 };
+
+function checkFinalizer(name: string): FieldError[] {
+  const wrong = checkText('spec.finalizers', name, qualifiedName);
+  if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name)) return wrong;
+  const why = 'name is neither a standard finalizer name nor is it fully qualified';
+  return [...wrong, invalidValue('spec.finalizers', name, why)];
+}

@@ -1,5 +1,5 @@
 import type { FieldError, PriorityClass, ResourceStrategy } from 'course/kit';
-import { checkChoice, forbiddenValue, immutable, invalidValue } from '#apimachinery';
+import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 
 /** The classes that every cluster has. */
 export const systemClasses: readonly PriorityClass[] = [
@@ -23,13 +23,15 @@ const usualPolicy = 'PreemptLowerPriority';
 
 /** Settled by kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
 export const priorityClassStrategy: Partial<ResourceStrategy> = {
-  default: (object) => ({ preemptionPolicy: usualPolicy, ...object }),
+  default: (object) => ({ preemptionPolicy: usualPolicy, value: 0, ...object }),
   validate(object, old) {
     const given = object as unknown as PriorityClass;
     const { preemptionPolicy = usualPolicy } = given;
     return [
       ...checkValue(given),
-      ...checkChoice('preemptionPolicy', preemptionPolicy, ['Never', usualPolicy]),
+      ...(preemptionPolicy
+        ? checkChoice('preemptionPolicy', preemptionPolicy, [usualPolicy, 'Never'])
+        : [requiredValue('preemptionPolicy')]),
       ...(old ? checkUpdate(given, old as unknown as PriorityClass) : []),
     ];
   },

@@ -1,14 +1,20 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
-import { checkText, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { checkText, immutable, invalidValue } from '#apimachinery';
+import { checkLabels } from './fields/metadata.ts';
+import { checkResources } from './fields/quantities.ts';
+import { checkTolerations } from './pods/validate-tolerations.ts';
 import { dnsLabel } from './fields/text-formats.ts';
 
 /** Settled by kubernetes pkg/apis/node/validation/validation.go. */
 export const runtimeClassStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
-    const { handler } = object as unknown as RuntimeClass;
+    const { handler = '', overhead, scheduling } = object as unknown as RuntimeClass;
     const before = (old as unknown as RuntimeClass | undefined)?.handler;
     return [
-      ...(handler ? checkText('handler', handler, dnsLabel) : [requiredValue('handler')]),
+      ...checkText('handler', handler, dnsLabel),
+      ...checkResources('overhead', { limits: overhead?.podFixed ?? {} }),
+      ...checkLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
+      ...checkTolerations('scheduling.tolerations', scheduling?.tolerations),
       ...(old && before !== handler ? [invalidValue('handler', handler, immutable)] : []),
     ];
   },

@@ -39,10 +39,16 @@ import { dropGeneration } from './uncounted.ts';
 import { webhookStrategy } from './webhooks.ts';
 import { daemonSetStrategy } from './workloads/daemonsets.ts';
 import { deploymentStrategy } from './workloads/deployments.ts';
-import { cronJobStrategy, jobStrategy } from './workloads/jobs.ts';
+import { jobStrategy } from './workloads/jobs.ts';
+import { cronJobStrategy } from './workloads/cronjobs.ts';
+import { revisionStrategy } from './workloads/controller-revisions.ts';
+import { quotaStrategy } from './resource-quotas.ts';
+import { leaseStrategy } from './leases.ts';
+import { eventStrategy } from './events.ts';
 import { replicaSetStrategy } from './workloads/replicasets.ts';
 import { replicationControllerStrategy } from './workloads/replicationcontrollers.ts';
-import { autoscalerStrategy, budgetStrategy } from './workloads/scaling.ts';
+import { autoscalerStrategy } from './workloads/autoscalers.ts';
+import { budgetStrategy } from './workloads/disruption-budgets.ts';
 import { statefulSetStrategy } from './workloads/statefulsets.ts';
 
 /** What strategies have to know of the cluster around them. */
@@ -72,7 +78,9 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
       if (type.namespaced && !old) requireNamespace(type, object, given.findNamespace);
       return admit?.(object, old) ?? object;
     },
-    validate(object, old) {
+    validate(object, stored) {
+      // A default that is newer than the stored object is no change of it.
+      const old = stored && ((fill?.(stored) ?? stored) as typeof stored);
       const check = (each: Unstructured) => [
         ...checkMetadata(each, nameFormatOf(resource), !old),
         ...(validate?.(each, old) ?? []),
@@ -92,14 +100,17 @@ function findSpecial(
     clusterrolebindings: bindingStrategy,
     clusterroles: roleStrategy,
     configmaps: configMapStrategy,
+    controllerrevisions: revisionStrategy,
     cronjobs: cronJobStrategy,
     csidrivers: csiDriverStrategy,
     daemonsets: daemonSetStrategy,
     deployments: deploymentStrategy,
     endpointslices: endpointSliceStrategy,
+    events: eventStrategy,
     horizontalpodautoscalers: autoscalerStrategy,
     ingresses: ingressStrategy(registries),
     jobs: jobStrategy,
+    leases: leaseStrategy,
     limitranges: limitRangeStrategy,
     mutatingwebhookconfigurations: webhookStrategy(book),
     namespaces: namespaceStrategy,
@@ -112,6 +123,7 @@ function findSpecial(
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
+    resourcequotas: quotaStrategy,
     rolebindings: bindingStrategy,
     roles: roleStrategy,
     secrets: secretStrategy,

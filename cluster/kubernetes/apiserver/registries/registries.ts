@@ -30,6 +30,7 @@ import { definitionStrategy } from '../crd/definition-strategy.ts';
 import { cleanup } from '../crd/life/crd-controller.ts';
 import { findStoredType } from '../crd/serve-definition.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
+import { holdNamespaces } from './held-namespaces.ts';
 import { MovedStore } from './moved-store.ts';
 import { definedKeys, plainKeys } from './object-keys.ts';
 import { renameFields, speakVersion } from './other-version.ts';
@@ -123,7 +124,9 @@ export class Registries {
     const { parts, clock, random, newUid, catalog } = this.#given;
     const options = { store, clock, random, newUid, matches: this.#matcherOf(type) };
     const strategy = this.#given.admission.respectedBy(this.#strategyOf(type));
-    const registry = new parts['apiserver/registry'].Registry(strategy, options);
+    const open = (rules: ResourceStrategy) => new parts['apiserver/registry'].Registry(rules, options);
+    const isOfNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
+    const registry = isOfNamespaces ? holdNamespaces(strategy, open) : open(strategy);
     const own = isDefined(type) ? speakVersion(registry, customVersion(type, catalog)) : registry;
     return propagateDeletion(own, type, type.group === definitions.group ? [cleanup] : []);
   }

@@ -61,7 +61,7 @@ it('what is left of a namespace that went too fast is deleted as well', () => {
   test.pass(0.5, 100);
   test.you.patch('namespaces', '', 'shop', {
     type: 'merge',
-    patch: { metadata: { finalizers: [] } },
+    patch: { spec: { finalizers: [] } },
   });
   test.you.delete('namespaces', '', 'shop');
   test.pass(40);

@@ -12,7 +12,6 @@ import {
 } from 'course/kit';
 import { contentHold } from '../../apiserver/defaults-and-validation/namespaces.ts';
 import type { Discovery } from '../../manager/discovery.ts';
-import { setFinalizer } from '../set-finalizer.ts';
 import { describeDeletion, type Remaining } from './deletion-conditions.ts';
 
 /** So many objects in one turn, or others would wait too long for theirs. */
@@ -33,8 +32,7 @@ export interface NamespaceControllerOptions {
 }
 
 /**
- * Empties a namespace that is being deleted, and then lets it go, unless others hold it in its `spec.finalizers`. These have a
- * twin in its metadata, which every registry honours, and this controller puts it there.
+ * Empties a namespace that is being deleted, and then lets it go, unless others hold it in its `spec.finalizers`.
  * Settled by kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
  */
 export class NamespaceController implements Controller {
@@ -58,23 +56,15 @@ export class NamespaceController implements Controller {
 
   sync(name: string): SyncResult {
     const namespace = this.#namespaces.get('', name);
-    if (namespace && !namespace.metadata.deletionTimestamp) {
-      this.#setHold(namespace, true);
-      return undefined;
-    }
-    const holds = namespace?.spec?.finalizers ?? [contentHold];
-    const isOurs = holds.includes(contentHold);
-    const hasMore = isOurs && !this.#empty(name);
-    const remaining = isOurs ? this.#listRemaining(name) : new Map();
-    const again = remaining.size > 0 ? { requeueAfterMs: hasMore ? 1 : 1000 } : undefined;
-    // One that went before it was held can have left something behind, but there is nothing to hold any more.
-    if (!namespace) return again;
-    this.#tell(namespace, remaining);
-    if (again) return again;
-    this.#release(
-      namespace,
-      holds.filter((each) => each !== contentHold),
-    );
+    if (namespace && !namespace.metadata.deletionTimestamp) return undefined;
+    // One that somebody has finalized by hand can have left something behind.
+    const holds = namespace ? (namespace.spec?.finalizers ?? []) : [contentHold];
+    if (!holds.includes(contentHold)) return undefined;
+    const hasMore = !this.#empty(name);
+    const remaining = this.#listRemaining(name);
+    if (namespace) this.#tell(namespace, remaining);
+    if (remaining.size > 0) return { requeueAfterMs: hasMore ? 1 : 1000 };
+    if (namespace) this.#release(namespace, holds);
     return undefined;
   }
 
@@ -132,18 +122,11 @@ export class NamespaceController implements Controller {
     this.#client.patch('namespaces', '', metadata.name, { type: 'merge', patch }, 'status');
   }
 
-  /** Lets a namespace go when nobody else holds it. */
-  #release(namespace: Stored<Namespace>, others: string[]): void {
-    const { name } = namespace.metadata;
-    if (others.length === 0) this.#setHold(namespace, false);
-    else if (others.length < namespace.spec!.finalizers!.length) {
-      const patch = { spec: { finalizers: others } };
-      this.#client.patch('namespaces', '', name, { type: 'merge', patch });
-    }
-  }
-
-  #setHold(namespace: Stored<Namespace>, isHeld: boolean): void {
-    setFinalizer(this.#client, 'namespaces', namespace, contentHold, isHeld);
+  /** A namespace goes when nobody else holds it. */
+  #release({ metadata: { name, uid } }: Stored<Namespace>, holds: readonly string[]): void {
+    const finalizers = holds.filter((each) => each !== contentHold);
+    const patch = { metadata: { uid }, spec: { finalizers } };
+    this.#client.patch('namespaces', '', name, { type: 'merge', patch });
   }
 }
 

@@ -1,42 +1,46 @@
-import type { DaemonSet, FieldError, ResourceStrategy } from 'course/kit';
-import { checkChoice, checkNotNegative, requiredValue } from '#apimachinery';
+import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
+import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkSameSelector } from './deployments.ts';
-import { checkLeeway } from './validate-rolling-update.ts';
-import { checkPodOwner } from './validate-template.ts';
+import { checkDaemonSetStrategy, fillStrategy } from './update-strategies.ts';
+import {
+  checkEndless,
+  checkOwnSelector,
+  checkSameSelector,
+  checkSelected,
+  checkTemplate,
+} from './validate-template.ts';
 
-/** Settled by upstream SetDefaults_DaemonSet and ValidateDaemonSet. */
+/** The annotation that counts the templates which a DaemonSet has had. */
+const templateGeneration = 'deprecated.daemonset.template.generation';
+
+/** Settled by upstream SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go. */
 export const daemonSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { spec, ...set } = object as DaemonSet;
-    if (!spec) return object;
-    const { updateStrategy = {}, revisionHistoryLimit = 10 } = spec;
-    const { type = 'RollingUpdate' } = updateStrategy;
-    const leeway = { maxSurge: 0, maxUnavailable: 1, ...updateStrategy.rollingUpdate };
-    const rollingUpdate = type === 'RollingUpdate' && { rollingUpdate: leeway };
-    const filled = {
-      revisionHistoryLimit,
-      template: fillTemplate(spec.template),
-      updateStrategy: { ...updateStrategy, type, ...rollingUpdate },
-    };
-    return { ...set, spec: { ...spec, ...filled } };
+    const { spec } = object as DaemonSet;
+    const updateStrategy = fillStrategy(spec?.updateStrategy, { maxSurge: 0, maxUnavailable: 1 });
+    const template = fillTemplate(spec?.template);
+    return { ...object, spec: { revisionHistoryLimit: 10, ...spec, template, updateStrategy } };
+  },
+  admit(object, old) {
+    const { metadata, spec } = object as DaemonSet;
+    const before = (old ?? object) as DaemonSet;
+    const count = Number(before.metadata?.annotations?.[templateGeneration]) || 1;
+    const next = deepEqual(spec?.template, before.spec?.template) ? count : count + 1;
+    const annotations = { ...metadata?.annotations, [templateGeneration]: String(next) };
+    return { ...object, metadata: { ...metadata, annotations } };
   },
   validate(object, old) {
-    const { spec } = object as DaemonSet;
-    if (!spec) return [requiredValue('spec')];
+    const spec = (object as DaemonSet).spec!;
+    const { selector, template } = spec;
     return [
-      ...checkPodOwner(spec, 'daemonset'),
-      ...checkNotNegative('spec.minReadySeconds', spec.minReadySeconds),
-      ...checkUpdateStrategy(spec.updateStrategy),
+      ...(selector ? checkOwnSelector(selector, 'daemonset') : []),
+      ...checkSelected(spec),
+      ...checkTemplate(template),
+      ...checkEndless(template, 'DaemonSet'),
+      ...checkCounts('spec', spec, ['minReadySeconds']),
+      ...checkDaemonSetStrategy(spec.updateStrategy),
+      ...checkCounts('spec', spec, ['revisionHistoryLimit']),
       ...checkSameSelector(spec, old as DaemonSet | undefined),
     ];
   },
 };
-
-type UpdateStrategy = NonNullable<DaemonSet['spec']>['updateStrategy'];
-
-function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldError[] {
-  if (type === 'RollingUpdate')
-    return checkLeeway('spec.updateStrategy.rollingUpdate', rollingUpdate ?? {});
-  return checkChoice('spec.updateStrategy.type', type, ['RollingUpdate', 'OnDelete']);
-}

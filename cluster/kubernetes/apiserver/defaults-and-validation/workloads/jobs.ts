@@ -1,88 +1,51 @@
 import {
-  type CronJob,
   deepEqual,
   type FieldError,
   type Job,
   type JobSpec,
+  matchesLabelSelector,
+  type PodTemplateSpec,
   type ResourceStrategy,
+  type StringMap,
 } from 'course/kit';
-import {
-  checkChoice,
-  checkNotNegative,
-  immutable,
-  invalidValue,
-  requiredValue,
-} from '#apimachinery';
+import { immutable, invalidValue, requiredValue } from '#apimachinery';
+import { errorIf } from '../fields/error-if.ts';
+import { checkSelector } from '../fields/selectors.ts';
+import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkSchedule } from './validate-schedule.ts';
-import { checkTemplate } from './validate-template.ts';
+import { fillFailurePolicy } from './pod-failure-policy.ts';
+import { checkJobSpec } from './validate-job-spec.ts';
+import { checkSelected, isReadable } from './validate-template.ts';
+
+const uidLabel = 'batch.kubernetes.io/controller-uid';
 
 /** Settled by upstream SetDefaults_Job, ValidateJob and pkg/registry/batch/job/strategy.go, generateSelector. */
 export const jobStrategy: Partial<ResourceStrategy> = {
-  default(object) {
-    const { spec, ...job } = object as Job;
-    return spec ? { ...job, spec: fillJob(spec) } : object;
-  },
+  default: (object) => labelJob({ ...object, spec: fillJob((object as Job).spec) }),
   admit(object, old) {
-    const { spec, metadata, ...job } = object as Job;
-    if (old || !spec || spec.manualSelector) return object;
-    const { uid = '', name = '' } = metadata ?? {};
-    const own = { 'batch.kubernetes.io/controller-uid': uid };
-    const { template } = spec;
-    const labels = {
-      ...template.metadata?.labels,
-      ...own,
-      'batch.kubernetes.io/job-name': name,
-      'controller-uid': uid,
-      'job-name': name,
-    };
-    const named = { ...template, metadata: { ...template.metadata, labels } };
-    const labelled = { ...metadata, labels: hasLabels(metadata) ? metadata?.labels : labels };
-    const selected = { ...spec, selector: { matchLabels: own }, template: named };
-    return { ...job, metadata: labelled, spec: selected };
+    const spec = (object as Job).spec!;
+    if (old || spec.manualSelector) return object;
+    const own = generateLabels(object as Job);
+    const metadata = { ...spec.template.metadata };
+    const template = { ...spec.template, metadata: { ...metadata, labels: { ...own, ...metadata.labels } } };
+    const matchLabels = { [uidLabel]: own[uidLabel]!, ...spec.selector?.matchLabels };
+    const selector = { ...spec.selector, matchLabels };
+    return labelJob({ ...object, spec: { ...spec, selector, template } });
   },
   validate(object, old) {
-    const { spec } = object as Job;
-    if (!spec) return [requiredValue('spec')];
-    return [...checkJob(spec), ...checkJobUpdate(spec, (old as Job | undefined)?.spec)];
-  },
-};
-
-/** Settled by upstream SetDefaults_CronJob and ValidateCronJob. */
-export const cronJobStrategy: Partial<ResourceStrategy> = {
-  default(object) {
-    const { spec, ...job } = object as CronJob;
-    if (!spec) return object;
-    const limits = { successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
-    // The spec of the Job is filled in when there is a Job; its template already now.
-    const { spec: jobSpec, ...jobTemplate } = spec.jobTemplate ?? {};
-    const template = fillTemplate(jobSpec?.template);
-    const filled = { jobTemplate: { ...jobTemplate, spec: { ...jobSpec, template } } };
-    const own = { concurrencyPolicy: 'Allow', suspend: false, ...limits };
-    return { ...job, spec: { ...own, ...spec, ...filled } };
-  },
-  validate(object) {
-    const { spec, metadata } = object as CronJob;
-    if (!spec) return [requiredValue('spec')];
-    const { name = '' } = metadata ?? {};
-    const policies = ['Allow', 'Forbid', 'Replace'];
+    const spec = (object as Job).spec!;
     return [
-      ...(name.length > 52
-        ? [invalidValue('metadata.name', name, 'must be no more than 52 characters')]
-        : []),
-      ...checkSchedule('spec.schedule', spec.schedule),
-      ...checkChoice('spec.concurrencyPolicy', spec.concurrencyPolicy, policies),
-      ...checkJob(spec.jobTemplate.spec!, 'spec.jobTemplate.spec'),
+      ...(old || spec.manualSelector ? [] : checkGenerated(spec, generateLabels(object as Job))),
+      ...checkJobSpec('spec', spec),
+      ...errorIf(!spec.selector, requiredValue('spec.selector')),
+      ...checkSelector('spec.selector', spec.selector),
+      ...checkSelected(spec),
+      ...(old ? checkUpdate(spec, old as Job) : checkHostnames(object as Job)),
     ];
   },
 };
 
-/** A Job without labels of its own has those of its Pods. */
-function hasLabels({ labels = {} }: Job['metadata'] = {}): boolean {
-  return Object.keys(labels).length > 0;
-}
-
-function fillJob(spec: JobSpec): JobSpec {
+function fillJob(spec: Partial<JobSpec> = {}): JobSpec {
   const { parallelism, completions, backoffLimitPerIndex, podFailurePolicy } = spec;
   const isSingle = parallelism === undefined && completions === undefined;
   return {
@@ -94,26 +57,87 @@ function fillJob(spec: JobSpec): JobSpec {
     manualSelector: false,
     podReplacementPolicy: podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
     ...spec,
+    ...fillFailurePolicy(spec),
     template: fillTemplate(spec.template),
   };
 }
 
-function checkJob(spec: JobSpec, field = 'spec'): FieldError[] {
-  const counts = ['parallelism', 'completions', 'backoffLimit', 'ttlSecondsAfterFinished'] as const;
-  const { restartPolicy = '' } = spec.template.spec ?? {};
-  const ends = restartPolicy === 'OnFailure' || restartPolicy === 'Never';
-  const at = `${field}.template.spec.restartPolicy`;
+/** A Job without labels of its own has those of its Pods. */
+function labelJob<T extends Pick<Job, 'metadata' | 'spec'>>(job: T): T {
+  const labels = job.spec?.template.metadata?.labels;
+  if (!labels || Object.keys(job.metadata?.labels ?? {}).length > 0) return job;
+  return { ...job, metadata: { ...job.metadata, labels } };
+}
+
+/** The labels by which a Job knows its Pods, in the order of the real texts. */
+function generateLabels({ metadata: { uid = '', name = '' } = {} }: Job): StringMap {
+  return {
+    'controller-uid': uid,
+    'job-name': name,
+    [uidLabel]: uid,
+    'batch.kubernetes.io/job-name': name,
+  };
+}
+
+function checkGenerated({ selector, template }: JobSpec, own: StringMap): FieldError[] {
+  const labels = template.metadata?.labels ?? {};
   return [
-    ...counts.flatMap((name) => checkNotNegative(`${field}.${name}`, spec[name])),
-    ...checkTemplate(spec.template, {}, `${field}.template`),
-    ...(ends ? [] : [requiredValue(at, 'valid values: "OnFailure", "Never"')]),
+    ...Object.entries(own)
+      .filter(([key, value]) => labels[key] !== value)
+      .map(([key, value]) =>
+        invalidValue(`spec.template.metadata.labels[${key}]`, labels, `must be '${value}'`),
+      ),
+    ...errorIf(
+      selector && isReadable(selector) && !matchesLabelSelector(selector, own),
+      invalidValue('spec.selector', selector, '`selector` not auto-generated'),
+    ),
   ];
 }
 
-function checkJobUpdate(spec: JobSpec, old: JobSpec | undefined): FieldError[] {
+/** The Pods of an indexed Job have its name and their index as their host name. */
+function checkHostnames({ metadata, spec }: Job): FieldError[] {
+  const { completionMode, completions = 0 } = spec!;
+  const last = `${metadata?.name}-${completions - 1}`;
+  const why = `will not able to create pod with invalid DNS label ${last}`;
+  return errorIf(
+    completionMode === 'Indexed' && completions > 0 && dnsLabel(last).length > 0,
+    invalidValue('metadata.name', metadata?.name, why),
+  );
+}
+
+const fixed = [
+  ...(['selector', 'template', 'completionMode', 'podFailurePolicy'] as const),
+  ...(['backoffLimitPerIndex', 'managedBy', 'successPolicy'] as const),
+];
+
+function checkUpdate(spec: JobSpec, { spec: old, status }: Job): FieldError[] {
   if (!old) return [];
-  const fixed = ['completions', 'selector', 'template', 'completionMode'] as const;
-  return fixed
-    .filter((name) => !deepEqual(spec[name], old[name]))
-    .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutable));
+  const isWaiting = old.suspend && !status?.startTime;
+  const compared = (each: JobSpec) =>
+    isWaiting ? { ...each, template: dropPlacement(each.template) } : each;
+  return [
+    ...(spec.completions === old.completions ? [] : checkNewCompletions(spec)),
+    ...fixed
+      .filter((name) => !deepEqual(compared(spec)[name], compared(old)[name]))
+      .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutable)),
+  ];
+}
+
+/** An indexed Job can grow and shrink if all its Pods run at once. */
+function checkNewCompletions({ completionMode, completions, parallelism }: JobSpec): FieldError[] {
+  const refuse = (why: string) => invalidValue('spec.completions', completions ?? null, why);
+  if (completionMode !== 'Indexed') return [refuse(immutable)];
+  return errorIf(
+    completions !== undefined && completions !== parallelism,
+    refuse('can only be modified in tandem with spec.parallelism'),
+  );
+}
+
+/** A template without what says where its Pods run. That can change until a suspended Job starts. */
+function dropPlacement({ metadata, spec }: PodTemplateSpec): object {
+  const placement = { nodeSelector: null, tolerations: null, schedulingGates: null };
+  return {
+    metadata: { ...metadata, labels: null, annotations: null },
+    spec: { ...spec, ...placement, affinity: { ...spec?.affinity, nodeAffinity: null } },
+  };
 }

@@ -1,24 +1,19 @@
 import type { ReplicaSet, ResourceStrategy } from 'course/kit';
-import { checkNotNegative, requiredValue } from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkSameSelector } from './deployments.ts';
-import { checkPodOwner } from './validate-template.ts';
+import { checkReplicated, checkSameSelector } from './validate-template.ts';
 
 /** Settled by upstream SetDefaults_ReplicaSet and ValidateReplicaSet. */
 export const replicaSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { spec, ...set } = object as ReplicaSet;
-    if (!spec) return object;
-    const { replicas = 1, template } = spec;
-    return { ...set, spec: { ...spec, replicas, template: fillTemplate(template) } };
+    const { spec } = object as ReplicaSet;
+    return { ...object, spec: { replicas: 1, ...spec, template: fillTemplate(spec?.template) } };
   },
   validate(object, old) {
-    const { spec } = object as ReplicaSet;
-    if (!spec) return [requiredValue('spec')];
+    const spec = (object as ReplicaSet).spec!;
     return [
-      ...checkNotNegative('spec.replicas', spec.replicas),
-      ...checkNotNegative('spec.minReadySeconds', spec.minReadySeconds),
-      ...checkPodOwner(spec, 'deployment'),
+      ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
+      ...checkReplicated(spec),
       ...checkSameSelector(spec, old as ReplicaSet | undefined),
     ];
   },

@@ -1,40 +1,50 @@
-import type { ReplicationController, ResourceStrategy } from 'course/kit';
-import { checkNotNegative, invalidValue, requiredValue } from '#apimachinery';
+import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
+import { requiredValue } from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
+import { errorIf } from '../fields/error-if.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { checkEndless, checkSelected, checkTemplate } from './validate-template.ts';
+
+type Spec = NonNullable<ReplicationController['spec']>;
 
 /** Settled by upstream SetDefaults_ReplicationController and ValidateReplicationControllerSpec. */
 export const replicationControllerStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { spec, metadata, ...rest } = object as ReplicationController;
-    if (!spec) return object;
-    const { replicas = 1, template } = spec;
-    const ofPods = template?.metadata?.labels ?? {};
-    const selector = Object.keys(spec.selector ?? {}).length > 0 ? spec.selector : ofPods;
-    const labels = Object.keys(metadata?.labels ?? {}).length > 0 ? metadata?.labels : ofPods;
+    const { spec, metadata } = object as ReplicationController;
+    const labels = spec?.template?.metadata?.labels;
     return {
-      ...rest,
-      metadata: { ...metadata, labels },
-      spec: { ...spec, replicas, selector, template: fillTemplate(template) },
-    } as typeof object;
+      ...object,
+      metadata: { ...metadata, ...(labels && isEmpty(metadata?.labels) && { labels }) },
+      spec: {
+        replicas: 1,
+        ...spec,
+        ...(labels && isEmpty(spec?.selector) && { selector: labels }),
+        ...(spec?.template && { template: fillTemplate(spec.template) }),
+      },
+    };
   },
   validate(object) {
-    const { spec } = object as ReplicationController;
-    if (!spec) return [requiredValue('spec')];
-    const labels = spec.template?.metadata?.labels ?? {};
-    const selector = Object.entries(spec.selector ?? {});
-    const fits = selector.every(([key, value]) => labels[key] === value);
+    const spec = (object as ReplicationController).spec!;
     return [
-      ...checkNotNegative('spec.replicas', spec.replicas),
-      ...(selector.length > 0 ? [] : [requiredValue('spec.selector')]),
-      ...(fits
-        ? []
-        : [
-            invalidValue(
-              'spec.template.metadata.labels',
-              labels,
-              '`selector` does not match template `labels`',
-            ),
-          ]),
+      ...checkCounts('spec', spec, ['minReadySeconds']),
+      ...errorIf(isEmpty(spec.selector), requiredValue('spec.selector')),
+      ...checkCounts('spec', spec, ['replicas']),
+      ...checkPods(spec),
     ];
   },
 };
+
+function checkPods({ selector = {}, template }: Spec): FieldError[] {
+  if (!template) return [requiredValue('spec.template')];
+  const labels = template.metadata?.labels ?? {};
+  const fits = Object.entries(selector).every(([key, value]) => labels[key] === value);
+  return [
+    ...(fits ? [] : checkSelected({ template })),
+    ...checkTemplate(template),
+    ...checkEndless(template, 'ReplicationController'),
+  ];
+}
+
+function isEmpty(labels: StringMap = {}): boolean {
+  return Object.keys(labels).length === 0;
+}

@@ -1,59 +1,117 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type StatefulSet } from 'course/kit';
-import { checkChoice, checkNotNegative, forbiddenValue, requiredValue } from '#apimachinery';
+import { checkChoice, checkNotNegative, checkText, forbiddenValue, invalidValue } from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
+import { errorIf } from '../fields/error-if.ts';
+import { asGoStruct } from '../fields/go-struct.ts';
+import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { fillClaim } from '../storage.ts';
-import { checkPodOwner } from './validate-template.ts';
+import { claimStrategy, fillClaim } from '../storage.ts';
+import {
+  checkEndless,
+  checkOwnSelector,
+  checkSelected,
+  checkTemplate,
+  isReadable,
+} from './validate-template.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;
+type UpdateStrategy = NonNullable<Spec['updateStrategy']>;
 
 /** Settled by upstream SetDefaults_StatefulSet and ValidateStatefulSet. */
 export const statefulSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { spec, ...set } = object as StatefulSet;
-    if (!spec) return object;
-    const { updateStrategy = { type: 'RollingUpdate', rollingUpdate: {} } } = spec;
-    const { type = 'RollingUpdate', rollingUpdate = {} } = updateStrategy;
+    const { spec } = object as StatefulSet;
+    const { whenDeleted, whenScaled } = spec?.persistentVolumeClaimRetentionPolicy ?? {};
+    const claims = spec?.volumeClaimTemplates?.map((claim) => ({
+      ...fillClaim(claim),
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      status: { phase: 'Pending', ...claim.status },
+    }));
     const filled = {
-      podManagementPolicy: 'OrderedReady',
-      replicas: 1,
-      revisionHistoryLimit: 10,
-      ...spec,
+      podManagementPolicy: spec?.podManagementPolicy || 'OrderedReady',
       persistentVolumeClaimRetentionPolicy: {
-        whenDeleted: 'Retain',
-        whenScaled: 'Retain',
-        ...spec.persistentVolumeClaimRetentionPolicy,
+        whenDeleted: whenDeleted || 'Retain',
+        whenScaled: whenScaled || 'Retain',
       },
-      updateStrategy: {
-        ...updateStrategy,
-        type,
-        ...(type === 'RollingUpdate' && { rollingUpdate: { partition: 0, ...rollingUpdate } }),
-      },
-      template: fillTemplate(spec.template),
-      ...(spec.volumeClaimTemplates && {
-        volumeClaimTemplates: spec.volumeClaimTemplates.map(fillClaim),
-      }),
+      updateStrategy: fillUpdateStrategy(spec?.updateStrategy),
+      template: fillTemplate(spec?.template),
+      ...(claims && { volumeClaimTemplates: claims }),
     };
-    return { ...set, spec: filled };
+    const usual = { replicas: 1, revisionHistoryLimit: 10, serviceName: '' };
+    return { ...object, spec: { ...usual, ...spec, ...filled } };
   },
   validate(object, old) {
-    const { spec } = object as StatefulSet;
-    if (!spec) return [requiredValue('spec')];
-    const { podManagementPolicy, updateStrategy } = spec;
+    const spec = (object as StatefulSet).spec!;
     return [
-      ...checkChoice('spec.podManagementPolicy', podManagementPolicy, ['OrderedReady', 'Parallel']),
-      ...checkChoice('spec.updateStrategy.type', updateStrategy?.type, [
-        'RollingUpdate',
-        'OnDelete',
-      ]),
-      ...checkNotNegative('spec.replicas', spec.replicas),
-      ...checkPodOwner(spec, 'statefulset'),
+      ...checkPolicies(spec),
+      ...(old ? [] : checkClaims(spec)),
+      ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
+      ...checkNotNegative('spec.ordinals.start', spec.ordinals?.start),
+      ...(spec.serviceName && !old ? checkText('spec.serviceName', spec.serviceName, dnsLabel) : []),
+      ...checkPods(spec),
       ...checkUpdate(spec, (old as StatefulSet | undefined)?.spec),
     ];
   },
 };
 
+/** Only a strategy without a type gets a `rollingUpdate` that it does not have. */
+function fillUpdateStrategy(strategy: UpdateStrategy = {}): UpdateStrategy {
+  const { type, rollingUpdate } = strategy;
+  if (type && !(type === 'RollingUpdate' && rollingUpdate)) return strategy;
+  return { type: 'RollingUpdate', rollingUpdate: { partition: 0, ...rollingUpdate } };
+}
+
+function checkPolicies(spec: Spec): FieldError[] {
+  const { podManagementPolicy: order, persistentVolumeClaimRetentionPolicy: retention } = spec;
+  const field = 'spec.persistentVolumeClaimRetentionPolicy';
+  return [
+    ...errorIf(
+      order !== 'OrderedReady' && order !== 'Parallel',
+      invalidValue('spec.podManagementPolicy', order, "must be 'OrderedReady' or 'Parallel'"),
+    ),
+    ...checkUpdateStrategy(spec.updateStrategy),
+    ...(['whenDeleted', 'whenScaled'] as const).flatMap((name) =>
+      checkChoice(`${field}.${name}`, retention?.[name], ['Retain', 'Delete']),
+    ),
+  ];
+}
+
+function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldError[] {
+  const field = 'spec.updateStrategy';
+  if (type === 'RollingUpdate')
+    return checkNotNegative(`${field}.rollingUpdate.partition`, rollingUpdate?.partition);
+  const quoted =
+    rollingUpdate && asGoStruct({ partition: 0, ...rollingUpdate }, ['partition', 'maxUnavailable']);
+  const onlyRolling = "only allowed for updateStrategy 'RollingUpdate'";
+  if (type === 'OnDelete')
+    return errorIf(quoted, invalidValue(`${field}.rollingUpdate`, quoted, onlyRolling));
+  const whole = asGoStruct({ type, rollingUpdate: quoted }, ['type', 'rollingUpdate']);
+  return [invalidValue(field, whole, "must be 'RollingUpdate' or 'OnDelete'")];
+}
+
+function checkClaims({ volumeClaimTemplates = [] }: Spec): FieldError[] {
+  return volumeClaimTemplates.flatMap(({ spec }, i) =>
+    claimStrategy.validate!({ spec }).map((error) => ({
+      ...error,
+      field: `spec.volumeClaimTemplates[${i}].${error.field}`,
+    })),
+  );
+}
+
+function checkPods(spec: Spec): FieldError[] {
+  const { selector, template } = spec;
+  return [
+    ...checkOwnSelector(selector, 'statefulset'),
+    ...(isReadable(selector)
+      ? [...checkSelected(spec), ...checkTemplate(template, { moreVolumes: true })]
+      : [invalidValue('spec.selector', selector, '')]),
+    ...checkEndless(template, 'StatefulSet'),
+  ];
+}
+
 const changeable = [
-  ...(['replicas', 'ordinals', 'template', 'updateStrategy'] as const),
+  ...(['replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit'] as const),
   ...(['persistentVolumeClaimRetentionPolicy', 'minReadySeconds'] as const),
 ];
 

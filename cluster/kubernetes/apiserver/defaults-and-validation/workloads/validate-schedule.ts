@@ -21,26 +21,73 @@ export const scheduleFields: readonly ScheduleField[] = [
 /** What is wrong with the times of a CronJob: `0 3 * * 1-5`, `@daily`. Settled by github.com/robfig/cron parser.go. */
 export function checkSchedule(field: string, schedule = ''): FieldError[] {
   if (schedule === '') return [requiredValue(field)];
-  if (/^@(yearly|annually|monthly|weekly|daily|midnight|hourly|every \S+)$/.test(schedule))
-    return [];
-  const words = schedule.trim().split(/\s+/);
-  if (words.length !== scheduleFields.length) {
-    const why = `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`;
-    return [invalidValue(field, schedule, why)];
-  }
-  const wrong = words.find(
-    (word, i) => !word.split(',').every((part) => isTime(part, scheduleFields[i]!)),
-  );
-  return wrong === undefined ? [] : [invalidValue(field, schedule, `failed to parse ${wrong}`)];
+  const times = schedule.replace(/^(CRON_)?TZ=\S*\s+/, '');
+  const problems = [
+    times.startsWith('@') ? findWordProblem(times) : findFieldProblem(times),
+    schedule.includes('TZ') && 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
+  ];
+  return problems.flatMap((why) => (why ? [invalidValue(field, schedule, why)] : []));
 }
 
-function isTime(part: string, [least, most, words = []]: ScheduleField): boolean {
-  const [, range = '', , step] = /^([^/]+)(\/(\d+))?$/.exec(part) ?? [];
-  if (range === '' || step === '0') return false;
-  if (range === '*' || range === '?') return true;
-  const ends = range.split('-').map((end) => {
-    const named = words.indexOf(end.toLowerCase());
-    return named >= 0 && end !== '' ? named : /^\d+$/.test(end) ? Number(end) : Number.NaN;
-  });
-  return ends.length <= 2 && ends.every((end, i) => end >= (ends[i - 1] ?? least) && end <= most);
+function findWordProblem(schedule: string): string | undefined {
+  if (/^@(yearly|annually|monthly|weekly|daily|midnight|hourly)$/.test(schedule)) return undefined;
+  const [, pause] = /^@every (.*)$/.exec(schedule) ?? [];
+  if (pause === undefined) return `unrecognized descriptor: ${schedule}`;
+  if (/^[-+]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+)$/.test(pause)) return undefined;
+  const [, unit] = /^[\d.]+([^\d.]*)/.exec(pause) ?? [];
+  const known = unit ? `unknown unit "${unit}" in` : 'missing unit in';
+  const why = unit === undefined ? 'invalid' : known;
+  return `failed to parse duration ${schedule}: time: ${why} duration "${pause}"`;
+}
+
+function findFieldProblem(schedule: string): string | undefined {
+  const words = schedule.match(/\S+/g) ?? [];
+  if (words.length !== scheduleFields.length)
+    return `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`;
+  return words
+    .flatMap((word, i) => word.split(',').map((part) => findRangeProblem(part, scheduleFields[i]!)))
+    .find(Boolean);
+}
+
+/** Of `1-5/2`, `mon`, `*`. */
+function findRangeProblem(part: string, [least, most, words = []]: ScheduleField) {
+  const [range = '', ...steps] = part.split('/');
+  const ends = /^[*?]$/.test(range) ? [] : range.split('-');
+  const named = (end: string) => (end ? words.indexOf(end.toLowerCase()) : -1);
+  const unread = [...ends.filter((end) => named(end) < 0), ...steps].find((each) => !/^\d+$/.test(each));
+  if (unread !== undefined)
+    return `failed to parse int from ${unread}: strconv.Atoi: parsing "${unread}": invalid syntax`;
+  const [first = least, last = steps.length > 0 ? most : first] = ends.map((end) =>
+    named(end) < 0 ? Number(end) : named(end),
+  );
+  const rules: readonly [isBroken: boolean, why: string][] = [
+    [ends.length > 2, 'too many hyphens'],
+    [steps.length > 1, 'too many slashes'],
+    [first < least, `beginning of range (${first}) below minimum (${least})`],
+    [last > most, `end of range (${last}) above maximum (${most})`],
+    [first > last, `beginning of range (${first}) beyond end of range (${last})`],
+    [Number(steps[0]) === 0, 'step of range should be a positive number'],
+  ];
+  const broken = rules.find(([isBroken]) => isBroken);
+  return broken && `${broken[1]}: ${part}`;
+}
+
+/** What is wrong with a name such as `Europe/Berlin`. Settled by upstream validateTimeZone. */
+export function checkTimeZone(field: string, zone: string | undefined): FieldError[] {
+  if (zone === undefined || isTimeZone(zone)) return [];
+  const special = new Map([
+    ['', 'timeZone must be nil or non-empty string'],
+    ['Local', 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'],
+  ]);
+  return [invalidValue(field, zone, special.get(zone) ?? `unknown time zone ${zone}`)];
+}
+
+/** `Intl` also takes offsets and names in small letters. */
+function isTimeZone(timeZone: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone });
+    return timeZone.split('/').every((part) => /^[A-Z]/.test(part));
+  } catch {
+    return false;
+  }
 }

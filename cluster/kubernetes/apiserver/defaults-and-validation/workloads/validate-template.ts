@@ -1,10 +1,12 @@
 import {
+  deepEqual,
   type FieldError,
   type LabelSelector,
   matchesLabelSelector,
   type PodTemplateSpec,
 } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { errorIf } from '../fields/error-if.ts';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { checkPodSpec } from '../pods/validate-pod-spec.ts';
@@ -15,38 +17,62 @@ export interface PodOwnerSpec {
   readonly template?: PodTemplateSpec;
 }
 
-/**
- * What is wrong with the selector and the template of a workload whose Pods run for ever. `kind` is what the real texts call it.
- * Settled by kubernetes pkg/apis/apps/validation/validation.go, ValidatePodTemplateSpecForReplicaSet.
- */
-export function checkPodOwner(
-  { selector, template = {} }: PodOwnerSpec,
-  kind: 'deployment' | 'daemonset' | 'statefulset',
-): FieldError[] {
-  const wrong = selector ? checkOwnSelector(selector, kind) : [requiredValue('spec.selector')];
-  const { labels = {} } = template.metadata ?? {};
-  const mismatch = '`selector` does not match template `labels`';
-  // One that is missing selects nothing, and people are told both.
-  const isOwn = selector
-    ? wrong.length > 0 || matchesLabelSelector(selector, labels)
-    : !template.metadata?.labels;
-  const { restartPolicy, activeDeadlineSeconds } = template.spec ?? {};
+/** What is wrong with the selector and the template of a Deployment or a ReplicaSet. Settled by upstream ValidateReplicaSetSpec. */
+export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
+  const { selector, template = {} } = spec;
+  const wrong = checkOwnSelector(selector, 'deployment');
+  if (!isReadable(selector))
+    return [...wrong, invalidValue('spec.selector', selector, 'invalid label selector')];
   return [
     ...wrong,
-    ...(isOwn ? [] : [invalidValue('spec.template.metadata.labels', labels, mismatch)]),
-    ...checkTemplate(template, { moreVolumes: kind === 'statefulset' }),
-    ...(restartPolicy === 'Never' || restartPolicy === 'OnFailure'
-      ? checkChoice('spec.template.spec.restartPolicy', restartPolicy, ['Always'])
-      : []),
-    ...(activeDeadlineSeconds === undefined
-      ? []
-      : [
-          forbiddenValue(
-            'spec.template.spec.activeDeadlineSeconds',
-            'activeDeadlineSeconds in ReplicaSet is not Supported',
-          ),
-        ]),
+    ...checkSelected(spec),
+    ...checkTemplate(template),
+    ...checkEndless(template, 'ReplicaSet'),
   ];
+}
+
+/** A workload has a selector, and not one for all Pods. `kind` is what the real texts call it. */
+export function checkOwnSelector(selector: LabelSelector | undefined, kind: string): FieldError[] {
+  if (!selector) return [requiredValue('spec.selector')];
+  if (isEmptySelector(selector))
+    return [invalidValue('spec.selector', selector, `empty selector is invalid for ${kind}`)];
+  return checkSelector('spec.selector', selector);
+}
+
+/** True if a selector can be used. One that is missing can: it selects nothing. */
+export function isReadable(selector: LabelSelector | undefined): boolean {
+  return checkSelector('', selector).length === 0;
+}
+
+/** A workload must find the Pods that it makes. */
+export function checkSelected({ selector, template }: PodOwnerSpec): FieldError[] {
+  const { labels } = template?.metadata ?? {};
+  if (selector && (!isReadable(selector) || matchesLabelSelector(selector, labels ?? {}))) return [];
+  const why = '`selector` does not match template `labels`';
+  return [invalidValue('spec.template.metadata.labels', labels ?? null, why)];
+}
+
+/** What is wrong with the template of Pods that run for ever. */
+export function checkEndless({ spec }: PodTemplateSpec, kind: string): FieldError[] {
+  return [
+    ...checkChoice('spec.template.spec.restartPolicy', spec?.restartPolicy, ['Always']),
+    ...errorIf(
+      spec?.activeDeadlineSeconds !== undefined,
+      forbiddenValue(
+        'spec.template.spec.activeDeadlineSeconds',
+        `activeDeadlineSeconds in ${kind} is not Supported`,
+      ),
+    ),
+  ];
+}
+
+/** A workload that changed its selector would lose its Pods. */
+export function checkSameSelector(
+  { selector }: PodOwnerSpec,
+  old: { readonly spec?: PodOwnerSpec } | undefined,
+): FieldError[] {
+  if (!old?.spec || deepEqual(selector, old.spec.selector)) return [];
+  return [invalidValue('spec.selector', selector ?? null, immutable)];
 }
 
 /** What is wrong with a template, whoever makes Pods of it. */
@@ -60,10 +86,4 @@ export function checkTemplate(
     ...checkAnnotations(`${field}.annotations`, metadata.annotations),
     ...checkPodSpec(`${field}.spec`, spec, more),
   ];
-}
-
-function checkOwnSelector(selector: LabelSelector, kind: string): FieldError[] {
-  if (isEmptySelector(selector))
-    return [invalidValue('spec.selector', selector, `empty selector is invalid for ${kind}`)];
-  return checkSelector('spec.selector', selector);
 }

@@ -1,0 +1,13 @@
+import { deepEqual, isObject, type ResourceStrategy } from 'course/kit';
+import { checkNotNegative, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { errorIf } from '../fields/error-if.ts';
+
+/** Settled by upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
+export const revisionStrategy: Partial<ResourceStrategy> = {
+  validate: ({ data, revision }, old) => [
+    ...errorIf(data === undefined, requiredValue('data', 'data is mandatory')),
+    ...errorIf(data !== undefined && !isObject(data), requiredValue('data', 'data must be a valid JSON object')),
+    ...checkNotNegative('revision', revision as number | undefined),
+    ...errorIf(old && !deepEqual(data, old.data), invalidValue('data', data, immutable)),
+  ],
+};

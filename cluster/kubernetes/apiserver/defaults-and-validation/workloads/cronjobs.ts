@@ -1,0 +1,50 @@
+import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
+import { checkChoice, invalidValue } from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
+import { errorIf } from '../fields/error-if.ts';
+import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { fillFailurePolicy } from './pod-failure-policy.ts';
+import { checkJobSpec } from './validate-job-spec.ts';
+import { checkSchedule, checkTimeZone } from './validate-schedule.ts';
+
+/** Settled by upstream SetDefaults_CronJob and ValidateCronJobCreate. */
+export const cronJobStrategy: Partial<ResourceStrategy> = {
+  default(object) {
+    const { spec } = object as CronJob;
+    // The spec of the Job is filled in when there is a Job; what is inside of it already now.
+    const job = spec?.jobTemplate?.spec;
+    const inside = { ...fillFailurePolicy(job), template: fillTemplate(job?.template) };
+    const jobTemplate = { ...spec?.jobTemplate, spec: { ...job, ...inside } };
+    const usual = { suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
+    const concurrencyPolicy = spec?.concurrencyPolicy || 'Allow';
+    return { ...object, spec: { ...usual, ...spec, concurrencyPolicy, jobTemplate } };
+  },
+  validate(object) {
+    const spec = (object as CronJob).spec!;
+    const { name = '' } = object.metadata ?? {};
+    return [
+      ...checkSchedule('spec.schedule', spec.schedule),
+      ...checkCounts('spec', spec, ['startingDeadlineSeconds']),
+      ...checkTimeZone('spec.timeZone', spec.timeZone),
+      ...checkChoice('spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']),
+      ...checkJobTemplate('spec.jobTemplate.spec', spec.jobTemplate.spec!),
+      ...checkCounts('spec', spec, ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit']),
+      ...errorIf(name.length > 52, invalidValue('metadata.name', name, 'must be no more than 52 characters')),
+    ];
+  },
+};
+
+/** Each Job of a CronJob gets a selector of its own. */
+function checkJobTemplate(field: string, spec: JobSpec): FieldError[] {
+  const { selector, manualSelector } = spec;
+  return [
+    ...checkJobSpec(field, spec),
+    ...errorIf(selector, invalidValue(`${field}.selector`, selector, '`selector` will be auto-generated')),
+    ...errorIf(manualSelector, {
+      type: 'FieldValueNotSupported',
+      field: `${field}.manualSelector`,
+      badValue: true,
+      detail: 'supported values: "nil", "false"',
+    }),
+  ];
+}

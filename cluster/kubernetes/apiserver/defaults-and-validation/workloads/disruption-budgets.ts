@@ -1,0 +1,28 @@
+import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
+import { checkChoice, invalidValue } from '#apimachinery';
+import { checkAtMostAll, checkCountOrShare } from '../fields/counts.ts';
+import { errorIf } from '../fields/error-if.ts';
+import { asGoStruct } from '../fields/go-struct.ts';
+import { checkSelector } from '../fields/selectors.ts';
+
+const fields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
+
+/** Settled by kubernetes pkg/apis/policy/validation/validation.go, ValidatePodDisruptionBudgetSpec. */
+export const budgetStrategy: Partial<ResourceStrategy> = {
+  validate(object) {
+    const { spec = {} } = object as PodDisruptionBudget;
+    const both = 'minAvailable and maxUnavailable cannot be both set';
+    return [
+      ...errorIf(
+        spec.minAvailable !== undefined && spec.maxUnavailable !== undefined,
+        invalidValue('spec', asGoStruct(spec, fields), both),
+      ),
+      ...(['minAvailable', 'maxUnavailable'] as const).flatMap((name) => [
+        ...checkCountOrShare(`spec.${name}`, spec[name]),
+        ...checkAtMostAll(`spec.${name}`, spec[name]),
+      ]),
+      ...checkSelector('spec.selector', spec.selector),
+      ...checkChoice('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, ['AlwaysAllow', 'IfHealthyBudget']),
+    ];
+  },
+};
