@@ -1,29 +1,91 @@
-import type { FieldError, Node, ResourceStrategy, Taint } from 'course/kit';
-import { checkChoice, checkText, requiredValue } from '#apimachinery';
+import { deepEqual, type FieldError, type Node, type ResourceStrategy, type Taint } from 'course/kit';
+import { checkChoice, checkText, forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { errorIf } from './fields/error-if.ts';
+import { asGoStruct } from './fields/go-struct.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';
+import { checkAmount } from './resource-names.ts';
 
-/** Settled by the admission plugin TaintNodesByCondition: no Pod comes before the node is ready. */
+const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const;
+
+/** Settled by upstream ValidateNode, and by the admission plugin TaintNodesByCondition: no Pod comes before the node is ready. */
 export const nodeStrategy: Partial<ResourceStrategy> = {
-  admit(object, old) {
-    if (old) return object;
-    const node = object as Node;
-    const taint = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const;
-    return { ...node, spec: { ...node.spec, taints: [...(node.spec?.taints ?? []), taint] } };
+  default(object) {
+    const { spec } = object as Node;
+    const [first = spec?.podCIDR] = spec?.podCIDRs ?? [];
+    if (!first) return object;
+    // The older field wins where the two differ.
+    const podCIDR = spec?.podCIDR || first;
+    const podCIDRs = (podCIDR === first && spec?.podCIDRs) || [podCIDR];
+    return { ...object, spec: { ...spec, podCIDR, podCIDRs } };
   },
-  validate: (object) =>
-    ((object as Node).spec?.taints ?? []).flatMap((taint, i) =>
-      checkTaint(`metadata.taints[${i}]`, taint),
-    ),
+  admit(object, old) {
+    const { spec } = object as Node;
+    const { taints = [] } = spec ?? {};
+    if (old || taints.some((taint) => isSameTaint(taint, notReady))) return object;
+    return { ...object, spec: { ...spec, taints: [...taints, notReady] } };
+  },
+  validate(object, old) {
+    const { spec = {}, status } = object as Node;
+    const { taints = [], podCIDRs = [] } = spec;
+    return [
+      // The real server says `metadata.taints`, too.
+      ...taints.flatMap((taint, i) => checkTaint(`metadata.taints[${i}]`, taint, taints.slice(0, i))),
+      ...checkStatus(status),
+      ...checkRanges(podCIDRs),
+      ...checkUpdate(spec, (old as Node | undefined)?.spec),
+    ];
+  },
 };
 
-/** The real server says `metadata.taints`, too (ValidateNode). */
-function checkTaint(field: string, { key, value = '', effect }: Taint): FieldError[] {
+function isSameTaint(a: Taint, b: Taint): boolean {
+  return a.key === b.key && a.effect === b.effect;
+}
+
+function checkTaint(field: string, taint: Taint, before: readonly Taint[]): FieldError[] {
+  const { key = '', value = '', effect } = taint;
+  const quoted = asGoStruct({ ...taint, key, value }, ['key', 'value', 'effect', 'timeAdded']);
   return [
-    ...checkText(`${field}.key`, key ?? '', qualifiedName),
+    ...checkText(`${field}.key`, key, qualifiedName),
     ...checkText(`${field}.value`, value, labelValue),
-    ...(effect
-      ? checkChoice(`${field}.effect`, effect, taintEffects)
-      : [requiredValue(`${field}.effect`)]),
+    ...(effect ? checkChoice(`${field}.effect`, effect, taintEffects) : [requiredValue(`${field}.effect`)]),
+    ...errorIf(before.some((other) => isSameTaint(other, taint)), {
+      ...repeatedValue(field, quoted),
+      detail: 'taints must be unique by key and effect pair',
+    }),
   ];
+}
+
+function checkStatus(status: Node['status'] = {}): FieldError[] {
+  const { addresses = [] } = status;
+  return [
+    ...(['capacity', 'allocatable'] as const).flatMap((list) =>
+      Object.entries(status[list] ?? {}).flatMap(([name, amount]) => checkAmount(`status.${list}.${name}`, name, amount)),
+    ),
+    ...addresses.flatMap((address, i) =>
+      errorIf(
+        addresses.slice(0, i).some((other) => deepEqual(other, address)),
+        repeatedValue(`status.addresses[${i}]`, asGoStruct(address, ['type', 'address'])),
+      ),
+    ),
+  ];
+}
+
+function checkRanges(ranges: readonly string[]): FieldError[] {
+  const families = new Set(ranges.map((range) => range.includes(':')));
+  return [
+    ...ranges.flatMap((range, i) => checkCidr(`spec.podCIDRs[${i}]`, range)),
+    ...errorIf(
+      families.size < ranges.length,
+      invalidValue('spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family'),
+    ),
+  ];
+}
+
+/** What a node was given once, it keeps. */
+function checkUpdate(spec: NonNullable<Node['spec']>, old: Node['spec'] = {}): FieldError[] {
+  const fixed = { podCIDRs: 'podCIDR', providerID: 'providerID' } as const;
+  return (['podCIDRs', 'providerID'] as const)
+    .filter((name) => old[name]?.length && !deepEqual(spec[name], old[name]))
+    .map((name) => forbiddenValue(`spec.${name}`, `node updates may not change ${fixed[name]} except from "" to valid`));
 }

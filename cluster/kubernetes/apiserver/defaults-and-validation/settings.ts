@@ -3,10 +3,14 @@ import {
   type ConfigMap,
   deepEqual,
   type FieldError,
+  fromBase64,
+  isObject,
+  utf8,
   type ResourceStrategy,
   type Secret,
 } from 'course/kit';
 import { checkText, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { errorIf } from './fields/error-if.ts';
 import { dataKey } from './fields/text-formats.ts';
 
 const mostBytes = 1024 * 1024;
@@ -20,19 +24,58 @@ export const configMapStrategy: Partial<ResourceStrategy> = {
       ...both.map((key) =>
         invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData'),
       ),
-      ...checkData('data', data),
-      ...checkData('binaryData', binaryData),
+      ...checkKeys('data', data),
+      ...checkKeys('binaryData', binaryData),
+      ...checkSize('[]', binaryData, data),
       ...checkFixed({ data, binaryData }, isFixed, old as ConfigMap | undefined),
     ];
   },
 };
 
+type Data = Readonly<Record<string, string>>;
+
+const accountName = 'kubernetes.io/service-account.name';
+
 /** What a Secret of a type cannot do without. */
-const needs: Readonly<Record<string, readonly string[]>> = {
-  'kubernetes.io/tls': ['tls.crt', 'tls.key'],
-  'kubernetes.io/ssh-auth': ['ssh-privatekey'],
-  'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],
-};
+const needs = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
+  ['kubernetes.io/tls', (data) => requireKeys(data, 'tls.crt', 'tls.key')],
+  ['kubernetes.io/ssh-auth', (data) => errorIf(!data['ssh-privatekey'], requiredValue('data[ssh-privatekey]'))],
+  ['kubernetes.io/dockercfg', (data) => requireJson(data, '.dockercfg')],
+  ['kubernetes.io/dockerconfigjson', (data) => requireJson(data, '.dockerconfigjson')],
+  [
+    'kubernetes.io/basic-auth',
+    (data) => ('username' in data || 'password' in data ? [] : requireKeys(data, 'username', 'password')),
+  ],
+  [
+    'kubernetes.io/service-account-token',
+    (_, { metadata }) =>
+      errorIf(!metadata?.annotations?.[accountName], requiredValue(`metadata.annotations[${accountName}]`)),
+  ],
+]);
+
+function requireKeys(data: Data, ...keys: string[]): FieldError[] {
+  return keys.filter((key) => !Object.hasOwn(data, key)).map((key) => requiredValue(`data[${key}]`));
+}
+
+function requireJson(data: Data, key: string): FieldError[] {
+  if (data[key] === undefined) return requireKeys(data, key);
+  const why = findJsonProblem(data[key]);
+  return why ? [invalidValue(`data[${key}]`, '<secret contents redacted>', why)] : [];
+}
+
+/** The text does not quote more of a secret than its first letter. */
+function findJsonProblem(encoded: string): string | undefined {
+  let text = '';
+  try {
+    text = utf8(fromBase64(encoded)).trim();
+    const value: unknown = JSON.parse(text);
+    return value === null || isObject(value) ? undefined : 'must be a JSON object';
+  } catch {
+    if (text === '') return 'unexpected end of JSON input';
+    if (/^[-{["\dtfn]/.test(text)) return 'must be a JSON object';
+    return `invalid character '${text[0]}' looking for beginning of value`;
+  }
+}
 
 /** Settled by upstream SetDefaults_Secret, ValidateSecret and pkg/apis/core/v1/conversion.go, which mixes in `stringData`. */
 export const secretStrategy: Partial<ResourceStrategy> = {
@@ -46,23 +89,28 @@ export const secretStrategy: Partial<ResourceStrategy> = {
     const { data = {}, type = '', immutable: isFixed } = object as Secret;
     const before = old as Secret | undefined;
     return [
-      ...checkData('data', data),
-      ...(needs[type] ?? [])
-        .filter((key) => !Object.hasOwn(data, key))
-        .map((key) => requiredValue(`data[${key}]`)),
       ...(before && before.type !== type ? [invalidValue('type', type, immutable)] : []),
       ...checkFixed({ data }, isFixed, before),
+      ...checkKeys('data', data),
+      ...checkSize('data', data),
+      ...(needs.get(type)?.(data, object as Secret) ?? []),
     ];
   },
 };
 
-function checkData(field: string, data: Readonly<Record<string, string>>): FieldError[] {
-  const size = Object.values(data).reduce((sum, text) => sum + text.length, 0);
-  const detail = `may not be more than ${mostBytes} bytes`;
-  return [
-    ...Object.keys(data).flatMap((key) => checkText(`${field}[${key}]`, key, dataKey)),
-    ...(size > mostBytes ? [{ type: 'FieldValueTooLong', field, detail } as const] : []),
+function checkKeys(field: string, data: Data): FieldError[] {
+  return Object.keys(data).flatMap((key) => checkText(`${field}[${key}]`, key, dataKey));
+}
+
+/** `encoded` is in base64, which is longer than what it stands for. */
+function checkSize(field: string, encoded: Data, plain: Data = {}): FieldError[] {
+  const sizes = [
+    ...Object.values(plain).map(({ length }) => length),
+    ...Object.values(encoded).map((text) => Math.floor((text.replace(/==?$/, '').length * 3) / 4)),
   ];
+  const detail = `may not be more than ${mostBytes} bytes`;
+  const size = sizes.reduce((sum, each) => sum + each, 0);
+  return errorIf(size > mostBytes, { type: 'FieldValueTooLong', field, detail });
 }
 
 type Settings = Pick<ConfigMap, 'data' | 'binaryData' | 'immutable'>;

@@ -1,4 +1,5 @@
-import { ApiError, type Stored, type Unstructured } from 'course/kit';
+import { ApiError, invalid, type LabelSelector, type Stored, type Unstructured } from 'course/kit';
+import { checkNotNegative } from '#apimachinery';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import { readPath, writePath } from '../../apiserver/crd/scale-paths.ts';
 import { track } from './track-fields.ts';
@@ -59,6 +60,8 @@ function makeScale({
       const { namespace, name } = call.info;
       const stored = call.registry.get(namespace, name);
       const replicas = readPath(changed, '.spec.replicas') ?? 0;
+      const errors = call.resource.definition ? [] : checkNotNegative('spec.replicas', Number(replicas));
+      if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       const scaled = writePath(stored, specReplicasPath, replicas) as Unstructured;
       const metadata = { ...stored.metadata, resourceVersion };
@@ -67,8 +70,19 @@ function makeScale({
   };
 }
 
+/** `app=web,tier in (a,b)`. A ReplicationController has plain labels. */
 function writeSelector(selector: unknown): string {
-  const { matchLabels = selector } = (selector ?? {}) as { matchLabels?: unknown };
-  const labels = Object.entries((matchLabels ?? {}) as Record<string, string>);
-  return labels.map(([key, value]) => `${key}=${value}`).join();
+  const { matchLabels, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
+  const labels = matchLabels ?? (matchExpressions.length > 0 ? {} : (selector ?? {}));
+  const terms = [
+    ...Object.entries(labels).map(([key, value]) => ({ key, text: `${key}=${value}` })),
+    ...matchExpressions.map(({ key, operator, values = [] }) => {
+      const set = ` ${operator.toLowerCase()} (${values.toSorted().join()})`;
+      return { key, text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}` };
+    }),
+  ];
+  return terms
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
+    .map(({ text }) => text)
+    .join();
 }

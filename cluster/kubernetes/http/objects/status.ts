@@ -1,4 +1,5 @@
-import { deepEqual } from 'course/kit';
+import { deepEqual, invalid, type Unstructured } from 'course/kit';
+import { checkStatus } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
 import type { ApiCall } from '../api-call.ts';
 import type { View } from './views.ts';
 
@@ -21,7 +22,9 @@ const kept: Readonly<Record<string, readonly string[]>> = {
  */
 export const statusView: View = {
   show: (object) => object,
-  store({ registry, resource }: ApiCall, changed) {
+  store(call, changed) {
+    const { registry, resource } = call;
+    if (!resource.definition) requirePossible(call, changed);
     const written = registry.updateStatus(changed);
     const { metadata } = written;
     const fixed = resource.definition ? notes : (kept[resource.resource] ?? []);
@@ -31,3 +34,12 @@ export const statusView: View = {
     return registry.update({ ...written, metadata: { ...metadata, ...news } });
   },
 };
+
+/** Throws ApiError 422. A client that has not seen the latest state is told that by the registry. */
+function requirePossible({ registry, resource, info }: ApiCall, changed: Unstructured): void {
+  const stored = registry.get(info.namespace, info.name);
+  const seen = changed.metadata?.resourceVersion;
+  if (seen && seen !== stored.metadata.resourceVersion) return;
+  const errors = checkStatus(resource.resource, changed, stored);
+  if (errors.length > 0) throw invalid(resource, info.name, errors);
+}

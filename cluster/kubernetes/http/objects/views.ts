@@ -36,23 +36,28 @@ const views: Readonly<Record<string, View>> = {
 };
 
 /** What a namespace waits for at its end is changed at `finalize` alone. */
-const namespace: View = {
-  show: (object) => object,
-  store(call, changed) {
-    const { spec } = call.registry.get('', call.info.name);
-    return whole.store(call, { ...changed, spec });
-  },
-};
+function keepFinalizers(view: View): View {
+  return {
+    show: view.show,
+    store(call, changed) {
+      const { spec } = call.registry.get('', call.info.name);
+      return view.store(call, { ...changed, spec });
+    },
+  };
+}
 
 /** The sides of objects that are not like others, by resource. */
 const special: Readonly<Record<string, Readonly<Record<string, View>>>> = {
   certificatesigningrequests: certificateRequestViews,
-  namespaces: { '': namespace },
+  namespaces: { '': keepFinalizers(whole) },
 };
 
 /** The same for a server-side apply, which keeps the books itself. */
 export function findAppliedView(call: ApiCall): View {
-  return call.info.subresource === '' ? applied : findView(call);
+  const { info, resource } = call;
+  if (info.subresource !== '') return findView(call);
+  const isNamespace = !resource.definition && resource.resource === 'namespaces';
+  return isNamespace ? keepFinalizers(applied) : applied;
 }
 
 /** From which side a call looks at its object. Throws ApiError 404. */

@@ -1,0 +1,93 @@
+import type { FieldError, Namespace, ResourceQuota, Unstructured } from 'course/kit';
+import { invalidValue } from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
+import { errorIf } from '../fields/error-if.ts';
+import { findNewErrors } from '../fields/new-errors.ts';
+import { checkQuotaAmounts } from '../resource-quotas.ts';
+import { checkJobStatus } from './job-status.ts';
+
+type Counts = Readonly<Record<string, number | undefined>>;
+type StatusRule = (object: Unstructured, old: Unstructured) => FieldError[];
+
+const ofReplicaSets = [
+  counting('replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas', 'observedGeneration'),
+  atMost('status.replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'),
+  atMost('readyReplicas', 'availableReplicas'),
+];
+
+const rules: Readonly<Record<string, readonly StatusRule[]>> = {
+  daemonsets: [
+    counting('currentNumberScheduled', 'numberMisscheduled', 'desiredNumberScheduled', 'numberReady'),
+    counting('observedGeneration', 'updatedNumberScheduled', 'numberAvailable', 'numberUnavailable'),
+    counting('collisionCount'),
+    checkCollisions,
+  ],
+  deployments: [
+    counting('observedGeneration', 'replicas', 'updatedReplicas', 'readyReplicas'),
+    counting('availableReplicas', 'unavailableReplicas', 'collisionCount'),
+    atMost('status.replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas'),
+    atMost('readyReplicas', 'availableReplicas'),
+    checkCollisions,
+  ],
+  horizontalpodautoscalers: [counting('currentReplicas', 'desiredReplicas')],
+  jobs: [counting('active', 'succeeded', 'failed', 'ready', 'terminating'), checkJobStatus],
+  namespaces: [checkPhase],
+  poddisruptionbudgets: [counting('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods')],
+  replicasets: ofReplicaSets,
+  replicationcontrollers: ofReplicaSets,
+  resourcequotas: [
+    ({ status }: ResourceQuota) => checkQuotaAmounts('status.hard', status?.hard),
+    ({ status }: ResourceQuota) => checkQuotaAmounts('status.used', status?.used),
+  ],
+  statefulsets: [
+    counting('replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas'),
+    counting('availableReplicas', 'observedGeneration', 'collisionCount'),
+    atMost('status.replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'),
+    atMost('status.readyReplicas', 'availableReplicas'),
+    checkCollisions,
+  ],
+};
+
+/**
+ * What is impossible in a status that a client sends. The cluster's own controllers are not held to this, for they are the
+ * learner's, and their exercises ask for less. Settled by the Validate*StatusUpdate functions of kubernetes pkg/apis.
+ */
+export function checkStatus(resource: string, object: Unstructured, old: Unstructured): readonly FieldError[] {
+  const check = ({ status }: Unstructured) =>
+    (rules[resource] ?? []).flatMap((rule) => rule({ ...old, status }, old));
+  return findNewErrors(check, object, old);
+}
+
+function countsOf({ status }: Unstructured): Counts {
+  return (status ?? {}) as Counts;
+}
+
+/** None of these is below 0. */
+function counting(...names: string[]): StatusRule {
+  return (object) => checkCounts('status', countsOf(object), names);
+}
+
+/** None of the parts is more than the whole, which is named as in the real text. */
+function atMost(whole: string, ...parts: string[]): StatusRule {
+  return (object) => {
+    const counts = countsOf(object);
+    return parts
+      .filter((name) => (counts[name] ?? 0) > (counts[whole.replace('status.', '')] ?? 0))
+      .map((name) => invalidValue(`status.${name}`, counts[name] ?? 0, `cannot be greater than ${whole}`));
+  };
+}
+
+function checkCollisions(object: Unstructured, old: Unstructured): FieldError[] {
+  const [now, before] = [object, old].map((each) => countsOf(each).collisionCount);
+  return errorIf(
+    before !== undefined && (now ?? -Infinity) < before,
+    invalidValue('status.collisionCount', now ?? 0, 'cannot be decremented'),
+  );
+}
+
+function checkPhase({ metadata, status }: Namespace): FieldError[] {
+  const phase = status?.phase || 'Active';
+  const [right, when] = metadata?.deletionTimestamp ? ['Terminating', 'not empty'] : ['Active', 'empty'];
+  const why = `may only be '${right}' if \`deletionTimestamp\` is ${when}`;
+  return errorIf(phase !== right, invalidValue('status.Phase', phase, why));
+}

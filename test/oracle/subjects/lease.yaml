@@ -1,0 +1,5 @@
+manifest:
+  apiVersion: coordination.k8s.io/v1
+  kind: Lease
+  metadata: { name: web }
+  spec: { holderIdentity: me, leaseDurationSeconds: 15, leaseTransitions: 1, renewTime: '2025-01-01T00:00:00.000000Z' }
