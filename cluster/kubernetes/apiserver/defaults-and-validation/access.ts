@@ -1,4 +1,5 @@
 import {
+  type ClusterRole,
   deepEqual,
   type FieldError,
   type PolicyRule,
@@ -7,19 +8,32 @@ import {
   type Subject,
 } from 'course/kit';
 import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { checkEach, checkOptionalText, checkRequiredText, errorIf } from './fields/rule-lists.ts';
+import { checkSelector } from './fields/selectors.ts';
+import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
-/** Settled by kubernetes pkg/apis/rbac/validation/validation.go, ValidatePolicyRule. */
-export const roleStrategy: Partial<ResourceStrategy> = {
-  validate: ({ rules }) =>
-    ((rules as PolicyRule[] | undefined) ?? []).flatMap((rule, i) =>
-      checkRule(`rules[${i}]`, rule),
-    ),
-};
+/** Where a role or a binding counts. */
+type Scope = 'namespace' | 'cluster';
 
-/** Settled by kubernetes pkg/apis/rbac/v1/defaults.go and ValidateRoleBinding. */
-export const bindingStrategy: Partial<ResourceStrategy> = {
+/** Settled by kubernetes pkg/apis/rbac/validation/validation.go, ValidateRole and ValidateClusterRole. */
+export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
+  validate(object) {
+    const { rules, aggregationRule } = object as ClusterRole;
+    const field = 'aggregationRule.clusterRoleSelectors';
+    const selectors = aggregationRule?.clusterRoleSelectors;
+    const why = 'at least one clusterRoleSelector required if aggregationRule is non-nil';
+    return [
+      ...checkEach('rules', rules, (at, rule) => checkRule(at, rule, scope)),
+      ...errorIf(aggregationRule && !selectors?.length, requiredValue(field, why)),
+      ...checkEach(field, selectors, (at, selector) => checkAggregated(at, selector)),
+    ];
+  },
+});
+
+/** Settled by kubernetes pkg/apis/rbac/v1/defaults.go, ValidateRoleBinding and ValidateClusterRoleBinding. */
+export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
   default(object) {
     const { subjects, roleRef, ...binding } = object as unknown as RoleBinding;
     return {
@@ -29,41 +43,74 @@ export const bindingStrategy: Partial<ResourceStrategy> = {
     };
   },
   validate(object, old) {
-    const { roleRef, subjects = [] } = object as unknown as RoleBinding;
+    const { roleRef, subjects } = object as unknown as RoleBinding;
     const before = (old as RoleBinding | undefined)?.roleRef;
-    const isSame = !before || deepEqual(roleRef, before);
+    const kinds = scope === 'cluster' ? ['ClusterRole'] : ['Role', 'ClusterRole'];
+    const shown = { APIGroup: roleRef.apiGroup, Kind: roleRef.kind ?? '', Name: roleRef.name ?? '' };
     return [
-      ...checkChoice('roleRef.kind', roleRef.kind ?? '', ['Role', 'ClusterRole']),
-      ...(roleRef.name ? [] : [requiredValue('roleRef.name')]),
-      ...subjects.flatMap((subject, i) => checkSubject(`subjects[${i}]`, subject)),
-      ...(isSame ? [] : [invalidValue('roleRef', roleRef, 'cannot change roleRef')]),
+      ...checkChoice('roleRef.apiGroup', roleRef.apiGroup, [group]),
+      ...checkChoice('roleRef.kind', roleRef.kind ?? '', kinds),
+      ...checkRequiredText('roleRef.name', roleRef.name, pathSegment),
+      ...checkEach('subjects', subjects, (field, subject) => checkSubject(field, subject, scope)),
+      ...errorIf(
+        before && !deepEqual(roleRef, before),
+        invalidValue('roleRef', shown, 'cannot change roleRef'),
+      ),
     ];
   },
-};
+});
 
-function checkRule(field: string, rule: PolicyRule): FieldError[] {
-  const { verbs = [], apiGroups = [], resources = [], nonResourceURLs = [] } = rule;
+function checkAggregated(field: string, selector: Parameters<typeof checkSelector>[1]) {
+  const errors = checkSelector(field, selector);
+  return [...errors, ...errorIf(errors[0], invalidValue(field, null, 'invalid label selector'))];
+}
+
+function checkRule(field: string, rule: PolicyRule, scope: Scope): FieldError[] {
+  const { verbs = [], apiGroups = [], resources = [], resourceNames = [] } = rule;
+  const { nonResourceURLs: urls = [] } = rule;
   const missing = (name: string, why: string) => requiredValue(`${field}.${name}`, why);
-  const wantsResources = nonResourceURLs.length === 0;
+  const misplaced = (why: string) => invalidValue(`${field}.nonResourceURLs`, urls, why);
+  const hasUrls = urls.length > 0;
   return [
-    ...(verbs.length > 0 ? [] : [missing('verbs', 'verbs must contain at least one value')]),
-    ...(wantsResources && apiGroups.length === 0
-      ? [missing('apiGroups', 'resource rules must supply at least one api group')]
-      : []),
-    ...(wantsResources && resources.length === 0
-      ? [missing('resources', 'resource rules must supply at least one resource')]
-      : []),
+    ...errorIf(verbs.length === 0, missing('verbs', 'verbs must contain at least one value')),
+    ...errorIf(
+      hasUrls && scope === 'namespace',
+      misplaced('namespaced rules cannot apply to non-resource URLs'),
+    ),
+    ...errorIf(
+      hasUrls && apiGroups.length + resources.length + resourceNames.length > 0,
+      misplaced('rules cannot apply to both regular resources and non-resource URLs'),
+    ),
+    ...errorIf(
+      !hasUrls && apiGroups.length === 0,
+      missing('apiGroups', 'resource rules must supply at least one api group'),
+    ),
+    ...errorIf(
+      !hasUrls && resources.length === 0,
+      missing('resources', 'resource rules must supply at least one resource'),
+    ),
   ];
 }
 
+const subjectGroups: ReadonlyMap<string, string> = new Map([
+  ['ServiceAccount', ''],
+  ['User', group],
+  ['Group', group],
+]);
+
 function fillSubject(subject: Subject): Subject {
-  return subject.kind === 'ServiceAccount' ? subject : { apiGroup: group, ...subject };
+  const apiGroup = subjectGroups.get(subject.kind);
+  return apiGroup ? { apiGroup, ...subject } : subject;
 }
 
-function checkSubject(field: string, { kind, name, namespace }: Subject): FieldError[] {
+function checkSubject(field: string, subject: Subject, scope: Scope): FieldError[] {
+  const { kind = '', name, namespace, apiGroup = '' } = subject;
+  const isAccount = kind === 'ServiceAccount';
   return [
-    ...checkChoice(`${field}.kind`, kind ?? '', ['ServiceAccount', 'User', 'Group']),
-    ...(name ? [] : [requiredValue(`${field}.name`)]),
-    ...(kind === 'ServiceAccount' && !namespace ? [requiredValue(`${field}.namespace`)] : []),
+    ...checkRequiredText(`${field}.name`, name),
+    ...checkChoice(`${field}.kind`, kind, [...subjectGroups.keys()]),
+    ...(isAccount ? checkOptionalText(`${field}.name`, name, dnsSubdomain) : []),
+    ...checkChoice(`${field}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
+    ...errorIf(isAccount && scope === 'cluster' && !namespace, requiredValue(`${field}.namespace`)),
   ];
 }

@@ -19,7 +19,12 @@ import { limitRangeStrategy } from './limit-ranges.ts';
 import { nameFormatOf } from './names.ts';
 import { type FindNamespace, namespaceStrategy, requireNamespace } from './namespaces.ts';
 import { endpointSliceStrategy } from './network/endpoint-slices.ts';
+import { endpointsStrategy } from './network/endpoints.ts';
+import { ingressClassStrategy } from './network/ingress-classes.ts';
 import { ingressStrategy } from './network/ingresses.ts';
+import { networkPolicyStrategy } from './network/network-policies.ts';
+import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
+import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
 import { podStrategy } from './pods/pod-strategy.ts';
@@ -28,13 +33,10 @@ import { policyStrategy } from './policies/policy-strategy.ts';
 import { priorityClassStrategy } from './priority-classes.ts';
 import { runtimeClassStrategy } from './runtime-classes.ts';
 import { configMapStrategy, secretStrategy } from './settings.ts';
-import {
-  attachmentStrategy,
-  claimStrategy,
-  csiDriverStrategy,
-  storageClassStrategy,
-  volumeStrategy,
-} from './storage.ts';
+import { claimStrategy } from './storage/claims.ts';
+import { attachmentStrategy, csiDriverStrategy, csiNodeStrategy, storageCapacityStrategy } from './storage/csi.ts';
+import { storageClassStrategy } from './storage/storage-classes.ts';
+import { volumeStrategy } from './storage/volumes.ts';
 import { dropGeneration } from './uncounted.ts';
 import { webhookStrategy } from './webhooks.ts';
 import { daemonSetStrategy } from './workloads/daemonsets.ts';
@@ -89,31 +91,38 @@ function findSpecial(
   const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
     certificatesigningrequests: certificateRequestStrategy,
-    clusterrolebindings: bindingStrategy,
-    clusterroles: roleStrategy,
+    clusterrolebindings: bindingStrategy('cluster'),
+    clusterroles: roleStrategy('cluster'),
     configmaps: configMapStrategy,
     cronjobs: cronJobStrategy,
     csidrivers: csiDriverStrategy,
+    csinodes: csiNodeStrategy,
+    csistoragecapacities: storageCapacityStrategy,
     daemonsets: daemonSetStrategy,
     deployments: deploymentStrategy,
+    endpoints: endpointsStrategy,
     endpointslices: endpointSliceStrategy,
+    flowschemas: flowSchemaStrategy,
     horizontalpodautoscalers: autoscalerStrategy,
+    ingressclasses: ingressClassStrategy,
     ingresses: ingressStrategy(registries),
     jobs: jobStrategy,
     limitranges: limitRangeStrategy,
     mutatingwebhookconfigurations: webhookStrategy(book),
     namespaces: namespaceStrategy,
+    networkpolicies: networkPolicyStrategy,
     nodes: nodeStrategy,
-    persistentvolumeclaims: claimStrategy,
+    persistentvolumeclaims: claimStrategy(registries),
     persistentvolumes: volumeStrategy,
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
     priorityclasses: priorityClassStrategy,
+    prioritylevelconfigurations: priorityLevelStrategy,
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
-    rolebindings: bindingStrategy,
-    roles: roleStrategy,
+    rolebindings: bindingStrategy('namespace'),
+    roles: roleStrategy('namespace'),
     secrets: secretStrategy,
     validatingadmissionpolicies: policyStrategy(book),
     validatingadmissionpolicybindings: policyBindingStrategy,

@@ -34,14 +34,6 @@ export function readAddressRange(text: string): AddressRange {
   };
 }
 
-/** Whether a text is an IPv4 address. */
-export function isAddress(text: string): boolean {
-  const parts = text.split('.');
-  return (
-    parts.length === 4 && parts.every((part) => /^(0|[1-9]\d{0,2})$/.test(part) && +part < 256)
-  );
-}
-
 function toNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }

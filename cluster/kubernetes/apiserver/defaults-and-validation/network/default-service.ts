@@ -1,18 +1,27 @@
-import type { Service, ServicePort, ServiceSpec } from 'course/kit';
+import type { Service, ServicePort, ServiceSpec, ServiceStatus } from 'course/kit';
 
 /** Types whose ports are open on every node. */
 export function needsNodePorts({ type }: ServiceSpec): boolean {
   return type === 'NodePort' || type === 'LoadBalancer';
 }
 
+/** Whether traffic can come from outside the cluster. */
+export function isExternal(spec: ServiceSpec): boolean {
+  return needsNodePorts(spec) || (spec.type === 'ClusterIP' && Boolean(spec.externalIPs?.length));
+}
+
+/** Whether a load balancer has to ask each node if it has a Pod. */
+export function needsHealthCheck({ type, externalTrafficPolicy }: ServiceSpec): boolean {
+  return type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
+}
+
 /** A Service with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Service. */
-export function fillService({ spec = {}, ...service }: Service): Service {
+export function fillService({ spec = {}, status, ...service }: Service): Service {
   const { type = 'ClusterIP', sessionAffinity = 'None', ports } = spec;
-  const isOpen = needsNodePorts({ type });
   return {
     ...service,
     spec: {
-      ...(isOpen && { externalTrafficPolicy: 'Cluster' }),
+      ...(isExternal({ ...spec, type }) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
       ...(type !== 'ExternalName' && { internalTrafficPolicy: 'Cluster' }),
       ...spec,
@@ -21,6 +30,7 @@ export function fillService({ spec = {}, ...service }: Service): Service {
       sessionAffinity,
       sessionAffinityConfig: fillAffinity(sessionAffinity, spec),
     },
+    status: fillStatus(status, type),
   };
 }
 
@@ -33,4 +43,11 @@ function fillAffinity(affinity: string, { sessionAffinityConfig }: ServiceSpec) 
   if (affinity === 'None') return undefined;
   const { clientIP } = sessionAffinityConfig ?? {};
   return { clientIP: { timeoutSeconds: 10_800, ...clientIP } };
+}
+
+function fillStatus(status: ServiceStatus | undefined, type: string): ServiceStatus {
+  const ingress = status?.loadBalancer?.ingress?.map((each) =>
+    each.ip && type === 'LoadBalancer' ? { ipMode: 'VIP', ...each } : each,
+  );
+  return { ...status, loadBalancer: ingress ? { ingress } : {} };
 }

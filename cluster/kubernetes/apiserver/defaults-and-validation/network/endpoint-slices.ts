@@ -1,10 +1,90 @@
-import type { EndpointSlice, ResourceStrategy } from 'course/kit';
+import type { EndpointSlice, FieldError, ResourceStrategy } from 'course/kit';
+import { checkChoice, checkText, repeatedValue, requiredValue } from '#apimachinery';
+import { protocols } from '../fields/ports.ts';
+import {
+  checkCount,
+  checkEach,
+  checkOptionalText,
+  checkRequiredChoice,
+  checkUnchanged,
+  errorIf,
+} from '../fields/rule-lists.ts';
+import {
+  dnsLabel,
+  dnsSubdomain,
+  labelValue,
+  qualifiedName,
+  type TextFormat,
+} from '../fields/text-formats.ts';
+import { endpointAddress, familyOf } from './ip-addresses.ts';
 
-/** Settled by kubernetes pkg/apis/discovery/v1/defaults.go. A port always has a name: `kubectl describe service` relies on it. */
+type Endpoint = EndpointSlice['endpoints'][number];
+
+/**
+ * Settled by kubernetes pkg/apis/discovery/v1/defaults.go and validation/validation.go. A port always has a name:
+ * `kubectl describe service` relies on it.
+ */
 export const endpointSliceStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { ports, ...slice } = object as Partial<EndpointSlice>;
     const named = ports?.map((port) => ({ name: '', protocol: 'TCP', ...port }));
     return { ...slice, ...(named && { ports: named }) };
   },
+  validate(object, old) {
+    const { addressType = '', endpoints = [], ports = [] } = object as Partial<EndpointSlice>;
+    const format = addressFormats.get(addressType) ?? (() => []);
+    return [
+      ...checkRequiredChoice('addressType', addressType, [...addressFormats.keys()]),
+      ...checkCount('endpoints', endpoints.length, 1000),
+      ...checkEach('endpoints', endpoints, (field, each) => checkEndpoint(field, each, format)),
+      ...checkEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
+        ...checkOptionalText(`${field}.name`, name || undefined, dnsLabel),
+        ...errorIf(
+          ports.findIndex((each) => (each.name ?? '') === name) < i,
+          repeatedValue(`${field}.name`, name),
+        ),
+        ...checkChoice(`${field}.protocol`, protocol, protocols),
+        ...checkOptionalText(`${field}.appProtocol`, appProtocol, qualifiedName),
+      ]),
+      ...(old?.addressType ? checkUnchanged('addressType', addressType, old.addressType) : []),
+    ];
+  },
 };
+
+const domainName: TextFormat = (text) => {
+  const name = text.replace(/\.$/, '');
+  const wrong = dnsSubdomain(name);
+  if (wrong.length > 0 || name.includes('.')) return wrong;
+  return ['should be a domain with at least two segments separated by dots'];
+};
+
+const addressOf =
+  (family: string): TextFormat =>
+  (text) =>
+    (familyOf(text) ?? family) === family
+      ? endpointAddress(text)
+      : [`must be an ${family} address`];
+
+const addressFormats: ReadonlyMap<string, TextFormat> = new Map([
+  ['FQDN', domainName],
+  ['IPv4', addressOf('IPv4')],
+  ['IPv6', addressOf('IPv6')],
+]);
+
+function checkEndpoint(field: string, endpoint: Endpoint, format: TextFormat): FieldError[] {
+  const { addresses = [], nodeName, hostname, hints } = endpoint;
+  const zones = (hints?.forZones ?? []).map(({ name = '' }) => name);
+  const at = `${field}.addresses`;
+  return [
+    ...errorIf(addresses.length === 0, requiredValue(at, 'must contain at least 1 address')),
+    ...checkCount(at, addresses.length, 100),
+    ...checkEach(at, addresses, (place, address) => checkText(place, address, format)),
+    ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
+    ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
+    ...checkCount(`${field}.hints.forZones`, zones.length, 8),
+    ...checkEach(`${field}.hints.forZones`, zones, (place, zone, i) => [
+      ...errorIf(zones.indexOf(zone) < i, repeatedValue(`${place}.name`, zone)),
+      ...checkText(`${place}.name`, zone, labelValue),
+    ]),
+  ];
+}

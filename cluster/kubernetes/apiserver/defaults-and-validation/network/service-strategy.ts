@@ -3,7 +3,7 @@ import { readAddressRange } from './address-range.ts';
 import { allocate } from './allocate.ts';
 import { fillService } from './default-service.ts';
 import { checkAllocation } from './validate-allocation.ts';
-import { checkService } from './validate-service.ts';
+import { checkService, checkServiceUpdate } from './validate-service.ts';
 
 /** The apiserver gives each Service an address of its own, and keeps it. `services` gives the Services that there are. */
 export function serviceStrategy(
@@ -14,17 +14,17 @@ export function serviceStrategy(
   const othersThan = (service: Service) =>
     services().filter((other) => keyOf(other) !== keyOf(service));
   return {
-    default: (object) => ({ status: { loadBalancer: {} }, ...fillService(object as Service) }),
+    default: (object) => ({ ...fillService(object as Service) }),
     admit(object, old) {
       const service = object as Service;
       return { ...allocate(service, old as Service | undefined, othersThan(service), range) };
     },
     validate(object, old) {
       const service = object as Service;
-      return [
-        ...checkService(service),
-        ...checkAllocation(service, old as Service | undefined, othersThan(service), range),
-      ];
+      const before = old as Service | undefined;
+      const unavailable = checkAllocation(service, before, othersThan(service), range);
+      if (unavailable.length > 0) return unavailable;
+      return [...(before ? checkServiceUpdate(service, before) : []), ...checkService(service)];
     },
   };
 }

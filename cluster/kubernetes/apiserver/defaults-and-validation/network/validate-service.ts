@@ -1,4 +1,4 @@
-import type { FieldError, Service, ServicePort, ServiceSpec } from 'course/kit';
+import type { FieldError, LoadBalancerIngress, Service, ServicePort, ServiceSpec } from 'course/kit';
 import {
   checkChoice,
   checkText,
@@ -9,45 +9,71 @@ import {
 } from '#apimachinery';
 import { checkLabels } from '../fields/metadata.ts';
 import { checkPortNumber, checkPortReference, protocols } from '../fields/ports.ts';
-import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { needsNodePorts } from './default-service.ts';
+import { checkEach, checkOptionalText, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.ts';
+import { checkEntrance } from './ingresses.ts';
+import { cidr, endpointAddress } from './ip-addresses.ts';
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
+const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const longestAffinity = 86_400;
 
 /** What is wrong with a Service, whatever others there are. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateService. */
-export function checkService({ spec = {} }: Service): FieldError[] {
+export function checkService({ metadata, spec = {}, status }: Service): FieldError[] {
   const { type, ports = [], clusterIP } = spec;
   const isHeadless = clusterIP === 'None';
   const isOther = type === 'ExternalName';
   const noHead = `may not be set to 'None' for ${type} services`;
   return [
-    ...(ports.length === 0 && !isHeadless && !isOther ? [requiredValue('spec.ports')] : []),
-    ...(isHeadless && needsNodePorts(spec)
-      ? [invalidValue('spec.clusterIPs[0]', 'None', noHead)]
-      : []),
+    ...errorIf(ports.length === 0 && !isHeadless && !isOther, requiredValue('spec.ports')),
+    ...errorIf(isHeadless && needsNodePorts(spec), invalidValue('spec.clusterIPs[0]', 'None', noHead)),
     ...(isOther ? checkExternalName(spec) : []),
-    ...ports.flatMap((port, i) =>
-      checkPort(`spec.ports[${i}]`, port, ports.slice(0, i), ports.length > 1),
+    ...checkEach('spec.ports', ports, (field, port, i) =>
+      checkPort(field, port, ports.slice(0, i), ports.length > 1),
     ),
     ...checkLabels('spec.selector', spec.selector),
     ...checkChoice('spec.sessionAffinity', spec.sessionAffinity, ['ClientIP', 'None']),
     ...checkAffinity(spec),
+    ...checkEach('spec.externalIPs', spec.externalIPs, (field, address) =>
+      checkText(field, address, endpointAddress),
+    ),
     ...checkChoice('spec.type', type, types),
     ...checkNodePorts(spec),
+    ...checkRepeatedPorts(ports),
+    ...checkBalancer(spec, metadata?.annotations?.[rangesAnnotation]),
     ...checkPolicies(spec),
+    ...checkEntrances(type, status?.loadBalancer?.ingress),
   ];
 }
 
-function checkExternalName({ clusterIP, externalName = '' }: ServiceSpec): FieldError[] {
-  const name = externalName.replace(/\.$/, '');
+/** What must not change while a Service needs it. */
+export function checkServiceUpdate({ spec = {} }: Service, { spec: old = {} }: Service): FieldError[] {
+  const { clusterIP, clusterIPs, healthCheckNodePort, loadBalancerClass } = spec;
+  const once = 'may not change once set';
   return [
-    ...(clusterIP
-      ? [forbiddenValue('spec.clusterIPs', 'may not be set for ExternalName services')]
-      : []),
-    ...(name
-      ? checkText('spec.externalName', name, dnsSubdomain)
-      : [requiredValue('spec.externalName')]),
+    ...errorIf(
+      spec.type !== 'ExternalName' && old.clusterIP && old.clusterIP !== clusterIP,
+      invalidValue('spec.clusterIPs[0]', clusterIPs, once),
+    ),
+    ...errorIf(
+      [spec, old].every(({ type }) => type === 'LoadBalancer') &&
+        loadBalancerClass !== old.loadBalancerClass,
+      invalidValue('spec.loadBalancerClass', loadBalancerClass ?? null, once),
+    ),
+    ...errorIf(
+      needsHealthCheck(spec) && healthCheckNodePort !== (old.healthCheckNodePort ?? healthCheckNodePort),
+      forbiddenValue('spec.healthCheckNodePort', 'field is immutable'),
+    ),
+  ];
+}
+
+function checkExternalName(spec: ServiceSpec): FieldError[] {
+  return [
+    ...(['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const)
+      .filter((name) => spec[name]?.length)
+      .map((name) => forbiddenValue(`spec.${name}`, 'may not be set for ExternalName services')),
+    ...checkRequiredText('spec.externalName', spec.externalName?.replace(/\.$/, ''), dnsSubdomain),
   ];
 }
 
@@ -58,7 +84,6 @@ function checkPort(
   isOneOfMany: boolean,
 ): FieldError[] {
   const { name, protocol } = port;
-  const isRepeated = before.some((each) => each.port === port.port && each.protocol === protocol);
   return [
     ...(name ? checkText(`${field}.name`, name, dnsLabel) : []),
     ...(!name && isOneOfMany ? [requiredValue(`${field}.name`)] : []),
@@ -68,7 +93,7 @@ function checkPort(
     ...checkPortNumber(`${field}.port`, port.port),
     ...checkChoice(`${field}.protocol`, protocol, protocols),
     ...checkPortReference(`${field}.targetPort`, port.targetPort),
-    ...(isRepeated ? [repeatedValue(field, { protocol, port: port.port })] : []),
+    ...checkOptionalText(`${field}.appProtocol`, port.appProtocol, qualifiedName),
   ];
 }
 
@@ -92,15 +117,66 @@ function checkNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
   });
 }
 
+function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
+  return checkEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
+    errorIf(
+      ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
+      repeatedValue(field, { protocol, port }),
+    ),
+  );
+}
+
+function checkBalancer(spec: ServiceSpec, annotated: string | undefined): FieldError[] {
+  const { loadBalancerSourceRanges: ranges = [], loadBalancerClass } = spec;
+  const ofRanges = 'spec.LoadBalancerSourceRanges';
+  const ofAnnotation = `metadata.annotations[${rangesAnnotation}]`;
+  const only = (isSet: boolean, field: string) =>
+    errorIf(
+      isSet && spec.type !== 'LoadBalancer',
+      forbiddenValue(field, "may only be used when `type` is 'LoadBalancer'"),
+    );
+  const listed = ranges.length === 0 && annotated?.trim() ? annotated.split(',') : [];
+  return [
+    ...only(ranges.length > 0, ofRanges),
+    ...checkEach(ofRanges, ranges, (field, range) => checkText(field, range.trim(), cidr)),
+    ...only(ranges.length === 0 && annotated !== undefined, ofAnnotation),
+    ...listed.flatMap((range) => checkText(ofAnnotation, range.trim(), cidr)),
+    ...only(spec.allocateLoadBalancerNodePorts !== undefined, 'spec.allocateLoadBalancerNodePorts'),
+    ...only(loadBalancerClass !== undefined, 'spec.loadBalancerClass'),
+    ...checkOptionalText('spec.loadBalancerClass', loadBalancerClass, qualifiedName),
+  ];
+}
+
 function checkPolicies(spec: ServiceSpec): FieldError[] {
-  const { externalTrafficPolicy: external, internalTrafficPolicy: internal } = spec;
-  const isOpen = needsNodePorts(spec) || (spec.externalIPs ?? []).length > 0;
+  const { externalTrafficPolicy: external, healthCheckNodePort: port } = spec;
+  const { trafficDistribution } = spec as { trafficDistribution?: string };
   const policies = ['Cluster', 'Local'];
   const notOpen = 'may only be set for externally-accessible services';
+  const noCheck =
+    "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
   return [
-    ...(external && !isOpen
+    ...(external && !isExternal(spec)
       ? [invalidValue('spec.externalTrafficPolicy', external, notOpen)]
       : checkChoice('spec.externalTrafficPolicy', external, policies)),
-    ...checkChoice('spec.internalTrafficPolicy', internal, policies),
+    ...errorIf(port && !needsHealthCheck(spec), invalidValue('spec.healthCheckNodePort', port, noCheck)),
+    ...checkChoice('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
+    ...checkChoice('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
   ];
+}
+
+function checkEntrances(
+  type: string | undefined,
+  entrances: readonly (LoadBalancerIngress & { ipMode?: string })[] = [],
+): FieldError[] {
+  const field = 'status.loadBalancer.ingress';
+  if (entrances.length > 0 && type !== 'LoadBalancer')
+    return [forbiddenValue(field, "may only be used when `spec.type` is 'LoadBalancer'")];
+  return checkEach(field, entrances, (at, entrance) => [
+    ...checkEntrance(at, entrance),
+    ...errorIf(
+      entrance.ipMode && !entrance.ip,
+      forbiddenValue(`${at}.ipMode`, 'may not be specified when `ip` is not set'),
+    ),
+    ...checkChoice(`${at}.ipMode`, entrance.ip && entrance.ipMode, ['Proxy', 'VIP']),
+  ]);
 }

@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type StatefulSet } from 'course/kit';
 import { checkChoice, checkNotNegative, forbiddenValue, requiredValue } from '#apimachinery';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { fillClaim } from '../storage.ts';
+import { fillClaim } from '../storage/claims.ts';
 import { checkPodOwner } from './validate-template.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;

@@ -1,0 +1,158 @@
+import {
+  type CSIDriver,
+  type CSINode,
+  type CSIStorageCapacity,
+  compareQuantities,
+  deepEqual,
+  type FieldError,
+  type ResourceStrategy,
+  type VolumeAttachment,
+} from 'course/kit';
+import {
+  checkChoice,
+  checkNotNegative,
+  checkText,
+  forbiddenValue,
+  immutable,
+  invalidValue,
+  repeatedValue,
+  requiredValue,
+} from '#apimachinery';
+import {
+  checkEach,
+  checkLength,
+  checkOptionalText,
+  checkRequiredText,
+  checkUnchanged,
+  errorIf,
+} from '../fields/rule-lists.ts';
+import { checkSelector } from '../fields/selectors.ts';
+import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { driverName } from './volume-fields.ts';
+
+// All of this is settled by kubernetes pkg/apis/storage/v1/defaults.go and pkg/apis/storage/validation/validation.go.
+
+/** What a driver says about itself. */
+export const csiDriverStrategy: Partial<ResourceStrategy> = {
+  default(object) {
+    const { spec } = object as Partial<CSIDriver>;
+    const modes = spec?.volumeLifecycleModes;
+    const usual = {
+      attachRequired: true,
+      fsGroupPolicy: 'ReadWriteOnceWithFSType',
+      podInfoOnMount: false,
+      requiresRepublish: false,
+      seLinuxMount: false,
+      storageCapacity: false,
+    };
+    const volumeLifecycleModes = modes?.length ? modes : ['Persistent'];
+    return { ...object, spec: { ...usual, ...spec, volumeLifecycleModes } };
+  },
+  validate(object, old) {
+    const { spec = {} } = object as Partial<CSIDriver>;
+    const { attachRequired, volumeLifecycleModes: modes = [], tokenRequests = [] } = spec;
+    const before = (old as Partial<CSIDriver> | undefined)?.spec ?? spec;
+    const policies = ['File', 'None', 'ReadWriteOnceWithFSType'];
+    return [
+      ...checkChoice('spec.fsGroupPolicy', spec.fsGroupPolicy, policies),
+      ...checkTokenRequests(tokenRequests),
+      ...modes.flatMap((mode) =>
+        checkChoice('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
+      ),
+      ...checkUnchanged('spec.attachedRequired', attachRequired, before.attachRequired),
+      ...checkUnchanged('spec.volumeLifecycleModes', modes, before.volumeLifecycleModes),
+    ];
+  },
+};
+
+function checkTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): FieldError[] {
+  const audiences = requests.map(({ audience = '' }) => audience);
+  return checkEach('spec.tokenRequests', requests, (field, request, i) => {
+    const { audience = '', expirationSeconds: seconds = 600 } = request;
+    if (audiences.indexOf(audience) < i) return [repeatedValue(`${field}.audience`, audience)];
+    const refuse = (why: string) =>
+      invalidValue(`${field}.expirationSeconds`, seconds, `may not specify a duration ${why}`);
+    return [
+      ...errorIf(seconds < 600, refuse('less than 10 minutes')),
+      ...errorIf(seconds > 2 ** 32, refuse('larger than 2^32 seconds')),
+    ];
+  });
+}
+
+type NodeDriver = CSINode['spec']['drivers'][number];
+
+/** The drivers of a node. */
+export const csiNodeStrategy: Partial<ResourceStrategy> = {
+  validate(object, old) {
+    const drivers = (object as Partial<CSINode>).spec?.drivers ?? [];
+    const before = (old as Partial<CSINode> | undefined)?.spec?.drivers ?? [];
+    return [
+      ...checkEach('spec.drivers', drivers, (field, driver, i) => [
+        ...checkNodeDriver(field, driver),
+        ...errorIf(
+          drivers.findIndex(({ name }) => name === driver.name) < i,
+          repeatedValue(`${field}.name`, driver.name),
+        ),
+      ]),
+      ...drivers
+        .filter((now) => before.some((then) => then.name === now.name && !deepEqual(then, now)))
+        .map((driver) => invalidValue('CSINodeDriver', driver, immutable)),
+    ];
+  },
+};
+
+function checkNodeDriver(field: string, driver: NodeDriver): FieldError[] {
+  const { name, nodeID, allocatable, topologyKeys = [] } = driver;
+  return [
+    ...checkRequiredText(`${field}.name`, name, driverName),
+    ...checkLength(`${field}.name`, name?.length ?? 0, 63),
+    ...checkRequiredText(`${field}.nodeID`, nodeID),
+    ...checkNotNegative(`${field}.allocatable.count`, allocatable?.count),
+    ...topologyKeys.flatMap((key, i) => [
+      ...errorIf(key === '', requiredValue(field)),
+      ...errorIf(topologyKeys.indexOf(key) < i, repeatedValue(field, key)),
+      ...checkText(field, key, qualifiedName),
+    ]),
+  ];
+}
+
+/** How much room a class has on some nodes. */
+export const storageCapacityStrategy: Partial<ResourceStrategy> = {
+  validate(object, old) {
+    const { nodeTopology, storageClassName = '', capacity } = object as Partial<CSIStorageCapacity>;
+    return [
+      ...checkSelector('nodeTopology', nodeTopology),
+      ...checkText('storageClassName', storageClassName, dnsSubdomain),
+      ...errorIf(
+        compareQuantities(capacity ?? '0', '0') < 0,
+        invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
+      ),
+      ...(old ? ['nodeTopology', 'storageClassName'] : []).flatMap((name) =>
+        checkUnchanged(name, object[name], old?.[name]),
+      ),
+    ];
+  },
+};
+
+/** That a volume shall be attached to a node. A status without `attached` cannot be. */
+export const attachmentStrategy: Partial<ResourceStrategy> = {
+  default: (object) => ({
+    ...object,
+    status: { attached: false, ...(object as Partial<VolumeAttachment>).status },
+  }),
+  validate(object, old) {
+    const { attacher, nodeName = '', source = {} } = (object as Partial<VolumeAttachment>).spec ?? {};
+    const { persistentVolumeName: volume, inlineVolumeSpec: inline } = source;
+    const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
+    return [
+      ...checkRequiredText('spec.attacher', attacher),
+      ...errorIf(!volume && !inline, requiredValue('spec.source', one)),
+      ...errorIf(volume && inline, forbiddenValue('spec.source', one)),
+      ...checkText('spec.nodeName', nodeName, dnsSubdomain),
+      ...(old ? checkUnchanged('spec', object.spec, old.spec) : []),
+      ...checkLength('spec.attacher', attacher?.length ?? 0, 63),
+      ...checkOptionalText('spec.attacher', attacher, driverName),
+      ...checkOptionalText('spec.source.persistentVolumeName', volume, dnsSubdomain),
+    ];
+  },
+};

@@ -1,0 +1,125 @@
+import type { FieldError, PersistentVolumeSpec } from 'course/kit';
+import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { checkBacksteps } from '#small-cluster';
+import { checkLength, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
+import { driverName } from './volume-fields.ts';
+
+type Spec = PersistentVolumeSpec;
+
+/** What is special about one place where a volume's data can be. */
+interface SourceRules<T> {
+  readonly required?: readonly (keyof T & string)[];
+  readonly defaults?: Partial<T>;
+  readonly check?: (field: string, source: T) => FieldError[];
+}
+
+const hostPathTypes = [
+  '',
+  'BlockDevice',
+  'CharDevice',
+  'Directory',
+  'DirectoryOrCreate',
+  'File',
+  'FileOrCreate',
+  'Socket',
+];
+
+const secretFields = [
+  'controllerPublishSecretRef',
+  'controllerExpandSecretRef',
+  'nodePublishSecretRef',
+  'nodeExpandSecretRef',
+] as const;
+
+/** In the order in which upstream looks at them. */
+const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Name]>> } = {
+  hostPath: {
+    required: ['path'],
+    check: (field, { path, type }) => [
+      ...checkBacksteps(`${field}.path`, path ?? ''),
+      ...checkChoice(`${field}.type`, path && type, hostPathTypes),
+    ],
+  },
+  gcePersistentDisk: { required: ['pdName'] },
+  awsElasticBlockStore: { required: ['volumeID'] },
+  glusterfs: { required: ['endpoints', 'path'] },
+  flocker: {},
+  nfs: {
+    required: ['server', 'path'],
+    check: (field, { path = '' }) =>
+      errorIf(path[0] !== '/', invalidValue(`${field}.path`, path, 'must be an absolute path')),
+  },
+  rbd: {
+    required: ['monitors', 'image'],
+    defaults: { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' },
+  },
+  quobyte: { required: ['registry', 'volume'] },
+  cephfs: { required: ['monitors'] },
+  iscsi: { required: ['targetPortal', 'iqn'], defaults: { iscsiInterface: 'default' } },
+  cinder: { required: ['volumeID'] },
+  fc: {},
+  flexVolume: { required: ['driver'] },
+  azureFile: { required: ['secretName', 'shareName'] },
+  vsphereVolume: { required: ['volumePath'] },
+  photonPersistentDisk: { required: ['pdID'] },
+  portworxVolume: { required: ['volumeID'] },
+  azureDisk: { required: ['diskName', 'diskURI'] },
+  scaleIO: { required: ['gateway', 'system', 'volumeName'] },
+  local: {
+    required: ['path'],
+    check: (field, { path }) => checkBacksteps(`${field}.path`, path ?? ''),
+  },
+  storageos: { required: ['volumeName'] },
+  csi: {
+    check: (field, csi) => [
+      ...checkRequiredText(`${field}.driver`, csi.driver, driverName),
+      ...checkLength(`${field}.driver`, csi.driver?.length ?? 0, 63),
+      ...checkRequiredText(`${field}.volumeHandle`, csi.volumeHandle),
+      ...secretFields.flatMap((name) => {
+        const secret = csi[name];
+        if (!secret) return [];
+        return [
+          ...checkRequiredText(`${field}.${name}.name`, secret.name, dnsSubdomain),
+          ...checkRequiredText(`${field}.${name}.namespace`, secret.namespace, dnsLabel),
+        ];
+      }),
+    ],
+  },
+};
+
+type Source = Readonly<Record<string, unknown>>;
+
+const rulesByName = sources as Readonly<Record<string, SourceRules<Source>>>;
+
+/** The sources that a volume names, with their names. A valid one has one. */
+export function sourcesOf(spec: Spec): [name: string, source: Source][] {
+  return Object.keys(sources).flatMap((name) => {
+    const source = spec[name as keyof Spec] as Source | undefined;
+    return source ? [[name, source] as [string, Source]] : [];
+  });
+}
+
+/** The volume with what its source leaves out. */
+export function fillSources(spec: Spec): Spec {
+  const filled = sourcesOf(spec).map(([name, source]) => [
+    name,
+    { ...rulesByName[name]!.defaults, ...source },
+  ]);
+  return { ...spec, ...Object.fromEntries(filled) };
+}
+
+/** What is wrong with the place of a volume's data. */
+export function checkSources(spec: Spec): FieldError[] {
+  const [first, ...more] = sourcesOf(spec);
+  if (!first) return [requiredValue('spec', 'must specify a volume type')];
+  const [name, source] = first;
+  const { required = [], check } = rulesByName[name]!;
+  return [
+    ...required.filter((each) => !source[each]).map((each) => requiredValue(`spec.${name}.${each}`)),
+    ...(check?.(`spec.${name}`, source) ?? []),
+    ...more.map(([other]) =>
+      forbiddenValue(`spec.${other}`, 'may not specify more than 1 volume type'),
+    ),
+  ];
+}
