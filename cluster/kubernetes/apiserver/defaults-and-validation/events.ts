@@ -1,6 +1,6 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
 import { checkText, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
 
 interface Event {

@@ -1,6 +1,6 @@
 import { compareQuantities, type FieldError, type LimitRange, type LimitRangeItem, quantityMilliValue, type ResourceStrategy } from 'course/kit';
 import { checkText, forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
 import { checkContainerResourceName, checkResourceName, isExtendedResource } from './resource-names.ts';
 

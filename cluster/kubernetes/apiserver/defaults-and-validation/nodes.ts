@@ -1,6 +1,6 @@
 import { deepEqual, type FieldError, type Node, type ResourceStrategy, type Taint } from 'course/kit';
 import { checkChoice, checkText, forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { asGoStruct } from './fields/go-struct.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';

@@ -1,6 +1,6 @@
 import { compareQuantities, type FieldError, type Quantity, quantityMilliValue } from 'course/kit';
 import { checkText, invalidValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
 
 const ofContainers = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/;

@@ -1,6 +1,6 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
 import { immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import type { ResourceList } from './fields/quantities.ts';
 import { checkAmount, checkResourceName, isQuotaResource } from './resource-names.ts';
 

@@ -10,7 +10,7 @@ import {
   type Secret,
 } from 'course/kit';
 import { checkText, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/error-if.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { dataKey } from './fields/text-formats.ts';
 
 const mostBytes = 1024 * 1024;

@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { checkNotNegative, invalidValue } from '#apimachinery';
-import { errorIf } from './error-if.ts';
+import { errorIf } from './rule-lists.ts';
 
 /** Nothing wrong if none of the named numbers is below 0. */
 export function checkCounts<Name extends string>(

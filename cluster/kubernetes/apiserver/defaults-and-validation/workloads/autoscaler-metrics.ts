@@ -1,7 +1,7 @@
 import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
 import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkPositive } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkContainerResourceName } from '../resource-names.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
 

@@ -1,7 +1,7 @@
 import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkPositive } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkMetric, checkReference } from './autoscaler-metrics.ts';
 
 /** How fast an autoscaler may go in one direction. */

@@ -1,6 +1,6 @@
 import { deepEqual, isObject, type ResourceStrategy } from 'course/kit';
 import { checkNotNegative, immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 
 /** Settled by upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
 export const revisionStrategy: Partial<ResourceStrategy> = {

@@ -1,7 +1,7 @@
 import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
 import { checkChoice, invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { fillFailurePolicy } from './pod-failure-policy.ts';
 import { checkJobSpec } from './validate-job-spec.ts';

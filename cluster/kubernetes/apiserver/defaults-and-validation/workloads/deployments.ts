@@ -1,7 +1,7 @@
 import type { Deployment, ResourceStrategy } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkDeploymentStrategy, fillStrategy } from './update-strategies.ts';
 import { checkReplicated, checkSameSelector } from './validate-template.ts';

@@ -1,7 +1,7 @@
 import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
 import { checkChoice, invalidValue } from '#apimachinery';
 import { checkAtMostAll, checkCountOrShare } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { checkSelector } from '../fields/selectors.ts';
 

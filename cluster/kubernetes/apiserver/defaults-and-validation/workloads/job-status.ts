@@ -1,6 +1,6 @@
 import type { FieldError, Job } from 'course/kit';
 import { immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 
 type Status = NonNullable<Job['status']>;
 

@@ -9,7 +9,7 @@ import {
   type StringMap,
 } from 'course/kit';
 import { immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';

@@ -1,6 +1,6 @@
 import type { FieldError, JobSpec } from 'course/kit';
 import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 
 type Rule = NonNullable<JobSpec['podFailurePolicy']>['rules'][number];

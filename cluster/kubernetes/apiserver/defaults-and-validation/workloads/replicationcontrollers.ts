@@ -1,7 +1,7 @@
 import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkEndless, checkSelected, checkTemplate } from './validate-template.ts';
 

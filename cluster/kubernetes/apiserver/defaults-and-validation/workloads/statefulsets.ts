@@ -1,11 +1,11 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type StatefulSet } from 'course/kit';
 import { checkChoice, checkNotNegative, checkText, forbiddenValue, invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { claimStrategy, fillClaim } from '../storage.ts';
+import { claimStrategy, fillClaim } from '../storage/claims.ts';
 import {
   checkEndless,
   checkOwnSelector,

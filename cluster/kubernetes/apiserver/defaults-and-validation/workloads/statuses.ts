@@ -1,7 +1,7 @@
 import type { FieldError, Namespace, ResourceQuota, Unstructured } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
 import { checkQuotaAmounts } from '../resource-quotas.ts';
 import { checkJobStatus } from './job-status.ts';

@@ -1,7 +1,7 @@
 import type { FieldError, JobSpec } from 'course/kit';
 import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkFailurePolicy } from './pod-failure-policy.ts';
 import { checkTemplate } from './validate-template.ts';

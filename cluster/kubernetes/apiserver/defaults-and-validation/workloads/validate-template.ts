@@ -6,7 +6,7 @@ import {
   type PodTemplateSpec,
 } from 'course/kit';
 import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from '../fields/error-if.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { checkPodSpec } from '../pods/validate-pod-spec.ts';
