@@ -27,7 +27,9 @@ import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
 import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
+import { dropDisabledFields } from './pods/drop-disabled-fields.ts';
 import { podStrategy } from './pods/pod-strategy.ts';
+import { podTemplateStrategy } from './pods/pod-templates.ts';
 import { policyBindingStrategy } from './policies/binding-strategy.ts';
 import { policyStrategy } from './policies/policy-strategy.ts';
 import { priorityClassStrategy } from './priority-classes.ts';
@@ -78,7 +80,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
     },
     admit(object, old) {
       if (type.namespaced && !old) requireNamespace(type, object, given.findNamespace);
-      return admit?.(object, old) ?? object;
+      return dropDisabledFields(resource, admit?.(object, old) ?? object, old);
     },
     validate(object, stored) {
       // A default that is newer than the stored object is no change of it.
@@ -127,6 +129,7 @@ function findSpecial(
     persistentvolumes: volumeStrategy,
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
+    podtemplates: podTemplateStrategy,
     priorityclasses: priorityClassStrategy,
     prioritylevelconfigurations: priorityLevelStrategy,
     runtimeclasses: runtimeClassStrategy,
