@@ -3,7 +3,7 @@ import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { checkBacksteps, checkInnerPath } from '#small-cluster';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-const checkClaimSpec = (..._: unknown[]) => [];
+import { checkClaimSpec } from '../storage/claims.ts';
 import { between, choice, fields, forbiddenIf, invalidIf, oneOf, type Rule, repeatedIf, required, text, without } from './rules.ts';
 import { checkConfigMapVolume, checkDownwardVolume, checkProjectedVolume, checkSecretVolume } from './validate-volume-files.ts';
 
@@ -23,7 +23,7 @@ const claimTemplate = fields<ClaimTemplate>({
     ...checkLabels(`${field}.labels`, labels),
     ...without(Object.keys(others), 'cannot be set')(field, others),
   ],
-  spec: (field, spec = {}) => checkClaimSpec(field, spec),
+  spec: checkClaimSpec,
 });
 
 const checkSource = oneOf<Volume>(
