@@ -5,4 +5,3 @@ manifest:
   handler: runsc
   overhead: { podFixed: { cpu: 250m } }
   scheduling: { nodeSelector: { sandbox: gvisor }, tolerations: [{ key: sandbox, operator: Exists }] }
-path: /apis/node.k8s.io/v1/runtimeclasses

@@ -1,5 +1,6 @@
 import type { AdmissionPlugin, Client } from 'course/kit';
 import type { Caches } from '../../manager/caches.ts';
+import { objectWarnings } from '../defaults-and-validation/object-warnings.ts';
 import { podWarnings } from '../defaults-and-validation/pods/pod-warnings.ts';
 import { certificateRequester } from './accounts/certificate-requester.ts';
 import { requireAccount } from './accounts/require-account.ts';
@@ -40,7 +41,7 @@ export function listPlugins(surroundings: PluginSurroundings): { current(): Admi
     caches.of('validatingwebhookconfigurations'),
   ];
   const limits = limitRanger(caches.latest('limitranges'));
-  const warnings = podWarnings(given.warn);
+  const warnings = [objectWarnings(given.warn), podWarnings(given.warn)];
   const security = podSecurity(around);
   const accounts = hasAccounts
     ? [requireAccount({ accounts: caches.latest('serviceaccounts'), hasTokens })]
@@ -56,7 +57,7 @@ export function listPlugins(surroundings: PluginSurroundings): { current(): Admi
       limits,
       ...accounts,
       certificateRequester,
-      warnings,
+      ...warnings,
       security,
       ...listWebhooks(changing, 'change', around),
       policies,

@@ -1,4 +1,5 @@
-import { apiResources, type Unstructured } from 'course/kit';
+import { apiResources, invalid, type Unstructured } from 'course/kit';
+import { checkStrictEvent } from '../defaults-and-validation/events.ts';
 import type { OtherVersion } from './served-resource.ts';
 
 /** The fields that have another name in `events.k8s.io/v1`, by the one that they have in `v1`. */
@@ -21,6 +22,10 @@ export const eventInOwnGroup: OtherVersion = {
   of: apiResources.events,
   read: (object) => ({ ...rename(object, toNew), apiVersion: 'events.k8s.io/v1' }),
   write: (object) => ({ ...rename(object, toOld), apiVersion: 'v1' }),
+  check(object, old) {
+    const errors = checkStrictEvent(object, old);
+    if (errors.length > 0) throw invalid(apiResources.events, object.metadata?.name ?? '', errors);
+  },
   fields: {
     ...Object.fromEntries(
       ['metadata.name', 'metadata.namespace', 'reason', 'type'].map((field) => [field, field]),

@@ -31,6 +31,8 @@ export interface OtherVersion {
   readonly of: ApiResource;
   read(object: Unstructured): Unstructured;
   write(object: Unstructured): Unstructured;
+  /** Throws ApiError 422 for what only this version refuses. Both objects are in the stored version. */
+  check?(object: Unstructured, old?: Unstructured): void;
   /** By which fields objects can be selected, and what these are called in the stored version. Absent: the same. */
   readonly fields?: Readonly<Record<string, string>>;
 }

@@ -3,6 +3,7 @@ import { checkChoice, checkText, forbiddenValue, invalidValue, repeatedValue, re
 import { errorIf } from './fields/rule-lists.ts';
 import { asGoStruct } from './fields/go-struct.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
+import { cidr } from './network/ip-addresses.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';
 import { checkAmount } from './resource-names.ts';
 
@@ -74,7 +75,7 @@ function checkStatus(status: Node['status'] = {}): FieldError[] {
 function checkRanges(ranges: readonly string[]): FieldError[] {
   const families = new Set(ranges.map((range) => range.includes(':')));
   return [
-    ...ranges.flatMap((range, i) => checkCidr(`spec.podCIDRs[${i}]`, range)),
+    ...ranges.flatMap((range, i) => checkText(`spec.podCIDRs[${i}]`, range, cidr)),
     ...errorIf(
       families.size < ranges.length,
       invalidValue('spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family'),

@@ -1,7 +1,7 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
 import { checkText, immutable, invalidValue } from '#apimachinery';
 import { checkLabels } from './fields/metadata.ts';
-import { checkResources } from './fields/quantities.ts';
+import { checkResources } from './pods/validate-resources.ts';
 import { checkTolerations } from './pods/validate-tolerations.ts';
 import { dnsLabel } from './fields/text-formats.ts';
 

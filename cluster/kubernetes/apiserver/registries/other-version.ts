@@ -23,8 +23,15 @@ export function speakVersion(
       showList(registry.list(namespace, renameFields(options, version)), show),
     watch: (namespace, options = {}) =>
       new ReadWatch(registry.watch(namespace, renameFields(options, version)), show),
-    create: (object) => show(registry.create(write(object))),
-    update: (object) => show(registry.update(write(object))),
+    create(object) {
+      version.check?.(write(object));
+      return show(registry.create(write(object)));
+    },
+    update(object) {
+      const { namespace = '', name = '' } = object.metadata ?? {};
+      version.check?.(write(object), registry.get(namespace, name));
+      return show(registry.update(write(object)));
+    },
     updateStatus: (object) => show(registry.updateStatus(write(object))),
     delete: (...args) => {
       const left = registry.delete(...args);

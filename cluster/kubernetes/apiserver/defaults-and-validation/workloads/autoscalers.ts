@@ -47,6 +47,7 @@ export const autoscalerStrategy: Partial<ResourceStrategy> = {
       ...checkPositive('spec.maxReplicas', maxReplicas),
       ...errorIf(maxReplicas < minReplicas, invalidValue('spec.maxReplicas', maxReplicas, `${atLeast} \`minReplicas\``)),
       ...checkReference('spec.scaleTargetRef', spec.scaleTargetRef),
+      ...checkGroup(spec.scaleTargetRef),
       ...metrics.flatMap((metric, i) => checkMetric(`spec.metrics[${i}]`, metric)),
       ...errorIf(minReplicas === 0 && !scalesToZero, forbiddenValue('spec.metrics', toZero)),
       ...(['scaleUp', 'scaleDown'] as const).flatMap((way) => {
@@ -62,6 +63,14 @@ function fillBehavior({ scaleUp, scaleDown }: Behavior): Behavior {
     scaleUp: { ...usualBehavior.scaleUp, ...scaleUp },
     scaleDown: { ...usualBehavior.scaleDown, ...scaleDown },
   };
+}
+
+/** Only a ReplicationController can be scaled and is in no group. */
+function checkGroup({ kind = '', apiVersion = '' } = {}): FieldError[] {
+  return errorIf(
+    kind !== 'ReplicationController' && !/^[^/]+\//.test(apiVersion),
+    invalidValue('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'),
+  );
 }
 
 function checkRules(field: string, rules: ScalingRules): FieldError[] {

@@ -5,9 +5,9 @@ import { errorIf } from '../fields/rule-lists.ts';
 /** Settled by upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
 export const revisionStrategy: Partial<ResourceStrategy> = {
   validate: ({ data, revision }, old) => [
-    ...errorIf(data === undefined, requiredValue('data', 'data is mandatory')),
-    ...errorIf(data !== undefined && !isObject(data), requiredValue('data', 'data must be a valid JSON object')),
+    ...errorIf(!old && data === undefined, requiredValue('data', 'data is mandatory')),
+    ...errorIf(!old && data !== undefined && !isObject(data), requiredValue('data', 'data must be a valid JSON object')),
     ...checkNotNegative('revision', revision as number | undefined),
-    ...errorIf(old && !deepEqual(data, old.data), invalidValue('data', data, immutable)),
+    ...errorIf(old && !deepEqual(data, old.data), invalidValue('data', data ?? null, immutable)),
   ],
 };

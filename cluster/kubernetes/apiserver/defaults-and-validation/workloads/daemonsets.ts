@@ -1,3 +1,4 @@
+import { checkTemplate } from '../pods/pod-templates.ts';
 import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
 import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
@@ -7,7 +8,6 @@ import {
   checkOwnSelector,
   checkSameSelector,
   checkSelected,
-  checkTemplate,
 } from './validate-template.ts';
 
 /** The annotation that counts the templates which a DaemonSet has had. */

@@ -20,7 +20,7 @@ function holds({ conditions = [] }: Status, ...types: string[]): boolean {
 }
 
 function refuseConditions(why: string): FieldError {
-  return invalidValue('status.conditions', {}, why);
+  return invalidValue('status.conditions', undefined, why);
 }
 
 function checkConditions(status: Status): FieldError[] {

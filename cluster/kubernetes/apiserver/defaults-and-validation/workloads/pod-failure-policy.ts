@@ -26,7 +26,7 @@ export function checkFailurePolicy(field: string, spec: JobSpec): FieldError[] {
 
 function checkRule(field: string, rule: Rule, spec: JobSpec): FieldError[] {
   const { action, onExitCodes, onPodConditions = [] } = rule;
-  const refuse = (why: string) => invalidValue(field, {}, `specifying ${why}`);
+  const refuse = (why: string) => invalidValue(field, undefined, `specifying ${why}`);
   const hasConditions = onPodConditions.length > 0;
   return [
     ...errorIf(

@@ -1,16 +1,16 @@
-import { deepEqual, type FieldError, type ResourceStrategy, type StatefulSet } from 'course/kit';
+import { checkTemplate } from '../pods/pod-templates.ts';
+import { deepEqual, type FieldError, type PodTemplateSpec, type ResourceStrategy, type StatefulSet } from 'course/kit';
 import { checkChoice, checkNotNegative, checkText, forbiddenValue, invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { claimStrategy, fillClaim } from '../storage/claims.ts';
+import { checkClaimSpec, fillClaim } from '../storage/claims.ts';
 import {
   checkEndless,
   checkOwnSelector,
   checkSelected,
-  checkTemplate,
   isReadable,
 } from './validate-template.ts';
 
@@ -92,10 +92,7 @@ function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): Fiel
 
 function checkClaims({ volumeClaimTemplates = [] }: Spec): FieldError[] {
   return volumeClaimTemplates.flatMap(({ spec }, i) =>
-    claimStrategy.validate!({ spec }).map((error) => ({
-      ...error,
-      field: `spec.volumeClaimTemplates[${i}].${error.field}`,
-    })),
+    checkClaimSpec(`spec.volumeClaimTemplates[${i}].spec`, spec),
   );
 }
 
@@ -104,10 +101,18 @@ function checkPods(spec: Spec): FieldError[] {
   return [
     ...checkOwnSelector(selector, 'statefulset'),
     ...(isReadable(selector)
-      ? [...checkSelected(spec), ...checkTemplate(template, { moreVolumes: true })]
+      ? [...checkSelected(spec), ...checkTemplate(addClaims(spec))]
       : [invalidValue('spec.selector', selector, '')]),
     ...checkEndless(template, 'StatefulSet'),
   ];
+}
+
+/** The Pods get a volume for each claim, in place of one with the same name. */
+function addClaims({ template, volumeClaimTemplates = [] }: Spec): PodTemplateSpec {
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
+  const claims = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
+  const others = (template.spec?.volumes ?? []).filter(({ name }) => !names.has(name));
+  return { ...template, spec: { ...template.spec!, volumes: [...claims, ...others] } };
 }
 
 const changeable = [

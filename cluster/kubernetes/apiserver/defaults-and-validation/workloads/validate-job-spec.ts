@@ -1,10 +1,10 @@
+import { checkTemplate } from '../pods/pod-templates.ts';
 import type { FieldError, JobSpec } from 'course/kit';
 import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkFailurePolicy } from './pod-failure-policy.ts';
-import { checkTemplate } from './validate-template.ts';
 
 const counts = [
   ...(['parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit'] as const),

@@ -7,9 +7,8 @@ import {
 } from 'course/kit';
 import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
-import { checkPodSpec } from '../pods/validate-pod-spec.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
 
 /** The part of a workload's spec that says which Pods are its own, and what new ones are like. */
 export interface PodOwnerSpec {
@@ -75,15 +74,3 @@ export function checkSameSelector(
   return [invalidValue('spec.selector', selector ?? null, immutable)];
 }
 
-/** What is wrong with a template, whoever makes Pods of it. */
-export function checkTemplate(
-  { metadata = {}, spec = { containers: [] } }: PodTemplateSpec,
-  more?: Parameters<typeof checkPodSpec>[2],
-  field = 'spec.template',
-): FieldError[] {
-  return [
-    ...checkLabels(`${field}.labels`, metadata.labels),
-    ...checkAnnotations(`${field}.annotations`, metadata.annotations),
-    ...checkPodSpec(`${field}.spec`, spec, more),
-  ];
-}

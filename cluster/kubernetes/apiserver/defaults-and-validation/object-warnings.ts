@@ -1,0 +1,65 @@
+import {
+  type AdmissionPlugin,
+  compareQuantities,
+  fromBase64,
+  type ResourceQuota,
+  type Secret,
+  type Unstructured,
+  utf8,
+} from 'course/kit';
+import { dnsLabel } from './fields/text-formats.ts';
+
+type Warning = (object: Unstructured, old: Unstructured | undefined) => string[];
+
+/** What is valid and most likely not meant. Settled by WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry. */
+const warnings = new Map<string, Warning>([
+  ['cronjobs.batch', warnOfName],
+  ['deployments.apps', warnOfName],
+  ['jobs.batch', warnOfName],
+  ['replicasets.apps', warnOfName],
+  ['replicationcontrollers.', warnOfName],
+  ['resourcequotas.', warnOfQuota],
+  ['secrets.', warnOfKeyPair],
+  ['serviceaccounts.', warnOfMountableSecrets],
+]);
+
+/** Warns whoever writes such an object. Plugins are asked only about valid ones. */
+export function objectWarnings(warn: (text: string) => void): AdmissionPlugin {
+  return {
+    name: 'ObjectWarnings',
+    handles: ({ object, subresource }) => object !== undefined && !subresource,
+    check({ resource: { resource, group }, object = {}, oldObject }) {
+      for (const text of warnings.get(`${resource}.${group}`)?.(object, oldObject) ?? []) warn(text);
+    },
+  };
+}
+
+function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
+  const problems = old ? '' : dnsLabel(metadata?.name ?? '').join(' ');
+  const why = 'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';
+  return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
+}
+
+function warnOfQuota({ spec }: ResourceQuota, old: unknown): string[] {
+  const { hard = {} } = spec ?? {};
+  return (old ? [] : ['cpu', 'memory', 'storage', 'ephemeral-storage']).flatMap((name) => {
+    const asked = hard[`requests.${name}`] ? `requests.${name}` : name;
+    const [request, limit] = [hard[asked], hard[`limits.${name}`]];
+    if (!request || !limit || compareQuantities(request, limit) <= 0) return [];
+    return [`ResourceQuota ${asked} (${request}) should be less than limits.${name} (${limit})`];
+  });
+}
+
+function warnOfKeyPair({ type, data = {} }: Secret): string[] {
+  if (type !== 'kubernetes.io/tls') return [];
+  const hasPem = (key: string) => utf8(fromBase64(data[key] ?? '')).includes('-----BEGIN ');
+  const wrong = hasPem('tls.crt') ? !hasPem('tls.key') && 'key' : 'certificate';
+  return wrong ? [`tls: failed to find any PEM data in ${wrong} input`] : [];
+}
+
+function warnOfMountableSecrets(account: Unstructured, old: Unstructured | undefined): string[] {
+  const key = 'kubernetes.io/enforce-mountable-secrets';
+  const has = (each?: Unstructured) => each?.metadata?.annotations?.[key] !== undefined;
+  const why = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
+  return has(account) && !has(old) ? [`metadata.annotations[${key}]: ${why}`] : [];
+}
