@@ -100,7 +100,7 @@ export const serviceObjectChecks: readonly ConformanceCheck[] = [
       const url = cluster.url('services', 'web');
       const changes = await cluster.watch(cluster.url('services'));
       await createService(cluster, { type: 'LoadBalancer' });
-      const status = { loadBalancer: { ingress: [{ ip: '203.0.113.1' }] } };
+      const status = { loadBalancer: { ingress: [{ ip: '203.0.113.1', ipMode: 'VIP' }] } };
       const patched = await cluster.do('PATCH', `${url}/status`, {
         metadata: { annotations: { patchedstatus: 'true' } },
         status,

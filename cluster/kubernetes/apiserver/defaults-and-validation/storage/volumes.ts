@@ -6,7 +6,7 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import { checkChoice, forbiddenValue, requiredValue } from '#apimachinery';
-import { checkNodeSelector } from '../fields/node-selectors.ts';
+import { checkVolumeAffinity } from './node-affinity.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
@@ -40,7 +40,7 @@ function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
     ...checkAccessModes('spec.accessModes', accessModes),
     ...checkCapacity('spec.capacity', spec.capacity),
     ...checkChoice(ofPolicy, policy, ['Delete', 'Recycle', 'Retain']),
-    ...(nodeAffinity ? checkAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
+    ...(nodeAffinity ? checkVolumeAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
     ...checkSources(spec),
     ...errorIf(
       spec.local && !nodeAffinity,
@@ -70,14 +70,6 @@ function checkCapacity(field: string, capacity: ResourceList = {}): FieldError[]
     ...checkSizes(field, capacity),
     ...sizes.flatMap(([name, size]) => checkPositive(`${field}[${name}]`, size)),
   ];
-}
-
-function checkAffinity(
-  field: string,
-  { required }: NonNullable<PersistentVolumeSpec['nodeAffinity']>,
-): FieldError[] {
-  if (required) return checkNodeSelector(field, required);
-  return [requiredValue(field, 'must specify required node constraints')];
 }
 
 /** A volume that was stored without a source can get one. */
