@@ -7,11 +7,11 @@ import {
 } from 'course/kit';
 import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { forbiddenIf } from '../pods/rules.ts';
 import { checkPodAnnotations, checkSameAppArmor } from '../pods/validate-annotations.ts';
 import { checkPodSpec } from '../pods/validate-pod-spec.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
 
 /** The part of a workload's spec that says which Pods are its own, and what new ones are like. */
 export interface PodOwnerSpec {
