@@ -8,9 +8,6 @@ import {
 import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
-import { forbiddenIf } from '../pods/rules.ts';
-import { checkPodAnnotations, checkSameAppArmor } from '../pods/validate-annotations.ts';
-import { checkPodSpec } from '../pods/validate-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
 
 /** The part of a workload's spec that says which Pods are its own, and what new ones are like. */
@@ -77,20 +74,3 @@ export function checkSameSelector(
   return [invalidValue('spec.selector', selector ?? null, immutable)];
 }
 
-/** What is wrong with a template, whoever makes Pods of it. Settled by ValidatePodTemplateSpec. */
-export function checkTemplate(
-  template: PodTemplateSpec,
-  more?: Parameters<typeof checkPodSpec>[2],
-  field = 'spec.template',
-): FieldError[] {
-  const { metadata = {}, spec = { containers: [] } } = template;
-  const noGuests = 'ephemeral containers not allowed in pod template';
-  return [
-    ...checkLabels(`${field}.labels`, metadata.labels),
-    ...checkAnnotations(`${field}.annotations`, metadata.annotations),
-    ...checkPodAnnotations(`${field}.annotations`, template),
-    ...checkPodSpec(`${field}.spec`, spec, more),
-    ...checkSameAppArmor(`${field}.spec`, template),
-    ...forbiddenIf(spec.ephemeralContainers?.length, `${field}.spec.ephemeralContainers`, noGuests),
-  ];
-}
