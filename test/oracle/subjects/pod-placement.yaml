@@ -47,6 +47,7 @@ cases:
   values that only exist: { create: { 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].operator': Exists } }
   neighbours of its version: { create: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].matchLabelKeys': [version, missing], 'spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.mismatchLabelKeys': [version] } }
   neighbours by a key that is selected: { create: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].matchLabelKeys': [app] } }
+  neighbours by a label that is selected: { create: { 'spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.matchLabelKeys': [app] } }
   neighbours by keys alone: { create: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]': { topologyKey: zone, matchLabelKeys: [tier], mismatchLabelKeys: [tier] } } }
   one more gate: { update: { 'spec.schedulingGates[1].name': other } }
   one more toleration: { update: { 'spec.tolerations[3]': { key: a, operator: Exists } } }

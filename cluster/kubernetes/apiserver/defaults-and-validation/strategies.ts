@@ -29,6 +29,7 @@ import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
 import { dropDisabledFields } from './pods/drop-disabled-fields.ts';
+import { dropInheritedErrors } from './pods/inherited-errors.ts';
 import { podStrategy } from './pods/pod-strategy.ts';
 import { podTemplateStrategy } from './pods/pod-templates.ts';
 import { policyBindingStrategy } from './policies/binding-strategy.ts';
@@ -91,7 +92,8 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
         ...(hasHabit(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
         ...(validate?.(each, old) ?? []),
       ];
-      return findNewErrors(check, object, old);
+      if (old) return findNewErrors(check, object, old);
+      return dropInheritedErrors(check(object), object, given.registries);
     },
   };
 }

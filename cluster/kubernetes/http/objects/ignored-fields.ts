@@ -11,6 +11,7 @@ const ofPods = [
   'securityContext.seLinuxOptions',
   'securityContext.supplementalGroups',
   'securityContext.sysctls',
+  'volumes.image',
   ...['containers', 'initContainers'].flatMap((list) =>
     ['securityContext.capabilities.add', 'securityContext.privileged', 'volumeDevices'].map(
       (path) => `${list}.${path}`,

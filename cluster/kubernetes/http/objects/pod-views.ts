@@ -1,4 +1,11 @@
-import { deepEqual, type FieldError, invalid, type Pod, type PodStatus, type Stored } from 'course/kit';
+import {
+  deepEqual,
+  type FieldError,
+  invalid,
+  type Pod,
+  type PodStatus,
+  type Stored,
+} from 'course/kit';
 import { checkPodStatus } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
 import { fixedSpec } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
 import type { View } from './views.ts';
@@ -9,7 +16,8 @@ type Limit = (sent: Pod, stored: Stored<Pod>) => readonly [pod: Pod, errors: rea
 /** A Pod gets its node and its ephemeral containers through subresources. */
 const own: Limit = (sent, { spec }) => {
   const isSame =
-    sent.spec?.nodeName === spec?.nodeName && deepEqual(sent.spec?.ephemeralContainers ?? [], spec?.ephemeralContainers ?? []);
+    sent.spec?.nodeName === spec?.nodeName &&
+    deepEqual(sent.spec?.ephemeralContainers ?? [], spec?.ephemeralContainers ?? []);
   return [sent, isSame ? [] : [fixedSpec]];
 };
 
@@ -39,7 +47,11 @@ function fillStatus(sent: PodStatus = {}, { qosClass }: PodStatus = {}): PodStat
  * change is told apart here. Settled by kubernetes pkg/registry/core/pod/strategy.go.
  */
 export function podViews(whole: View, statusView: View): Readonly<Record<string, View>> {
-  return { '': limit(whole, own), ephemeralcontainers: limit(whole, guests), status: limit(statusView, status) };
+  return {
+    '': limit(whole, own),
+    ephemeralcontainers: limit(whole, guests),
+    status: limit(statusView, status),
+  };
 }
 
 function limit(view: View, rule: Limit): View {

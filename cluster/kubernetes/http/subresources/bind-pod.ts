@@ -2,11 +2,13 @@ import {
   apiResources,
   type Binding,
   badRequest,
+  conflict,
   type Pod,
   type Stored,
   type Unstructured,
 } from 'course/kit';
 import { bindPod } from '#small-cluster';
+import { isGated } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -20,6 +22,12 @@ export function bindToNode(call: ApiCall): WebAnswer {
   const { namespace } = call.info;
   const name = call.info.name || (metadata?.name ?? '');
   const pod = pods.get(namespace, name);
+  if (isGated((pod as Pod).spec!))
+    throw conflict(
+      { group: '', resource: 'pods/binding' },
+      name,
+      `pod ${name} has non-empty .spec.schedulingGates`,
+    );
   const bound = bindPod(pod, target.name, call.door.clock.now()) as Stored<Pod & Unstructured>;
   const { metadata: written } = pods.update(bound);
   pods.updateStatus({ ...bound, metadata: written });

@@ -1,4 +1,11 @@
-import type { Container, EnvVar, EnvVarSource, Lifecycle, LifecycleHandler, Probe } from 'course/kit';
+import type {
+  Container,
+  EnvVar,
+  EnvVarSource,
+  Lifecycle,
+  LifecycleHandler,
+  Probe,
+} from 'course/kit';
 
 /** A container with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container. */
 export function fillContainer(container: Container): Container {
@@ -20,7 +27,8 @@ export function fillContainer(container: Container): Container {
 export function isLatest(image: string): boolean {
   const [, name = '', tag, digest] = /^(.*?)(?::([^:/@]+))?(@.*)?$/.exec(image) ?? [];
   // What cannot be read as an image has no tag.
-  const isReadable = /^([\w.:-]+\/)?[a-z0-9][a-z0-9._/-]*$/.test(name) && name.length <= 255;
+  const isReadable =
+    /^([\w.:-]+\/)?[a-z0-9][a-z0-9._/-]*$/.test(name) && `library/${name}`.length <= 255;
   return isReadable && (tag ? tag === 'latest' : !digest);
 }
 
@@ -44,7 +52,8 @@ function fillProbes(container: Container): Partial<Container> {
 
 function fillProbe(probe: Probe): Probe {
   const counts = { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
-  return { ...counts, ...fillHandler(probe) };
+  const { grpc } = probe;
+  return { ...counts, ...fillHandler(probe), ...(grpc && { grpc: { service: '', ...grpc } }) };
 }
 
 function fillLifecycle({ postStart, preStop }: Lifecycle): Lifecycle {

@@ -14,7 +14,11 @@ export function fillVolume(volume: Volume): Volume {
     ...(secret && { secret: { ...mode, ...secret } }),
     ...(downwardAPI && { downwardAPI: { ...mode, ...fillFiles(downwardAPI) } }),
     ...(hostPath && { hostPath: { type: '', ...hostPath } }),
-    ...(claim && { ephemeral: { volumeClaimTemplate: { ...claim, spec: { volumeMode: 'Filesystem', ...claim.spec } } } }),
+    ...(claim && {
+      ephemeral: {
+        volumeClaimTemplate: { ...claim, spec: { volumeMode: 'Filesystem', ...claim.spec } },
+      },
+    }),
     ...(projected && {
       projected: { ...mode, ...projected, sources: (projected.sources ?? []).map(fillProjection) },
     }),

@@ -6,7 +6,8 @@ const needed = 'requiredDuringSchedulingIgnoredDuringExecution';
 const wished = 'preferredDuringSchedulingIgnoredDuringExecution';
 const noPod = 'labelSelector: a null labelSelector results in matching no pod';
 
-const since = (version: string, label: string): string => `deprecated since ${version}; use "${label}" instead`;
+const since = (version: string, label: string): string =>
+  `deprecated since ${version}; use "${label}" instead`;
 const oldLabels: ReadonlyMap<string, string> = new Map([
   ['beta.kubernetes.io/arch', since('v1.14', 'kubernetes.io/arch')],
   ['beta.kubernetes.io/os', since('v1.14', 'kubernetes.io/os')],
@@ -17,13 +18,23 @@ const oldLabels: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Warns of labels that nodes have no longer, and of spreading that counts no Pods. */
-export function warnOfNodeLabels({ nodeSelector = {}, affinity, topologySpreadConstraints = [] }: PodSpec): string[] {
+export function warnOfNodeLabels({
+  nodeSelector = {},
+  affinity,
+  topologySpreadConstraints = [],
+}: PodSpec): string[] {
   const { [needed]: selector, [wished]: wishes = [] } = affinity?.nodeAffinity ?? {};
   const field = 'spec.affinity.nodeAffinity';
   return [
-    ...Object.keys(nodeSelector).filter((key) => oldLabels.has(key)).map((key) => `spec.nodeSelector[${key}]: ${oldLabels.get(key)}`),
-    ...(selector?.nodeSelectorTerms ?? []).flatMap((term, i) => warnOfTerm(`${field}.${needed}.nodeSelectorTerms[${i}]`, term)),
-    ...wishes.flatMap(({ preference }, i) => warnOfTerm(`${field}.${wished}[${i}].preference`, preference)),
+    ...Object.keys(nodeSelector)
+      .filter((key) => oldLabels.has(key))
+      .map((key) => `spec.nodeSelector[${key}]: ${oldLabels.get(key)}`),
+    ...(selector?.nodeSelectorTerms ?? []).flatMap((term, i) =>
+      warnOfTerm(`${field}.${needed}.nodeSelectorTerms[${i}]`, term),
+    ),
+    ...wishes.flatMap(({ preference }, i) =>
+      warnOfTerm(`${field}.${wished}[${i}].preference`, preference),
+    ),
     ...topologySpreadConstraints.flatMap(({ topologyKey, labelSelector }, i) => [
       ...warnOfKey(`spec.topologySpreadConstraints[${i}].topologyKey`, topologyKey),
       ...(labelSelector ? [] : [`spec.topologySpreadConstraints[${i}].${noPod}`]),
@@ -34,7 +45,11 @@ export function warnOfNodeLabels({ nodeSelector = {}, affinity, topologySpreadCo
 function warnOfTerm(field: string, { matchExpressions = [] }: NodeSelectorTerm = {}): string[] {
   return matchExpressions.flatMap(({ key, values = [] }, i) => [
     ...warnOfKey(`${field}.matchExpressions[${i}].key`, key),
-    ...values.flatMap((value, j) => labelValue(value).map((why) => `${field}.matchExpressions[${i}].values[${j}]: ${value} is invalid, ${why}`)),
+    ...values.flatMap((value, j) =>
+      labelValue(value).map(
+        (why) => `${field}.matchExpressions[${i}].values[${j}]: ${value} is invalid, ${why}`,
+      ),
+    ),
   ]);
 }
 
@@ -48,7 +63,9 @@ export function warnOfNoNeighbours({ affinity = {} }: PodSpec): string[] {
     const { [needed]: terms = [], [wished]: wishes = [] } = affinity[kind] ?? {};
     return [
       ...terms.flatMap(({ labelSelector }, i) => (labelSelector ? [] : [`${needed}[${i}]`])),
-      ...wishes.flatMap(({ podAffinityTerm }, i) => (podAffinityTerm?.labelSelector ? [] : [`${wished}[${i}].podAffinityTerm`])),
+      ...wishes.flatMap(({ podAffinityTerm }, i) =>
+        podAffinityTerm?.labelSelector ? [] : [`${wished}[${i}].podAffinityTerm`],
+      ),
     ].map((place) => `spec.affinity.${kind}.${place}.${noPod}`);
   });
 }

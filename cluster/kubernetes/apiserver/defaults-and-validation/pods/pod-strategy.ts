@@ -1,12 +1,24 @@
-import { type Client, type FieldError, type PodSpec, type Pod, type PodStatus, qosClass, type ResourceStrategy } from 'course/kit';
+import {
+  type Client,
+  type FieldError,
+  type Pod,
+  type PodSpec,
+  type PodStatus,
+  qosClass,
+  type ResourceStrategy,
+} from 'course/kit';
 import { podGracePeriod } from '#small-cluster';
 import type { ClusterParts } from '../../../parts.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { fillOwnSpec } from './default-pod-spec.ts';
-import { findPriority } from './priority.ts';
 import { followMetadata } from './prepare-pod.ts';
+import { findPriority } from './priority.ts';
 import { each, fields, forbiddenIf } from './rules.ts';
-import { checkAnnotationUpdate, checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
+import {
+  checkAnnotationUpdate,
+  checkPodAnnotations,
+  checkSameAppArmor,
+} from './validate-annotations.ts';
 import { checkImageEnds } from './validate-container.ts';
 import { checkPodSpec } from './validate-pod-spec.ts';
 import { checkPodUpdate, isGated } from './validate-pod-update.ts';
@@ -47,7 +59,10 @@ export function podStrategy(
   };
 }
 
-const checkImages = fields<PodSpec>({ containers: each(checkImageEnds), initContainers: each(checkImageEnds) });
+const checkImages = fields<PodSpec>({
+  containers: each(checkImageEnds),
+  initContainers: each(checkImageEnds),
+});
 
 /** Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate. */
 function checkNew(pod: Pod): FieldError[] {
@@ -75,6 +90,7 @@ function firstStatus(pod: Pod): PodStatus {
   const condition = {
     type: 'PodScheduled',
     status: 'False',
+    lastTransitionTime: pod.metadata?.creationTimestamp,
     reason: 'SchedulingGated',
     message: 'Scheduling is blocked due to non-empty scheduling gates',
   };

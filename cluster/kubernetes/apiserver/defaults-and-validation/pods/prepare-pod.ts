@@ -1,9 +1,20 @@
 // What the server makes of a new Pod's spec. Settled by kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate.
-import { type Container, deepEqual, type Pod, type PodAffinity, type PodAffinityTerm, type PodSpec, type StringMap } from 'course/kit';
+import {
+  type Container,
+  deepEqual,
+  type Pod,
+  type PodAffinity,
+  type PodAffinityTerm,
+  type PodSpec,
+  type StringMap,
+} from 'course/kit';
 import { appArmorKey, readAppArmor } from './validate-annotations.ts';
 
 /** The fields that follow from a Pod's labels and annotations. */
-export function followMetadata({ metadata = {}, spec = { containers: [] } }: Pod): Partial<PodSpec> {
+export function followMetadata({
+  metadata = {},
+  spec = { containers: [] },
+}: Pod): Partial<PodSpec> {
   const { affinity, containers, initContainers } = spec;
   const { podAffinity, podAntiAffinity } = affinity ?? {};
   const confine = (container: Container) => followAppArmor(container, spec, metadata.annotations);
@@ -20,9 +31,14 @@ export function followMetadata({ metadata = {}, spec = { containers: [] } }: Pod
   };
 }
 
-function followAppArmor(container: Container, spec: PodSpec, annotations: StringMap = {}): Container {
+function followAppArmor(
+  container: Container,
+  spec: PodSpec,
+  annotations: StringMap = {},
+): Container {
   const appArmorProfile = readAppArmor(annotations[appArmorKey + container.name]);
-  if (!appArmorProfile || deepEqual(appArmorProfile, spec.securityContext?.appArmorProfile)) return container;
+  if (!appArmorProfile || deepEqual(appArmorProfile, spec.securityContext?.appArmorProfile))
+    return container;
   return { ...container, securityContext: { appArmorProfile, ...container.securityContext } };
 }
 
@@ -32,7 +48,11 @@ function followLabels(affinity: PodAffinity, labels: StringMap = {}): PodAffinit
     preferredDuringSchedulingIgnoredDuringExecution: wished,
   } = affinity;
   return {
-    ...(needed && { requiredDuringSchedulingIgnoredDuringExecution: needed.map((term) => selectByKeys(term, labels)) }),
+    ...(needed && {
+      requiredDuringSchedulingIgnoredDuringExecution: needed.map((term) =>
+        selectByKeys(term, labels),
+      ),
+    }),
     ...(wished && {
       preferredDuringSchedulingIgnoredDuringExecution: wished.map((wish) => ({
         ...wish,
@@ -48,7 +68,9 @@ function selectByKeys(term: PodAffinityTerm, labels: StringMap): PodAffinityTerm
   const { matchExpressions: own = [] } = labelSelector ?? {};
   const added = Object.entries({ In: matchLabelKeys, NotIn: mismatchLabelKeys })
     .flatMap(([operator, keys]) =>
-      keys.filter((key) => Object.hasOwn(labels, key)).map((key) => ({ key, operator, values: [labels[key]!] })),
+      keys
+        .filter((key) => Object.hasOwn(labels, key))
+        .map((key) => ({ key, operator, values: [labels[key]!] })),
     )
     .filter((wanted) => !own.some((other) => deepEqual(wanted, other)));
   if (!labelSelector || added.length === 0) return term;

@@ -15,7 +15,11 @@ export type Rule<Value> = (field: string, value: Value) => FieldError[];
 
 /** A rule for some fields of an object. It also sees the object, for fields that depend on each other. */
 export type Rules<T> = {
-  readonly [Name in keyof T]?: (field: string, value: T[Name] | undefined, owner: T) => FieldError[];
+  readonly [Name in keyof T]?: (
+    field: string,
+    value: T[Name] | undefined,
+    owner: T,
+  ) => FieldError[];
 };
 
 /** The largest number of 32 bits. */
@@ -79,7 +83,12 @@ export function without<T extends object>(
 }
 
 /** `Invalid value`, if `isWrong`. */
-export function invalidIf(isWrong: unknown, field: string, value: unknown, detail: string): FieldError[] {
+export function invalidIf(
+  isWrong: unknown,
+  field: string,
+  value: unknown,
+  detail: string,
+): FieldError[] {
   return isWrong ? [invalidValue(field, value, detail)] : [];
 }
 

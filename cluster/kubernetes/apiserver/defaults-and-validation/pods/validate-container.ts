@@ -1,9 +1,27 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, validateContainers and its like for the two other lists.
-import type { Container, ContainerPort, EphemeralContainer, FieldError, PodSpec, VolumeMount } from 'course/kit';
+import type {
+  Container,
+  ContainerPort,
+  EphemeralContainer,
+  FieldError,
+  PodSpec,
+  VolumeMount,
+} from 'course/kit';
 import { missingReference } from '#apimachinery';
 import { checkPortNumber, protocols } from '../fields/ports.ts';
 import { dnsLabel, portName } from '../fields/text-formats.ts';
-import { between, choice, each, fields, forbiddenIf, invalidIf, repeatedIf, required, text, without } from './rules.ts';
+import {
+  between,
+  choice,
+  each,
+  fields,
+  forbiddenIf,
+  invalidIf,
+  repeatedIf,
+  required,
+  text,
+  without,
+} from './rules.ts';
 import { checkVariableSources, checkVariables } from './validate-environment.ts';
 import { checkDevices, checkMounts, type KnownVolumes } from './validate-mounts.ts';
 import { checkCare } from './validate-probe.ts';
@@ -20,15 +38,15 @@ export function checkContainers(field: string, spec: PodSpec, volumes: KnownVolu
     ...check(at, container),
     ...checkUnique(at, container, before),
     ...checkCare(at, container, grace),
-    ...without(['restartPolicy'], 'may not be set for non-init containers')(at, container),
   ]);
   const init = each<Container>((at, container, before) => [
     ...check(at, container),
-    ...choice('Always')(`${at}.restartPolicy`, container.restartPolicy),
     ...checkUnique(at, container, container.name ? [...containers, ...before] : []),
     // They run one after the other, so each has the node's ports for itself.
     ...checkHostPorts(`${field}.initContainers`, [container]),
-    ...(container.restartPolicy === 'Always' ? checkCare(at, container, grace) : checkEnding(at, container)),
+    ...(container.restartPolicy === 'Always'
+      ? checkCare(at, container, grace)
+      : checkEnding(at, container)),
   ]);
   const ephemeral = each<EphemeralContainer>((at, container, before) => [
     ...check(at, container),
@@ -46,7 +64,13 @@ export function checkContainers(field: string, spec: PodSpec, volumes: KnownVolu
 
 /** A rule for Pods that templates are spared. */
 export const checkImageEnds = fields<Container>({
-  image: (field, image) => invalidIf(image !== image?.trim(), field, image, 'must not have leading or trailing whitespace'),
+  image: (field, image) =>
+    invalidIf(
+      image !== image?.trim(),
+      field,
+      image,
+      'must not have leading or trailing whitespace',
+    ),
 });
 
 function checkContainer(field: string, container: Container, volumes: KnownVolumes): FieldError[] {
@@ -65,13 +89,28 @@ function checkContainer(field: string, container: Container, volumes: KnownVolum
   })(field, container);
 }
 
-function checkUnique(field: string, { name }: Container, others: readonly Container[]): FieldError[] {
-  return repeatedIf(others.some((other) => other.name === name), `${field}.name`, name ?? '');
+function checkUnique(
+  field: string,
+  { name }: Container,
+  others: readonly Container[],
+): FieldError[] {
+  return repeatedIf(
+    others.some((other) => other.name === name),
+    `${field}.name`,
+    name ?? '',
+  );
 }
 
-const checkEnding = without(['lifecycle', ...probes], 'may not be set for init containers without restartPolicy=Always');
+const checkEnding = without(
+  ['lifecycle', ...probes],
+  'may not be set for init containers without restartPolicy=Always',
+);
 
-function checkGuest(field: string, guest: EphemeralContainer, hosts: readonly Container[]): FieldError[] {
+function checkGuest(
+  field: string,
+  guest: EphemeralContainer,
+  hosts: readonly Container[],
+): FieldError[] {
   const { targetContainerName: target, ports = [], resources = {}, volumeMounts } = guest;
   const why = 'cannot be set for an Ephemeral Container';
   const isLost = target && !hosts.some(({ name }) => name === target);
@@ -80,15 +119,24 @@ function checkGuest(field: string, guest: EphemeralContainer, hosts: readonly Co
     ...forbiddenIf(ports.length > 0, `${field}.ports`, why),
     ...forbiddenIf(Object.keys(resources).length > 0, `${field}.resources`, why),
     ...without(['restartPolicy', ...probes, 'lifecycle'], why)(field, guest),
-    ...each<VolumeMount>(without(['subPath', 'subPathExpr'], why))(`${field}.volumeMounts`, volumeMounts),
+    ...each<VolumeMount>(without(['subPath', 'subPathExpr'], why))(
+      `${field}.volumeMounts`,
+      volumeMounts,
+    ),
   ];
 }
 
-function checkPort(field: string, port: ContainerPort, before: readonly ContainerPort[]): FieldError[] {
+function checkPort(
+  field: string,
+  port: ContainerPort,
+  before: readonly ContainerPort[],
+): FieldError[] {
   return fields<ContainerPort>({
     name(at, name) {
       const wrong = text(portName)(at, name);
-      return wrong.length > 0 ? wrong : repeatedIf(name && before.some((other) => other.name === name), at, name);
+      return wrong.length > 0
+        ? wrong
+        : repeatedIf(name && before.some((other) => other.name === name), at, name);
     },
     containerPort: required(checkPortNumber),
     hostPort: between(1, 65535),

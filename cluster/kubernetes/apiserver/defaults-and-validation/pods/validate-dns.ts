@@ -1,8 +1,8 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and ValidateHostAliases.
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
-import { ipAddress } from '../network/ip-addresses.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
+import { ipAddress } from '../network/ip-addresses.ts';
 import { each, fields, givenText, invalidIf, requiredIf } from './rules.ts';
 
 const resolver = fields<PodDNSConfig>({
@@ -12,14 +12,26 @@ const resolver = fields<PodDNSConfig>({
   ],
   searches: (field, domains = []) => [
     ...invalidIf(domains.length > 32, field, domains, 'must not have more than 32 search paths'),
-    ...invalidIf(domains.join(' ').length > 2048, field, domains, 'must not have more than 2048 characters (including spaces) in the search list'),
-    ...each(givenText(dnsSubdomain))(field, domains.map((domain) => domain.replace(/\.$/, ''))),
+    ...invalidIf(
+      domains.join(' ').length > 2048,
+      field,
+      domains,
+      'must not have more than 2048 characters (including spaces) in the search list',
+    ),
+    ...each(givenText(dnsSubdomain))(
+      field,
+      domains.map((domain) => domain.replace(/\.$/, '')),
+    ),
   ],
   options: each((field, { name }) => requiredIf(!name, field, 'must not be empty')),
 });
 
 /** What is wrong with a Pod's `dnsConfig`. */
-export function checkResolver(field: string, config: PodDNSConfig | undefined, { dnsPolicy }: PodSpec): FieldError[] {
+export function checkResolver(
+  field: string,
+  config: PodDNSConfig | undefined,
+  { dnsPolicy }: PodSpec,
+): FieldError[] {
   if (dnsPolicy !== 'None' || config?.nameservers?.length) return resolver(field, config);
   const when = 'when `dnsPolicy` is None';
   return config
@@ -28,4 +40,6 @@ export function checkResolver(field: string, config: PodDNSConfig | undefined, {
 }
 
 /** What is wrong with the lines that a Pod wants in its `/etc/hosts`. */
-export const checkHostAliases = each(fields<HostAlias>({ ip: givenText(ipAddress), hostnames: each(givenText(dnsSubdomain)) }));
+export const checkHostAliases = each(
+  fields<HostAlias>({ ip: givenText(ipAddress), hostnames: each(givenText(dnsSubdomain)) }),
+);

@@ -1,7 +1,25 @@
-import type { Container, ContainerPort, FieldError, PodReadinessGate, PodSchedulingGate, PodSpec } from 'course/kit';
+import type {
+  Container,
+  ContainerPort,
+  FieldError,
+  PodReadinessGate,
+  PodSchedulingGate,
+  PodSpec,
+} from 'course/kit';
 import { checkLabels } from '../fields/metadata.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { between, choice, each, fields, givenText, invalidIf, largestInt32, repeatedIf, text } from './rules.ts';
+import {
+  between,
+  choice,
+  each,
+  fields,
+  givenText,
+  invalidIf,
+  largestInt32,
+  repeatedIf,
+  required,
+  text,
+} from './rules.ts';
 import { checkAffinity, checkSpread } from './validate-affinity.ts';
 import { checkContainers } from './validate-container.ts';
 import { checkHostAliases, checkResolver } from './validate-dns.ts';
@@ -16,14 +34,20 @@ const samePorts = each(
     ports: each(
       fields<ContainerPort>({
         hostPort: (field, port, { containerPort }) =>
-          invalidIf(port && port !== containerPort, field, port, 'must match `containerPort` when `hostNetwork` is true'),
+          invalidIf(
+            port && port !== containerPort,
+            field,
+            port,
+            'must match `containerPort` when `hostNetwork` is true',
+          ),
       }),
     ),
   }),
 );
 
 const settings = fields<PodSpec>({
-  containers: (field, containers, { hostNetwork }) => (hostNetwork ? samePorts(field, containers) : []),
+  containers: (field, containers, { hostNetwork }) =>
+    hostNetwork ? samePorts(field, containers) : [],
   restartPolicy: choice('Always', 'OnFailure', 'Never'),
   dnsPolicy: choice('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'),
   nodeSelector: checkLabels,
@@ -33,7 +57,11 @@ const settings = fields<PodSpec>({
   readinessGates: each(fields<PodReadinessGate>({ conditionType: givenText(qualifiedName) })),
   schedulingGates: each<PodSchedulingGate>((field, { name }, before) => [
     ...givenText(qualifiedName)(field, name),
-    ...repeatedIf(before.some((other) => other.name === name), field, name ?? ''),
+    ...repeatedIf(
+      before.some((other) => other.name === name),
+      field,
+      name ?? '',
+    ),
   ]),
   topologySpreadConstraints: checkSpread,
   serviceAccountName: text(dnsSubdomain),
@@ -45,7 +73,10 @@ const settings = fields<PodSpec>({
   hostAliases: checkHostAliases,
   priorityClassName: text(dnsSubdomain),
   runtimeClassName: text(dnsSubdomain),
-  preemptionPolicy: choice('PreemptLowerPriority', 'Never'),
+  preemptionPolicy: (field, policy) =>
+    policy === undefined
+      ? []
+      : required<string>(choice('PreemptLowerPriority', 'Never'))(field, policy),
   overhead: (field, limits = {}) => checkResources(field, { limits }),
 });
 
@@ -53,7 +84,11 @@ const settings = fields<PodSpec>({
  * What is wrong with what a Pod shall be, in a Pod or in a template. `moreVolumes`: others will be there that the spec does not
  * name, as in a StatefulSet. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
  */
-export function checkPodSpec(field: string, spec: PodSpec, { moreVolumes = false } = {}): FieldError[] {
+export function checkPodSpec(
+  field: string,
+  spec: PodSpec,
+  { moreVolumes = false } = {},
+): FieldError[] {
   const { errors, sound } = checkVolumes(`${field}.volumes`, spec.volumes);
   return [
     ...errors,

@@ -1,5 +1,13 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
-import type { Container, ExecAction, FieldError, HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from 'course/kit';
+import type {
+  Container,
+  ExecAction,
+  FieldError,
+  HTTPGetAction,
+  Lifecycle,
+  LifecycleHandler,
+  Probe,
+} from 'course/kit';
 import { checkNotNegative, checkText } from '#apimachinery';
 import { checkPortReference } from '../fields/ports.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
@@ -8,7 +16,9 @@ import { between, choice, fields, invalidIf, oneOf, type Rule, required } from '
 const headerName: TextFormat = (name) =>
   /^[-A-Za-z0-9]+$/.test(name)
     ? []
-    : ["a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')"];
+    : [
+        "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')",
+      ];
 
 const toPort = fields<{ port: number | string }>({ port: checkPortReference });
 const ways = {
@@ -16,7 +26,8 @@ const ways = {
   httpGet: fields<HTTPGetAction>({
     port: checkPortReference,
     scheme: choice('HTTP', 'HTTPS'),
-    httpHeaders: (field, headers = []) => headers.flatMap(({ name = '' }) => checkText(field, name, headerName)),
+    httpHeaders: (field, headers = []) =>
+      headers.flatMap(({ name = '' }) => checkText(field, name, headerName)),
   }),
   tcpSocket: toPort,
 };
@@ -32,7 +43,8 @@ const probeCounts = fields<Probe>({
 });
 
 function probe(own: Rule<Probe>): Rule<Probe | undefined> {
-  return (field, given) => (given ? [probeHandler, probeCounts, own].flatMap((rule) => rule(field, given)) : []);
+  return (field, given) =>
+    given ? [probeHandler, probeCounts, own].flatMap((rule) => rule(field, given)) : [];
 }
 
 const killingProbe = probe(fields<Probe>({ successThreshold: between(1, 1, 'must be 1') }));
@@ -45,8 +57,15 @@ const readinessProbe = probe(
 
 /** What is wrong with a container's hooks and probes. `grace` is the time that its Pod has to end. */
 export function checkCare(field: string, container: Container, grace: number): FieldError[] {
-  const inTime = between(1, grace, `must be greater than 0 and less than terminationGracePeriodSeconds (${grace})`);
-  const handler = oneOf<LifecycleHandler>({ ...ways, sleep: (at, sleep) => inTime(at, sleep?.seconds ?? 0) }, 'handler');
+  const inTime = between(
+    1,
+    grace,
+    `must be greater than 0 and less than terminationGracePeriodSeconds (${grace}). Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep.`,
+  );
+  const handler = oneOf<LifecycleHandler>(
+    { ...ways, sleep: (at, sleep) => inTime(at, sleep?.seconds ?? 0) },
+    'handler',
+  );
   const hook: Rule<LifecycleHandler | undefined> = (at, given) => (given ? handler(at, given) : []);
   return fields<Container>({
     lifecycle: fields<Lifecycle>({ postStart: hook, preStop: hook }),

@@ -1,10 +1,29 @@
 // Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and validatePodSpecSecurityContext.
-import type { AppArmorProfile, FieldError, PodSecurityContext, PodSpec, SeccompProfile, SecurityContext, Sysctl } from 'course/kit';
+import type {
+  AppArmorProfile,
+  FieldError,
+  PodSecurityContext,
+  PodSpec,
+  SeccompProfile,
+  SecurityContext,
+  Sysctl,
+} from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import { checkInnerPath } from '#small-cluster';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
-import { between, choice, each, fields, invalidIf, largestInt32, repeatedIf, required, requiredIf, text } from './rules.ts';
+import {
+  between,
+  choice,
+  each,
+  fields,
+  invalidIf,
+  largestInt32,
+  repeatedIf,
+  required,
+  requiredIf,
+  text,
+} from './rules.ts';
 
 const id = between(0, largestInt32);
 const profileType = choice('Localhost', 'RuntimeDefault', 'Unconfined');
@@ -13,8 +32,15 @@ const seccompProfile = fields<SeccompProfile>({
   type: required(profileType, 'type is required when seccompProfile is set'),
   localhostProfile(field, path, { type = '' }) {
     if (type === 'Localhost')
-      return path ? checkInnerPath(field, path) : [requiredValue(field, 'must be set when seccomp type is Localhost')];
-    return invalidIf(path, field, { Type: type, LocalhostProfile: path }, 'can only be set when seccomp type is Localhost');
+      return path !== undefined
+        ? checkInnerPath(field, path)
+        : [requiredValue(field, 'must be set when seccomp type is Localhost')];
+    return invalidIf(
+      path !== undefined,
+      field,
+      { Type: type, LocalhostProfile: path },
+      'can only be set when seccomp type is Localhost',
+    );
   },
 });
 
@@ -22,15 +48,48 @@ const appArmorProfile = fields<AppArmorProfile>({
   type: required(profileType, 'type is required when appArmorProfile is set'),
   localhostProfile(field, name, { type }) {
     const when = 'set when AppArmor type is Localhost';
-    if (type === 'RuntimeDefault' || type === 'Unconfined') return invalidIf(name, field, name, `can only be ${when}`);
+    if (type === 'RuntimeDefault' || type === 'Unconfined')
+      return invalidIf(name, field, name, `can only be ${when}`);
     return [
       ...requiredIf(type === 'Localhost' && !name, field, `must be ${when}`),
-      ...invalidIf(type === 'Localhost' && name !== name?.trim(), field, name, 'must not be padded with whitespace'),
+      ...invalidIf(
+        type === 'Localhost' && name !== name?.trim(),
+        field,
+        name,
+        'must not be padded with whitespace',
+      ),
     ];
   },
 });
 
-const contextFields = ['capabilities', 'privileged', 'sELinuxOptions', 'windowsOptions', 'runAsUser', 'runAsGroup', 'runAsNonRoot', 'readOnlyRootFilesystem', 'allowPrivilegeEscalation', 'procMount', 'seccompProfile', 'appArmorProfile'];
+const contextFields = [
+  'capabilities',
+  'privileged',
+  'sELinuxOptions',
+  'windowsOptions',
+  'runAsUser',
+  'runAsGroup',
+  'runAsNonRoot',
+  'readOnlyRootFilesystem',
+  'allowPrivilegeEscalation',
+  'procMount',
+  'seccompProfile',
+  'appArmorProfile',
+];
+
+function quoteContext(context: SecurityContext): object {
+  const { capabilities, seccompProfile, appArmorProfile } = context;
+  const profile = ['type', 'localhostProfile'];
+  const inner = {
+    capabilities: capabilities && asGoStruct(capabilities, ['add', 'drop']),
+    seccompProfile: seccompProfile && asGoStruct(seccompProfile, profile),
+    appArmorProfile: appArmorProfile && asGoStruct(appArmorProfile, profile),
+  };
+  return asGoStruct(
+    { ...context, ...inner, sELinuxOptions: context.seLinuxOptions },
+    contextFields,
+  );
+}
 
 /** What is wrong with a container's `securityContext`. */
 export function checkContainerSecurity(field: string, context: SecurityContext = {}): FieldError[] {
@@ -42,7 +101,11 @@ export function checkContainerSecurity(field: string, context: SecurityContext =
   return [
     ...fields<SecurityContext>({ runAsUser: id, runAsGroup: id, seccompProfile })(field, context),
     ...(allowPrivilegeEscalation === false ? conflicts : []).map((other) =>
-      invalidValue(field, asGoStruct(context, contextFields), `cannot set \`allowPrivilegeEscalation\` to false and ${other}`),
+      invalidValue(
+        field,
+        quoteContext(context),
+        `cannot set \`allowPrivilegeEscalation\` to false and ${other}`,
+      ),
     ),
     ...appArmorProfile(`${field}.appArmorProfile`, context.appArmorProfile),
   ];
@@ -52,8 +115,18 @@ export function checkContainerSecurity(field: string, context: SecurityContext =
 export function checkPodSecurity(field: string, spec: PodSpec): FieldError[] {
   const shares = 'ShareProcessNamespace and HostPID cannot both be enabled';
   return [
-    ...fields<PodSecurityContext>({ fsGroup: id, runAsUser: id, runAsGroup: id, supplementalGroups: each(id) })(field, spec.securityContext),
-    ...invalidIf(spec.shareProcessNamespace && spec.hostPID, `${field}.shareProcessNamespace`, true, shares),
+    ...fields<PodSecurityContext>({
+      fsGroup: id,
+      runAsUser: id,
+      runAsGroup: id,
+      supplementalGroups: each(id),
+    })(field, spec.securityContext),
+    ...invalidIf(
+      spec.shareProcessNamespace && spec.hostPID,
+      `${field}.shareProcessNamespace`,
+      true,
+      shares,
+    ),
     ...fields<PodSecurityContext>({
       sysctls: each((at, sysctl, before) => checkSysctl(`${at}.name`, sysctl, before, spec)),
       fsGroupChangePolicy: choice('Always', 'OnRootMismatch'),
@@ -78,13 +151,23 @@ const nodeParameters = {
   hostIPC: /^(kernel[./](sem$|shm|msg)|fs[./]mqueue[./])/,
 } as const;
 
-function checkSysctl(field: string, { name }: Sysctl, before: readonly Sysctl[], spec: PodSpec): FieldError[] {
+function checkSysctl(
+  field: string,
+  { name }: Sysctl,
+  before: readonly Sysctl[],
+  spec: PodSpec,
+): FieldError[] {
   const wrong = required(text(sysctlName))(field, name);
   return [
     ...wrong,
     ...repeatedIf(wrong.length === 0 && before.some((other) => other.name === name), field, name),
     ...(['hostNetwork', 'hostIPC'] as const).flatMap((shared) =>
-      invalidIf(spec[shared] && nodeParameters[shared].test(name), field, name, `may not be specified when '${shared}' is true`),
+      invalidIf(
+        spec[shared] && nodeParameters[shared].test(name),
+        field,
+        name,
+        `may not be specified when '${shared}' is true`,
+      ),
     ),
   ];
 }

@@ -22,13 +22,24 @@ const path = required(checkWrittenPath);
 const items = each(fields<KeyToPath>({ key: required(), path, mode }));
 
 /** What is wrong with a volume of a Secret. */
-export const checkSecretVolume = fields<SecretVolumeSource>({ secretName: required(), defaultMode: mode, items });
+export const checkSecretVolume = fields<SecretVolumeSource>({
+  secretName: required(),
+  defaultMode: mode,
+  items,
+});
 
 /** What is wrong with a volume of a ConfigMap. */
-export const checkConfigMapVolume = fields<ConfigMapVolumeSource>({ name: required(), defaultMode: mode, items });
+export const checkConfigMapVolume = fields<ConfigMapVolumeSource>({
+  name: required(),
+  defaultMode: mode,
+  items,
+});
 
 /** What is wrong with a volume that tells a Pod about itself. */
-export function checkDownwardVolume(field: string, source: DownwardAPIVolumeSource = {}): FieldError[] {
+export function checkDownwardVolume(
+  field: string,
+  source: DownwardAPIVolumeSource = {},
+): FieldError[] {
   return [
     ...mode(`${field}.defaultMode`, source.defaultMode),
     ...(source.items ?? []).flatMap((file) => checkDownwardFile(field, file)),
@@ -36,25 +47,41 @@ export function checkDownwardVolume(field: string, source: DownwardAPIVolumeSour
 }
 
 function checkDownwardFile(field: string, file: DownwardAPIVolumeFile): FieldError[] {
-  return [...path(`${field}.path`, file.path), ...checkContent(field, file), ...mode(`${field}.mode`, file.mode)];
+  return [
+    ...path(`${field}.path`, file.path),
+    ...checkContent(field, file),
+    ...mode(`${field}.mode`, file.mode),
+  ];
 }
 
-function checkContent(field: string, { fieldRef, resourceFieldRef }: DownwardAPIVolumeFile): FieldError[] {
+function checkContent(
+  field: string,
+  { fieldRef, resourceFieldRef }: DownwardAPIVolumeFile,
+): FieldError[] {
   const both = 'fieldRef and resourceFieldRef can not be specified simultaneously';
   if (fieldRef)
     return [
       ...checkFieldRef(`${field}.fieldRef`, fieldRef, 'file'),
       ...invalidIf(resourceFieldRef, field, 'resource', both),
     ];
-  if (resourceFieldRef) return checkResourceRef(`${field}.resourceFieldRef`, resourceFieldRef, 'file');
+  if (resourceFieldRef)
+    return checkResourceRef(`${field}.resourceFieldRef`, resourceFieldRef, 'file');
   return [requiredValue(field, 'one of fieldRef and resourceFieldRef is required')];
 }
 
 /** What is wrong with a volume that is put together from several sources. */
-export function checkProjectedVolume(field: string, source: ProjectedVolumeSource = {}): FieldError[] {
+export function checkProjectedVolume(
+  field: string,
+  source: ProjectedVolumeSource = {},
+): FieldError[] {
   const taken = new Set<string>();
   const claim = (file: string | undefined, shown: string | undefined) =>
-    invalidIf(file && (taken.has(file) || !taken.add(file)), field, shown ?? '', 'conflicting duplicate paths');
+    invalidIf(
+      file && (taken.has(file) || !taken.add(file)),
+      field,
+      shown ?? '',
+      'conflicting duplicate paths',
+    );
   const keyed = (at: string, from?: ConfigMapProjection) => [
     ...fields<ConfigMapProjection>({ name: required(), items })(at, from),
     ...(from?.items ?? []).flatMap((item) => claim(item.path, from?.name)),
@@ -63,14 +90,22 @@ export function checkProjectedVolume(field: string, source: ProjectedVolumeSourc
     secret: keyed,
     configMap: keyed,
     downwardAPI: (at, from) =>
-      (from?.items ?? []).flatMap((file) => [...checkDownwardFile(at, file), ...claim(file.path, file.path)]),
-    serviceAccountToken: (at, token) => (token ? [...checkLifetime(at, token), ...path(`${field}.path`, token.path)] : []),
+      (from?.items ?? []).flatMap((file) => [
+        ...checkDownwardFile(at, file),
+        ...claim(file.path, file.path),
+      ]),
+    serviceAccountToken: (at, token) =>
+      token ? [...checkLifetime(at, token), ...path(`${field}.path`, token.path)] : [],
   });
   return [
     ...mode(`${field}.defaultMode`, source.defaultMode),
     ...each<VolumeProjection>((at, from) => [
       ...projection(at, from),
-      ...forbiddenIf(Object.keys(from).length > 1, at, 'may not specify more than 1 volume type per source'),
+      ...forbiddenIf(
+        Object.keys(from).length > 1,
+        at,
+        'may not specify more than 1 volume type per source',
+      ),
     ])(`${field}.sources`, source.sources),
   ];
 }
@@ -78,6 +113,11 @@ export function checkProjectedVolume(field: string, source: ProjectedVolumeSourc
 const checkLifetime = fields<ServiceAccountTokenProjection>({
   expirationSeconds: (field, seconds = 3600) => [
     ...invalidIf(seconds < 600, field, seconds, 'may not specify a duration less than 10 minutes'),
-    ...invalidIf(seconds > 2 ** 32, field, seconds, 'may not specify a duration larger than 2^32 seconds'),
+    ...invalidIf(
+      seconds > 2 ** 32,
+      field,
+      seconds,
+      'may not specify a duration larger than 2^32 seconds',
+    ),
   ],
 });

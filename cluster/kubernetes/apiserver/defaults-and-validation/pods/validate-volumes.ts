@@ -2,15 +2,42 @@
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { checkBacksteps, checkInnerPath } from '#small-cluster';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
+import { checkLength } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { checkClaimSpec } from '../storage/claims.ts';
-import { between, choice, fields, forbiddenIf, invalidIf, oneOf, type Rule, repeatedIf, required, text, without } from './rules.ts';
-import { checkConfigMapVolume, checkDownwardVolume, checkProjectedVolume, checkSecretVolume } from './validate-volume-files.ts';
+import {
+  between,
+  choice,
+  fields,
+  forbiddenIf,
+  invalidIf,
+  oneOf,
+  type Rule,
+  repeatedIf,
+  required,
+  text,
+  without,
+} from './rules.ts';
+import {
+  checkConfigMapVolume,
+  checkDownwardVolume,
+  checkProjectedVolume,
+  checkSecretVolume,
+} from './validate-volume-files.ts';
 
 type Source<Name extends keyof Volume> = NonNullable<Volume[Name]>;
 type ClaimTemplate = NonNullable<Source<'ephemeral'>['volumeClaimTemplate']>;
 
-const hostPathTypes = ['', 'BlockDevice', 'CharDevice', 'Directory', 'DirectoryOrCreate', 'File', 'FileOrCreate', 'Socket'];
+const hostPathTypes = [
+  '',
+  'BlockDevice',
+  'CharDevice',
+  'Directory',
+  'DirectoryOrCreate',
+  'File',
+  'FileOrCreate',
+  'Socket',
+];
 
 /** Of storage that this cluster cannot mount, only what it cannot do without is checked. */
 function needs(...names: readonly string[]): Rule<object | undefined> {
@@ -30,11 +57,18 @@ const checkSource = oneOf<Volume>(
   {
     emptyDir: fields<Source<'emptyDir'>>({
       sizeLimit: (field, size = '0') =>
-        forbiddenIf(compareQuantities(size, '0') < 0, field, 'SizeLimit field must be a valid resource quantity'),
+        forbiddenIf(
+          compareQuantities(size, '0') < 0,
+          field,
+          'SizeLimit field must be a valid resource quantity',
+        ),
     }),
     hostPath: (field, source) =>
       source?.path
-        ? [...checkBacksteps(`${field}.path`, source.path), ...choice(...hostPathTypes)(`${field}.type`, source.type)]
+        ? [
+            ...checkBacksteps(`${field}.path`, source.path),
+            ...choice(...hostPathTypes)(`${field}.type`, source.type),
+          ]
         : needs('path')(field, source),
     gitRepo: fields<Source<'gitRepo'>>({
       repository: required(),
@@ -50,7 +84,11 @@ const checkSource = oneOf<Volume>(
         ...invalidIf(!path.startsWith('/'), field, path, 'must be an absolute path'),
       ],
     }),
-    iscsi: fields<Source<'iscsi'>>({ targetPortal: required(), iqn: required(), lun: between(0, 255) }),
+    iscsi: fields<Source<'iscsi'>>({
+      targetPortal: required(),
+      iqn: required(),
+      lun: between(0, 255),
+    }),
     glusterfs: needs('endpoints', 'path'),
     flocker: needs(),
     persistentVolumeClaim: needs('claimName'),
@@ -71,10 +109,18 @@ const checkSource = oneOf<Volume>(
     projected: checkProjectedVolume,
     scaleIO: needs('gateway', 'system', 'volumeName'),
     csi: fields<Source<'csi'>>({
-      driver: required(text((name) => dnsSubdomain(name.toLowerCase()))),
-      nodePublishSecretRef: fields<{ name?: string }>({ name: required(text(dnsSubdomain)) }),
+      driver: (field, name = '') => [
+        ...required()(field, name),
+        ...checkLength(field, name.length, 63),
+        ...text((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
+      ],
+      nodePublishSecretRef: (field, secret) => [
+        ...needs('name')(field, secret),
+        ...text(dnsSubdomain)(field.replace(/\w+$/, 'name'), secret?.name),
+      ],
     }),
     ephemeral: fields<Source<'ephemeral'>>({ volumeClaimTemplate: required(claimTemplate) }),
+    image: needs(),
   },
   'volume',
 );

@@ -1,7 +1,8 @@
 // Settled by kubernetes pkg/api/pod/warnings.go.
 import type { Volume, VolumeProjection } from 'course/kit';
 
-const gone = (deprecated: number, removed: number): string => `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
+const gone = (deprecated: number, removed: number): string =>
+  `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
 const oldSources: Readonly<Record<string, string>> = {
   photonPersistentDisk: gone(11, 16),
   gitRepo: 'deprecated in v1.11',
@@ -41,13 +42,23 @@ function warnOfFiles({ name, configMap, secret, downwardAPI, projected }: Volume
     ['Projected', sources.flatMap(listFiles)],
   ];
   return [
-    ...sources.filter((source) => Object.keys(source).length === 0).map(() => `volume "${name}" (Projected) has no sources provided`),
-    ...kinds.flatMap(([kind, files = []]) => findOverlaps(files).map((pair) => `volume "${name}" (${kind}): overlapping paths: ${pair}`)),
+    ...sources
+      .filter((source) => Object.keys(source).length === 0)
+      .map(() => `volume "${name}" (Projected) has no sources provided`),
+    ...kinds.flatMap(([kind, files = []]) =>
+      findOverlaps(files).map((pair) => `volume "${name}" (${kind}): overlapping paths: ${pair}`),
+    ),
   ];
 }
 
-function listFiles({ configMap, secret, downwardAPI, serviceAccountToken: token }: VolumeProjection): File[] {
-  const from = (source: string, files: readonly File[] = []) => files.map(({ path }) => ({ path, source }));
+function listFiles({
+  configMap,
+  secret,
+  downwardAPI,
+  serviceAccountToken: token,
+}: VolumeProjection): File[] {
+  const from = (source: string, files: readonly File[] = []) =>
+    files.map(({ path }) => ({ path, source }));
   return [
     ...from(`ConfigMap "${configMap?.name}"`, configMap?.items),
     ...from(`Secret "${secret?.name}"`, secret?.items),
@@ -58,8 +69,12 @@ function listFiles({ configMap, secret, downwardAPI, serviceAccountToken: token 
 
 function findOverlaps(files: readonly File[]): string[] {
   const show = ({ path, source }: File) => `"${path}"${source ? ` (${source})` : ''}`;
-  const holds = (outer: File, inner: File) => `${inner.path}/`.startsWith(outer.path.replace(/\/*$/, '/'));
+  const holds = (outer: File, inner: File) =>
+    `${inner.path}/`.startsWith(outer.path.replace(/\/*$/, '/'));
   return files.flatMap((file, i) =>
-    files.slice(0, i).filter((other) => holds(file, other) || holds(other, file)).map((other) => `${show(other)} with ${show(file)}`),
+    files
+      .slice(0, i)
+      .filter((other) => holds(file, other) || holds(other, file))
+      .map((other) => `${show(file)} with ${show(other)}`),
   );
 }
