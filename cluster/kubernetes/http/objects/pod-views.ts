@@ -63,7 +63,7 @@ function limit(view: View, rule: Limit): View {
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       // A client that has missed a change is told that first.
       if (resourceVersion !== stored.metadata.resourceVersion) return view.store(call, changed);
-      const [pod, errors] = rule(changed, stored);
+      const [pod, errors] = rule(changed as Pod, stored as Stored<Pod>);
       if (errors.length > 0) throw invalid(call.resource, name, errors);
       return view.store(call, { ...pod });
     },

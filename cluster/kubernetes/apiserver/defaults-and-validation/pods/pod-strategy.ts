@@ -52,7 +52,7 @@ export function podStrategy(
         ...checkPodAnnotations('metadata.annotations', pod),
         ...checkPodSpec('spec', spec),
         ...checkImages('spec', spec),
-        ...(old ? checkChange(pod, old) : checkNew(pod)),
+        ...(old ? checkChange(pod, old as Pod) : checkNew(pod)),
       ];
     },
     gracePeriodSeconds: (object, asked) => podGracePeriod(object as Pod, asked),

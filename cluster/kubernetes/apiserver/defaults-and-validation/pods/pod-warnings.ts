@@ -11,6 +11,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { dnsLabel } from '../fields/text-formats.ts';
+import { readAddress, writeAddress } from '../network/ip-addresses.ts';
 import { findTemplate } from './find-template.ts';
 import { warnOfNodeLabels, warnOfNoNeighbours } from './placement-warnings.ts';
 import { appArmorKey, placeContainers, readAppArmor, seccompKeys } from './validate-annotations.ts';
@@ -103,6 +104,7 @@ function warnOfTemplate(
         ]
       : []),
     ...warnOfNoNeighbours(spec),
+    ...warnOfAddresses(spec),
   ];
 }
 
@@ -123,6 +125,19 @@ function warnOfLists({ hostAliases = [], imagePullSecrets = [] }: PodSpec): stri
       name ? [] : [`spec.imagePullSecrets[${i}].name: invalid empty name ""`],
     ),
   ];
+}
+
+function warnOfAddresses({ dnsConfig, hostAliases = [] }: PodSpec): string[] {
+  const places = [
+    ...(dnsConfig?.nameservers ?? []).map((ip, i) => [`dnsConfig.nameservers[${i}]`, ip]),
+    ...hostAliases.map(({ ip }, i) => [`hostAliases[${i}].ip`, ip]),
+  ];
+  return places.flatMap(([field, ip = '']) => {
+    const address = readAddress(ip);
+    if (address?.bits !== 32 || writeAddress(address) === ip) return [];
+    const why = 'will be considered invalid in a future Kubernetes release';
+    return [`spec.${field}: non-standard IP address "${ip}" ${why}: use "${writeAddress(address)}"`];
+  });
 }
 
 /** `memory: 100m` is a tenth of a byte. */

@@ -41,7 +41,7 @@ const hostPathTypes = [
 
 /** Of storage that this cluster cannot mount, only what it cannot do without is checked. */
 function needs(...names: readonly string[]): Rule<object | undefined> {
-  return fields(Object.fromEntries(names.map((name) => [name, required()])));
+  return fields<object>(Object.fromEntries(names.map((name) => [name, required()])));
 }
 
 const claimTemplate = fields<ClaimTemplate>({
@@ -53,7 +53,7 @@ const claimTemplate = fields<ClaimTemplate>({
   spec: checkClaimSpec,
 });
 
-const checkSource = oneOf<Volume>(
+const checkSource = oneOf<Volume & { image?: object }>(
   {
     emptyDir: fields<Source<'emptyDir'>>({
       sizeLimit: (field, size = '0') =>
