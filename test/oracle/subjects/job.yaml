@@ -12,7 +12,7 @@ manifest:
     suspend: false
     podReplacementPolicy: Failed
     template: { metadata: { labels: { app: web } }, spec: { restartPolicy: Never, containers: [{ name: web, image: 'nginx:1.27' }] } }
-status: { active: 1, ready: 1, succeeded: 1, failed: 1, startTime: '2025-01-01T00:00:00Z' }
+status: { active: 1, ready: 1, succeeded: 1, failed: 1, startTime: '2024-06-01T00:00:00Z' }
 skip: [spec.template.spec]
 cases:
   Pods that run for ever: { create: { spec.template.spec.restartPolicy: null } }

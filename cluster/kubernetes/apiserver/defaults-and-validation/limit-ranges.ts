@@ -80,8 +80,9 @@ function checkOrder(field: string, item: LimitRangeItem, name: string): FieldErr
     const [low, high] = [item[lower]?.[name], item[upper]?.[name]];
     if (!low || !high || compareQuantities(low, high) <= 0) return [];
     const why = `${lowerWords} value ${low} is greater than ${upperWords} value ${high}`;
-    const quoted = blamed === 'default' ? item.min?.[name] : item[blamed]?.[name];
-    return [invalidValue(`${field}.${blamed}[${name}]`, quoted ?? '0', why)];
+    // For a default, the real text quotes the bound.
+    const quotesLow = (blamed === lower) !== (blamed === 'default');
+    return [invalidValue(`${field}.${blamed}[${name}]`, quotesLow ? low : high, why)];
   });
 }
 

@@ -64,12 +64,12 @@ export const namespaceStrategy: Partial<ResourceStrategy> = {
     if (old || finalizers.includes(contentHold)) return object;
     return { ...object, spec: { finalizers: [...finalizers, contentHold] } };
   },
-  validate: (object) => ((object as Namespace).spec?.finalizers ?? []).flatMap(checkFinalizer),
+  validate: (object, old) => ((object as Namespace).spec?.finalizers ?? []).flatMap((name, i) => checkFinalizer(old ? `spec.finalizers[${i}]` : 'spec.finalizers', name)),
 };
 
-function checkFinalizer(name: string): FieldError[] {
-  const wrong = checkText('spec.finalizers', name, qualifiedName);
+function checkFinalizer(field: string, name: string): FieldError[] {
+  const wrong = checkText(field, name, qualifiedName);
   if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name)) return wrong;
   const why = 'name is neither a standard finalizer name nor is it fully qualified';
-  return [...wrong, invalidValue('spec.finalizers', name, why)];
+  return [...wrong, invalidValue(field, name, why)];
 }

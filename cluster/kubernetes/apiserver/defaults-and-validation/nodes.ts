@@ -12,13 +12,12 @@ const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } a
 /** Settled by upstream ValidateNode, and by the admission plugin TaintNodesByCondition: no Pod comes before the node is ready. */
 export const nodeStrategy: Partial<ResourceStrategy> = {
   default(object) {
-    const { spec } = object as Node;
-    const [first = spec?.podCIDR] = spec?.podCIDRs ?? [];
-    if (!first) return object;
-    // The older field wins where the two differ.
-    const podCIDR = spec?.podCIDR || first;
-    const podCIDRs = (podCIDR === first && spec?.podCIDRs) || [podCIDR];
-    return { ...object, spec: { ...spec, podCIDR, podCIDRs } };
+    const { spec, status } = object as Node;
+    return {
+      ...object,
+      ...(spec && { spec: fillRanges(spec) }),
+      ...(status?.capacity && { status: { allocatable: status.capacity, ...status } }),
+    };
   },
   admit(object, old) {
     const { spec } = object as Node;
@@ -38,6 +37,14 @@ export const nodeStrategy: Partial<ResourceStrategy> = {
     ];
   },
 };
+
+/** The addresses of its Pods stand in two fields. The older one wins where they differ. */
+function fillRanges(spec: NonNullable<Node['spec']>): NonNullable<Node['spec']> {
+  const { podCIDRs = [] } = spec;
+  const podCIDR = spec.podCIDR || podCIDRs[0];
+  if (!podCIDR) return spec;
+  return { ...spec, podCIDR, podCIDRs: podCIDR === podCIDRs[0] ? podCIDRs : [podCIDR] };
+}
 
 function isSameTaint(a: Taint, b: Taint): boolean {
   return a.key === b.key && a.effect === b.effect;

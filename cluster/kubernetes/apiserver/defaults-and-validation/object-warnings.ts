@@ -1,8 +1,7 @@
 import {
   type AdmissionPlugin,
-  compareQuantities,
   fromBase64,
-  type ResourceQuota,
+  type StatefulSet,
   type Secret,
   type Unstructured,
   utf8,
@@ -18,9 +17,9 @@ const warnings = new Map<string, Warning>([
   ['jobs.batch', warnOfName],
   ['replicasets.apps', warnOfName],
   ['replicationcontrollers.', warnOfName],
-  ['resourcequotas.', warnOfQuota],
   ['secrets.', warnOfKeyPair],
   ['serviceaccounts.', warnOfMountableSecrets],
+  ['statefulsets.apps', warnOfHistory],
 ]);
 
 /** Warns whoever writes such an object. Plugins are asked only about valid ones. */
@@ -35,19 +34,14 @@ export function objectWarnings(warn: (text: string) => void): AdmissionPlugin {
 }
 
 function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
-  const problems = old ? '' : dnsLabel(metadata?.name ?? '').join(' ');
+  const problems = old || !metadata?.name ? '' : dnsLabel(metadata.name).join(' ');
   const why = 'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';
   return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
 }
 
-function warnOfQuota({ spec }: ResourceQuota, old: unknown): string[] {
-  const { hard = {} } = spec ?? {};
-  return (old ? [] : ['cpu', 'memory', 'storage', 'ephemeral-storage']).flatMap((name) => {
-    const asked = hard[`requests.${name}`] ? `requests.${name}` : name;
-    const [request, limit] = [hard[asked], hard[`limits.${name}`]];
-    if (!request || !limit || compareQuantities(request, limit) <= 0) return [];
-    return [`ResourceQuota ${asked} (${request}) should be less than limits.${name} (${limit})`];
-  });
+function warnOfHistory({ spec }: StatefulSet): string[] {
+  const why = 'a negative value retains all historical revisions; a value >= 0 is recommended';
+  return (spec?.revisionHistoryLimit ?? 0) < 0 ? [`spec.revisionHistoryLimit: ${why}`] : [];
 }
 
 function warnOfKeyPair({ type, data = {} }: Secret): string[] {

@@ -27,12 +27,12 @@ export const priorityClassStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const given = object as unknown as PriorityClass;
     const { preemptionPolicy = usualPolicy } = given;
+    if (old) return checkUpdate(given, old as unknown as PriorityClass);
     return [
       ...checkValue(given),
       ...(preemptionPolicy
         ? checkChoice('preemptionPolicy', preemptionPolicy, [usualPolicy, 'Never'])
         : [requiredValue('preemptionPolicy')]),
-      ...(old ? checkUpdate(given, old as unknown as PriorityClass) : []),
     ];
   },
 };

@@ -14,7 +14,7 @@ export const runtimeClassStrategy: Partial<ResourceStrategy> = {
       ...checkText('handler', handler, dnsLabel),
       ...checkResources('overhead', { limits: overhead?.podFixed ?? {} }),
       ...checkLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
-      ...checkTolerations('scheduling.tolerations', scheduling?.tolerations),
+      ...checkTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
       ...(old && before !== handler ? [invalidValue('handler', handler, immutable)] : []),
     ];
   },

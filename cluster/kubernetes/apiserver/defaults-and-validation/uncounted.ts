@@ -6,6 +6,7 @@ const uncounted: ReadonlySet<ResourceName> = new Set<ResourceName>([
   'clusterrolebindings',
   'clusterroles',
   'configmaps',
+  'controllerrevisions',
   'csidrivers',
   'csinodes',
   'csistoragecapacities',

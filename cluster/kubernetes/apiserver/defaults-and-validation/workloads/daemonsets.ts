@@ -33,6 +33,7 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
     const spec = (object as DaemonSet).spec!;
     const { selector, template } = spec;
     return [
+      ...checkSameSelector(spec, old as DaemonSet | undefined),
       ...(selector ? checkOwnSelector(selector, 'daemonset') : []),
       ...checkSelected(spec),
       ...checkTemplate(template),
@@ -40,7 +41,6 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
       ...checkCounts('spec', spec, ['minReadySeconds']),
       ...checkDaemonSetStrategy(spec.updateStrategy),
       ...checkCounts('spec', spec, ['revisionHistoryLimit']),
-      ...checkSameSelector(spec, old as DaemonSet | undefined),
     ];
   },
 };

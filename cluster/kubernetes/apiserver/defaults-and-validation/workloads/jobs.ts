@@ -7,6 +7,7 @@ import {
   type PodTemplateSpec,
   type ResourceStrategy,
   type StringMap,
+  type Unstructured,
 } from 'course/kit';
 import { immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -14,6 +15,7 @@ import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { fillFailurePolicy } from './pod-failure-policy.ts';
+import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { checkJobSpec } from './validate-job-spec.ts';
 import { checkSelected, isReadable } from './validate-template.ts';
 
@@ -21,10 +23,10 @@ const uidLabel = 'batch.kubernetes.io/controller-uid';
 
 /** Settled by upstream SetDefaults_Job, ValidateJob and pkg/registry/batch/job/strategy.go, generateSelector. */
 export const jobStrategy: Partial<ResourceStrategy> = {
-  default: (object) => labelJob({ ...object, spec: fillJob((object as Job).spec) }),
+  default: (object) => ({ ...object, spec: fillJob((object as Job).spec) }),
   admit(object, old) {
     const spec = (object as Job).spec!;
-    if (old || spec.manualSelector) return object;
+    if (old || spec.manualSelector) return labelJob(object);
     const own = generateLabels(object as Job);
     const metadata = { ...spec.template.metadata };
     const template = { ...spec.template, metadata: { ...metadata, labels: { ...own, ...metadata.labels } } };
@@ -35,7 +37,7 @@ export const jobStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const spec = (object as Job).spec!;
     return [
-      ...(old || spec.manualSelector ? [] : checkGenerated(spec, generateLabels(object as Job))),
+      ...(spec.manualSelector || !spec.selector ? [] : checkGenerated(spec, generateLabels(object as Job))),
       ...checkJobSpec('spec', spec),
       ...errorIf(!spec.selector, requiredValue('spec.selector')),
       ...checkSelector('spec.selector', spec.selector),
@@ -63,8 +65,8 @@ function fillJob(spec: Partial<JobSpec> = {}): JobSpec {
 }
 
 /** A Job without labels of its own has those of its Pods. */
-function labelJob<T extends Pick<Job, 'metadata' | 'spec'>>(job: T): T {
-  const labels = job.spec?.template.metadata?.labels;
+function labelJob(job: Unstructured): Unstructured {
+  const labels = (job as Job).spec?.template.metadata?.labels;
   if (!labels || Object.keys(job.metadata?.labels ?? {}).length > 0) return job;
   return { ...job, metadata: { ...job.metadata, labels } };
 }
@@ -85,11 +87,13 @@ function checkGenerated({ selector, template }: JobSpec, own: StringMap): FieldE
     ...Object.entries(own)
       .filter(([key, value]) => labels[key] !== value)
       .map(([key, value]) =>
-        invalidValue(`spec.template.metadata.labels[${key}]`, labels, `must be '${value}'`),
-      ),
+{
+        const [field, why] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
+        return key in labels ? invalidValue(field, quoteLabels(labels), why) : requiredValue(field, why);
+      }),
     ...errorIf(
       selector && isReadable(selector) && !matchesLabelSelector(selector, own),
-      invalidValue('spec.selector', selector, '`selector` not auto-generated'),
+      invalidValue('spec.selector', quoteSelector(selector), '`selector` not auto-generated'),
     ),
   ];
 }
@@ -98,7 +102,7 @@ function checkGenerated({ selector, template }: JobSpec, own: StringMap): FieldE
 function checkHostnames({ metadata, spec }: Job): FieldError[] {
   const { completionMode, completions = 0 } = spec!;
   const last = `${metadata?.name}-${completions - 1}`;
-  const why = `will not able to create pod with invalid DNS label ${last}`;
+  const why = `will not able to create pod with invalid DNS label: ${last}`;
   return errorIf(
     completionMode === 'Indexed' && completions > 0 && dnsLabel(last).length > 0,
     invalidValue('metadata.name', metadata?.name, why),

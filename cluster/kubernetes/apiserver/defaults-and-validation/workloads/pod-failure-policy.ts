@@ -46,17 +46,17 @@ function checkRule(field: string, rule: Rule, spec: JobSpec): FieldError[] {
 
 function checkExitCodes(
   field: string,
-  { operator, containerName, values = [] }: NonNullable<Rule['onExitCodes']>,
+  { operator, containerName, values: given }: NonNullable<Rule['onExitCodes']>,
   { template }: JobSpec,
 ): FieldError[] {
   const { containers = [], initContainers = [] } = template.spec ?? {};
   const isKnown = [...containers, ...initContainers].some(({ name }) => name === containerName);
   const unknown = 'must be one of the container or initContainer names in the pod template';
-  const at = `${field}.values`;
+  const [at, values] = [`${field}.values`, given ?? []];
   return [
     ...checkWord(`${field}.operator`, operator, ['In', 'NotIn']),
     ...errorIf(containerName !== undefined && !isKnown, invalidValue(`${field}.containerName`, containerName, unknown)),
-    ...errorIf(values.length === 0, invalidValue(at, null, 'at least one value is required')),
+    ...errorIf(values.length === 0, invalidValue(at, given ?? null, 'at least one value is required')),
     ...values.flatMap((code, i) => [
       ...errorIf(operator === 'In' && code === 0, invalidValue(`${at}[${i}]`, code, 'must not be 0 for the In operator')),
       ...errorIf(values.indexOf(code) < i, repeatedValue(`${at}[${i}]`, code)),

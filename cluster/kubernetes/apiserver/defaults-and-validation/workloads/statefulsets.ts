@@ -5,6 +5,7 @@ import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
+import { quoteSelector } from './quoted-labels.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkClaimSpec, fillClaim } from '../storage/claims.ts';
 import {
@@ -102,7 +103,7 @@ function checkPods(spec: Spec): FieldError[] {
     ...checkOwnSelector(selector, 'statefulset'),
     ...(isReadable(selector)
       ? [...checkSelected(spec), ...checkTemplate(addClaims(spec))]
-      : [invalidValue('spec.selector', selector, '')]),
+      : [invalidValue('spec.selector', quoteSelector(selector), '')]),
     ...checkEndless(template, 'StatefulSet'),
   ];
 }

@@ -1,3 +1,4 @@
+import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import {
   deepEqual,
   type FieldError,
@@ -21,7 +22,7 @@ export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
   const { selector, template = {} } = spec;
   const wrong = checkOwnSelector(selector, 'deployment');
   if (!isReadable(selector))
-    return [...wrong, invalidValue('spec.selector', selector, 'invalid label selector')];
+    return [...wrong, invalidValue('spec.selector', quoteSelector(selector), 'invalid label selector')];
   return [
     ...wrong,
     ...checkSelected(spec),
@@ -34,7 +35,7 @@ export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
 export function checkOwnSelector(selector: LabelSelector | undefined, kind: string): FieldError[] {
   if (!selector) return [requiredValue('spec.selector')];
   if (isEmptySelector(selector))
-    return [invalidValue('spec.selector', selector, `empty selector is invalid for ${kind}`)];
+    return [invalidValue('spec.selector', quoteSelector(selector), `empty selector is invalid for ${kind}`)];
   return checkSelector('spec.selector', selector);
 }
 
@@ -48,7 +49,7 @@ export function checkSelected({ selector, template }: PodOwnerSpec): FieldError[
   const { labels } = template?.metadata ?? {};
   if (selector && (!isReadable(selector) || matchesLabelSelector(selector, labels ?? {}))) return [];
   const why = '`selector` does not match template `labels`';
-  return [invalidValue('spec.template.metadata.labels', labels ?? null, why)];
+  return [invalidValue('spec.template.metadata.labels', quoteLabels(labels), why)];
 }
 
 /** What is wrong with the template of Pods that run for ever. */
@@ -71,6 +72,6 @@ export function checkSameSelector(
   old: { readonly spec?: PodOwnerSpec } | undefined,
 ): FieldError[] {
   if (!old?.spec || deepEqual(selector, old.spec.selector)) return [];
-  return [invalidValue('spec.selector', selector ?? null, immutable)];
+  return [invalidValue('spec.selector', quoteSelector(selector), immutable)];
 }
 
