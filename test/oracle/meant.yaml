@@ -52,6 +52,29 @@ all kinds:
 
 # Pod and PodTemplate.
 pods:
+  - why: The real message ends with a diff of the server's inner types.
+    subject: ^pod
+    kind: message
+    real: 'pod updates may not change fields other than .*\n@@ '
+  - why: Kubernetes 1.32 drops a volume of an image without a word. The course keeps it, and warns.
+    subject: ^pod-volumes$
+    request: ^an image$
+    kind: object
+  - why: Admission can fill in a Pod twice, so a requirement that is already in the selector is not added again.
+    subject: ^pod-placement$
+    request: ^neighbours by a key that is selected$
+  - why: An empty text counts as no port.
+    subject: ^pod-probes$
+    request: port=""$
+    kind: message
+  - why: The fields that Windows cannot have are told struct by struct.
+    subject: ^pod$
+    request: ^windows$
+    kind: order
+  - why: A wrong Binding or Eviction is refused as other bad requests are. For a wrong target, the real server gives 500.
+    subject: ^pod-placement$
+    request: ^(bound to nothing|(bound|evicted) by another name)$
+    kind: code|message
 
 # Controllers of Pods, and the small kinds of the core.
 workloads:

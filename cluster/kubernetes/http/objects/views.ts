@@ -56,8 +56,8 @@ const special: Readonly<Record<string, Readonly<Record<string, View>>>> = {
 export function findAppliedView(call: ApiCall): View {
   const { info, resource } = call;
   if (info.subresource !== '') return findView(call);
-  const isNamespace = !resource.definition && resource.resource === 'namespaces';
-  return isNamespace ? keepFinalizers(applied) : applied;
+  const own = { namespaces: keepFinalizers(applied), pods: podViews(applied, statusView)[''] };
+  return (!resource.definition && new Map(Object.entries(own)).get(resource.resource)) || applied;
 }
 
 /** From which side a call looks at its object. Throws ApiError 404. */

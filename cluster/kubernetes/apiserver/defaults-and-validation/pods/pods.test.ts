@@ -1,4 +1,4 @@
-import type { Container, Pod, PodSpec } from 'course/kit';
+import type { Client, Container, Pod, PodSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { podGracePeriod } from '../../../../../exercises/small-cluster/store/pod-grace-period.ts';
 import { refusalOf, writeObject } from '../../../testing/written.ts';
@@ -144,4 +144,32 @@ describe('a Pod that is there', () => {
     const again = { ...old, spec: { ...old.spec!, nodeName: 'node-2' } };
     expect(refusalOf('pods', again, moved)).toMatch(/^spec: Forbidden/);
   });
+});
+
+describe('a workload from a time with fewer rules', () => {
+  const volumes = [{ name: 'settings', configMap: { name: 'web', defaultMode: 644 } }];
+  const volumeMounts = [{ name: 'settings', mountPath: '/settings' }];
+  const { spec } = podOf({ volumeMounts }, { volumes });
+  const owner = { metadata: { name: 'web', uid: '1' }, spec: { selector: {}, template: { spec } } };
+  const others = { get: () => owner } as unknown as Client;
+  const ownedBy = (uid: string, more: Partial<PodSpec> = {}): Pod => {
+    const reference = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid, controller: true };
+    return { metadata: { name: 'web-1', ownerReferences: [reference] }, spec: { ...spec!, ...more } };
+  };
+
+  it('still gets its Pods', () => {
+    expect(refusalOf('pods', ownedBy('1'), undefined, others)).toBe('taken');
+  });
+
+  it('excuses neither other faults nor the Pods of others', () => {
+    expect(refusalOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(/^spec.hostname: /);
+    expect(refusalOf('pods', ownedBy('2'), undefined, others)).toContain('Invalid value: 644');
+  });
+});
+
+it('a Pod that was stored before a default was known can still be written', () => {
+  const old = writeObject('pods', podOf());
+  const items = [{ path: 'name', fieldRef: { fieldPath: 'metadata.name' } }];
+  const before = { ...old, spec: { ...old.spec!, hostUsers: false, volumes: [{ name: 'self', downwardAPI: { items } }] } };
+  expect(writeObject('pods', before, before).spec?.hostUsers).toBe(false);
 });

@@ -16,7 +16,8 @@ import { systemClasses } from '../priority-classes.ts';
 export function findPriority(pod: Pod, registries: Client): Partial<PodSpec> {
   const { priorityClassName: name, ...own } = pod.spec ?? { containers: [] };
   const found = name ? findClass(name, registries) : findUsualClass(registries);
-  const refuse = (why: string) => forbidden(apiResources.pods, pod.metadata?.name ?? '', why);
+  const refuse = (why: string) =>
+    forbidden(apiResources.pods, pod.metadata?.generateName || (pod.metadata?.name ?? ''), why);
   if (name && !found) throw refuse(`no PriorityClass with name ${name} was found`);
   const { value: priority = 0, preemptionPolicy = 'PreemptLowerPriority', metadata } = found ?? {};
   const compare = (what: string, given: unknown, computed: unknown) => {
