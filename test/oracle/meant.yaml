@@ -63,6 +63,10 @@ pods:
   - why: Admission can fill in a Pod twice, so a requirement that is already in the selector is not added again.
     subject: ^pod-placement$
     request: ^neighbours by a key that is selected$
+  - why: The course warns only of valid Pods.
+    subject: ^pod$
+    request: ^AppArmor of no form$
+    kind: warnings
   - why: An empty text counts as no port.
     subject: ^pod-probes$
     request: port=""$

@@ -136,7 +136,9 @@ function warnOfAddresses({ dnsConfig, hostAliases = [] }: PodSpec): string[] {
     const address = readAddress(ip);
     if (address?.bits !== 32 || writeAddress(address) === ip) return [];
     const why = 'will be considered invalid in a future Kubernetes release';
-    return [`spec.${field}: non-standard IP address "${ip}" ${why}: use "${writeAddress(address)}"`];
+    return [
+      `spec.${field}: non-standard IP address "${ip}" ${why}: use "${writeAddress(address)}"`,
+    ];
   });
 }
 

@@ -151,10 +151,19 @@ describe('a workload from a time with fewer rules', () => {
   const volumeMounts = [{ name: 'settings', mountPath: '/settings' }];
   const { spec } = podOf({ volumeMounts }, { volumes });
   const owner = { metadata: { name: 'web', uid: '1' }, spec: { selector: {}, template: { spec } } };
-  const others = { get: () => owner } as unknown as Client;
+  const others = { get: () => owner, list: () => ({ items: [] }) } as unknown as Client;
   const ownedBy = (uid: string, more: Partial<PodSpec> = {}): Pod => {
-    const reference = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid, controller: true };
-    return { metadata: { name: 'web-1', ownerReferences: [reference] }, spec: { ...spec!, ...more } };
+    const reference = {
+      apiVersion: 'apps/v1',
+      kind: 'ReplicaSet',
+      name: 'web',
+      uid,
+      controller: true,
+    };
+    return {
+      metadata: { name: 'web-1', ownerReferences: [reference] },
+      spec: { ...spec!, ...more },
+    };
   };
 
   it('still gets its Pods', () => {
@@ -162,7 +171,9 @@ describe('a workload from a time with fewer rules', () => {
   });
 
   it('excuses neither other faults nor the Pods of others', () => {
-    expect(refusalOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(/^spec.hostname: /);
+    expect(refusalOf('pods', ownedBy('1', { hostname: 'a.b' }), undefined, others)).toMatch(
+      /^spec.hostname: /,
+    );
     expect(refusalOf('pods', ownedBy('2'), undefined, others)).toContain('Invalid value: 644');
   });
 });
@@ -170,6 +181,9 @@ describe('a workload from a time with fewer rules', () => {
 it('a Pod that was stored before a default was known can still be written', () => {
   const old = writeObject('pods', podOf());
   const items = [{ path: 'name', fieldRef: { fieldPath: 'metadata.name' } }];
-  const before = { ...old, spec: { ...old.spec!, hostUsers: false, volumes: [{ name: 'self', downwardAPI: { items } }] } };
+  const before = {
+    ...old,
+    spec: { ...old.spec!, hostUsers: false, volumes: [{ name: 'self', downwardAPI: { items } }] },
+  };
   expect(writeObject('pods', before, before).spec?.hostUsers).toBe(false);
 });

@@ -141,10 +141,8 @@ function checkNarrowing(spec: PodSpec, old: PodSpec): FieldError[] {
   ];
 }
 
-function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] {
-  return (
-    affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
-  );
+function termsOf({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined {
+  return affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 }
 
 function quoteTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object {
@@ -157,14 +155,17 @@ function quoteTerm({ matchExpressions, matchFields }: NodeSelectorTerm): object 
   return { MatchExpressions: quote(matchExpressions), MatchFields: quote(matchFields) };
 }
 
-function checkTerms(now: readonly NodeSelectorTerm[], old: typeof now): FieldError[] {
+function checkTerms(
+  now: readonly NodeSelectorTerm[] | undefined,
+  old: readonly NodeSelectorTerm[] = [],
+): FieldError[] {
   const field =
     'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
-  if (old.length > 0 && now.length !== old.length)
+  if (old.length > 0 && now?.length !== old.length)
     return [
       invalidValue(
         field,
-        now.length > 0 ? now.map(quoteTerm) : null,
+        now?.map(quoteTerm) ?? null,
         'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
       ),
     ];
@@ -172,12 +173,12 @@ function checkTerms(now: readonly NodeSelectorTerm[], old: typeof now): FieldErr
     deepEqual(list.slice(0, start.length), start);
   return old.flatMap(({ matchExpressions, matchFields }, i) => {
     const isKept =
-      begins(now[i]!.matchExpressions, matchExpressions) &&
-      begins(now[i]!.matchFields, matchFields);
+      begins(now![i]!.matchExpressions, matchExpressions) &&
+      begins(now![i]!.matchFields, matchFields);
     return invalidIf(
       !isKept,
       `${field}[${i}]`,
-      quoteTerm(now[i]!),
+      quoteTerm(now![i]!),
       'only additions are allowed (no mutations or deletions)',
     );
   });

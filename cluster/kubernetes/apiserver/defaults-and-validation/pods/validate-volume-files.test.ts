@@ -2,8 +2,8 @@ import type { Pod, Volume, VolumeMount } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { refusalOf, writeObject } from '../../../testing/written.ts';
 
-function podOf(volume: Omit<Volume, 'name'>, mount: Partial<VolumeMount> = {}): Pod {
-  const volumeMounts = [{ name: 'v', mountPath: '/data', ...mount }];
+function podOf(volume: Omit<Volume, 'name'>, mount?: Partial<VolumeMount>): Pod {
+  const volumeMounts = mount ? [{ name: 'v', mountPath: '/data', ...mount }] : [];
   const containers = [{ name: 'a', image: 'nginx', volumeMounts }];
   return { metadata: { name: 'web' }, spec: { containers, volumes: [{ name: 'v', ...volume }] } };
 }
