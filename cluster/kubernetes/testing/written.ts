@@ -29,6 +29,7 @@ export function writeObject<R extends ResourceName>(
     lifecycle: lifecycle as ClusterParts['controllers/node-lifecycle'],
     registries: () => others,
     findNamespace: () => namespace,
+    clock: manualClock(),
     serviceNetwork: '10.0.0.0/24',
     book: new ExpressionBook(),
   });

@@ -62,7 +62,7 @@ export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
 
 function checkAggregated(field: string, selector: Parameters<typeof checkSelector>[1]) {
   const errors = checkSelector(field, selector);
-  return [...errors, ...errorIf(errors[0], invalidValue(field, null, 'invalid label selector'))];
+  return [...errors, ...errorIf(errors[0], invalidValue(field, null, 'invalid label selector.'))];
 }
 
 function checkRule(field: string, rule: PolicyRule, scope: Scope): FieldError[] {

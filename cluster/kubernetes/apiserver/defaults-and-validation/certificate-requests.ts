@@ -8,6 +8,7 @@ import {
 } from 'course/kit';
 import {
   checkChoice,
+  checkText,
   forbiddenValue,
   invalidValue,
   repeatedValue,
@@ -15,7 +16,7 @@ import {
 } from '#apimachinery';
 import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
 import { checkVerdicts } from './certificate-verdicts.ts';
-import { dnsSubdomain } from './fields/text-formats.ts';
+import { dnsLabel, dnsSubdomain, type TextFormat } from './fields/text-formats.ts';
 
 const usages = [
   'any',
@@ -68,7 +69,7 @@ export const certificateRequestStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-function checkWishes(spec: CertificateSigningRequest['spec']): FieldError[] {
+function checkWishes(spec: Partial<CertificateSigningRequest['spec']> = {}): FieldError[] {
   const { request, usages: wanted = [], signerName = '', expirationSeconds = 600 } = spec;
   return [
     ...checkRequest(request),
@@ -95,17 +96,28 @@ function checkRequest(request = ''): FieldError[] {
     readSigningRequest(request);
     return [];
   } catch (error) {
-    return [invalidValue('spec.request', request, (error as Error).message)];
+    return [invalidValue('spec.request', request || null, (error as Error).message)];
   }
 }
 
 function checkCertificate(certificate: string | undefined): FieldError[] {
+  const none = 'must contain at least one CERTIFICATE PEM block';
   try {
+    if (certificate && !utf8(fromBase64(certificate)).includes('-----BEGIN ')) throw new Error(none);
     if (certificate) parseCertificate(utf8(fromBase64(certificate)));
     return [];
   } catch (error) {
     return [invalidValue('status.certificate', '<certificate data>', (error as Error).message)];
   }
+}
+
+/** The first part between dots that is wrong. */
+function labelsOf(format: TextFormat): TextFormat {
+  return (text) =>
+    text
+      .split('.')
+      .map((label) => format(label).map((why) => `validating label ${JSON.stringify(label)}: ${why}`))
+      .find((problems) => problems.length > 0) ?? [];
 }
 
 function checkSigner(name: string): FieldError[] {
@@ -118,9 +130,8 @@ function checkSigner(name: string): FieldError[] {
     return [invalidValue(field, name, 'the legacy signerName is not allowed via this API version')];
   const dots = 'should be a domain with at least two segments separated by dots';
   return [
-    ...[domain, path].flatMap((text) =>
-      dnsSubdomain(text).map((why) => invalidValue(field, text, why)),
-    ),
+    ...checkText(field, domain, labelsOf(dnsLabel)),
+    ...checkText(field, path, labelsOf(dnsSubdomain)),
     ...(domain.includes('.') ? [] : [invalidValue(field, domain, dots)]),
   ];
 }

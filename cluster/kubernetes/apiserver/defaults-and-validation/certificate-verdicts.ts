@@ -28,7 +28,7 @@ export function checkVerdicts(
     ...(areMixed
       ? [
           invalidValue(
-            `${field}[${both}].type`,
+            field,
             now![both],
             'Approved and Denied conditions are mutually exclusive',
           ),

@@ -2,6 +2,7 @@ import {
   apiResources,
   badRequest,
   type Client,
+  type Clock,
   type ResourceName,
   type ResourceStrategy,
   type Unstructured,
@@ -61,6 +62,7 @@ export interface StrategySurroundings {
   /** The registries, without guards. */
   readonly registries: () => Client;
   readonly findNamespace: FindNamespace;
+  readonly clock: Clock;
   /** Where the addresses of Services are taken from: `10.96.0.0/16`. */
   readonly serviceNetwork: string;
   /** Reads the expressions that objects have. */
@@ -96,7 +98,7 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
 
 function findSpecial(
   resource: ResourceName,
-  { lifecycle, registries, serviceNetwork, book }: StrategySurroundings,
+  { lifecycle, registries, serviceNetwork, book, clock }: StrategySurroundings,
 ): Partial<ResourceStrategy> {
   const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
@@ -126,7 +128,7 @@ function findSpecial(
     networkpolicies: networkPolicyStrategy,
     nodes: nodeStrategy,
     persistentvolumeclaims: claimStrategy(registries),
-    persistentvolumes: volumeStrategy,
+    persistentvolumes: volumeStrategy(clock),
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
     podtemplates: podTemplateStrategy,

@@ -2,6 +2,7 @@ import type { ResourceName, Unstructured } from 'course/kit';
 
 /** Nobody follows what becomes of these, so their changes are not counted, and `kubectl get -o yaml` shows no generation. */
 const uncounted: ReadonlySet<ResourceName> = new Set<ResourceName>([
+  'apiservices',
   'certificatesigningrequests',
   'clusterrolebindings',
   'clusterroles',

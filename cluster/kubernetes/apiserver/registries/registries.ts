@@ -187,6 +187,7 @@ export class Registries {
         lifecycle,
         registries,
         findNamespace,
+        clock,
         serviceNetwork,
         book,
       });

@@ -54,7 +54,7 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
         rank === 1 && metadata?.name !== 'exempt',
         refuse("only the schema named 'exempt' may have matchingPrecedence 1"),
       ),
-      ...checkChoice('spec.distinguisherMethod.type', method && (method.type ?? ''), methods),
+      ...checkChoice('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map((error) => ({ ...error, badValue: { Type: error.badValue } })),
       ...checkRequiredText(
         'spec.priorityLevelConfiguration.name',
         level?.name,
@@ -90,7 +90,8 @@ function checkSubject(field: string, subject: Subject): FieldError[] {
   const { kind = '' } = subject;
   const unknown = checkChoice(`${field}.kind`, kind, Object.keys(subjectFields));
   if (unknown.length > 0) return unknown;
-  return Object.entries(subjectFields).flatMap(([own, name]) => {
+  const ownFirst = Object.entries(subjectFields).sort(([a], [b]) => +(b === kind) - +(a === kind));
+  return ownFirst.flatMap(([own, name]) => {
     const at = `${field}.${name}`;
     const says = (how: string) => `${name} is ${how} '${own}'`;
     const names = subject[name];

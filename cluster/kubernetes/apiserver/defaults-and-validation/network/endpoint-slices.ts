@@ -1,5 +1,5 @@
 import type { EndpointSlice, FieldError, ResourceStrategy } from 'course/kit';
-import { checkChoice, checkText, repeatedValue, requiredValue } from '#apimachinery';
+import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
 import { protocols } from '../fields/ports.ts';
 import {
   checkCount,
@@ -32,11 +32,10 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
   },
   validate(object, old) {
     const { addressType = '', endpoints = [], ports = [] } = object as Partial<EndpointSlice>;
-    const format = addressFormats.get(addressType) ?? (() => []);
     return [
       ...checkRequiredChoice('addressType', addressType, [...addressFormats.keys()]),
       ...checkCount('endpoints', endpoints.length, 1000),
-      ...checkEach('endpoints', endpoints, (field, each) => checkEndpoint(field, each, format)),
+      ...checkEach('endpoints', endpoints, (field, each) => checkEndpoint(field, each, addressType)),
       ...checkEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
         ...checkOptionalText(`${field}.name`, name || undefined, dnsLabel),
         ...errorIf(
@@ -58,27 +57,24 @@ const domainName: TextFormat = (text) => {
   return ['should be a domain with at least two segments separated by dots'];
 };
 
-const addressOf =
-  (family: string): TextFormat =>
-  (text) =>
-    (familyOf(text) ?? family) === family
-      ? endpointAddress(text)
-      : [`must be an ${family} address`];
-
 const addressFormats: ReadonlyMap<string, TextFormat> = new Map([
   ['FQDN', domainName],
-  ['IPv4', addressOf('IPv4')],
-  ['IPv6', addressOf('IPv6')],
+  ['IPv4', endpointAddress],
+  ['IPv6', endpointAddress],
 ]);
 
-function checkEndpoint(field: string, endpoint: Endpoint, format: TextFormat): FieldError[] {
+function checkEndpoint(field: string, endpoint: Endpoint, type: string): FieldError[] {
+  const format = addressFormats.get(type) ?? (() => []);
   const { addresses = [], nodeName, hostname, hints } = endpoint;
   const zones = (hints?.forZones ?? []).map(({ name = '' }) => name);
   const at = `${field}.addresses`;
   return [
     ...errorIf(addresses.length === 0, requiredValue(at, 'must contain at least 1 address')),
     ...checkCount(at, addresses.length, 100),
-    ...checkEach(at, addresses, (place, address) => checkText(place, address, format)),
+    ...checkEach(at, addresses, (place, address) =>
+      format === endpointAddress && (familyOf(address) ?? type) !== type
+        ? [invalidValue(at, address, `must be an ${type} address`)]
+        : checkText(place, address, format)),
     ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
     ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
     ...checkCount(`${field}.hints.forZones`, zones.length, 8),

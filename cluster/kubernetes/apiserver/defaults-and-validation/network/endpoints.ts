@@ -5,11 +5,11 @@ import type {
   FieldError,
   ResourceStrategy,
 } from 'course/kit';
-import { checkText, requiredValue } from '#apimachinery';
+import { checkText, invalidValue, requiredValue } from '#apimachinery';
 import { checkPortNumber, protocols } from '../fields/ports.ts';
 import { checkEach, checkOptionalText, checkRequiredChoice, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { endpointAddress } from './ip-addresses.ts';
+import { endpointAddress, readAddress } from './ip-addresses.ts';
 
 /** Settled by kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go, ValidateEndpoints. */
 export const endpointsStrategy: Partial<ResourceStrategy> = {
@@ -49,5 +49,6 @@ function checkAddress(field: string, { ip = '', hostname, nodeName }: EndpointAd
     ...checkText(`${field}.ip`, ip, endpointAddress),
     ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
     ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
+    ...errorIf(!readAddress(ip), invalidValue(`${field}.ip`, ip, 'must be a valid IP address')),
   ];
 }

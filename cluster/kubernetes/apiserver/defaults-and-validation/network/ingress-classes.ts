@@ -67,7 +67,8 @@ function checkParameters(field: string, parameters: IngressClassParametersRefere
   return [
     ...checkReference(field, parameters),
     ...checkChoice(`${field}.scope`, scope, ['Cluster', 'Namespace']),
-    ...(scope === 'Namespace' ? checkRequiredText(at, namespace, dnsLabel, says) : []),
-    ...errorIf(scope === 'Cluster' && namespace, forbiddenValue(at, says)),
+    ...errorIf(scope === 'Namespace' && namespace === undefined, requiredValue(at, says)),
+    ...(scope === 'Namespace' ? checkOptionalText(at, namespace, dnsLabel) : []),
+    ...errorIf(scope === 'Cluster' && namespace !== undefined, forbiddenValue(at, says)),
   ];
 }

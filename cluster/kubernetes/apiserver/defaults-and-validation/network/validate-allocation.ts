@@ -42,7 +42,7 @@ function checkAddresses({ clusterIP, clusterIPs = [] }: ServiceSpec): FieldError
   const refuse = (why: string) => invalidValue('spec.clusterIPs', clusterIPs, why);
   const [first, second] = clusterIPs.map(familyOf);
   return [
-    ...errorIf(clusterIP && clusterIPs[0] !== clusterIP, refuse('element [0] must match clusterIP')),
+    ...errorIf(clusterIP && clusterIPs[0] !== clusterIP, refuse('first value must match `clusterIP`')),
     ...errorIf(!clusterIP, refuse('must be empty when `clusterIP` is not specified')),
     ...checkEach('spec.clusterIPs', clusterIPs, (field, address, i) =>
       i === 0 && address === 'None'

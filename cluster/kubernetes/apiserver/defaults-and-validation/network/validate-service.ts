@@ -121,7 +121,7 @@ function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
   return checkEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
     errorIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
-      repeatedValue(field, { protocol, port }),
+      repeatedValue(field, { Name: '', Protocol: protocol, AppProtocol: null, Port: port, TargetPort: 0, NodePort: 0 }),
     ),
   );
 }

@@ -20,16 +20,17 @@ import {
 } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, volumeModes } from './volume-fields.ts';
+import { checkAccessModes, checkPositive, checkSizes, protect, volumeModes } from './volume-fields.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
 export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default(object) {
     const claim = fillClaim(object as PersistentVolumeClaim);
-    return { status: { phase: 'Pending' }, ...claim, spec: fillDataSources(claim.spec) };
+    return { ...claim, spec: fillDataSources(claim.spec), status: { phase: 'Pending', ...claim.status } };
   },
   admit(object, old) {
-    if (old) requireRoomToGrow(object, old, registries());
+    if (!old) return protect(object, 'kubernetes.io/pvc-protection');
+    requireRoomToGrow(object, old, registries());
     return object;
   },
   validate(object, old) {
@@ -66,7 +67,7 @@ export function checkClaimSpec(field: string, spec: PersistentVolumeClaimSpec = 
     ...(dataSourceRef ? checkDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
     ...errorIf(
       dataSource && dataSourceRef && !deepEqual(dataSource, dataSourceRef),
-      invalidValue(field, `${field}.dataSource`, 'must match dataSourceRef'),
+      invalidValue(field, {}, 'must match dataSourceRef'),
     ),
   ];
 }
@@ -106,23 +107,19 @@ function requireRoomToGrow(
   old: PersistentVolumeClaim,
   registries: Client,
 ): void {
-  if (compareQuantities(sizeOf(claim), sizeOf(old)) <= 0) return;
-  const refuse = (why: string) =>
-    forbidden(apiResources.persistentvolumeclaims, old.metadata?.name ?? '', why);
-  if (old.status?.phase !== 'Bound')
-    throw refuse('Only bound persistent volume claims can be expanded');
+  if (old.status?.phase !== 'Bound' || compareQuantities(sizeOf(claim), sizeOf(old)) <= 0) return;
   const name = old.spec?.storageClassName;
-  if (!name || !findObject(registries, 'storageclasses', '', name)?.allowVolumeExpansion)
-    throw refuse(
-      'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',
-    );
+  if (name && findObject(registries, 'storageclasses', '', name)?.allowVolumeExpansion) return;
+  const why =
+    'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
+  throw forbidden(apiResources.persistentvolumeclaims, old.metadata?.name ?? '', why);
 }
 
 /** The size of a bound claim can change, and the volume and the class are found once. */
 function checkClaimUpdate(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
   const { spec = {}, status } = claim;
   const { volumeName, storageClassName, volumeAttributesClassName } = spec as Record<string, string>;
-  const known = { volumeName, storageClassName, ...fillDataSources(fillClaim(old).spec) };
+  const known = { volumeName, storageClassName, ...old.spec };
   const change = compareQuantities(sizeOf(claim), sizeOf(old));
   const { resources = {} } = known;
   const resized = { ...resources, requests: { ...resources.requests, storage: sizeOf(claim) } };

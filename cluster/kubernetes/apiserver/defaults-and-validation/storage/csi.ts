@@ -20,7 +20,6 @@ import {
 } from '#apimachinery';
 import {
   checkEach,
-  checkLength,
   checkOptionalText,
   checkRequiredText,
   checkUnchanged,
@@ -28,7 +27,7 @@ import {
 } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { driverName } from './volume-fields.ts';
+import { checkDriverName } from './volume-fields.ts';
 
 // All of this is settled by kubernetes pkg/apis/storage/v1/defaults.go and pkg/apis/storage/validation/validation.go.
 
@@ -96,7 +95,7 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
       ]),
       ...drivers
         .filter((now) => before.some((then) => then.name === now.name && !deepEqual(then, now)))
-        .map((driver) => invalidValue('CSINodeDriver', driver, immutable)),
+        .map((driver) => invalidValue('spec.drivers', driver, immutable)),
     ];
   },
 };
@@ -104,8 +103,7 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
 function checkNodeDriver(field: string, driver: NodeDriver): FieldError[] {
   const { name, nodeID, allocatable, topologyKeys = [] } = driver;
   return [
-    ...checkRequiredText(`${field}.name`, name, driverName),
-    ...checkLength(`${field}.name`, name?.length ?? 0, 63),
+    ...checkDriverName(`${field}.name`, name),
     ...checkRequiredText(`${field}.nodeID`, nodeID),
     ...checkNotNegative(`${field}.allocatable.count`, allocatable?.count),
     ...topologyKeys.flatMap((key, i) => [
@@ -127,9 +125,8 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
         compareQuantities(capacity ?? '0', '0') < 0,
         invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
       ),
-      ...(old ? ['nodeTopology', 'storageClassName'] : []).flatMap((name) =>
-        checkUnchanged(name, object[name], old?.[name]),
-      ),
+      ...(old ? checkUnchanged('nodeTopology', nodeTopology, old.nodeTopology) : []),
+      ...(old ? checkUnchanged('storageClassName', storageClassName, old.storageClassName ?? '') : []),
     ];
   },
 };
@@ -143,16 +140,16 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { attacher, nodeName = '', source = {} } = (object as Partial<VolumeAttachment>).spec ?? {};
     const { persistentVolumeName: volume, inlineVolumeSpec: inline } = source;
+    const ofVolume = 'spec.source.persistentVolumeName';
     const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
       ...checkRequiredText('spec.attacher', attacher),
-      ...errorIf(!volume && !inline, requiredValue('spec.source', one)),
+      ...errorIf(volume === undefined && !inline, requiredValue('spec.source', one)),
+...errorIf(volume === '', requiredValue(ofVolume, 'must specify non empty persistentVolumeName')),
       ...errorIf(volume && inline, forbiddenValue('spec.source', one)),
       ...checkText('spec.nodeName', nodeName, dnsSubdomain),
-      ...(old ? checkUnchanged('spec', object.spec, old.spec) : []),
-      ...checkLength('spec.attacher', attacher?.length ?? 0, 63),
-      ...checkOptionalText('spec.attacher', attacher, driverName),
-      ...checkOptionalText('spec.source.persistentVolumeName', volume, dnsSubdomain),
+      ...(old ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {}) : checkDriverName('spec.attacher', attacher)),
+      ...checkOptionalText(ofVolume, volume, dnsSubdomain),
     ];
   },
 };

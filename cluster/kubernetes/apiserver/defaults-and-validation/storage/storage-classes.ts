@@ -21,6 +21,7 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate', ...object }),
   validate(object, old) {
     const type = object as unknown as StorageClass;
+    const { allowedTopologies: topologies = [] } = type;
     const modes = ['Immediate', 'WaitForFirstConsumer'];
     return [
       ...checkRequiredText('provisioner', type.provisioner?.toLowerCase(), qualifiedName),
@@ -28,9 +29,16 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
         type.parameters?.[''] !== undefined,
         invalidValue('parameters', '', 'field can not be empty.'),
       ),
-      ...checkChoice('reclaimPolicy', type.reclaimPolicy, ['Delete', 'Retain']),
+      ...checkChoice('reclaimPolicy', type.reclaimPolicy || undefined, ['Delete', 'Retain']),
       ...checkChoice('volumeBindingMode', type.volumeBindingMode, modes),
-      ...checkEach('allowedTopologies', type.allowedTopologies, checkTopology),
+      ...checkEach('allowedTopologies', topologies, (field, term, i) => [
+        ...checkTopology(field, term),
+        // Upstream compares a term with those that follow it while they are still empty.
+        ...errorIf(
+          deepEqual(term, {}) || topologies.slice(0, i).some((each) => deepEqual(each, term)),
+          repeatedValue(`${field}.matchLabelExpressions`, ''),
+        ),
+      ]),
       ...(old ? checkClassUpdate(type, old as unknown as StorageClass) : []),
     ];
   },

@@ -1,8 +1,8 @@
-import { compareQuantities, type FieldError, type Quantity, quantityValue } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue } from '#apimachinery';
+import { compareQuantities, type FieldError, type Quantity, quantityValue, type Unstructured } from 'course/kit';
+import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
-import { errorIf } from '../fields/rule-lists.ts';
-import { dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
+import { checkLength, errorIf } from '../fields/rule-lists.ts';
+import { dnsSubdomain } from '../fields/text-formats.ts';
 
 /** Whether a Pod gets a folder or a device. */
 export const volumeModes = ['Block', 'Filesystem'] as const;
@@ -28,7 +28,7 @@ export function checkPositive(field: string, size: Quantity): FieldError[] {
 }
 
 /** Nothing wrong if the size is missing or not below 0. */
-export function checkSize(field: string, size: Quantity = '0'): FieldError[] {
+function checkSize(field: string, size: Quantity = '0'): FieldError[] {
   if (compareQuantities(size, '0') >= 0) return [];
   return [invalidValue(field, quantityValue(size), 'must be a valid resource quantity')];
 }
@@ -38,5 +38,20 @@ export function checkSizes(field: string, sizes: ResourceList = {}): FieldError[
   return Object.entries(sizes).flatMap(([name, size]) => checkSize(`${field}[${name}]`, size));
 }
 
-/** The name of a CSI driver, which may have capitals. */
-export const driverName: TextFormat = (text) => dnsSubdomain(text.toLowerCase());
+/** What is wrong with the name of a CSI driver, which may have capitals. */
+export function checkDriverName(field: string, name = ''): FieldError[] {
+  return [
+    ...errorIf(name === '', requiredValue(field)),
+    ...checkLength(field, name.length, 63),
+    ...checkText(field, name, (text) => dnsSubdomain(text.toLowerCase())),
+  ];
+}
+
+/**
+ * A new volume or claim with the finalizer that keeps it while it is used.
+ * Settled by kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
+ */
+export function protect({ metadata, ...object }: Unstructured, finalizer: string): Unstructured {
+  const finalizers = [...new Set([...(metadata?.finalizers ?? []), finalizer])];
+  return { ...object, metadata: { ...metadata, finalizers } };
+}

@@ -1,9 +1,9 @@
 import type { FieldError, PersistentVolumeSpec } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkBacksteps } from '#small-cluster';
-import { checkLength, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
+import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { driverName } from './volume-fields.ts';
+import { checkDriverName } from './volume-fields.ts';
 
 type Spec = PersistentVolumeSpec;
 
@@ -35,6 +35,7 @@ const secretFields = [
 /** In the order in which upstream looks at them. */
 const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Name]>> } = {
   hostPath: {
+    defaults: { type: '' },
     required: ['path'],
     check: (field, { path, type }) => [
       ...checkBacksteps(`${field}.path`, path ?? ''),
@@ -73,8 +74,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   storageos: { required: ['volumeName'] },
   csi: {
     check: (field, csi) => [
-      ...checkRequiredText(`${field}.driver`, csi.driver, driverName),
-      ...checkLength(`${field}.driver`, csi.driver?.length ?? 0, 63),
+      ...checkDriverName(`${field}.driver`, csi.driver),
       ...checkRequiredText(`${field}.volumeHandle`, csi.volumeHandle),
       ...secretFields.flatMap((name) => {
         const secret = csi[name];

@@ -1,32 +1,53 @@
 import {
+  type Clock,
   deepEqual,
+  formatTime,
+  type VolumeNodeAffinity,
   type FieldError,
   type PersistentVolume,
   type PersistentVolumeSpec,
   type ResourceStrategy,
 } from 'course/kit';
-import { checkChoice, forbiddenValue, requiredValue } from '#apimachinery';
-import { checkVolumeAffinity } from './node-affinity.ts';
+import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { nodeTerm } from '../pods/validate-affinity.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
+import { checkEach, checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, volumeModes } from './volume-fields.ts';
+import { checkAccessModes, checkPositive, checkSizes, protect, volumeModes } from './volume-fields.ts';
 import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
-export const volumeStrategy: Partial<ResourceStrategy> = {
+export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrategy> => ({
   default(object) {
-    const { spec, ...volume } = object as PersistentVolume;
-    return { status: { phase: 'Pending' }, ...volume, spec: fillVolumeSpec(spec) };
+    const { spec, status, ...volume } = object as PersistentVolume;
+    return { ...volume, spec: fillVolumeSpec(spec), status: { phase: 'Pending', ...status } };
+  },
+  admit(object, old) {
+    const status = datePhase(object.status as Phase, old?.status as Phase | undefined, clock);
+    return { ...(old ? object : protect(object, 'kubernetes.io/pv-protection')), status };
   },
   validate(object, old) {
     const { spec = {} } = object as PersistentVolume;
     return [
       ...checkVolumeSpec(spec),
-      ...(old ? checkVolumeUpdate(spec, fillVolumeSpec((old as PersistentVolume).spec)) : []),
+      ...(old ? checkVolumeUpdate(spec, (old as PersistentVolume).spec ?? {}) : []),
     ];
   },
-};
+});
+
+interface Phase {
+  readonly phase?: string;
+  readonly lastPhaseTransitionTime?: string;
+}
+
+/** Settled by kubernetes pkg/registry/core/persistentvolume/strategy.go. */
+function datePhase(status: Phase, old: Phase | undefined, clock: Pick<Clock, 'now'>): Phase {
+  const { lastPhaseTransitionTime: before } = old ?? {};
+  const { lastPhaseTransitionTime: time = before } = status;
+  const isNew = status.phase !== old?.phase && time === before;
+  const lastPhaseTransitionTime = isNew ? formatTime(clock.now()) : time;
+  return { ...status, ...(lastPhaseTransitionTime && { lastPhaseTransitionTime }) };
+}
 
 function fillVolumeSpec(spec: PersistentVolumeSpec = {}): PersistentVolumeSpec {
   return { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem', ...fillSources(spec) };
@@ -55,13 +76,13 @@ function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
   ];
 }
 
-function checkCapacity(field: string, capacity: ResourceList = {}): FieldError[] {
-  const sizes = Object.entries(capacity);
-  const badValue = sizes.length > 0 ? capacity : null;
+function checkCapacity(field: string, capacity?: ResourceList): FieldError[] {
+  const sizes = Object.entries(capacity ?? {}).sort();
+  const badValue = capacity ? Object.fromEntries(sizes) : null;
   const detail = 'supported values: "storage"';
   return [
     ...errorIf(sizes.length === 0, requiredValue(field)),
-    ...errorIf(capacity.storage === undefined || sizes.length > 1, {
+    ...errorIf(capacity?.storage === undefined || sizes.length > 1, {
       type: 'FieldValueNotSupported',
       field,
       badValue,
@@ -69,6 +90,16 @@ function checkCapacity(field: string, capacity: ResourceList = {}): FieldError[]
     }),
     ...checkSizes(field, capacity),
     ...sizes.flatMap(([name, size]) => checkPositive(`${field}[${name}]`, size)),
+  ];
+}
+
+function checkVolumeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
+  if (!required) return [requiredValue(field, 'must specify required node constraints')];
+  const at = `${field}.nodeSelectorTerms`;
+  const terms = required.nodeSelectorTerms ?? [];
+  return [
+    ...errorIf(terms.length === 0, requiredValue(at, 'must have at least one node selector term')),
+    ...checkEach(at, terms, (place, term) => nodeTerm(place, term)),
   ];
 }
 
@@ -82,6 +113,9 @@ function checkVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeSpec
       forbiddenValue(field, `${field} is immutable after creation`),
     ),
     ...checkUnchanged('volumeMode', spec.volumeMode, old.volumeMode),
-    ...(old.nodeAffinity ? checkUnchanged('nodeAffinity', spec.nodeAffinity, old.nodeAffinity) : []),
+    ...errorIf(
+      old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
+      invalidValue('nodeAffinity', spec.nodeAffinity ?? null, 'field is immutable, except for updating from beta label to GA'),
+    ),
   ];
 }
