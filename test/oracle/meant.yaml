@@ -58,6 +58,27 @@ workloads:
 
 # Services, Ingresses, storage, RBAC and the other kinds.
 network:
+  - why: Pods, nodes and Services have addresses of 127.0.0.0/8 here. Of these, only 127.0.0.1 is refused as an endpoint.
+    subject: ^endpoint
+    request: ^the address of a Pod of the course$
+  - why: The real program is newer than the version that it emulates, and warns of what was deprecated later.
+    subject: ^endpoints$
+    real: deprecated in v1\.33
+  - why: The course has a default IngressClass, and the real apiserver alone has none.
+    subject: ^ingress$
+    ours: 'ingressClassName: "course"'
+  - why: The real message goes on with a diff of Go's inner types.
+    subject: ^persistent-volume
+    kind: message
+    real: immutable after creation.*\n@@
+  - why: The real message quotes an immutable value with the names of Go's inner types, the course with those of the manifest.
+    subject: ^(csi-node|csi-storage-capacity|persistent-volume|volume-attachment)$
+    request: ^update
+    kind: message
+    real: '\}: field is immutable'
+  - why: Nothing here follows the changes of a CSIDriver, so they are not counted.
+    subject: ^csi-driver$
+    real: '^metadata.generation'
 
 # Definitions, their objects, and policies.
 expressions:

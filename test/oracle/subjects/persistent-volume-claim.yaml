@@ -30,3 +30,7 @@ cases:
   a first volume: { given: { spec.volumeName: null }, update: { spec.volumeName: disk } }
   a device: { update: { spec.volumeMode: Block } }
   a capacity below 0: { status: { status.capacity.storage: '-1' } }
+  a class of old: { create: { 'metadata.annotations["volume.beta.kubernetes.io/storage-class"]': manual } }
+  a class of attributes: { create: { spec.volumeAttributesClassName: fast } }
+  a status at once: { create: { status.phase: Bound } }
+  a source in another namespace: { create: { spec.dataSource: null, spec.dataSourceRef: { kind: PersistentVolumeClaim, name: a, namespace: b } } }

@@ -39,3 +39,10 @@ cases:
   larger: { update: { spec.capacity.storage: 2Gi } }
   a device: { update: { spec.volumeMode: Block } }
   a first node: { given: { spec.nodeAffinity: null }, update: { spec.nodeAffinity.required.nodeSelectorTerms: [{ matchExpressions: [{ key: a, operator: Exists }] }] } }
+  a class of old: { create: { 'metadata.annotations["volume.beta.kubernetes.io/storage-class"]': manual } }
+  a wrong class of old: { create: { 'metadata.annotations["volume.beta.kubernetes.io/storage-class"]': 'a b' } }
+  a node by a field: { create: { 'spec.nodeAffinity.required.nodeSelectorTerms[0].matchFields': [{ key: spec.name, operator: In, values: [a] }] } }
+  a label of old: { create: { 'spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key': beta.kubernetes.io/os } }
+  a wrong iscsi name: { create: { spec.hostPath: null, spec.iscsi: { targetPortal: disks, iqn: disk, lun: 256 } } }
+  an empty fc: { create: { spec.hostPath: null, spec.fc: {} } }
+  a class of attributes: { create: { spec.volumeAttributesClassName: fast } }

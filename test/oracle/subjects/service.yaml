@@ -54,3 +54,14 @@ cases:
   to the nodes: { update: { spec.type: NodePort } }
   hints of old: { create: { 'metadata.annotations["service.kubernetes.io/topology-aware-hints"]': auto } }
   the status of a balancer: { status: { status.loadBalancer.ingress: [{ ip: 192.0.2.1 }] } }
+  headless with external addresses: { create: { spec.clusterIP: None, spec.externalIPs: [192.0.2.1] } }
+  long IPv6: { create: { spec.externalIPs: ['2001:db8:0::1'] } }
+  hints that differ: { create: { metadata.annotations: { service.kubernetes.io/topology-aware-hints: auto, service.kubernetes.io/topology-mode: Disabled } } }
+  a name outside with a policy: { create: { spec: { type: ExternalName, externalName: example.com, internalTrafficPolicy: Local } } }
+  a name outside with a distribution: { create: { spec: { type: ExternalName, externalName: example.com, trafficDistribution: PreferClose } } }
+  a name outside with a port of the nodes: { create: { spec: { type: ExternalName, externalName: example.com, ports: [{ port: 80, nodePort: 31875 }] } } }
+  an address that is taken: { request: POST $collection, create: { metadata.name: other, spec.clusterIP: 10.96.0.1 } }
+  an address really outside: { request: POST $collection, create: { metadata.name: other, spec.clusterIP: 192.0.2.1 } }
+  a wrong address in an update: { update: { spec.clusterIP: web } }
+  back from the nodes: { given: { spec.type: NodePort }, update: { spec.type: ClusterIP } }
+  a condition: { status: { status.conditions: [{ type: 'a b', status: Maybe }] } }

@@ -13,3 +13,4 @@ cases:
   recycled: { create: { reclaimPolicy: Recycle } }
   at once: { update: { volumeBindingMode: Immediate } }
   a zone twice: { create: { 'allowedTopologies[0].matchLabelExpressions[0].values': [a, a] } }
+  a term twice: { create: { 'allowedTopologies[1]': { matchLabelExpressions: [{ key: zone, values: [a] }] } } }

@@ -8,6 +8,8 @@ import {
   utf8,
 } from 'course/kit';
 import { dnsLabel } from './fields/text-formats.ts';
+import { warnOfIngress, warnOfPolicy, warnOfService, warnOfSlice } from './network/network-warnings.ts';
+import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
 
 type Warning = (object: Unstructured, old: Unstructured | undefined) => string[];
 
@@ -15,12 +17,18 @@ type Warning = (object: Unstructured, old: Unstructured | undefined) => string[]
 const warnings = new Map<string, Warning>([
   ['cronjobs.batch', warnOfName],
   ['deployments.apps', warnOfName],
+  ['endpointslices.discovery.k8s.io', warnOfSlice],
+  ['ingresses.networking.k8s.io', warnOfIngress],
   ['jobs.batch', warnOfName],
+  ['networkpolicies.networking.k8s.io', warnOfPolicy],
+  ['persistentvolumeclaims.', warnOfClaim],
+  ['persistentvolumes.', warnOfVolume],
   ['replicasets.apps', warnOfName],
   ['replicationcontrollers.', warnOfName],
   ['resourcequotas.', warnOfQuota],
   ['secrets.', warnOfKeyPair],
   ['serviceaccounts.', warnOfMountableSecrets],
+  ['services.', warnOfService],
 ]);
 
 /** Warns whoever writes such an object. Plugins are asked only about valid ones. */
