@@ -25,8 +25,8 @@ function same(object: Unstructured): Unstructured {
   return object;
 }
 
-function isHeld({ spec }: Namespace): boolean {
-  return Boolean(spec?.finalizers?.length);
+function isHeld(object: Unstructured): boolean {
+  return Boolean((object as Namespace).spec?.finalizers?.length);
 }
 
 function addTwin(object: Unstructured): Unstructured {

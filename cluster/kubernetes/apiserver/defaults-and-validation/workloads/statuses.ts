@@ -1,4 +1,4 @@
-import type { FieldError, Namespace, ResourceQuota, Unstructured } from 'course/kit';
+import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -30,15 +30,12 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
     checkCollisions,
   ],
   horizontalpodautoscalers: [counting('currentReplicas', 'desiredReplicas')],
-  jobs: [counting('active', 'succeeded', 'failed', 'ready', 'terminating'), checkJobStatus],
+  jobs: [counting('active', 'succeeded', 'failed', 'ready', 'terminating'), (job, old) => checkJobStatus(job as Job, old as Job)],
   namespaces: [checkPhase],
   poddisruptionbudgets: [counting('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods')],
   replicasets: ofReplicaSets,
   replicationcontrollers: ofReplicaSets,
-  resourcequotas: [
-    ({ status }: ResourceQuota) => checkQuotaAmounts('status.hard', status?.hard),
-    ({ status }: ResourceQuota) => checkQuotaAmounts('status.used', status?.used),
-  ],
+  resourcequotas: [checkUsage],
   statefulsets: [
     counting('replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas'),
     counting('availableReplicas', 'observedGeneration', 'collisionCount'),
@@ -85,7 +82,13 @@ function checkCollisions(object: Unstructured, old: Unstructured): FieldError[] 
   );
 }
 
-function checkPhase({ metadata, status }: Namespace): FieldError[] {
+function checkUsage(object: Unstructured): FieldError[] {
+  const { hard, used } = (object as ResourceQuota).status ?? {};
+  return [...checkQuotaAmounts('status.hard', hard), ...checkQuotaAmounts('status.used', used)];
+}
+
+function checkPhase(object: Unstructured): FieldError[] {
+  const { metadata, status } = object as Namespace;
   const phase = status?.phase || 'Active';
   const [right, when] = metadata?.deletionTimestamp ? ['Terminating', 'not empty'] : ['Active', 'empty'];
   const why = `may only be '${right}' if \`deletionTimestamp\` is ${when}`;
