@@ -55,6 +55,24 @@ pods:
 
 # Controllers of Pods, and the small kinds of the core.
 workloads:
+  - why: The real message quotes the template or the policy of a Job with the names of Go's inner types, the course with those of the manifest.
+    subject: ^job
+    kind: message
+    real: 'spec\.(template|podFailurePolicy): Invalid value: \{.*\}: field is immutable'
+  - why: Labels that are empty are quoted as missing.
+    kind: message
+    real: 'spec\.template\.metadata\.labels: Invalid value: \{\}: `selector` does not match'
+  - why: What is wrong with the conditions of a Job is told together, and first.
+    subject: ^job$
+    request: ^complete and
+    kind: order
+  - why: A LimitRange needs a name like any object. The real server names it by its uid.
+    subject: ^limit-range$
+    kind: refused
+    ours: name or generateName is required
+  - why: The learner's registry counts each change of an object that has a generation.
+    subject: ^priority-class$
+    real: ^metadata.generation
 
 # Services, Ingresses, storage, RBAC and the other kinds.
 network:

@@ -26,8 +26,8 @@ const warnings = new Map<string, Warning>([
   ['replicationcontrollers.', warnOfName],
   ['secrets.', warnOfKeyPair],
   ['serviceaccounts.', warnOfMountableSecrets],
-  ['statefulsets.apps', warnOfHistory],
   ['services.', warnOfService],
+  ['statefulsets.apps', warnOfHistory],
 ]);
 
 /** Warns whoever writes such an object. Plugins are asked only about valid ones. */

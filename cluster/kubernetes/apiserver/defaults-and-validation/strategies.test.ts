@@ -16,7 +16,7 @@ describe('objects of other resources', () => {
     ['ingresses', { spec: { rules: [{ host: '*.example.com', http: { paths } }] } }],
     [
       'horizontalpodautoscalers',
-      { spec: { scaleTargetRef: { kind: 'Deployment', name: 'web' }, maxReplicas: 3 } },
+      { spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }, maxReplicas: 3 } },
     ],
     ['poddisruptionbudgets', { spec: { minAvailable: '50%', selector: {} } }],
     ['persistentvolumeclaims', { spec: { accessModes: ['ReadWriteOnce'], ...storage } }],

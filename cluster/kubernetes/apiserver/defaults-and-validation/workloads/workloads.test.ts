@@ -78,7 +78,7 @@ describe('a workload', () => {
 
   it('names everything that is missing', () => {
     expect(refusalOf('deployments', { metadata, spec: {} } as Deployment)).toBe(
-      '[spec.selector: Required value, spec.template.spec.containers: Required value]',
+      '[spec.selector: Required value, spec.template.metadata.labels: Invalid value: null: `selector` does not match template `labels`, spec.template.spec.containers: Required value]',
     );
   });
 
