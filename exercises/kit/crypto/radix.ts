@@ -45,6 +45,9 @@ export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
     count -= 8;
     bytes[written++] = held >> count;
   }
+  // Go blames the start of a group that is not full, or the end if some of its padding is there.
+  if (group > 0 && text.length % group !== 0)
+    throw corrupt(end < text.length ? text.length : end - (end % group));
   // A last character that adds no byte is one that no encoder writes.
   if (count >= bits) throw corrupt(end);
   return bytes;
@@ -52,7 +55,6 @@ export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
 
 function unfilledLength(text: string, group: number): number {
   if (group === 0) return text.length;
-  if (text.length % group !== 0) throw corrupt(text.length);
   return text.length - (/=*$/.exec(text)![0].length % group);
 }
 

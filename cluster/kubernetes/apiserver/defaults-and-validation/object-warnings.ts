@@ -7,6 +7,8 @@ import {
   utf8,
 } from 'course/kit';
 import { dnsLabel } from './fields/text-formats.ts';
+import { warnOfIngress, warnOfPolicy, warnOfService, warnOfSlice } from './network/network-warnings.ts';
+import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
 
 type Warning = (object: Unstructured, old: Unstructured | undefined) => string[];
 
@@ -14,11 +16,17 @@ type Warning = (object: Unstructured, old: Unstructured | undefined) => string[]
 const warnings = new Map<string, Warning>([
   ['cronjobs.batch', warnOfName],
   ['deployments.apps', warnOfName],
+  ['endpointslices.discovery.k8s.io', warnOfSlice],
+  ['ingresses.networking.k8s.io', warnOfIngress],
   ['jobs.batch', warnOfName],
+  ['networkpolicies.networking.k8s.io', warnOfPolicy],
+  ['persistentvolumeclaims.', warnOfClaim],
+  ['persistentvolumes.', warnOfVolume],
   ['replicasets.apps', warnOfName],
   ['replicationcontrollers.', warnOfName],
   ['secrets.', warnOfKeyPair],
   ['serviceaccounts.', warnOfMountableSecrets],
+  ['services.', warnOfService],
   ['statefulsets.apps', warnOfHistory],
 ]);
 
@@ -39,12 +47,14 @@ function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
   return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
 }
 
-function warnOfHistory({ spec }: StatefulSet): string[] {
+function warnOfHistory(object: Unstructured): string[] {
+  const { spec } = object as StatefulSet;
   const why = 'a negative value retains all historical revisions; a value >= 0 is recommended';
   return (spec?.revisionHistoryLimit ?? 0) < 0 ? [`spec.revisionHistoryLimit: ${why}`] : [];
 }
 
-function warnOfKeyPair({ type, data = {} }: Secret): string[] {
+function warnOfKeyPair(object: Unstructured): string[] {
+  const { type, data = {} } = object as Secret;
   if (type !== 'kubernetes.io/tls') return [];
   const hasPem = (key: string) => utf8(fromBase64(data[key] ?? '')).includes('-----BEGIN ');
   const wrong = hasPem('tls.crt') ? !hasPem('tls.key') && 'key' : 'certificate';
