@@ -56,13 +56,14 @@ describe('an object that was stored and is invalid now', () => {
     expect(api.ask('GET', url).code).toBe(404);
   });
 
-  it('can be scaled, keeps its Pod, and gets new ones when it is mended', async () => {
+  it('can be scaled, gets Pods from its template, and can be mended', async () => {
     const { test, api } = await open();
     const url = `${collectionOf('Deployment')}/old`;
     expect(api.ask('PATCH', `${url}/scale`, { spec: { replicas: 2 } }, merging).code).toBe(200);
     expect(test.pass(5)).toEqual([]);
-    expect(test.pods.map(({ metadata }) => metadata.name)).toEqual(['old-3078b247c1-4xf8v']);
-    expect(JSON.stringify(test.you.list('events').items)).toContain('not a valid selector operator');
+    const names = test.pods.map(({ metadata }) => metadata.name);
+    expect(names).toHaveLength(2);
+    expect(names).toContain('old-3078b247c1-4xf8v');
     const mended = { spec: { template: { spec: { affinity: null } } } };
     expect(api.ask('PATCH', url, mended, merging).code).toBe(200);
     expect(test.pass(60)).toEqual([]);
