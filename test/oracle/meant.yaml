@@ -55,7 +55,7 @@ pods:
   - why: The real message ends with a diff of the server's inner types.
     subject: ^pod
     kind: message
-    real: 'pod updates may not change fields other than .*\n@@ '
+    real: '(may not change fields other than .*|may not be changed)\n@@ '
   - why: Kubernetes 1.32 drops a volume of an image without a word. The course keeps it, and warns.
     subject: ^pod-volumes$
     request: ^an image$
