@@ -52,12 +52,78 @@ all kinds:
 
 # Pod and PodTemplate.
 pods:
+  - why: The real message ends with a diff of the server's inner types.
+    subject: ^pod
+    kind: message
+    real: '(may not change fields other than .*|may not be changed)\n@@ '
+  - why: Kubernetes 1.32 drops a volume of an image without a word. The course keeps it, and warns.
+    subject: ^pod-volumes$
+    request: ^an image$
+    kind: object
+  - why: Admission can fill in a Pod twice, so a requirement that is already in the selector is not added again.
+    subject: ^pod-placement$
+    request: ^neighbours by a key that is selected$
+  - why: The course warns only of valid Pods.
+    subject: ^pod$
+    request: ^AppArmor of no form$
+    kind: warnings
+  - why: An empty text counts as no port.
+    subject: ^pod-probes$
+    request: port=""$
+    kind: message
+  - why: The fields that Windows cannot have are told struct by struct.
+    subject: ^pod$
+    request: ^windows$
+    kind: order
+  - why: A wrong Binding or Eviction is refused as other bad requests are. For a wrong target, the real server gives 500.
+    subject: ^pod-placement$
+    request: ^(bound to nothing|(bound|evicted) by another name)$
+    kind: code|message
 
 # Controllers of Pods, and the small kinds of the core.
 workloads:
+  - why: The real message quotes the template or the policy of a Job with the names of Go's inner types, the course with those of the manifest.
+    subject: ^job
+    kind: message
+    real: 'spec\.(template|podFailurePolicy): Invalid value: \{.*\}: field is immutable'
+  - why: Labels that are empty are quoted as missing.
+    kind: message
+    real: 'spec\.template\.metadata\.labels: Invalid value: \{\}: `selector` does not match'
+  - why: What is wrong with the conditions of a Job is told together, and first.
+    subject: ^job$
+    request: ^complete and
+    kind: order
+  - why: A LimitRange needs a name like any object. The real server names it by its uid.
+    subject: ^limit-range$
+    kind: refused
+    ours: name or generateName is required
+  - why: The learner's registry counts each change of an object that has a generation.
+    subject: ^priority-class$
+    real: ^metadata.generation
 
 # Services, Ingresses, storage, RBAC and the other kinds.
 network:
+  - why: Pods, nodes and Services have addresses of 127.0.0.0/8 here. Of these, only 127.0.0.1 is refused as an endpoint.
+    subject: ^endpoint
+    request: ^the address of a Pod of the course$
+  - why: The real program is newer than the version that it emulates, and warns of what was deprecated later.
+    subject: ^endpoints$
+    real: deprecated in v1\.33
+  - why: The course has a default IngressClass, and the real apiserver alone has none.
+    subject: ^ingress$
+    ours: 'ingressClassName: "course"'
+  - why: The real message goes on with a diff of Go's inner types.
+    subject: ^persistent-volume
+    kind: message
+    real: immutable after creation.*\n@@
+  - why: The real message quotes an immutable value with the names of Go's inner types, the course with those of the manifest.
+    subject: ^(csi-node|csi-storage-capacity|persistent-volume|volume-attachment)$
+    request: ^update
+    kind: message
+    real: '\}: field is immutable'
+  - why: Nothing here follows the changes of a CSIDriver, so they are not counted.
+    subject: ^csi-driver$
+    real: '^metadata.generation'
 
 # Definitions, their objects, and policies.
 expressions:

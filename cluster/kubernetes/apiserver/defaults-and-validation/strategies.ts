@@ -2,6 +2,7 @@ import {
   apiResources,
   badRequest,
   type Client,
+  type Clock,
   type ResourceName,
   type ResourceStrategy,
   type Unstructured,
@@ -20,30 +21,41 @@ import { limitRangeStrategy } from './limit-ranges.ts';
 import { nameFormatOf } from './names.ts';
 import { type FindNamespace, namespaceStrategy, requireNamespace } from './namespaces.ts';
 import { endpointSliceStrategy } from './network/endpoint-slices.ts';
+import { endpointsStrategy } from './network/endpoints.ts';
+import { ingressClassStrategy } from './network/ingress-classes.ts';
 import { ingressStrategy } from './network/ingresses.ts';
+import { networkPolicyStrategy } from './network/network-policies.ts';
+import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
+import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
+import { dropDisabledFields } from './pods/drop-disabled-fields.ts';
+import { dropInheritedErrors } from './pods/inherited-errors.ts';
 import { podStrategy } from './pods/pod-strategy.ts';
+import { podTemplateStrategy } from './pods/pod-templates.ts';
 import { policyBindingStrategy } from './policies/binding-strategy.ts';
 import { policyStrategy } from './policies/policy-strategy.ts';
 import { priorityClassStrategy } from './priority-classes.ts';
 import { runtimeClassStrategy } from './runtime-classes.ts';
 import { configMapStrategy, secretStrategy } from './settings.ts';
-import {
-  attachmentStrategy,
-  claimStrategy,
-  csiDriverStrategy,
-  storageClassStrategy,
-  volumeStrategy,
-} from './storage.ts';
+import { claimStrategy } from './storage/claims.ts';
+import { attachmentStrategy, csiDriverStrategy, csiNodeStrategy, storageCapacityStrategy } from './storage/csi.ts';
+import { storageClassStrategy } from './storage/storage-classes.ts';
+import { volumeStrategy } from './storage/volumes.ts';
 import { dropGeneration } from './uncounted.ts';
 import { webhookStrategy } from './webhooks.ts';
 import { daemonSetStrategy } from './workloads/daemonsets.ts';
 import { deploymentStrategy } from './workloads/deployments.ts';
-import { cronJobStrategy, jobStrategy } from './workloads/jobs.ts';
+import { jobStrategy } from './workloads/jobs.ts';
+import { cronJobStrategy } from './workloads/cronjobs.ts';
+import { revisionStrategy } from './workloads/controller-revisions.ts';
+import { quotaStrategy } from './resource-quotas.ts';
+import { leaseStrategy } from './leases.ts';
+import { eventStrategy } from './events.ts';
 import { replicaSetStrategy } from './workloads/replicasets.ts';
 import { replicationControllerStrategy } from './workloads/replicationcontrollers.ts';
-import { autoscalerStrategy, budgetStrategy } from './workloads/scaling.ts';
+import { autoscalerStrategy } from './workloads/autoscalers.ts';
+import { budgetStrategy } from './workloads/disruption-budgets.ts';
 import { statefulSetStrategy } from './workloads/statefulsets.ts';
 
 /** What strategies have to know of the cluster around them. */
@@ -52,6 +64,7 @@ export interface StrategySurroundings {
   /** The registries, without guards. */
   readonly registries: () => Client;
   readonly findNamespace: FindNamespace;
+  readonly clock: Clock;
   /** Where the addresses of Services are taken from: `10.96.0.0/16`. */
   readonly serviceNetwork: string;
   /** Reads the expressions that objects have. */
@@ -71,51 +84,66 @@ export function strategyOf(resource: ResourceName, given: StrategySurroundings):
     },
     admit(object, old) {
       if (type.namespaced && !old) requireNamespace(type, object, given.findNamespace);
-      return admit?.(object, old) ?? object;
+      return dropDisabledFields(resource, admit?.(object, old) ?? object, old);
     },
-    validate(object, old) {
+    validate(object, stored) {
+      // A default that is newer than the stored object is no change of it.
+      const old = stored && ((fill?.(stored) ?? stored) as typeof stored);
       const check = (each: Unstructured) => [
         ...checkMetadata(each, nameFormatOf(resource), !old),
         ...(hasHabit(type, 'takesShortFinalizers') ? [] : checkShortFinalizers(each)),
         ...(validate?.(each, old) ?? []),
       ];
-      return findNewErrors(check, object, old);
+      if (old) return findNewErrors(check, object, old);
+      return dropInheritedErrors(check(object), object, given.registries);
     },
   };
 }
 
 function findSpecial(
   resource: ResourceName,
-  { lifecycle, registries, serviceNetwork, book }: StrategySurroundings,
+  { lifecycle, registries, serviceNetwork, book, clock }: StrategySurroundings,
 ): Partial<ResourceStrategy> {
   const special: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
     apiservices: apiServiceStrategy,
     certificatesigningrequests: certificateRequestStrategy,
-    clusterrolebindings: bindingStrategy,
-    clusterroles: roleStrategy,
+    clusterrolebindings: bindingStrategy('cluster'),
+    clusterroles: roleStrategy('cluster'),
     configmaps: configMapStrategy,
+    controllerrevisions: revisionStrategy,
     cronjobs: cronJobStrategy,
     csidrivers: csiDriverStrategy,
+    csinodes: csiNodeStrategy,
+    csistoragecapacities: storageCapacityStrategy,
     daemonsets: daemonSetStrategy,
     deployments: deploymentStrategy,
+    endpoints: endpointsStrategy,
     endpointslices: endpointSliceStrategy,
+    events: eventStrategy,
+    flowschemas: flowSchemaStrategy,
     horizontalpodautoscalers: autoscalerStrategy,
+    ingressclasses: ingressClassStrategy,
     ingresses: ingressStrategy(registries),
     jobs: jobStrategy,
+    leases: leaseStrategy,
     limitranges: limitRangeStrategy,
     mutatingwebhookconfigurations: webhookStrategy(book),
     namespaces: namespaceStrategy,
+    networkpolicies: networkPolicyStrategy,
     nodes: nodeStrategy,
-    persistentvolumeclaims: claimStrategy,
-    persistentvolumes: volumeStrategy,
+    persistentvolumeclaims: claimStrategy(registries),
+    persistentvolumes: volumeStrategy(clock),
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
+    podtemplates: podTemplateStrategy,
     priorityclasses: priorityClassStrategy,
+    prioritylevelconfigurations: priorityLevelStrategy,
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
     replicationcontrollers: replicationControllerStrategy,
-    rolebindings: bindingStrategy,
-    roles: roleStrategy,
+    resourcequotas: quotaStrategy,
+    rolebindings: bindingStrategy('namespace'),
+    roles: roleStrategy('namespace'),
     secrets: secretStrategy,
     validatingadmissionpolicies: policyStrategy(book),
     validatingadmissionpolicybindings: policyBindingStrategy,

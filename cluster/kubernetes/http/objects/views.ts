@@ -1,6 +1,7 @@
 import { notFound, type Stored, type Unstructured } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { certificateRequestViews } from './certificate-requests.ts';
+import { podViews } from './pod-views.ts';
 import { customScale, workloadScale } from './scale.ts';
 import { statusView } from './status.ts';
 import { track } from './track-fields.ts';
@@ -31,28 +32,32 @@ const views: Readonly<Record<string, View>> = {
   status: statusView,
   scale: workloadScale,
   finalize: whole,
-  // The rules of Pods let nothing else in it change.
-  ephemeralcontainers: whole,
 };
 
 /** What a namespace waits for at its end is changed at `finalize` alone. */
-const namespace: View = {
-  show: (object) => object,
-  store(call, changed) {
-    const { spec } = call.registry.get('', call.info.name);
-    return whole.store(call, { ...changed, spec });
-  },
-};
+function keepFinalizers(view: View): View {
+  return {
+    show: view.show,
+    store(call, changed) {
+      const { spec } = call.registry.get('', call.info.name);
+      return view.store(call, { ...changed, spec });
+    },
+  };
+}
 
 /** The sides of objects that are not like others, by resource. */
 const special: Readonly<Record<string, Readonly<Record<string, View>>>> = {
   certificatesigningrequests: certificateRequestViews,
-  namespaces: { '': namespace },
+  namespaces: { '': keepFinalizers(whole) },
+  pods: podViews(whole, statusView),
 };
 
 /** The same for a server-side apply, which keeps the books itself. */
 export function findAppliedView(call: ApiCall): View {
-  return call.info.subresource === '' ? applied : findView(call);
+  const { info, resource } = call;
+  if (info.subresource !== '') return findView(call);
+  const own = { namespaces: keepFinalizers(applied), pods: podViews(applied, statusView)[''] };
+  return (!resource.definition && new Map(Object.entries(own)).get(resource.resource)) || applied;
 }
 
 /** From which side a call looks at its object. Throws ApiError 404. */
