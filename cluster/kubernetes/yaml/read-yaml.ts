@@ -1,5 +1,6 @@
 import { isMap, isScalar, LineCounter, parseDocument, visit } from 'yaml';
 import { dialect } from './dialect.ts';
+import { unifyLineEnds } from './line-ends.ts';
 
 /** A YAML text as JSON has it. */
 export interface ReadYaml {
@@ -18,7 +19,7 @@ export const yaml: YamlReader = {
   read(text) {
     const lineCounter = new LineCounter();
     const options = { ...dialect, lineCounter, uniqueKeys: false, prettyErrors: false };
-    const document = parseDocument(text, options);
+    const document = parseDocument(unifyLineEnds(text), options);
     const lineOf = (place: number) => `line ${lineCounter.linePos(place).line}`;
     const [error] = document.errors;
     if (error) throw new Error(`yaml: ${lineOf(error.pos[0])}: ${error.message}`);

@@ -1,5 +1,6 @@
 import { parseAllDocuments, stringify } from 'yaml';
 import { dialect } from '../../../kubernetes/yaml/dialect.ts';
+import { unifyLineEnds } from '../../../kubernetes/yaml/line-ends.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** A YAML text that makes no sense. The message names file and line. */
@@ -8,7 +9,8 @@ export class YamlError extends HelmError {
 }
 
 /** All documents of a file, without empty ones. Throws YamlError, with this `fix`. */
-export function readYaml(file: string, text: string, fix = 'Correct it there.'): unknown[] {
+export function readYaml(file: string, written: string, fix = 'Correct it there.'): unknown[] {
+  const text = unifyLineEnds(written);
   return parseAllDocuments(text, dialect).flatMap((document) => {
     const [error] = document.errors;
     if (error) {
