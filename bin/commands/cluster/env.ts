@@ -1,7 +1,8 @@
 import { quoteWord } from '../../../exercises/quote-word.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
-import { clusterEnvironment } from './environment.ts';
+import { clusterEnvironment, prependPath } from './environment.ts';
 import { proxyExceptions } from './proxy-exceptions.ts';
+import { wrapEtcdctl } from './wrap-etcdctl.ts';
 
 /** Prints lines for `eval`, with which any shell speaks to the cluster. */
 export async function env(options: ClusterOptions): Promise<void> {
@@ -11,5 +12,7 @@ export async function env(options: ClusterOptions): Promise<void> {
     ...proxyExceptions(process.env, await cluster.places(), cluster.services),
   });
   const lines = variables.map(([name, value]) => `export ${name}=${quoteWord(value)}\n`);
+  const programs = wrapEtcdctl(cluster);
+  if (programs) lines.push(`${prependPath(programs)}\n`);
   process.stdout.write(lines.join(''));
 }

@@ -1,4 +1,5 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import { needsApiVersion } from './etcdctl-here.ts';
 
 /** What kubectl, etcdctl and curl look at to find the cluster, and to enter it. */
@@ -17,4 +18,9 @@ export function clusterEnvironment(cluster: RunningCluster): Record<string, stri
       ETCDCTL_KEY: etcdFiles.client.key,
     }),
   };
+}
+
+/** The line with which sh, zsh and fish look for programs in this folder first. */
+export function prependPath(folder: string): string {
+  return `export PATH=${quoteWord(folder)}:"$PATH"`;
 }

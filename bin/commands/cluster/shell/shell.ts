@@ -9,6 +9,7 @@ import { missingKubectl } from '../kubectl-here.ts';
 import { listMissingTools } from '../lesson-tools.ts';
 import { proxyExceptions } from '../proxy-exceptions.ts';
 import { shellText } from '../wording.ts';
+import { wrapEtcdctl } from '../wrap-etcdctl.ts';
 import { startShell } from './start-shell.ts';
 
 /** Opens the person's own shell, in which kubectl and etcdctl speak to the cluster. */
@@ -22,7 +23,7 @@ export async function shell(options: ClusterOptions): Promise<void> {
   const program = process.env.SHELL || '/bin/sh';
   const folder = mkdtempSync(join(tmpdir(), 'course-shell-'));
   try {
-    const { args, env } = startShell(program, variables, folder);
+    const { args, env } = startShell(program, variables, folder, wrapEtcdctl(cluster));
     const child = spawn(program, args, { stdio: 'inherit', env: { ...process.env, ...env } });
     await new Promise((resolve, reject) => {
       child.once('exit', resolve);

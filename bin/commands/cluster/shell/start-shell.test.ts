@@ -41,13 +41,22 @@ for (const shell of ['bash', 'zsh', 'fish']) {
   it.runIf(isHere)(`${shell} speaks to this cluster even if its settings name another one`, () => {
     const folder = mkdtempSync(join(home, 'start-'));
     const kubeconfig = "/home/it's me/kubeconfig";
-    const { args, env } = startShell(`/bin/${shell}`, { KUBECONFIG: kubeconfig }, folder);
+    const { args, env } = startShell(
+      `/bin/${shell}`,
+      { KUBECONFIG: kubeconfig },
+      folder,
+      '/my programs',
+    );
     const { PATH = '' } = process.env;
-    const { stdout } = spawnSync(shell, [...args, '-i', '-c', 'echo "$FAVOURITE $KUBECONFIG"'], {
-      env: { PATH, HOME: home, ...env },
-      encoding: 'utf8',
-    });
-    expect(stdout.trim()).toBe(`green ${kubeconfig}`);
+    const { stdout } = spawnSync(
+      shell,
+      [...args, '-i', '-c', 'echo "$FAVOURITE $KUBECONFIG $PATH"'],
+      {
+        env: { PATH, HOME: home, ...env },
+        encoding: 'utf8',
+      },
+    );
+    expect(stdout.trim()).toContain(`green ${kubeconfig} /my programs:/`);
   });
 
   it.runIf(isHere && hasTerminals)(

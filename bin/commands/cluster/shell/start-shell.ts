@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { quoteWord } from '../../../../exercises/quote-word.ts';
+import { prependPath } from '../environment.ts';
 
 /** How a shell is started. */
 export interface ShellStart {
@@ -11,28 +12,30 @@ export interface ShellStart {
 /**
  * Starts a shell in which these variables hold even where the person's own settings say otherwise, or a program that sets variables
  * at each prompt, such as direnv. Many people set KUBECONFIG so, and their commands would reach another cluster, perhaps one that
- * others need. `folder` is for files of the shell.
+ * others need. `folder` is for files of the shell. `programs` is a folder that comes first in its PATH.
  */
 export function startShell(
   shell: string,
   variables: Readonly<Record<string, string>>,
   folder: string,
+  programs?: string,
 ): ShellStart {
   const exports = Object.entries(variables).map(
     ([name, value]) => `export ${name}=${quoteWord(value)}`,
   );
   const keep = `__course_keep() { local code=$?; ${exports.join('; ')}; return $code; }`;
+  const path = programs ? prependPath(programs) : '';
   const name = basename(shell);
   if (name === 'bash') {
     const file = join(folder, 'bashrc');
-    writeFileSync(file, ['[ -f ~/.bashrc ] && . ~/.bashrc', keep, lastInBash, ''].join('\n'));
+    writeFileSync(file, ['[ -f ~/.bashrc ] && . ~/.bashrc', path, keep, lastInBash, ''].join('\n'));
     return { args: ['--rcfile', file], env: variables };
   }
   if (name === 'zsh') {
     writeFileSync(join(folder, '.zshenv'), takeOver('.zshenv', folder));
     writeFileSync(
       join(folder, '.zshrc'),
-      [takeOver('.zshrc'), 'unset COURSE_ZDOTDIR', keep, lastInZsh, ''].join('\n'),
+      [takeOver('.zshrc'), 'unset COURSE_ZDOTDIR', path, keep, lastInZsh, ''].join('\n'),
     );
     const home = process.env.ZDOTDIR;
     return {
@@ -42,10 +45,13 @@ export function startShell(
   }
   if (name === 'fish') {
     const events = '--on-event fish_prompt --on-event fish_preexec --on-variable PWD';
-    const keepInFish = `function __course_keep ${events}; ${exports.join('; ')}; end; __course_keep`;
+    const keepInFish = `function __course_keep ${events}; ${exports.join('; ')}; end; __course_keep; ${path}`;
     return { args: ['-C', keepInFish], env: variables };
   }
-  return { args: [], env: variables };
+  return {
+    args: [],
+    env: { ...variables, ...(programs && { PATH: `${programs}:${process.env.PATH}` }) },
+  };
 }
 
 /** Behind all that happens at a prompt. Newer versions of bash have a list of commands for it, others one text. */
