@@ -11,6 +11,7 @@ import {
 } from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
+import { ownProvisioner } from '../objects/provisioners.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
 import { firstNamespaces } from './defaults-and-validation/namespaces.ts';
 
@@ -48,7 +49,7 @@ export const usualStorageClass: StorageClass = {
     name: 'standard',
     annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' },
   },
-  provisioner: 'course/folder',
+  provisioner: ownProvisioner,
   reclaimPolicy: 'Delete',
   volumeBindingMode: 'Immediate',
 };

@@ -13,6 +13,8 @@ import { defaultClass, makeVolume, noProvisioner, waitsForPod } from './new-volu
 export interface VolumeControlParts {
   readonly client: Client;
   readonly events: EventRecorder;
+  /** The provisioners that run in the cluster. A claim for another one waits. Absent: all of them run. */
+  readonly provisioners?: readonly string[];
 }
 
 /** Decides about volumes and claims. */
@@ -105,18 +107,20 @@ export class VolumeControl {
     type: Stored<StorageClass> | undefined,
     waits: boolean,
   ): Stored<PersistentVolume> | undefined {
-    const { client, events } = this.#parts;
+    const { client, events, provisioners } = this.#parts;
     const { storageClassName: name, volumeName } = claim.spec ?? {};
     // It wants a certain volume, and no new one.
     if (volumeName) return undefined;
     const tell = (reason: string, message: string, kind: 'Normal' | 'Warning' = 'Normal') =>
       void events.event(claim, kind, reason, message);
+    const runs = (provisioner = '') =>
+      provisioners?.includes(provisioner) ?? provisioner !== noProvisioner;
     if (waits)
       tell('WaitForFirstConsumer', 'waiting for first consumer to be created before binding');
-    else if (type?.provisioner === noProvisioner)
+    else if (type && !runs(type.provisioner))
       tell(
         'ExternalProvisioning',
-        `Waiting for a volume to be created either by the external provisioner '${noProvisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
+        `Waiting for a volume to be created either by the external provisioner '${type.provisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
       );
     else if (type) return client.create('persistentvolumes', makeVolume(claim, type));
     else if (name)

@@ -1,6 +1,7 @@
 import { claimsOf } from 'course/kit';
 import { follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
+import { provisioners } from '../../objects/provisioners.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { tellClaim, tellVolume } from './tell-volumes.ts';
 
@@ -27,6 +28,8 @@ export const component = defineController({
       if (claimsOf(pod).length > 0) look();
     });
     const { VolumeBinder } = parts['controllers/pv-binder'];
-    return { controller: new VolumeBinder({ client, events }) };
+    // A VolumeBinder hands all of it on to its VolumeControl.
+    const given = { client, events, provisioners };
+    return { controller: new VolumeBinder(given) };
   },
 });

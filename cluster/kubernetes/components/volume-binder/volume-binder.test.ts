@@ -57,7 +57,7 @@ it('a claim without a class gets a new volume of the usual one, which goes with 
   expect(claimed().status?.phase).toBe('Pending');
   test.you.create('storageclasses', {
     metadata: { name: 'standard', annotations: { [defaultClass]: 'true' } },
-    provisioner: 'example.com/disks',
+    provisioner: 'rancher.io/local-path',
   });
   test.pass(3);
   expect(claimed()).toMatchObject({
@@ -68,4 +68,22 @@ it('a claim without a class gets a new volume of the usual one, which goes with 
   test.you.delete('persistentvolumeclaims', 'default', 'data');
   test.pass(3);
   expect(phases()).toEqual([]);
+});
+
+it('a claim whose provisioner does not run waits until somebody creates a volume', () => {
+  test.you.create('storageclasses', {
+    metadata: { name: 'manual' },
+    provisioner: 'example.com/disks',
+  });
+  claim('manual');
+  expect(claimed().status?.phase).toBe('Pending');
+  expect(test.you.list('events').items).toContainEqual(
+    expect.objectContaining({
+      reason: 'ExternalProvisioning',
+      message: expect.stringContaining("external provisioner 'example.com/disks'"),
+    }),
+  );
+  offer('right', '5Gi');
+  test.pass(3);
+  expect(claimed().status?.phase).toBe('Bound');
 });
