@@ -35,8 +35,8 @@ export function applyStored(call: ApiCall): WebAnswer {
     force: isTrue(call.query.get('force')),
   });
   const written = live ? view.store(call, merged) : call.registry.create(merged);
-  if (live) return answerStored(call, view.show(written), { warnings });
-  const said = [...warnings, ...warnOfOnlyStored(call, merged)];
+  const said = [...warnings, ...warnOfOnlyStored(call, merged, live)];
+  if (live) return answerStored(call, view.show(written), { warnings: said });
   return answerStored(call, view.show(written), { status: 201, warnings: said });
 }
 

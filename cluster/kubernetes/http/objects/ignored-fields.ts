@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { isObject, type Unstructured } from 'course/kit';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 
@@ -27,23 +28,38 @@ const ofObjects: Readonly<Record<string, readonly string[]>> = {
   statefulsets: ['spec.persistentVolumeClaimRetentionPolicy'],
 };
 
-/** The fields of an object that say something on which nothing here acts. */
-export function findIgnoredFields(resource: string, object: Unstructured): string[] {
+/** The fields of an object that say something on which nothing here acts, and did not say it `before`. */
+export function findIgnoredFields(
+  resource: string,
+  object: Unstructured,
+  before?: Unstructured,
+): string[] {
   const pods = findPodSpec(resource, object);
-  return [
-    ...(ofObjects[resource] ?? []).filter((path) => hasValue(object, path.split('.'))),
-    ...(pods ? ofPods.filter((path) => hasValue(pods.spec, path.split('.'))) : []).map(
-      (path) => `${pods!.path}.${path}`,
-    ),
+  const paths = [
+    ...(ofObjects[resource] ?? []),
+    ...(pods ? ofPods.map((path) => `${pods.path}.${path}`) : []),
   ];
+  return paths.filter((path) => hasNewValue(object, before, path));
+}
+
+/** Whether an object asks for more at a path than it did `before`, or for something else. */
+export function hasNewValue(object: unknown, before: unknown, path: string): boolean {
+  const keys = path.split('.');
+  const [values, old] = [listValues(object, keys), listValues(before, keys)];
+  const isOld = (value: unknown) => old.some((each) => isDeepStrictEqual(each, value));
+  return values.length > old.length || !values.every(isOld);
+}
+
+/** Whether an object asks for something at a path. */
+export function hasValue(value: unknown, keys: readonly string[]): boolean {
+  return listValues(value, keys).length > 0;
 }
 
 /** What is false, empty or 0 asks for nothing. */
-export function hasValue(value: unknown, [key, ...rest]: readonly string[]): boolean {
-  if (Array.isArray(value))
-    return key === undefined
-      ? value.length > 0
-      : value.some((each) => hasValue(each, [key, ...rest]));
-  if (key === undefined) return Boolean(value);
-  return isObject(value) && Object.hasOwn(value, key) && hasValue(value[key], rest);
+function listValues(value: unknown, keys: readonly string[]): unknown[] {
+  const [key, ...rest] = keys;
+  if (Array.isArray(value)) return value.flatMap((each) => listValues(each, keys));
+  if (key !== undefined)
+    return isObject(value) && Object.hasOwn(value, key) ? listValues(value[key], rest) : [];
+  return (isObject(value) ? Object.keys(value).length > 0 : value) ? [value] : [];
 }

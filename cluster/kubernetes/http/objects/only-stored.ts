@@ -1,5 +1,6 @@
 import { isObject, type Unstructured } from 'course/kit';
 import { definitions } from '../../apiserver/catalog/built-in.ts';
+import { ownProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
 import { warnOfUnconfinedPods } from './unconfined-pods.ts';
@@ -12,19 +13,32 @@ const onlyStored: readonly string[] = [
   'prioritylevelconfigurations',
 ];
 
-/** What people should know who create such an object: nothing else would tell them why nothing happens. */
+/** What people should know who write such an object: nothing else would tell them why nothing happens. An edit of `before` is warned of what it brings in. */
 export function warnOfOnlyStored(
   { resource, info, hasUnconfinedPods }: ApiCall,
   object: Unstructured,
+  before?: Unstructured,
 ): string[] {
   if (resource === definitions) return warnOfDefinition(object);
   if (resource.definition || info.subresource) return [];
-  if (onlyStored.includes(resource.resource))
+  if (!before && resource.resource === 'storageclasses') return warnOfProvisioner(object);
+  if (!before && onlyStored.includes(resource.resource))
     return [`this cluster stores ${resource.kind} objects, but no part of it acts on them`];
-  const ignored = findIgnoredFields(resource.resource, object);
+  const ignored = findIgnoredFields(resource.resource, object, before);
   return [
     ...(ignored.length > 0 ? [`this cluster does not act on ${ignored.join(', ')}`] : []),
-    ...(hasUnconfinedPods ? warnOfUnconfinedPods(resource.resource, object) : []),
+    ...(hasUnconfinedPods ? warnOfUnconfinedPods(resource.resource, object, before) : []),
+  ];
+}
+
+function warnOfProvisioner({ provisioner }: Unstructured): string[] {
+  if (
+    typeof provisioner !== 'string' ||
+    [...provisioners, 'kubernetes.io/no-provisioner'].includes(provisioner)
+  )
+    return [];
+  return [
+    `the provisioner ${provisioner} does not run in this cluster, so claims of this class stay Pending until you create volumes. The provisioner ${ownProvisioner} creates them for you`,
   ];
 }
 

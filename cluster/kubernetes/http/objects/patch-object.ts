@@ -4,6 +4,7 @@ import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { warnOfOnlyStored } from './only-stored.ts';
 import { answerStored } from './present.ts';
 import { findView } from './views.ts';
 
@@ -20,7 +21,8 @@ export function patchStored(call: ApiCall): WebAnswer {
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
   const { object, warnings } = patchView(call, before, patch);
   const written = view.store(call, object);
-  return answerStored(call, view.show(written), { warnings });
+  const said = [...warnings, ...warnOfOnlyStored(call, object, before)];
+  return answerStored(call, view.show(written), { warnings: said });
 }
 
 function readPatch({ request }: ApiCall): Patch {

@@ -2,7 +2,7 @@
 import type { Container, PodSpec, Unstructured } from 'course/kit';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import type { WebRequest } from '../web-request.ts';
-import { hasValue } from './ignored-fields.ts';
+import { hasNewValue, hasValue } from './ignored-fields.ts';
 
 const meaning =
   'with your rights, files and network, because this computer has no working bubblewrap (see `npx course doctor`)';
@@ -25,15 +25,24 @@ const needWalls = [
 /** Supplied images whose program is one of this computer, and calls others or runs what it is given. */
 const borrowing = /(^|\/)(curl|kubectl|gb-redis-follower)([:@]|$)/;
 
-/** What people should know who create an object that makes such Pods. */
-export function warnOfUnconfinedPods(resource: string, object: Unstructured): string[] {
+/** What people should know who create an object that makes such Pods, or bring more of it into the object `before`. */
+export function warnOfUnconfinedPods(
+  resource: string,
+  object: Unstructured,
+  before?: Unstructured,
+): string[] {
   const pods = findPodSpec(resource, object);
   if (!pods) return [];
-  const ignored = needWalls.filter((path) => hasValue(pods.spec, path.split('.')));
+  const old = before && findPodSpec(resource, before)?.spec;
+  const listNew = (list: (spec: PodSpec) => string[]) => {
+    const known = old ? list(old) : [];
+    return list(pods.spec).filter((each) => !known.includes(each));
+  };
+  const ignored = needWalls.filter((path) => hasNewValue(pods.spec, old, path));
   const fields = ignored.map((path) => `${pods.path}.${path}`).join(', ');
   return [
-    ...warnOfCommands(pods.spec),
-    ...warnOfVolumes(pods.spec),
+    ...warnOfCommands(listNew(listCommanding)),
+    ...warnOfVolumes(listNew(listMountPaths)),
     ...(fields ? [`without bubblewrap, this cluster does not act on ${fields}`] : []),
   ];
 }
@@ -46,10 +55,14 @@ export function warnOfUnconfinedExec({ method, headers }: WebRequest): string[] 
     : [];
 }
 
-function warnOfCommands(spec: PodSpec): string[] {
-  const names = listContainers(spec)
+/** The names of the containers that run commands of their own, in quotes. */
+function listCommanding(spec: PodSpec): string[] {
+  return listContainers(spec)
     .filter(hasOwnCommand)
     .map(({ name }) => `"${name}"`);
+}
+
+function warnOfCommands(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
     `the commands of container ${names.join(', ')} are not confined: they run ${meaning}`,
@@ -57,10 +70,13 @@ function warnOfCommands(spec: PodSpec): string[] {
   ];
 }
 
-function warnOfVolumes(spec: PodSpec): string[] {
-  const paths = listContainers(spec)
+function listMountPaths(spec: PodSpec): string[] {
+  return listContainers(spec)
     .flatMap(({ volumeMounts }) => listOf(volumeMounts))
     .map(({ mountPath }) => mountPath);
+}
+
+function warnOfVolumes(paths: readonly string[]): string[] {
   if (paths.length === 0) return [];
   const moved = [...new Set(paths)].map((path) => `${path} at $POD_FILES${path}`).join(', ');
   return [

@@ -22,8 +22,11 @@ export function createObject(call: ApiCall): WebAnswer {
 export function updateObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   const view = findView(call);
-  const written = view.store(call, placeObject(call, object));
-  return answerStored(call, view.show(written), { warnings });
+  const placed = placeObject(call, object);
+  const before = call.registry.get(call.info.namespace, call.info.name);
+  const written = view.store(call, placed);
+  const said = [...warnings, ...warnOfOnlyStored(call, placed, before)];
+  return answerStored(call, view.show(written), { warnings: said });
 }
 
 /** The object with the place that the URL says. Throws ApiError 400 when the object itself says another one. */

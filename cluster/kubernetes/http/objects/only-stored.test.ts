@@ -1,0 +1,77 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { loadReferences } from '../../testing/references.ts';
+import { testAccess } from '../../testing/test-access.ts';
+import { TestCluster } from '../../testing/test-cluster.ts';
+import { ApiFront } from '../api-front.ts';
+
+const parts = await loadReferences();
+const deployments = '/apis/apps/v1/namespaces/default/deployments';
+let front: ApiFront;
+
+beforeEach(() => {
+  front = new ApiFront(new TestCluster(parts, testAccess).cluster.apiserver, {
+    note() {},
+    hasUnconfinedPods: true,
+  });
+});
+
+function warningsOf(method: string, url: string, type: string, object: object): string {
+  const headers = { authorization: ['Bearer you'], 'content-type': [`application/${type}`] };
+  const answer = front.answer({
+    method,
+    url: `${url}?fieldManager=me`,
+    headers,
+    body: JSON.stringify(object),
+  });
+  expect(answer.status, answer.body).toBeLessThan(300);
+  return String(answer.headers.warning ?? '');
+}
+
+function deployment(ofPod: object = {}, ofContainer: object = {}): object {
+  const labels = { app: 'web' };
+  const containers = [{ name: 'web', image: 'web', ...ofContainer }];
+  const template = { metadata: { labels }, spec: { containers, ...ofPod } };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: { selector: { matchLabels: labels }, template },
+  };
+}
+
+describe.each([
+  ['PUT', 'json'],
+  ['PATCH', 'merge-patch+json'],
+  ['PATCH', 'apply-patch+yaml'],
+])('an edit by %s with %s', (method, type) => {
+  const edit = (object: object) => warningsOf(method, `${deployments}/web`, type, object);
+
+  it('is warned of the fields without effect that it brings in, and of no others', () => {
+    warningsOf('POST', deployments, 'json', deployment({ hostIPC: true }));
+    const changed = deployment({ hostIPC: true, hostPID: true });
+    expect(edit(changed)).toContain('"this cluster does not act on spec.template.spec.hostPID"');
+    expect(edit(changed)).toBe('');
+  });
+
+  it('is warned once of a command that is not confined', () => {
+    expect(warningsOf('POST', deployments, 'json', deployment())).toBe('');
+    const changed = deployment({}, { command: ['date'], workingDir: '/tmp' });
+    expect(edit(changed)).toMatch(/are not confined.*containers.workingDir/);
+    expect(edit(changed)).toBe('');
+  });
+});
+
+it.each([
+  ['ebs.csi.aws.com', true],
+  ['rancher.io/local-path', false],
+  ['kubernetes.io/no-provisioner', false],
+])('a StorageClass with the provisioner %s gets a warning: %s', (provisioner, isWarned) => {
+  const object = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: 'fast' },
+    provisioner,
+  };
+  const said = warningsOf('POST', '/apis/storage.k8s.io/v1/storageclasses', 'json', object);
+  expect(said.includes('does not run in this cluster')).toBe(isWarned);
+});
