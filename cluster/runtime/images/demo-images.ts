@@ -1,5 +1,13 @@
 import type { Image } from './images.ts';
 
+/** What the probes of podinfo's chart run. */
+const podcli = `case "$1 $2" in
+  'check http') curl -fsS -o /dev/null "$3";;
+  'check tcp') nc -z "\${3%:*}" "\${3##*:}";;
+  *) echo 'The small podcli of the course knows only "check http URL" and "check tcp HOST:PORT".' >&2; false;;
+esac || exit 1
+echo 'check succeed'`;
+
 /** Small programs with which books, courses and demonstrations begin. */
 export const demoImages: readonly Image[] = [
   {
@@ -15,6 +23,7 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['kuard', 'kuard-amd64'],
+    commands: ['kuard'],
     says: 'The program of "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
     runs: {
       site: 'pages',
@@ -51,17 +60,10 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['podinfo'],
-    says: 'Tells about its Pod, on port 9898: /, /version, /healthz and /readyz.',
-    runs: {
-      site: 'pages',
-      pages: {
-        '/': '{\n  "hostname": "$(HOSTNAME)",\n  "version": "$(TAG)",\n  "message": "greetings from podinfo v$(TAG)"\n}\n',
-        '/version': '{\n  "version": "$(TAG)"\n}\n',
-        '/healthz': '{\n  "status": "OK"\n}\n',
-        '/readyz': '{\n  "status": "OK"\n}\n',
-      },
-      ports: [9898],
-    },
+    says: 'Tells about its Pod, on port 9898: /, /version, /healthz, /readyz, /env and others.',
+    runs: { site: 'podinfo', ports: [9898], portSettings: ['port', 'port-metrics'] },
+    commands: ['podinfo'],
+    scripts: { podcli },
   },
   {
     names: ['hello-kubernetes'],

@@ -24,12 +24,14 @@ export const exerciseImages: readonly Image[] = [
   {
     names: ['http-echo'],
     says: 'Answers with the text of its argument -text, on port 5678.',
-    runs: { site: 'told', ports: [5678], portFlag: 'listen' },
+    runs: { site: 'told', ports: [5678], portSettings: ['listen'] },
+    commands: ['http-echo'],
   },
   {
     names: ['whoami'],
     says: 'Tells the name and address of its Pod and what was asked, on port 80.',
-    runs: { site: 'whoami', ports: [80], portFlag: 'port' },
+    runs: { site: 'whoami', ports: [80], portSettings: ['port'] },
+    commands: ['whoami'],
   },
   {
     names: ['webapp-color'],

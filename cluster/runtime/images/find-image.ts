@@ -1,18 +1,37 @@
+import type { Container } from 'course/kit';
 import { imageName } from '#small-cluster';
 import { tagOf } from '../shim/web/site.ts';
+import { findMissingScript } from './bitnami.ts';
 import { type Image, images } from './images.ts';
 import { installCommand } from './install-command.ts';
 
-/** The supplied image of this name. Registry and folders do not matter: `registry.k8s.io/echoserver:1.10` is `echoserver`. */
+/** The supplied image of this name. Registry and folders seldom matter: `registry.k8s.io/echoserver:1.10` is `echoserver`. */
 export function findImage(reference: string): Image | undefined {
   const name = imageName(reference);
-  return images.find(({ names }) => names.includes(name));
+  const named = (wanted: string) => images.find(({ names }) => names.includes(wanted));
+  return named(`${publisherOf(reference)}/${name}`) ?? named(name);
+}
+
+/** The folder before an image's name. Bitnami has several, such as `bitnamilegacy`. */
+function publisherOf(reference: string): string {
+  return (reference.split('/').at(-2) ?? '').replace(/^bitnami.+/, 'bitnami');
+}
+
+/** A runtime's message about a start that failed, with the reason if the real image can have the program that is missing. */
+export function explainStartError(message: string, reference: string): string {
+  const isExplained = message.startsWith('exec: ') && !findImage(reference)?.isPlain;
+  return isExplained ? `${message}. ${explainSupplied(reference)}` : message;
+}
+
+function explainSupplied(reference: string): string {
+  return `This cluster does not pull "${reference}". It runs a small program of the course in its place, which lacks the scripts and programs of the real image.`;
 }
 
 /** Why a container cannot have its image; undefined if it can. `has` says whether this computer has a program. */
 export function explainMissingImage(
   reference: string,
   has: (program: string) => boolean,
+  container: Pick<Container, 'command' | 'args'> = {},
 ): string | undefined {
   const image = findImage(reference);
   if (!image) {
@@ -22,6 +41,9 @@ export function explainMissingImage(
   const tag = tagOf(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
+  const script = publisherOf(reference) === 'bitnami' && findMissingScript(container, image);
+  if (script)
+    return `this container cannot run here, because it starts ${script}. ${explainSupplied(reference)} Use a manifest for the official image ${imageName(reference)} instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
     return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;

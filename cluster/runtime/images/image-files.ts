@@ -14,6 +14,12 @@ export function imageFiles(image: Image, supplied: readonly string[]): MountedFi
     ...Object.entries(image.programs ?? {}).map(([name, real]) =>
       scriptFile(`${imageFolder}/${name}`, execLine([real])),
     ),
+    ...Object.entries(image.scripts ?? {}).map(([name, text]) =>
+      scriptFile(`${imageFolder}/${name}`, text),
+    ),
+    ...(image.commands ?? []).flatMap((name) =>
+      [imageFolder, ''].map((folder) => scriptFile(`${folder}/${name}`, command)),
+    ),
   ];
   if (typeof image.runs === 'string') {
     // Its image has it twice, for tests of what a container runs.
@@ -22,8 +28,7 @@ export function imageFiles(image: Image, supplied: readonly string[]): MountedFi
     return [...files, own, ...(image.runs === 'agnhost' ? [again] : [])];
   }
   if (!('site' in image.runs) || image.runs.site !== 'nginx') return files;
-  const isQuestion = 'case "$*" in *-s*|*-t*) exit 0;; esac';
-  return [...files, scriptFile(`${imageFolder}/nginx`, `${isQuestion}\n${command}`)];
+  return [...files, scriptFile(`${imageFolder}/nginx`, command)];
 }
 
 /** A shell script in a container. */

@@ -50,6 +50,10 @@ it.each([
   ['redis', {}, [6379]],
   ['http-echo', { args: ['-text=hi'] }, [5678]],
   ['http-echo', { args: ['-text=hi', '-listen=:8080'] }, [8080]],
+  ['whoami', { command: ['/whoami', '--port=82'] }, [82]],
+  ['bitnami/nginx', {}, [8080]],
+  ['ealen/echo-server', {}, [80]],
+  ['jmalloc/echo-server', {}, [8080]],
   ['whoami', { args: ['--port', '81'] }, [81]],
 ])('%s with %o listens on %o', (image, container, ports) => {
   expect(servedPorts({ name: 'app', image, ...container })).toEqual(ports);
@@ -81,7 +85,7 @@ it('an image that is a program of this computer says what to install', () => {
 
 it('python has both of its names, whatever this computer calls it', () => {
   expect(imageFiles(findImage('python:3.12')!, [])).toEqual([
-    { path: `${imageFolder}/python`, text: '#!/bin/sh\nexec \'python3\' "$@"\n', mode: 0o755 },
+    { path: `${imageFolder}/python`, text: '#!/bin/sh\nexec python3 "$@"\n', mode: 0o755 },
   ]);
 });
 

@@ -1,5 +1,7 @@
+import type { LayoutName } from '../shim/web/nginx/layouts.ts';
 import type { Pages } from '../shim/web/pages-site.ts';
 import type { SiteName } from '../shim/web/serve-web.ts';
+import { bitnamiImages } from './bitnami.ts';
 import { databases } from './databases.ts';
 import { demoImages } from './demo-images.ts';
 import { exerciseImages } from './exercise-images.ts';
@@ -9,6 +11,7 @@ import { webServers } from './web-servers.ts';
 
 /** An image: the name of a supplied program. */
 export interface Image {
+  /** A name with a publisher, such as `bitnami/nginx`, wins over the name alone. */
   readonly names: readonly string[];
   /** One line for the docs and for `status`. */
   readonly says: string;
@@ -17,10 +20,16 @@ export interface Image {
   readonly hasTag?: HasTag;
   /** What it brings along, by path. A container can change it. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The names of its program in the real image, by which a container's `command` starts it, in any folder. */
+  readonly commands?: readonly string[];
+  /** More programs that it brings along, as shell scripts, by name. */
+  readonly scripts?: Readonly<Record<string, string>>;
   /** Other names of this computer's programs, which may lack them: `python` is `python3`. */
   readonly programs?: Readonly<Record<string, string>>;
   /** Scripts that keep programs of this computer in the Pod's folder and on loopback, where Pods have no walls. By program. */
   readonly shims?: Readonly<Record<string, string>>;
+  /** The real image has only a shell and its tools, and no program of its own. */
+  readonly isPlain?: true;
   /** As whom it runs if the Pod does not say it. Absent: root. */
   readonly user?: number;
 }
@@ -31,8 +40,10 @@ export type ImageProgram =
       readonly site: SiteName;
       /** Absent: those that the container names, else 80 and 8080. */
       readonly ports?: readonly number[];
-      /** The argument that names another port: `-listen=:8080`. */
-      readonly portFlag?: string;
+      /** The flags or variables that name ports: `-listen=:8080`. The first replaces `ports`, and the others add one each. */
+      readonly portSettings?: readonly string[];
+      /** Where nginx has its settings. Absent: as in the official image. */
+      readonly layout?: LayoutName;
       /** The first line of its log. */
       readonly greeting?: string;
       /** What the site `pages` says. */
@@ -64,13 +75,20 @@ export const images: readonly Image[] = [
     runs: { site: 'course' },
   },
   ...webServers,
+  ...bitnamiImages,
   {
     names: ['echoserver', 'echo-server', 'goproxy'],
     says: 'Tells what was asked, on port 8080.',
     runs: { site: 'echo', ports: [8080] },
   },
   {
+    names: ['ealen/echo-server'],
+    says: 'Tells what was asked, on port 80.',
+    runs: { site: 'echo', ports: [80], portSettings: ['PORT'] },
+  },
+  {
     names: ['hello-app'],
+    commands: ['hello-app'],
     says: 'Says hello with its version, on port 8080.',
     runs: { site: 'hello', ports: [8080] },
   },
@@ -128,6 +146,7 @@ export const images: readonly Image[] = [
     ],
     says: 'A shell and the tools of this computer, read-only.',
     runs: { entrypoint: [], args: ['sh'] },
+    isPlain: true,
     // That of busybox asks once, and GNU's twenty times.
     files: { '/etc/wgetrc': 'tries = 1\n' },
   },

@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import { findAgnhostPort, listAgnhostDatagrams, readFlags } from '../shim/web/agnhost-ports.ts';
-import { replacesServer } from './container-command.ts';
+import { namesProgram, replacesServer } from './container-command.ts';
 import { findImage } from './find-image.ts';
 import type { Image } from './images.ts';
 
@@ -10,9 +10,9 @@ export function servedPorts(container: Container): number[] {
   const named = namedPorts(container);
   if (runs === 'agnhost') return [findAgnhostPort(wordsOf(container)) ?? [], named].flat();
   if (!runs || !servesAlone(container)) return [...new Set([...(portsOf(runs) ?? []), ...named])];
-  const flagged = flaggedPort(container, runs);
-  if (flagged) return [flagged];
-  return [...(portsOf(runs) ?? (named.length > 0 ? named : [80, 8080]))];
+  const [main, ...more] = readPortSettings(container, runs);
+  const usual = portsOf(runs) ?? (named.length > 0 ? named : [80, 8080]);
+  return [...new Set([...(main ? [main] : usual), ...more.filter(Boolean)])];
 }
 
 /** The UDP ports on which a container hears datagrams, as far as they can be known before it runs. */
@@ -24,9 +24,11 @@ export function servedDatagrams(container: Container): number[] {
 
 /** Our own servers listen on the addresses of their Pod only; other programs mostly on all. */
 export function servesAlone(container: Container): boolean {
-  const runs = findImage(container.image ?? '')?.runs;
+  const image = findImage(container.image ?? '');
+  const runs = image?.runs;
   if (runs === 'agnhost') return findAgnhostPort(wordsOf(container)) !== undefined;
   const { command, args } = container;
+  if (image && namesProgram(command ?? args ?? [], image)) return true;
   const isServer = typeof runs === 'object' && 'site' in runs;
   return isServer && command === undefined && !replacesServer(args);
 }
@@ -35,11 +37,14 @@ function portsOf(runs: Image['runs'] | undefined) {
   return typeof runs === 'object' ? runs.ports : undefined;
 }
 
-/** The port that an argument names, for images that have one for it: `-listen=:8080`. */
-function flaggedPort({ args = [] }: Container, runs: Image['runs']): number | undefined {
-  const flag = typeof runs === 'object' && 'site' in runs ? runs.portFlag : undefined;
-  const value = flag && readFlags(args)[flag];
-  return value ? Number(value.split(':').at(-1)) : undefined;
+/** The ports that flags or variables name, in the order of the image's `portSettings`: `-listen=:8080`. 0 where none does. */
+function readPortSettings(container: Container, runs: Image['runs']): number[] {
+  const { command = [], args = [], env = [] } = container;
+  const settings = typeof runs === 'object' && 'site' in runs ? runs.portSettings : undefined;
+  const flags = readFlags([...command, ...args]);
+  return (settings ?? [])
+    .map((setting) => flags[setting] ?? env.findLast(({ name }) => name === setting)?.value)
+    .map((value) => Number(value?.split(':').at(-1)) || 0);
 }
 
 /** The arguments of agnhost, with or without its name. */

@@ -1,7 +1,7 @@
 import type { Image } from './images.ts';
 import { versions } from './tags.ts';
 
-const nginxPage = `<!DOCTYPE html>
+export const nginxPage = `<!DOCTYPE html>
 <html>
 <head>
 <title>Welcome to nginx!</title>
@@ -14,9 +14,8 @@ const nginxPage = `<!DOCTYPE html>
 `;
 
 const nginxFiles = { '/usr/share/nginx/html/index.html': nginxPage };
-const apacheFiles = {
-  '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
-};
+export const apachePage = '<html><body><h1>It works!</h1></body></html>\n';
+const apacheFiles = { '/usr/local/apache2/htdocs/index.html': apachePage };
 
 /** Web servers that people know, with files that a container can change. */
 export const webServers: readonly Image[] = [
@@ -45,6 +44,7 @@ export const webServers: readonly Image[] = [
     names: ['httpd'],
     says: 'A web server with the files in /usr/local/apache2/htdocs, on port 80.',
     runs: { site: 'apache', ports: [80] },
+    commands: ['httpd-foreground'],
     hasTag: versions([2, 5]),
     files: apacheFiles,
   },

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type Container, parseQuantity } from 'course/kit';
 import type { MachineNews } from '#small-cluster';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
+import { explainStartError } from '../images/find-image.ts';
 import type { LogWriter } from '../log/log-writer.ts';
 import { readLog } from '../log/read-log.ts';
 import type { Command } from '../shim/messages.ts';
@@ -72,7 +73,8 @@ export class ContainerRun {
       if (early !== undefined) tellStart();
       this.#end(exitCode, this.#reason ?? (exitCode === 0 ? 'Completed' : 'Error'), message);
     } catch (error) {
-      this.#end(cannotRun, 'StartError', (error as Error).message);
+      const { message } = error as Error;
+      this.#end(cannotRun, 'StartError', explainStartError(message, this.container.image ?? ''));
     }
   }
 

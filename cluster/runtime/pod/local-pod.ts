@@ -12,7 +12,7 @@ import { containerCommand } from '../images/container-command.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
 import { imageFiles } from '../images/image-files.ts';
 import type { Image } from '../images/images.ts';
-import { servedPorts } from '../images/served-ports.ts';
+import { servedPorts, servesAlone } from '../images/served-ports.ts';
 import type { PodWorld } from '../isolation/pod-world.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
@@ -105,7 +105,7 @@ export class LocalPod {
       workingDir: folder = '/',
       tty: terminal = false,
     } = container;
-    const missing = explainMissingImage(reference, this.#options.world.hasProgram);
+    const missing = explainMissingImage(reference, this.#options.world.hasProgram, container);
     const image = findImage(reference);
     if (missing || !image) {
       const message = missing ?? '';
@@ -120,7 +120,12 @@ export class LocalPod {
     const { world } = this.#options;
     const client = world.suppliedCommand('client', { image: reference }, place);
     const clients = clientFiles(world.clientFolder, client, world.hasProgram);
-    const ofImage = [...clients, ...imageFiles(image, supplied)];
+    const { hostname = this.identity.name } = this.wishes;
+    const ofImage = [
+      { path: '/etc/hostname', text: `${hostname}\n` },
+      ...clients,
+      ...imageFiles(image, supplied),
+    ];
     const lastWords = container.terminationMessagePath || '/dev/termination-log';
     const room = {
       room: name,
@@ -155,7 +160,10 @@ export class LocalPod {
       ...(runs.identity && { identity: runs.identity }),
       ...(runs.greeting && { greeting: runs.greeting }),
       ...(runs.pages && { pages: runs.pages }),
-      ports: servedPorts({ ...container, command: undefined as never }),
+      ...(runs.layout && { layout: runs.layout }),
+      ports: servedPorts(
+        servesAlone(container) ? container : { ...container, command: undefined as never },
+      ),
     };
     return world.suppliedCommand('web', options, place);
   }

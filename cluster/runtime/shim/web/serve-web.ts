@@ -7,9 +7,11 @@ import { colorSite, toldSite, whoamiSite } from './exercise-sites.ts';
 import { fileSite } from './file-site.ts';
 import { guestbookSite } from './guestbook-site.ts';
 import { netexecSite } from './netexec-site.ts';
+import type { LayoutName } from './nginx/layouts.ts';
 import { type Pages, pagesSite } from './pages-site.ts';
-import { signPages, tellVersion } from './sign-pages.ts';
-import type { Site } from './site.ts';
+import { podinfoSite } from './podinfo-site.ts';
+import { signPages } from './sign-pages.ts';
+import type { Host, Site } from './site.ts';
 import {
   bootcampSite,
   echoSite,
@@ -35,6 +37,8 @@ export interface WebOptions {
   readonly greeting?: string;
   /** What the site `pages` says. */
   readonly pages?: Pages;
+  /** Where nginx has its settings. */
+  readonly layout?: LayoutName;
   /** The container's root, where it is not that of its process. */
   readonly root?: string;
 }
@@ -55,6 +59,7 @@ export type ServeOptions = Omit<WebOptions, 'site' | 'identity' | 'pages'> & {
 const sites = {
   apache: (root: string) =>
     signPages(fileSite(`${root}/usr/local/apache2/htdocs`, 'Apache'), 'Apache'),
+  bitnamiApache: (root: string) => signPages(fileSite(`${root}/app`, 'Apache'), 'Apache'),
   bootcamp: () => bootcampSite,
   color: () => colorSite,
   course: () => courseSite,
@@ -65,11 +70,17 @@ const sites = {
   hostname: () => hostnameSite,
   netexec: () => netexecSite,
   nginx: (root: string) => signPages(fileSite(`${root}/usr/share/nginx/html`, 'nginx'), 'nginx'),
-  pages: (_, pages) => pagesSite(pages),
+  pages: (_, { pages }) => pagesSite(pages),
+  podinfo: (_, { flags }) => podinfoSite(flags),
   told: () => toldSite,
   whoami: () => whoamiSite,
   working: () => workingSite,
-} satisfies Readonly<Record<string, (root: string, pages?: Pages) => Site>>;
+} satisfies Readonly<Record<string, (root: string, given: SiteInput) => Site>>;
+
+interface SiteInput {
+  readonly pages: Pages | undefined;
+  readonly flags: Host['flags'];
+}
 
 export type SiteName = keyof typeof sites;
 
@@ -77,20 +88,20 @@ export type SiteName = keyof typeof sites;
 export function serveWeb(given: WebOptions, words: readonly string[] = []): void {
   const { site, root = '', identity, greeting, pages, ...options } = given;
   process.once('SIGTERM', () => process.exit(0));
-  if (site === 'nginx' && words.includes('-v')) {
-    console.error(`nginx version: ${tellVersion('nginx', options.image)}`);
-    process.exit(0);
-  }
-  if (site === 'nginx' && hasSettings(root)) {
+  const flags = readFlags(words);
+  const hasFlags = Object.keys(flags).some((flag) => flag !== 'g');
+  if (site === 'nginx' && (options.layout || hasFlags || hasSettings(root))) {
     // Few servers have settings of their own.
-    void import('./nginx/serve-configured.ts').then(({ serveConfigured }) =>
-      serveConfigured(root, options),
-    );
+    void import('./nginx/run-nginx.ts').then(({ runNginx }) => runNginx(root, options, flags));
     return;
   }
   const folder = `${root}${identity}`;
   const files = { port: 443, certificate: `${folder}/tls.crt`, key: `${folder}/tls.key` };
-  serve(sites[site](root, pages), { ...options, ...(identity && { identity: files }) }, words);
+  serve(
+    sites[site](root, { pages, flags }),
+    { ...options, ...(identity && { identity: files }) },
+    words,
+  );
   if (greeting) console.log(greeting);
 }
 

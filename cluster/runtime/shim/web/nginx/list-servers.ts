@@ -9,7 +9,7 @@ export interface Servers {
 }
 
 export function listServers(config: readonly Directive[]): Servers {
-  const http = config.flatMap((each) => (each.name === 'http' ? (each.block ?? []) : [each]));
+  const http = config.flatMap((each) => (each.name === 'http' ? (each.block ?? []) : []));
   const byPort = new Map<number, Directive[]>();
   for (const server of http.filter(({ name }) => name === 'server'))
     for (const port of portsOf(server)) byPort.set(port, [...(byPort.get(port) ?? []), server]);

@@ -4,13 +4,20 @@ import { parseConfig } from './parse-config.ts';
 it('reads blocks, quotes and comments', () => {
   const text = `# mine
   server { listen 80; location ~ \\.php$ { return 200 "a;\\n"; } }`;
+  const place = 'my.conf:2';
   const location = {
     name: 'location',
     words: ['~', '\\.php$'],
-    block: [{ name: 'return', words: ['200', 'a;\n'] }],
+    place,
+    block: [{ name: 'return', words: ['200', 'a;\n'], place }],
   };
-  expect(parseConfig(text)).toEqual([
-    { name: 'server', words: [], block: [{ name: 'listen', words: ['80'] }, location] },
+  expect(parseConfig(text, 'my.conf')).toEqual([
+    {
+      name: 'server',
+      words: [],
+      place,
+      block: [{ name: 'listen', words: ['80'], place }, location],
+    },
   ]);
 });
 
@@ -20,5 +27,5 @@ it.each([
   ['listen 80; }', 'unexpected "}"'],
   ['listen 80', 'unexpected end of file'],
 ])('%s is refused as by nginx', (text, why) => {
-  expect(() => parseConfig(text)).toThrow(why);
+  expect(() => parseConfig(text, 'my.conf')).toThrow(why);
 });

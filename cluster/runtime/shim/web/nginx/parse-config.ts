@@ -2,16 +2,20 @@
 export interface Directive {
   readonly name: string;
   readonly words: readonly string[];
+  /** File and line: `/etc/nginx/nginx.conf:3`. */
+  readonly place: string;
   readonly block?: readonly Directive[];
 }
 
-const tokens = /#[^\n]*|[;{}]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|[^\s;{}"']+/gs;
+const tokens =
+  /#[^\n]*|[;{}]|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|(?:\$\{\w+\}|[^\s;{}"'])(?:\$\{\w+\}|[^\s;{}])*/gs;
 
 /** Reads the language of nginx' settings. Throws with the words of nginx if a bracket or a semicolon is missing. */
-export function parseConfig(text: string): Directive[] {
+export function parseConfig(text: string, file: string): Directive[] {
   const blocks: Directive[][] = [[]];
   let words: string[] = [];
-  for (const [token, double, single] of text.matchAll(tokens)) {
+  const placeAt = (index: number) => `${file}:${text.slice(0, index).split('\n').length}`;
+  for (const { 0: token, 1: double, 2: single, index } of text.matchAll(tokens)) {
     if (token.startsWith('#')) continue;
     const quoted = double ?? single;
     if (quoted !== undefined || !/^[;{}]$/.test(token)) {
@@ -19,19 +23,21 @@ export function parseConfig(text: string): Directive[] {
       continue;
     }
     const [name, ...rest] = words;
-    if ((token === '}') !== (name === undefined)) throw new Error(`unexpected "${token}"`);
+    const place = placeAt(index);
+    if ((token === '}') !== (name === undefined))
+      throw new Error(`unexpected "${token}" in ${place}`);
     words = [];
     if (name === undefined) blocks.pop();
-    else if (token === ';') blocks.at(-1)!.push({ name, words: rest });
+    else if (token === ';') blocks.at(-1)!.push({ name, words: rest, place });
     else {
       const block: Directive[] = [];
-      blocks.at(-1)!.push({ name, words: rest, block });
+      blocks.at(-1)!.push({ name, words: rest, place, block });
       blocks.push(block);
     }
-    if (blocks.length === 0) throw new Error('unexpected "}"');
+    if (blocks.length === 0) throw new Error(`unexpected "}" in ${place}`);
   }
   if (blocks.length > 1 || words.length > 0)
-    throw new Error('unexpected end of file, expecting ";" or "}"');
+    throw new Error(`unexpected end of file, expecting ";" or "}" in ${placeAt(text.length)}`);
   return blocks[0]!;
 }
 

@@ -1,0 +1,86 @@
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as pause } from 'node:timers/promises';
+import { type Host, type Page, type Site, tagOf } from './site.ts';
+
+type Route = (request: IncomingMessage, host: Host, number: number) => Page | Promise<Page>;
+
+/** The flags on which this podinfo acts. */
+const followed = [
+  'port',
+  'port-metrics',
+  'prefix',
+  'ui-color',
+  'ui-logo',
+  'ui-message',
+  'unhealthy',
+  'unready',
+];
+
+/** The pages of stefanprodan/podinfo that tutorials and its chart ask for. It says in its log which flags it ignores. */
+export function podinfoSite(flags: Host['flags']): Site {
+  const isOn = (flag: string) => (flags[flag] ?? 'false') !== 'false';
+  const ignored = Object.keys(flags).filter((flag) => isOn(flag) && !followed.includes(flag));
+  if (ignored.length > 0)
+    console.error(`The small podinfo of the course ignores --${ignored.join(', --')}.`);
+  const routes = { ...pages, ...healthPages(!isOn('unhealthy'), !isOn('unready')) };
+  const prefix = (flags.prefix ?? '').replace(/\/$/, '');
+  return (request, host) => {
+    const path = (request.url ?? '/').split('?')[0]!;
+    const [, name = '', number] = /^(.*?)(?:\/(\d+))?$/.exec(path.slice(prefix.length))!;
+    const route = path.startsWith(prefix) && routes[number ? `${name}/N` : name || '/'];
+    return route
+      ? route(request, host, Number(number))
+      : { status: 404, body: '404 page not found\n' };
+  };
+}
+
+const info: Route = (_, { name, image, flags }) => {
+  const version = tagOf(image);
+  const shown = (key: string) =>
+    flags[`ui-${key}`] ?? process.env[`PODINFO_UI_${key.toUpperCase()}`];
+  return json({
+    hostname: name,
+    version,
+    color: shown('color') ?? '#34577c',
+    logo: shown('logo') ?? '',
+    message: shown('message') ?? `greetings from podinfo v${version}`,
+  });
+};
+
+const echo: Route = async (request) => ({ status: 202, body: await text(request) });
+
+/** `N` is a number in the path. */
+const pages: Readonly<Record<string, Route>> = {
+  '/': info,
+  '/api/echo': echo,
+  '/api/info': info,
+  '/delay/N': (_request, _host, delay) => pause(delay * 1000, json({ delay })),
+  '/echo': echo,
+  '/env': () => json(Object.entries(process.env).map((pair) => pair.join('='))),
+  '/headers': ({ headersDistinct }) => json(headersDistinct),
+  '/metrics': () => ({ body: `process_resident_memory_bytes ${process.memoryUsage.rss()}\n` }),
+  '/panic': () => process.exit(255),
+  '/status/N': (_request, _host, status) =>
+    json({ status }, status >= 200 && status < 1000 ? status : 400),
+  '/version': (_, { image }) => json({ version: tagOf(image) }),
+};
+
+function healthPages(isHealthy: boolean, isReadyAtFirst: boolean): Record<string, Route> {
+  let isReady = isReadyAtFirst;
+  const tell = (isWell: boolean) => (isWell ? json({ status: 'OK' }) : { status: 503, body: '' });
+  const setReady = (value: boolean) => () => {
+    isReady = value;
+    return { status: 202, body: '' };
+  };
+  return {
+    '/healthz': () => tell(isHealthy),
+    '/readyz': () => tell(isReady),
+    '/readyz/disable': setReady(false),
+    '/readyz/enable': setReady(true),
+  };
+}
+
+function json(value: unknown, status = 200): Page {
+  return { status, type: 'application/json', body: `${JSON.stringify(value, null, 2)}\n` };
+}
