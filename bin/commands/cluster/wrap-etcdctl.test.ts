@@ -45,7 +45,7 @@ it.each([
 
 it.each([' ', '='])('the paths of an exam are answered with those of this cluster', (gap) => {
   const { stderr } = run(`etcdctl --cacert${gap}/etc/kubernetes/none/ca.crt get a`);
-  expect(stderr).toContain('--cacert="$ETCDCTL_CACERT"');
+  expect(stderr.match(/--cacert="\$ETCDCTL_CACERT"/g)).toHaveLength(1);
 });
 
 it('a computer without etcdctl does not seem to have one', () => {

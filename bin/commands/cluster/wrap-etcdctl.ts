@@ -14,10 +14,9 @@ for word; do
     --cert|--cert=*) unset ETCDCTL_CERT;;
     --key|--key=*) unset ETCDCTL_KEY;;
   esac
-  case "$last=$word" in *--cacert=/etc/kubernetes/*)
+  case "\${word#--cacert=}" in /etc/kubernetes/*/ca.crt)
     [ -e "\${word#--cacert=}" ] || echo 'This cluster has no /etc/kubernetes. Use --endpoints="\${ETCDCTL_ENDPOINTS%%,*}" --cacert="$ETCDCTL_CACERT" --cert="$ETCDCTL_CERT" --key="$ETCDCTL_KEY", or leave these flags out.' >&2
   esac
-  last=$word
 done
 rest=$PATH: others=
 while [ -n "$rest" ]; do

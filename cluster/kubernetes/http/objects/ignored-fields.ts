@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { isObject, type Unstructured } from 'course/kit';
+import { deepEqual, isObject, type Unstructured } from 'course/kit';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 
 /** What a real cluster does for Pods and this one does not, by its place in their spec. */
@@ -46,7 +45,7 @@ export function findIgnoredFields(
 export function hasNewValue(object: unknown, before: unknown, path: string): boolean {
   const keys = path.split('.');
   const [values, old] = [listValues(object, keys), listValues(before, keys)];
-  const isOld = (value: unknown) => old.some((each) => isDeepStrictEqual(each, value));
+  const isOld = (value: unknown) => old.some((each) => deepEqual(each, value));
   return values.length > old.length || !values.every(isOld);
 }
 

@@ -106,7 +106,9 @@ export function serveWeb(given: WebOptions, words: readonly string[] = []): void
 }
 
 function hasSettings(root: string): boolean {
-  return ['nginx.conf', 'conf.d'].some((each) => existsSync(`${root}/etc/nginx/${each}`));
+  return ['nginx.conf', 'conf.d', 'templates'].some((each) =>
+    existsSync(`${root}/etc/nginx/${each}`),
+  );
 }
 
 /** Node's servers look for slow clients every 30 seconds. In an idle cluster, each Pod would wake for it. */

@@ -6,11 +6,11 @@ const check = (text: string) => checkConfig(parseConfig(text, 'my.conf'));
 const inServer = (text: string) => `events {} http { server {\n${text}\n} }`;
 
 it('nginx names each setting that it ignores, with its line', () => {
-  const text = `events {} http { root /site; map $a $b { default 1; }
+  const text = `events {} http { sendfile on; root /site; map $a $b { default 1; }
     server { listen 80 default_server; ssl_protocols TLSv1.3;
       location / { return 200 \${host}; if ($b = 1) { return 403; } } } }`;
   expect(check(text).map((line) => line.split('ignores ')[1])).toEqual([
-    '"root" in my.conf:1',
+    '"sendfile" in my.conf:1',
     '"map" in my.conf:1',
     '"ssl_protocols" in my.conf:2',
     '"if" in my.conf:3',

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { configuredSite } from './configured-site.ts';
-import { listServers } from './list-servers.ts';
+import { listServers, valuesOf } from './list-servers.ts';
 import { loadConfig } from './load-config.ts';
 
 const settings = `
@@ -38,5 +38,19 @@ it('nginx does what the files in its folder of settings say', async () => {
   expect(await ask('/old')).toMatchObject({ status: 301, headers: { location: '/new' } });
   expect(await ask('/down')).toMatchObject({ status: 502 });
   expect(String((await ask('/files/deep')).body)).toBe('app');
+  rmSync(root, { recursive: true });
+});
+
+it('a server comes from a template with variables, and has what the block http says', () => {
+  const root = mkdtempSync(join(tmpdir(), 'nginx-'));
+  const write = (path: string, text: string) => writeFileSync(join(root, 'etc/nginx', path), text);
+  mkdirSync(join(root, 'etc/nginx/templates'), { recursive: true });
+  write('nginx.conf', 'http { root /site; include conf.d/*.conf; }');
+  write('templates/default.conf.template', 'server { listen $SITE_PORT; return 200 $uri; }');
+  vi.stubEnv('SITE_PORT', '7002');
+  const [server] = listServers(loadConfig(root)).byPort.get(7002)!;
+  vi.unstubAllEnvs();
+  expect(valuesOf(server!, 'return')).toEqual([['200', '$uri']]);
+  expect(valuesOf(server!, 'root')).toEqual([['/site']]);
   rmSync(root, { recursive: true });
 });

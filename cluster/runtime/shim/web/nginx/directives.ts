@@ -2,11 +2,16 @@
 
 const list = (names: string): readonly string[] => names.trim().split(/\s+/);
 
+/** What the block `http` says for each of its servers that does not say it itself. */
+export const inherited = list(
+  'add_header proxy_set_header root ssl_certificate ssl_certificate_key',
+);
+
 /** The directives on which the supplied nginx acts, by the block in which they are. */
 export const followed: Readonly<Record<string, readonly string[]>> = {
   main: list('events http'),
   events: [],
-  http: list('server upstream'),
+  http: ['server', 'upstream', ...inherited],
   upstream: list('server'),
   server: list(
     'add_header listen location proxy_set_header return root server_name ssl_certificate ssl_certificate_key try_files',

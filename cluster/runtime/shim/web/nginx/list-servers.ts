@@ -1,3 +1,4 @@
+import { inherited } from './directives.ts';
 import type { Directive } from './parse-config.ts';
 
 /** What nginx' settings say about its servers. */
@@ -11,7 +12,9 @@ export interface Servers {
 export function listServers(config: readonly Directive[]): Servers {
   const http = config.flatMap((each) => (each.name === 'http' ? (each.block ?? []) : []));
   const byPort = new Map<number, Directive[]>();
-  for (const server of http.filter(({ name }) => name === 'server'))
+  for (const server of http
+    .filter(({ name }) => name === 'server')
+    .map((each) => inherit(each, http)))
     for (const port of portsOf(server)) byPort.set(port, [...(byPort.get(port) ?? []), server]);
   const upstreams = http
     .filter(({ name }) => name === 'upstream')
@@ -22,6 +25,12 @@ export function listServers(config: readonly Directive[]): Servers {
 /** The words of each directive of this name in a block. */
 export function valuesOf({ block = [] }: Directive, name: string): (readonly string[])[] {
   return block.filter((each) => each.name === name).map(({ words }) => words);
+}
+
+function inherit(server: Directive, http: readonly Directive[]): Directive {
+  const isTaken = ({ name }: Directive) =>
+    inherited.includes(name) && valuesOf(server, name).length === 0;
+  return { ...server, block: [...(server.block ?? []), ...http.filter(isTaken)] };
 }
 
 function portsOf(server: Directive): Set<number> {

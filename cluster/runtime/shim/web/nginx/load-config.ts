@@ -20,9 +20,10 @@ export function loadConfig(
   const read = (path: string) => parseConfig(readFileSync(join(root, path), 'utf8'), path);
   // A file that is missing here is there in the real image, and says nothing that matters.
   const include = (pattern: string) => {
-    const files = findFiles(root, pattern);
-    const isUsual = files.length === 0 && pattern === usualServers.pattern;
-    return isUsual ? parseConfig(usualServers.text, pattern) : files.flatMap(read);
+    const own = findFiles(root, pattern).map(read);
+    if (pattern !== usualServers.pattern) return own.flat();
+    const all = [...own, ...readTemplates(root)];
+    return all.length > 0 ? all.flat() : parseConfig(usualServers.text, pattern);
   };
   const fill = (directives: readonly Directive[]): Directive[] =>
     directives.flatMap((each) => {
@@ -33,6 +34,17 @@ export function loadConfig(
   if (main !== layout.main)
     throw new Error(`open() "${main}" failed (2: No such file or directory)`);
   return fill(parseConfig(layout.usual(root), main));
+}
+
+/** The official image fills the container's variables into these files, and puts them among its servers. */
+function readTemplates(root: string): Directive[][] {
+  return findFiles(root, '/etc/nginx/templates/*.conf.template').map((path) => {
+    const text = readFileSync(join(root, path), 'utf8').replace(
+      /\$(?:\{(\w+)\}|(\w+))/g,
+      (whole, braced, bare) => process.env[braced ?? bare] ?? whole,
+    );
+    return parseConfig(text, path);
+  });
 }
 
 function findFiles(root: string, pattern: string): string[] {

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { type Identity, type ServeOptions, serve } from '../serve-web.ts';
 import { signPages, tellVersion } from '../sign-pages.ts';
 import type { Host } from '../site.ts';
@@ -36,7 +37,12 @@ function end(code: number, message: string): never {
 function serveConfig(config: readonly Directive[], root: string, options: ServeOptions): void {
   const servers = listServers(config);
   for (const [port, blocks] of servers.byPort) {
-    const identity = findIdentity(blocks, port, root);
+    const identity = findIdentity(
+      blocks,
+      port,
+      root,
+      dirname(layouts[options.layout ?? 'official'].main),
+    );
     const own = { ...options, ports: [port], ...(identity && { identity }) };
     void serve(signPages(configuredSite(servers, port, root), 'nginx'), own);
   }
@@ -47,6 +53,7 @@ function findIdentity(
   blocks: readonly Directive[],
   port: number,
   root: string,
+  folder: string,
 ): Identity | undefined {
   const isSafe = (block: Directive) =>
     valuesOf(block, 'listen').some(
@@ -54,8 +61,9 @@ function findIdentity(
     );
   const block = blocks.find(isSafe);
   const find = (name: string) => {
-    const path = valuesOf(block!, name)[0]?.[0];
-    if (!path) throw new Error(`no "${name}" is defined for the "listen ... ssl" directive`);
+    const given = valuesOf(block!, name)[0]?.[0];
+    if (!given) throw new Error(`no "${name}" is defined for the "listen ... ssl" directive`);
+    const path = resolve(folder, given);
     if (!existsSync(`${root}${path}`))
       throw new Error(`cannot load certificate "${path}": No such file or directory`);
     return `${root}${path}`;
