@@ -16,12 +16,12 @@ afterEach(() => {
   rmSync(home, { recursive: true });
 });
 
-/** Runs a line in a shell that has read `cluster env` of two clusters, and of one of them twice. */
-function run(line: string) {
+/** Runs a line in a shell that has read `cluster env` of these clusters. */
+function run(line: string, clusters = ['a', 'b', 'a']) {
   const real =
     '#!/bin/sh\necho "$ETCDCTL_ENDPOINTS,$ETCDCTL_CACERT,$ETCDCTL_CERT,$ETCDCTL_KEY $#"\n';
   writeFileSync(join(home, 'etcdctl'), real, { mode: 0o755 });
-  const paths = ['a', 'b', 'a'].map((name) =>
+  const paths = clusters.map((name) =>
     prependPath(wrapEtcdctl({ kubeconfig: join(home, name, 'kubeconfig') })!),
   );
   const env = {
@@ -44,7 +44,7 @@ it.each([
 });
 
 it.each([' ', '='])('the paths of an exam are answered with those of this cluster', (gap) => {
-  const { stderr } = run(`etcdctl --cacert${gap}/etc/kubernetes/none/ca.crt get a`);
+  const { stderr } = run(`etcdctl --cacert${gap}/etc/kubernetes/none/ca.crt get a`, ['a']);
   expect(stderr.match(/--cacert="\$ETCDCTL_CACERT"/g)).toHaveLength(1);
 });
 

@@ -30,11 +30,13 @@ export const bitnamiImages: readonly Image[] = [
   },
 ];
 
-/** A script of Bitnami's real image that a container runs and the supplied image lacks. */
-export function findMissingScript(
-  { command = [], args = [] }: Pick<Container, 'command' | 'args'>,
-  { files = {} }: Image,
+/** A path of Bitnami's real image that a container relies on and the supplied image lacks: a script, or a folder for settings. */
+export function findMissingPath(
+  { command = [], args = [], volumeMounts = [] }: Partial<Container>,
+  image: Image,
 ): string | undefined {
-  const paths = [...command, ...args].join(' ').match(/\/opt\/bitnami\/scripts\/[\w./-]+/g);
-  return paths?.find((path) => !Object.hasOwn(files, path));
+  const scripts = [...command, ...args].join(' ').match(/\/opt\/bitnami\/scripts\/[\w./-]+/g) ?? [];
+  const mounts = bitnamiImages.includes(image) ? [] : volumeMounts.map((each) => each.mountPath);
+  const isMissing = (path: string) => path.startsWith('/opt/bitnami/') && !image.files?.[path];
+  return [...scripts, ...mounts].find(isMissing);
 }

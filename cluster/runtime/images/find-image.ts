@@ -1,7 +1,7 @@
 import type { Container } from 'course/kit';
 import { imageName } from '#small-cluster';
 import { tagOf } from '../shim/web/site.ts';
-import { findMissingScript } from './bitnami.ts';
+import { findMissingPath } from './bitnami.ts';
 import { type Image, images } from './images.ts';
 import { installCommand } from './install-command.ts';
 
@@ -31,7 +31,7 @@ function explainSupplied(reference: string): string {
 export function explainMissingImage(
   reference: string,
   has: (program: string) => boolean,
-  container: Pick<Container, 'command' | 'args'> = {},
+  container: Partial<Container> = {},
 ): string | undefined {
   const image = findImage(reference);
   if (!image) {
@@ -41,9 +41,9 @@ export function explainMissingImage(
   const tag = tagOf(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
-  const script = publisherOf(reference) === 'bitnami' && findMissingScript(container, image);
-  if (script)
-    return `this container cannot run here, because it starts ${script}. ${explainSupplied(reference)} Use a manifest for the official image ${imageName(reference)} instead.`;
+  const path = publisherOf(reference) === 'bitnami' && findMissingPath(container, image);
+  if (path)
+    return `this container cannot run here, because it needs ${path}. ${explainSupplied(reference)} Use a manifest for the official image ${imageName(reference)} instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
     return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;

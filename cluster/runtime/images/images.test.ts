@@ -99,3 +99,10 @@ it.skipIf(!hasProgram('perl'))(
     rmSync(folder, { recursive: true });
   },
 );
+
+it("settings for Bitnami's real image are not ignored in silence", () => {
+  const volumeMounts = [{ name: 'settings', mountPath: '/opt/bitnami/app/conf' }];
+  const explain = (image: string) => explainMissingImage(image, () => true, { volumeMounts });
+  expect(explain('bitnami/fluentd')).toContain('it needs /opt/bitnami/app/conf');
+  expect([explain('bitnami/nginx'), explain('busybox')]).toEqual([undefined, undefined]);
+});

@@ -39,7 +39,7 @@ inBothWorlds((walls) => {
   it('a container that needs a file of the real image is told why it is missing', async () => {
     computer.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
     const { message } = await computer.hear('no-image');
-    expect(message).toContain('starts /opt/bitnami/scripts/start.sh. This cluster does not pull');
+    expect(message).toContain('needs /opt/bitnami/scripts/start.sh. This cluster does not pull');
     computer.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
     expect((await computer.hear('ended')).message).toContain('does not pull "httpd"');
   });

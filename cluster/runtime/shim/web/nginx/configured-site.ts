@@ -12,7 +12,11 @@ export function configuredSite({ byPort, upstreams }: Servers, port: number, roo
     const name = request.headers.host?.replace(/:\d+$/, '') ?? '';
     const isMeant = (each: Directive) => valuesOf(each, 'server_name').flat().includes(name);
     const server = servers.find(isMeant) ?? servers[0]!;
-    const location = findLocation(server, pathOf(request)) ?? { name: 'location', words: ['/'] };
+    const location = findLocation(server, pathOf(request)) ?? {
+      name: 'location',
+      words: ['/'],
+      place: server.place,
+    };
     // What a location does not say, its server says for it.
     const read = (key: string) => {
       const own = valuesOf(location, key);
