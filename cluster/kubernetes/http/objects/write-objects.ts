@@ -1,4 +1,5 @@
 import { badRequest, type Unstructured } from 'course/kit';
+import { keepEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -23,8 +24,8 @@ export function updateObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   const view = findView(call);
   const placed = placeObject(call, object);
-  const before = call.registry.get(call.info.namespace, call.info.name);
-  const written = view.store(call, placed);
+  const before = view.show(call.registry.get(call.info.namespace, call.info.name));
+  const written = view.store(call, keepEmptyFields(placed, before));
   const said = [...warnings, ...warnOfOnlyStored(call, placed, before)];
   return answerStored(call, view.show(written), { warnings: said });
 }
