@@ -73,5 +73,5 @@ it.each([
     provisioner,
   };
   const said = warningsOf('POST', '/apis/storage.k8s.io/v1/storageclasses', 'json', object);
-  expect(said.includes('does not run in this cluster')).toBe(isWarned);
+  expect(said.includes('does not act on the provisioner')).toBe(isWarned);
 });

@@ -38,7 +38,7 @@ function warnOfProvisioner({ provisioner }: Unstructured): string[] {
   )
     return [];
   return [
-    `the provisioner ${provisioner} does not run in this cluster, so claims of this class stay Pending until you create volumes. The provisioner ${ownProvisioner} creates them for you`,
+    `this cluster does not act on the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. The provisioner ${ownProvisioner} creates them for you`,
   ];
 }
 
