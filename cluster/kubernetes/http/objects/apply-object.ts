@@ -38,7 +38,9 @@ export function applyStored(call: ApiCall): WebAnswer {
   });
   if (!live) return storeNew(call, merged);
   checkChangedMetadata(call, merged, live);
-  return answerStored(call, view.show(view.store(call, merged)));
+  const written = view.store(call, merged);
+  call.warn(warnOfOnlyStored(call, merged, live));
+  return answerStored(call, view.show(written));
 }
 
 /**

@@ -61,7 +61,9 @@ export function storeChanged(
 ): WebAnswer {
   checkChangedMetadata(call, changed, before);
   const view = findView(call);
-  return answerStored(call, view.show(view.store(call, keepEmptyFields(changed, before))));
+  const written = view.store(call, keepEmptyFields(changed, before));
+  call.warn(warnOfOnlyStored(call, changed, before));
+  return answerStored(call, view.show(written));
 }
 
 /** The object that a call names, if it is there. Throws ApiError 404 for a subresource of one that is not. */

@@ -1,0 +1,42 @@
+import type { Container } from 'course/kit';
+import type { Image } from './images.ts';
+import { versions } from './tags.ts';
+import { apachePage, nginxPage } from './web-servers.ts';
+
+/** What the init containers of Bitnami's charts load. */
+const library = {
+  '/opt/bitnami/scripts/libfs.sh': 'is_dir_empty() { [ -z "$(ls -A "$1" 2> /dev/null)" ]; }\n',
+};
+
+/** Bitnami's web servers have other ports and folders than the official ones, and their charts rely on that. */
+export const bitnamiImages: readonly Image[] = [
+  {
+    names: ['bitnami/nginx'],
+    says: 'nginx with the files in /app, on port 8080.',
+    runs: {
+      site: 'nginx',
+      layout: 'bitnami',
+      ports: [8080],
+      portSettings: ['NGINX_HTTP_PORT_NUMBER', 'NGINX_HTTPS_PORT_NUMBER'],
+    },
+    hasTag: versions([1, 39]),
+    files: { ...library, '/app/index.html': nginxPage },
+  },
+  {
+    names: ['bitnami/apache'],
+    says: 'httpd with the files in /app, on port 8080.',
+    runs: { site: 'bitnamiApache', ports: [8080], portSettings: ['APACHE_HTTP_PORT_NUMBER'] },
+    files: { ...library, '/app/index.html': apachePage },
+  },
+];
+
+/** A path of Bitnami's real image that a container relies on and the supplied image lacks: a script, or a folder for settings. */
+export function findMissingPath(
+  { command = [], args = [], volumeMounts = [] }: Partial<Container>,
+  image: Image,
+): string | undefined {
+  const scripts = [...command, ...args].join(' ').match(/\/opt\/bitnami\/scripts\/[\w./-]+/g) ?? [];
+  const mounts = bitnamiImages.includes(image) ? [] : volumeMounts.map((each) => each.mountPath);
+  const isMissing = (path: string) => path.startsWith('/opt/bitnami/') && !image.files?.[path];
+  return [...scripts, ...mounts].find(isMissing);
+}
