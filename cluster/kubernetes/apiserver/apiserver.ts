@@ -13,17 +13,18 @@ import { askRemote, RelayClient, readRevision, type Write, WriteLog } from '#sma
 import type { Component, ComponentFacts } from '../component.ts';
 import { usualIngressClasses } from '../components/ingress-router/usual-class.ts';
 import { Compactor } from '../etcd/compactor.ts';
-import type { ApiBackend } from '../http/api-backend.ts';
+import type { ApiBackend, WriteOptions } from '../http/api-backend.ts';
 import type { Loaders } from '../loaders.ts';
 import { Caches } from '../manager/caches.ts';
 import type { KnownObjects } from '../manager/known-objects.ts';
 import type { ClusterParts } from '../parts.ts';
 import { type Access, noAccess } from './access.ts';
-import { Admission, type Connection } from './admission/admission.ts';
+import { Admission } from './admission/admission.ts';
 import { admitWrites } from './admission/admitted-registry.ts';
 import { ExpressionBook } from './admission/cel/expression-book.ts';
 import { listPlugins } from './admission/list-plugins.ts';
 import { OutsideCalls } from './admission/outside-calls.ts';
+import { describeSubresource } from './admission/request.ts';
 import { Auth } from './auth/auth.ts';
 import { guardGrants } from './auth/guard-grants.ts';
 import { isFull, keepRoom } from './auth/keep-room.ts';
@@ -84,12 +85,6 @@ export interface ApiServerSurroundings
   readonly hasRoom?: () => boolean;
 }
 
-/** How somebody speaks to the apiserver. */
-export interface ClientOptions {
-  /** True: requests are judged and answered as ever, and nothing is written. */
-  readonly dryRun?: boolean;
-}
-
 /** The door to etcd: guards, a registry for each resource, and a log of what was written. */
 export class ApiServer implements Component, ApiBackend {
   readonly name = 'apiserver';
@@ -107,7 +102,7 @@ export class ApiServer implements Component, ApiBackend {
   readonly guards: Auth;
   /** What has to be asked outside before a request can go on. */
   readonly calls: OutsideCalls;
-  readonly #admission: Admission;
+  readonly admission: Admission;
   #warnings: string[] = [];
   /** What its own guards have to know. */
   readonly #caches: Caches;
@@ -135,11 +130,15 @@ export class ApiServer implements Component, ApiBackend {
     const book = new ExpressionBook(given.loadExpressions);
     const admission = new Admission({
       chain: parts['apiserver/admission'],
-      plugins: () => plugins.current(),
+      plugins: (request) => plugins(request),
+      calls: this.calls,
       client: () => this.#registries.client,
-      typeOf: (name) => findNamedType(name, () => defined.stored()),
+      typeOf: (name) => {
+        const type = findNamedType(name, () => defined.stored());
+        return catalog.find(type) ?? type;
+      },
     });
-    this.#admission = admission;
+    this.admission = admission;
     const shared = { ...given, catalog, admission, book, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(definitions);
@@ -165,6 +164,7 @@ export class ApiServer implements Component, ApiBackend {
     );
     const plugins = listPlugins({
       book,
+      catalog,
       guards: () => this.guards,
       findKind: (apiVersion, kind) => catalog.findKind(apiVersion, kind),
       caches: this.#caches,
@@ -204,7 +204,7 @@ export class ApiServer implements Component, ApiBackend {
   }
 
   /** The apiserver as somebody sees it whose name is `by`. */
-  clientOf(by: string, { dryRun = false }: ClientOptions = {}): Client {
+  clientOf(by: string, { dryRun = false }: Pick<WriteOptions, 'dryRun'> = {}): Client {
     const token = tokenOf(by);
     const { client } = dryRun ? this.#dryRegistries : this.#registries;
     return new RelayClient(client, (request, carryOut) =>
@@ -212,28 +212,26 @@ export class ApiServer implements Component, ApiBackend {
         const user = this.guards.check(token, request);
         const { verb, resource, name } = request;
         if (verb === 'create' && !this.#hasRoom()) throw isFull(apiResources[resource], name);
-        const write = () => this.#admission.relay({ user, dryRun }, request, carryOut);
+        const write = () => this.admission.relay({ user, dryRun }, request, carryOut);
         return dryRun ? write() : this.#log.follow(by, request, write);
       }),
     );
   }
 
-  admit(user: User, resource: ApiResource, { dryRun }: ClientOptions = {}): ResourceRegistry {
+  admit(user: User, resource: ApiResource, how: WriteOptions = {}): ResourceRegistry {
+    const { dryRun = false, subresource, options = {} } = how;
     const registries = dryRun ? this.#dryRegistries : this.#registries;
     const { guards } = this;
     const grantor = { user, guards, client: registries.client };
     const roomy = keepRoom(registries.inVersion(resource), resource, this.#hasRoom);
-    const speaker = { user, dryRun: dryRun ?? false };
-    const admitted = admitWrites(roomy, resource, this.#admission, speaker);
+    const about = describeSubresource(resource, subresource);
+    const speaker = { user, dryRun, options, requested: resource, ...about };
+    const admitted = admitWrites(roomy, resource, this.admission, speaker);
     const registry = guardGrants(admitted, resource, grantor);
     if (dryRun) return withoutWrites(registry);
     return isBuiltIn(resource)
       ? logRegistry(registry, resource.resource, user.name, this.#log)
       : registry;
-  }
-
-  checkConnection(user: User, connection: Connection): void {
-    this.#admission.checkConnection(user, connection);
   }
 
   checkSelection(resource: ApiResource, selection: ObjectSelection): void {
@@ -242,7 +240,7 @@ export class ApiServer implements Component, ApiBackend {
 
   /** What whoever sent the last request should know. */
   takeWarnings(): string[] {
-    return this.#warnings.splice(0);
+    return [...new Set(this.#warnings.splice(0))];
   }
 
   /** What was written since the last call. */

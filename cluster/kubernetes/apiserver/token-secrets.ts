@@ -49,7 +49,8 @@ export class TokenSecrets {
       this.#client.delete('secrets', namespace, name);
       return;
     }
-    const wish = { account, now: this.#clock.now(), seconds: tokenSeconds };
+    const bound = { name, uid: secret.metadata.uid };
+    const wish = { account, now: this.#clock.now(), seconds: tokenSeconds, secret: bound };
     const texts = {
       'ca.crt': serverAuthority,
       namespace,

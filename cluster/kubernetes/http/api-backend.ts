@@ -1,11 +1,21 @@
 import type { ApiResource, Clock, ObjectSelection, ResourceRegistry, User } from 'course/kit';
 import type { MergePatches } from '#apimachinery';
 import type { Access } from '../apiserver/access.ts';
-import type { Connection } from '../apiserver/admission/admission.ts';
+import type { Admission } from '../apiserver/admission/admission.ts';
 import type { Auth } from '../apiserver/auth/auth.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
 import type { Loaders } from '../loaders.ts';
 import type { RequestReader } from './read-request.ts';
+
+/** How somebody writes. */
+export interface WriteOptions {
+  /** True: requests are judged and answered as ever, and nothing is written. */
+  readonly dryRun?: boolean;
+  /** Through which the object is written. Absent or '': none. */
+  readonly subresource?: string;
+  /** What webhooks hear of the query: `fieldManager`. */
+  readonly options?: object;
+}
 
 /** What HTTP requests need of the apiserver: its guards, and the registries behind them. */
 export interface ApiBackend {
@@ -26,10 +36,10 @@ export interface ApiBackend {
   admit(
     user: User,
     resource: ApiResource,
-    options?: { readonly dryRun?: boolean },
+    options?: WriteOptions,
   ): ResourceRegistry;
-  /** Throws ApiError if a rule of the cluster does not want this user to speak with a container. */
-  checkConnection(user: User, connection: Connection): void;
+  /** Asks the plugins about what is sent and never stored. */
+  readonly admission: Pick<Admission, 'change' | 'check'>;
   /** What whoever sent the last request should know. */
   takeWarnings(): string[];
   /** Throws ApiError 400 for selectors that make no sense. */

@@ -1,7 +1,7 @@
 import type { ApiResource, RequestInfo, ResourceRegistry, User } from 'course/kit';
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
-import type { ApiBackend } from './api-backend.ts';
+import type { ApiBackend, WriteOptions } from './api-backend.ts';
 import type { Health } from './health/component-statuses.ts';
 import type { WebRequest } from './web-request.ts';
 
@@ -17,6 +17,7 @@ export interface ApiCall {
   readonly health: () => Health;
   /** Whether Pods are plain processes of this computer. */
   readonly hasUnconfinedPods: boolean;
+  readonly writeOptions: WriteOptions;
   /** The registry of the call's resource. */
   readonly registry: ResourceRegistry;
   /** That of another one, for the same user. */

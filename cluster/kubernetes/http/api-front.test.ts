@@ -279,7 +279,7 @@ describe('the apiserver over HTTP', () => {
         ...given,
         admit,
         checkSelection: () => {},
-        checkConnection: () => {},
+        admission: test.cluster.apiserver.admission,
         takeWarnings: () => [],
       };
       front = new ApiFront(broken, { note: (dealing) => dealings.push(dealing) });

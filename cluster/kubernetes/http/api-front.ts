@@ -16,6 +16,7 @@ import { findHandler } from './handlers.ts';
 import { allWell, type Health } from './health/component-statuses.ts';
 import { chooseForm } from './objects/forms.ts';
 import { warnOfUnconfinedExec } from './objects/unconfined-pods.ts';
+import { describeWriting } from './options/describe-writing.ts';
 import { readSelection } from './options/read-selection.ts';
 import { printForPeople } from './print-for-people.ts';
 import { describeUnread, readRequest } from './read-request.ts';
@@ -107,8 +108,8 @@ export class ApiFront {
     const resource = findResource(info, door);
     const query = new URL(request.url, 'http://apiserver').searchParams;
     door.checkSelection(resource, readSelection(query));
-    const options = { dryRun: readDryRun(query) };
-    const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, options);
+    const writeOptions = { dryRun: readDryRun(query), ...describeWriting(info, query) };
+    const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, writeOptions);
     return {
       request,
       info,
@@ -119,6 +120,7 @@ export class ApiFront {
       metrics,
       health,
       hasUnconfinedPods,
+      writeOptions,
       registryOf,
       get registry() {
         return registryOf(resource);

@@ -79,7 +79,7 @@ export type Answer = {
 } /** With `streams`, more of the body comes in later outputs. */ & (
   | { readonly web: Omit<WebAnswer, 'stream'>; readonly streams: boolean }
   /** Nothing was done yet: the request has to come again, with the answer to this. */
-  | { readonly awaits: OutsideCall }
+  | { readonly awaits: readonly OutsideCall[] }
   | { readonly etcd: EtcdAnswer }
   /** Absent: the connection is refused, or nobody hears it. */
   | { readonly dial: { readonly address: string; readonly port: number } | 'refused' | 'dropped' }

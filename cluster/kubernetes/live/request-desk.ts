@@ -36,7 +36,7 @@ export class RequestDesk {
       const { answer, awaited } = calls.follow(request.heard ?? [], () =>
         front.answer(request.web),
       );
-      if (awaited) return { id, awaits: awaited };
+      if (awaited.length > 0) return { id, awaits: awaited };
       const { stream, ...web } = answer;
       if (stream) streams.add(request, stream);
       return { id, web, streams: stream !== undefined };

@@ -7,11 +7,12 @@ import type { ParamSurroundings } from './policies/find-params.ts';
 import { policyPlugin } from './policies/policy-plugin.ts';
 import { quotaGuard } from './quotas/quota-guard.ts';
 import { podSecurity } from './security/pod-security.ts';
-import { listWebhooks, type WebhookSurroundings } from './webhooks/webhook-plugins.ts';
+import type { DetailedRequest } from './request.ts';
+import { listMutating, listValidating, type WebhookSurroundings } from './webhooks/webhook-plugins.ts';
 
 /** What the plugins know of the cluster. */
 export interface PluginSurroundings
-  extends Pick<WebhookSurroundings, 'calls' | 'newUid' | 'warn' | 'book' | 'guards'>,
+  extends Pick<WebhookSurroundings, 'calls' | 'newUid' | 'warn' | 'book' | 'guards' | 'catalog'>,
     Pick<ParamSurroundings, 'findKind'> {
   readonly caches: Caches;
   /** The registries, without guards. */
@@ -26,7 +27,7 @@ export interface PluginSurroundings
  * All plugins, in their order: what is built in, then webhooks, and the quota last, because what is refused costs nothing.
  * Settled by kubernetes pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
  */
-export function listPlugins(surroundings: PluginSurroundings): { current(): AdmissionPlugin[] } {
+export function listPlugins(surroundings: PluginSurroundings): (request: DetailedRequest) => AdmissionPlugin[] {
   const { caches, client, hasAccounts, hasTokens, ...given } = surroundings;
   const around = {
     ...given,
@@ -44,21 +45,20 @@ export function listPlugins(surroundings: PluginSurroundings): { current(): Admi
     ? [requireAccount({ accounts: caches.latest('serviceaccounts'), hasTokens })]
     : [];
   const quota = quotaGuard(caches.latest('resourcequotas'), client);
+  const bindings = caches.of('validatingadmissionpolicybindings');
   const policies = policyPlugin({
     ...around,
     policies: caches.of('validatingadmissionpolicies'),
-    bindings: caches.of('validatingadmissionpolicybindings'),
+    bindings,
   });
-  return {
-    current: () => [
-      limits,
-      ...accounts,
-      certificateRequester,
-      security,
-      ...listWebhooks(changing, 'change', around),
-      policies,
-      ...listWebhooks(checking, 'check', around),
-      quota,
-    ],
+  return (request) => {
+    const configured = [
+      ...listMutating(changing, request, around),
+      ...(bindings.list().length > 0 ? [policies] : []),
+      ...listValidating(checking, around),
+    ];
+    if (!request.subresource)
+      return [limits, ...accounts, certificateRequester, security, ...configured, quota];
+    return request.subresource === 'ephemeralcontainers' ? [security, ...configured] : configured;
   };
 }

@@ -1,4 +1,7 @@
-import { ApiError, type Clock, NoAnswerError } from 'course/kit';
+import { ApiError, type Clock, NoAnswerError, type ObjectMeta, type Unstructured } from 'course/kit';
+
+/** What a new object gets by chance and by the clock. */
+type Identity = Pick<ObjectMeta, 'uid' | 'name' | 'creationTimestamp'>;
 
 /** A question to a program outside of the cluster's process, which has no sockets. */
 export interface OutsideCall {
@@ -13,10 +16,12 @@ export interface OutsideCall {
   readonly authority?: string;
   readonly body: string;
   readonly timeoutMs: number;
+  /** That of the object which the request creates. It comes back with the answer. */
+  readonly identity?: Identity | undefined;
 }
 
 /** What came of it: a body, or why there is none. */
-export type OutsideAnswer = Pick<OutsideCall, 'key' | 'uid'> &
+export type OutsideAnswer = Pick<OutsideCall, 'key' | 'uid' | 'identity'> &
   ({ readonly body: string } | { readonly failed: string });
 
 /** So long an answer serves the components of the cluster, which ask again by themselves. */
@@ -37,7 +42,8 @@ export class OutsideCalls {
   readonly #clock: Clock;
   /** Answers for the request that is carried out. Absent: a component asks, and has no way to wait. */
   #heard: readonly OutsideAnswer[] | undefined;
-  #awaited: OutsideCall | undefined;
+  readonly #awaited = new Map<string, OutsideCall>();
+  #identity: Identity | undefined;
   /** Those for components. */
   readonly #kept = new Map<string, { readonly answer: OutsideAnswer; readonly until: number }>();
   readonly #ordered = new Map<string, OutsideCall>();
@@ -48,19 +54,29 @@ export class OutsideCalls {
     this.#clock = clock;
   }
 
-  /** Carries a request out with the answers that it has. Gives what it still has to wait for, if it does. */
+  /** Carries a request out with the answers that it has. Gives what it still has to wait for, all of which can be asked at once. */
   follow<T>(
     heard: readonly OutsideAnswer[],
     carryOut: () => T,
-  ): { answer: T; awaited?: OutsideCall } {
+  ): { answer: T; awaited: OutsideCall[] } {
     this.#heard = heard;
     try {
       const answer = carryOut();
-      return { answer, ...(this.#awaited && { awaited: this.#awaited }) };
+      return { answer, awaited: [...this.#awaited.values()] };
     } finally {
       this.#heard = undefined;
-      this.#awaited = undefined;
+      this.#identity = undefined;
+      this.#awaited.clear();
     }
+  }
+
+  /** A new object with the uid, name and time that it had when its request was carried out before. So webhooks see what is stored. */
+  keepIdentity(object: Unstructured): Unstructured {
+    if (!this.#heard) return object;
+    const { uid, name, creationTimestamp } = object.metadata ?? {};
+    const known = this.#heard.find(({ identity }) => identity)?.identity;
+    this.#identity = known ?? ({ uid, name, creationTimestamp } as Identity);
+    return known ? { ...object, metadata: { ...object.metadata, ...known } } : object;
   }
 
   /** The answer to a call. Throws NoAnswerError if there will be none, and ApiError 504 if it is not there yet. */
@@ -69,7 +85,7 @@ export class OutsideCalls {
       ? this.#heard.find(({ key }) => key === call.key)
       : this.#findKept(call.key);
     if (!answer) {
-      if (this.#heard) this.#awaited = call;
+      if (this.#heard) this.#awaited.set(call.key, { ...call, identity: this.#identity });
       else this.#order(call);
       throw new ApiError({ code: 504, reason: 'Timeout', message: notYet });
     }

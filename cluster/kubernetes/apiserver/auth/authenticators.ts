@@ -1,4 +1,4 @@
-import type { Authenticator, Client, PrivateJwk, PublicJwk, User } from 'course/kit';
+import { type Authenticator, type Client, CredentialError, type PrivateJwk, type PublicJwk, readToken, type User } from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Access } from '../access.ts';
@@ -25,7 +25,11 @@ export function listTokenAuthenticators(
   };
   return [
     (token) => findPerson(tokens, token),
-    (token, now) => part.authenticateServiceAccount(accounts, token, now),
+    (token, now) => {
+      const user = part.authenticateServiceAccount(accounts, token, now);
+      if (user) requireNode(token, client);
+      return user;
+    },
     (token, now) =>
       part.authenticateBootstrapToken(
         (...place) => findObject(client, 'secrets', ...place),
@@ -33,6 +37,13 @@ export function listTokenAuthenticators(
         now,
       ),
   ];
+}
+
+/** A token that names a node and no Pod ends with the node. Settled by kubernetes pkg/serviceaccount/claims.go, Validate. */
+function requireNode(token: string, client: Client): void {
+  const { node, pod } = readToken(token)?.claims['kubernetes.io'] ?? {};
+  if (!node || pod || findObject(client, 'nodes', '', node.name)?.metadata.uid === node.uid) return;
+  throw new CredentialError(`the node ${node.name} of the token is gone`);
 }
 
 function publicPartOf({ d: _, ...key }: PrivateJwk): PublicJwk {

@@ -20,7 +20,9 @@ export interface TokenWish {
   readonly audiences?: readonly string[];
   /** The Pod that has it, if it is for one alone. */
   readonly pod?: ObjectClaim;
-  /** On which node that is. */
+  /** The Secret with which it ends. */
+  readonly secret?: ObjectClaim;
+  /** The node of the Pod. Without a Pod, the token ends with this node. */
   readonly node?: ObjectClaim;
   /** Its own name. */
   readonly id?: string;
@@ -28,7 +30,7 @@ export interface TokenWish {
 
 /** Makes the token of a ServiceAccount. Settled by kubernetes pkg/serviceaccount/jwt.go and claims.go. */
 export function signToken(wish: TokenWish, key: PrivateJwk): string {
-  const { account, now, seconds, audiences = [tokenIssuer], pod, node, id } = wish;
+  const { account, now, seconds, audiences = [tokenIssuer], pod, secret, node, id } = wish;
   const { namespace = '', name, uid } = account.metadata;
   const since = Math.floor(now / 1000);
   const claims = {
@@ -43,6 +45,7 @@ export function signToken(wish: TokenWish, key: PrivateJwk): string {
       namespace,
       serviceaccount: { name, uid },
       ...(pod && { pod }),
+      ...(secret && { secret }),
       ...(node && { node }),
     },
   };

@@ -45,6 +45,13 @@ export class Catalog {
     return this.#all.find((each) => each.resource === resource && each.apiVersion === apiVersion);
   }
 
+  /** All versions in which the same objects are served, this one included. */
+  findEquivalents(type: ApiResource | ServedResource): ServedResource[] {
+    const storedAs = (each: ApiResource) => (each as ServedResource).otherVersion?.of ?? each;
+    const { group, resource } = storedAs(type);
+    return this.#all.filter((each) => each.resource === resource && storedAs(each).group === group);
+  }
+
   /** The stored resource whose objects are of this kind; undefined if there is none. */
   findKind(apiVersion: string, kind: string): ServedResource | undefined {
     return this.#all.find(

@@ -1,4 +1,4 @@
-import { ApiError, badRequest, type TokenReview, type Unstructured, type User } from 'course/kit';
+import { ApiError, badRequest, readToken, type TokenReview, type Unstructured, type User } from 'course/kit';
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -17,17 +17,19 @@ export function reviewToken(call: ApiCall): WebAnswer {
   const { spec } = readSentObject(call).object as Unstructured & TokenReview;
   if (!spec?.token) throw badRequest('token is required for TokenReview in authentication');
   const { kind, apiVersion } = call.resource;
-  const status = judgeToken(call, spec.token, spec.audiences ?? [tokenIssuer]);
+  const status = judgeToken(call, spec.token, spec.audiences?.length ? spec.audiences : [tokenIssuer]);
   return answerObject({ kind, apiVersion, metadata: {}, spec, status }, 201);
 }
 
 function judgeToken({ door }: ApiCall, token: string, audiences: string[]): TokenReview['status'] {
   try {
     const user = door.guards.identifyToken(token, audiences);
-    return { authenticated: true, user: describeUser(user), audiences };
+    const meant = [readToken(token)?.claims.aud ?? audiences].flat();
+    const shared = audiences.filter((each) => meant.includes(each));
+    return { authenticated: true, user: describeUser(user), audiences: shared };
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return { authenticated: false, user: {}, error: 'the token is wrong, or has expired' };
+    return { user: {}, error: 'invalid bearer token' };
   }
 }
 

@@ -17,6 +17,8 @@ import {
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
+import { placeObject } from '../objects/write-objects.ts';
+import { admitSent } from './admit-sent.ts';
 import { checkDeleteOptions, findDeleter } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 
@@ -27,7 +29,8 @@ import type { WebAnswer } from '../web-request.ts';
  */
 export function evictPod(call: ApiCall): WebAnswer {
   const { namespace, name } = call.info;
-  const { deleteOptions = {} } = readSentObject(call).object as { deleteOptions?: DeleteOptions };
+  const eviction = admitSent(call, placeObject(call, readSentObject(call).object));
+  const { deleteOptions = {} } = eviction as { deleteOptions?: DeleteOptions };
   const options = checkDeleteOptions(deleteOptions);
   const pod = call.registry.get(namespace, name) as Stored<Pod>;
   if (runs(pod)) requireBudget(call, pod);

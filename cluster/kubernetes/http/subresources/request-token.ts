@@ -1,67 +1,60 @@
-import {
-  apiResources,
-  formatTime,
-  invalid,
-  type ServiceAccount,
-  type Stored,
-  type TokenRequest,
-  type Unstructured,
-} from 'course/kit';
+import { formatTime, invalid, type ServiceAccount, type Stored, type TokenRequest, type Unstructured } from 'course/kit';
+import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
-import { answerObject } from '../answers.ts';
+import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
+import { placeObject } from '../objects/write-objects.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { admitSent } from './admit-sent.ts';
+import { findBound } from './bound-object.ts';
+
+type Request = Unstructured & TokenRequest;
+
+const type = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
+const usualSeconds = 3600;
 
 /** `POST serviceaccounts/<name>/token`. Settled by kubernetes pkg/registry/core/serviceaccount/storage/token.go. */
 export function requestToken(call: ApiCall): WebAnswer {
   const { info, door, registry } = call;
-  const request = readSentObject(call).object as Unstructured & TokenRequest;
+  const { object, warnings } = readSentObject(call);
   const account = registry.get(info.namespace, info.name) as Stored<ServiceAccount>;
-  const { audiences = [], expirationSeconds = 3600, boundObjectRef } = request.spec ?? {};
-  requireTime(expirationSeconds);
+  const now = door.clock.now();
+  const sent = placeObject({ ...call, info: { ...info, name: '' } }, object) as Request;
+  const filled = { ...sent, spec: { expirationSeconds: usualSeconds, ...sent.spec } };
+  const complete = (each: Unstructured) => completeRequest(each as Request, account, now);
+  const request = admitSent(call, filled, { complete }) as Request;
+  const { audiences = [], expirationSeconds: seconds = usualSeconds, boundObjectRef } = request.spec;
   const { tokenKey } = door.access;
   if (!tokenKey) throw new Error('this server has no key for tokens of ServiceAccounts');
-  const { name, namespace = '' } = account.metadata;
-  const now = door.clock.now();
-  const bound = boundObjectRef?.kind === 'Pod' && findPod(call, boundObjectRef.name ?? '');
-  const token = signToken(
-    {
-      account,
-      now,
-      seconds: expirationSeconds,
-      audiences: audiences.length > 0 ? audiences : [tokenIssuer],
-      id: door.newUid(),
-      ...(bound && { pod: bound }),
-    },
-    tokenKey,
-  );
-  const spec = {
-    ...request.spec,
-    expirationSeconds,
-    audiences: audiences.length > 0 ? audiences : [tokenIssuer],
-  };
+  const bound = boundObjectRef && findBound(call, boundObjectRef);
+  const wish = { account, now, seconds, audiences, id: door.newUid(), ...bound };
   const status = {
-    token,
-    expirationTimestamp: formatTime((Math.floor(now / 1000) + expirationSeconds) * 1000),
+    token: signToken(wish, tokenKey),
+    expirationTimestamp: formatTime(now + seconds * 1000),
   };
-  const kind = { kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1' };
-  return answerObject({ ...kind, metadata: { name, namespace }, spec, status }, 201);
+  const said = writeWarnings([...warnings, ...warnOfUid(sent, account)]);
+  return answerObject({ ...request, status }, 201, said);
 }
 
-function findPod({ info, registryOf }: ApiCall, name: string) {
-  const { uid } = registryOf(apiResources.pods).get(info.namespace, name).metadata;
-  return { name, uid };
+/** Throws ApiError 422. Settled by kubernetes pkg/apis/authentication/validation/validation.go. */
+function completeRequest(request: Request, account: Stored, now: number): Unstructured {
+  const { name, uid } = account.metadata;
+  const { audiences = [], expirationSeconds: seconds = usualSeconds } = request.spec ?? {};
+  const sentName = request.metadata?.name || name;
+  const other = 'must match the service account name if specified';
+  if (sentName !== name) throw invalid(type, name, [invalidValue('metadata.name', sentName, other)]);
+  const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
+  if (seconds < 600 || seconds > 2 ** 32)
+    throw invalid(type, '', [invalidValue('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`)]);
+  const metadata = { ...request.metadata, name, uid, creationTimestamp: formatTime(now) };
+  const spec = { ...request.spec, audiences: audiences.length > 0 ? audiences : [tokenIssuer] };
+  return { ...request, metadata, spec };
 }
 
-/** Settled by kubernetes pkg/apis/authentication/validation/validation.go. */
-function requireTime(seconds: number): void {
-  const detail =
-    seconds < 600
-      ? 'may not specify a duration less than 10 minutes'
-      : 'may not specify a duration larger than 2^32 seconds';
-  if (seconds >= 600 && seconds <= 2 ** 32) return;
-  throw invalid({ group: 'authentication.k8s.io', kind: 'TokenRequest' }, '', [
-    { type: 'FieldValueInvalid', field: 'spec.expirationSeconds', badValue: seconds, detail },
-  ]);
+function warnOfUid({ metadata }: Request, { metadata: { uid } }: Stored): string[] {
+  if (!metadata?.uid || metadata.uid === uid) return [];
+  return [
+    `the UID in the token request (${metadata.uid}) does not match the UID of the service account (${uid}) but TokenRequestServiceAccountUIDValidation is not enabled. In the future, this will return a conflict error`,
+  ];
 }

@@ -2,6 +2,7 @@ import type { AdmissionRequest, Lister, Namespace, RequestAttributes, User } fro
 import type { Auth } from '../../auth/auth.ts';
 import type { AskedAccess, Budget, Values, VariableTypes } from '../../cel/cel.ts';
 import { findMatches } from '../../crd/validation/pattern.ts';
+import { isNamespace } from '../request.ts';
 import { describeReview } from '../webhooks/admission-review.ts';
 
 /** What expressions about requests have to know of the cluster. */
@@ -40,8 +41,7 @@ export function describeValues(
 ): Values {
   const { object = null, oldObject = null, resource, user, namespace, name, subresource } = asked;
   const { object: _, oldObject: __, ...request } = describeReview(asked);
-  const isNamespace = resource.group === '' && resource.resource === 'namespaces';
-  const around = isNamespace ? undefined : namespaces.get('', namespace);
+  const around = isNamespace(resource) ? undefined : namespaces.get('', namespace);
   const { group } = resource;
   return {
     variables: {

@@ -1,28 +1,28 @@
-import type { AdmissionRequest, Lister, MatchResources, Namespace } from 'course/kit';
-import { type Matching, matchesWebhook } from '../webhooks/matches-webhook.ts';
+import type { ApiResource, MatchResources } from 'course/kit';
+import type { DetailedRequest } from '../request.ts';
+import {
+  type Matching,
+  type MatchSurroundings,
+  matchWebhook,
+} from '../webhooks/matches-webhook.ts';
 
 /**
- * Whether a policy or its binding has a say in a request. A binding without rules has it wherever its policy does.
- * Settled by apiserver pkg/admission/plugin/policy/matching/matching.go.
+ * The version in which a policy or its binding wants to see a request; undefined if it has no say in it. A binding without rules has
+ * a say wherever its policy does. Settled by apiserver pkg/admission/plugin/policy/matching/matching.go.
  */
-export function matchesResources(
+export function matchResources(
   { resourceRules = [], excludeResourceRules = [], ...selectors }: MatchResources,
-  request: AdmissionRequest,
-  namespaces: Lister<Namespace>,
-): boolean {
-  const matches = (rules: MatchResources['resourceRules'] = []) =>
-    rules.some(
-      ({ resourceNames = [], ...rule }) =>
-        (resourceNames.length === 0 || resourceNames.includes(request.name)) &&
-        matchesWebhook({ ...selectors, rules: [rule] } as Matching, request, namespaces),
+  request: DetailedRequest,
+  given: MatchSurroundings,
+): ApiResource | undefined {
+  const match = (all: MatchResources['resourceRules'] = []) => {
+    const rules = all.filter(
+      ({ resourceNames = [] }) => resourceNames.length === 0 || resourceNames.includes(request.name),
     );
-  if (matches(excludeResourceRules)) return false;
-  return matches(resourceRules.length > 0 ? resourceRules : [everything]);
+    return matchWebhook({ ...selectors, rules } as Matching, request, given);
+  };
+  if (excludeResourceRules.length > 0 && match(excludeResourceRules)) return undefined;
+  return match(resourceRules.length > 0 ? resourceRules : [everything]);
 }
 
-const everything = {
-  operations: ['*'],
-  apiGroups: ['*'],
-  apiVersions: ['*'],
-  resources: ['*', '*/*'],
-};
+const everything = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] };

@@ -4,7 +4,6 @@ import {
   ApiError,
   forbidden,
   type Lister,
-  type MatchResources,
   type Stored,
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
@@ -13,10 +12,11 @@ import type { ExpressionBook } from '../cel/expression-book.ts';
 import { describeValues, type ExpressionSurroundings } from '../cel/request-values.ts';
 import { evaluatePolicy, type Refusal } from './evaluate-policy.ts';
 import { findParams, type ParamSurroundings, PolicyMistake } from './find-params.ts';
-import { matchesResources } from './match-resources.ts';
+import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
+import { matchResources } from './match-resources.ts';
 
 /** What policies are evaluated with. */
-export interface PolicySurroundings extends ExpressionSurroundings, ParamSurroundings {
+export interface PolicySurroundings extends ExpressionSurroundings, ParamSurroundings, VersionSurroundings {
   readonly book: ExpressionBook;
   readonly policies: Lister<ValidatingAdmissionPolicy>;
   readonly bindings: Lister<ValidatingAdmissionPolicyBinding>;
@@ -42,7 +42,7 @@ interface Denial extends Refusal {
 export function policyPlugin(given: PolicySurroundings): AdmissionPlugin {
   return {
     name: 'ValidatingAdmissionPolicy',
-    handles: () => given.bindings.list().length > 0,
+    handles: () => true,
     check(request) {
       const [first] = given.policies
         .list()
@@ -59,15 +59,13 @@ function judge(
   given: PolicySurroundings,
 ): Denial[] {
   const { spec, metadata } = policy;
-  const { namespaces, bindings } = given;
-  const matches = (resources: MatchResources = {}) =>
-    matchesResources(resources, request, namespaces);
-  if (!spec?.matchConstraints || !matches(spec.matchConstraints)) return [];
-  return bindings
+  const version = spec?.matchConstraints && matchResources(spec.matchConstraints, request, given);
+  if (!version) return [];
+  return given.bindings
     .list()
     .filter(({ spec: bound }) => bound?.policyName === metadata.name)
-    .filter(({ spec: bound }) => matches(bound?.matchResources))
-    .flatMap((binding) => judgeWith(policy, binding, request, given));
+    .filter(({ spec: bound }) => matchResources(bound?.matchResources ?? {}, request, given))
+    .flatMap((binding) => judgeWith(policy, binding, inVersion(request, version, given), given));
 }
 
 function judgeWith(

@@ -1,6 +1,6 @@
 import {
-  type AdmissionRequest,
   ApiError,
+  type ApiResource,
   type ApiStatus,
   fromBase64,
   hex,
@@ -11,6 +11,7 @@ import {
   utf8,
 } from 'course/kit';
 import { applyOperations } from '#apimachinery';
+import type { DetailedRequest } from '../request.ts';
 
 /** What a webhook answers. */
 export interface ReviewResponse {
@@ -23,62 +24,111 @@ export interface ReviewResponse {
   readonly warnings?: readonly string[];
 }
 
-/** The request for a webhook, without its uid: the same request gives the same text. */
-export function describeReview(request: AdmissionRequest): Readonly<Record<string, unknown>> {
-  const { resource, user, namespace, name, operation, object, oldObject, dryRun } = request;
-  const { subresource: subResource } = request;
-  const { group, version, kind } = resource;
-  const requestKind = { group, version, kind };
-  const requestResource = { group, version, resource: resource.resource };
-  const isNamed = !object?.metadata?.generateName || oldObject;
-  const verb = { CREATE: 'Create', UPDATE: 'Update', DELETE: 'Delete', CONNECT: '' }[operation];
+/** The versions of AdmissionReview that the apiserver speaks. */
+export const reviewVersions: readonly string[] = ['v1', 'v1beta1'];
+
+const optionKinds = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
+
+/** The request for a webhook, without its uid. Settled by apiserver pkg/admission/plugin/webhook/request/admissionreview.go. */
+export function describeReview(request: DetailedRequest): Readonly<Record<string, unknown>> {
+  const { resource, requested = resource, subresource: subResource, user } = request;
+  const { namespace, name, operation, object = null, oldObject = null, dryRun } = request;
+  const kindOf = ({ group, version, kind }: ApiResource) => request.kind ?? { group, version, kind };
+  const nameOf = (type: ApiResource) => ({ group: type.group, version: type.version, resource: type.resource });
   return {
-    kind: requestKind,
-    resource: requestResource,
-    requestKind,
-    requestResource,
+    kind: kindOf(resource),
+    resource: nameOf(resource),
+    requestKind: kindOf(requested),
+    requestResource: nameOf(requested),
     ...(subResource && { subResource, requestSubResource: subResource }),
-    ...(isNamed && name && { name }),
+    ...(name && { name }),
     ...(namespace && { namespace }),
     operation,
     userInfo: { username: user.name, uid: user.uid, groups: user.groups, extra: user.extra },
-    object: object ? (oldObject ? object : withoutChance(object)) : null,
-    oldObject: oldObject ?? null,
+    object,
+    oldObject,
     dryRun,
-    options: verb ? { kind: `${verb}Options`, apiVersion: 'meta.k8s.io/v1' } : null,
+    options:
+      operation === 'CONNECT'
+        ? null
+        : { kind: optionKinds[operation], apiVersion: 'meta.k8s.io/v1', ...request.options },
   };
 }
 
-/** A new object gets its uid, its time and a generated name anew when the request is carried out again. */
-export function withoutChance(object: Unstructured): Unstructured {
-  const { uid: _, creationTimestamp: __, managedFields: ___, ...metadata } = object.metadata ?? {};
-  const { name, ...generated } = metadata;
-  return {
-    ...object,
-    metadata: metadata.generateName ? generated : { ...generated, ...(name && { name }) },
-  };
+/** A new object as mutating webhooks see it: the real apiserver fills in these fields after them. */
+export function asSent(request: DetailedRequest): DetailedRequest {
+  const { operation, object, name: sentName } = request;
+  if (operation !== 'CREATE' || !object?.metadata?.uid) return request;
+  const { uid: _, creationTimestamp: __, generation: ___, name, ...others } = object.metadata;
+  const metadata = { ...(sentName && name && { name }), ...others };
+  return { ...request, object: { ...object, metadata } };
 }
 
-/** The same for the same question to the same webhook. */
+/**
+ * The same for the same question to the same webhook. A request that is carried out again has other times, and a component's new
+ * object has another uid and generated name, so these do not count.
+ */
 export function keyOfReview(url: string, review: object): string {
-  return hex(sha256(`${url}\n${JSON.stringify(review)}`));
+  return hex(sha256(`${url}\n${JSON.stringify(review).replace(times, '')}`));
 }
 
-/** Throws NoAnswerError for an answer that is none. Settled by apiserver pkg/admission/plugin/webhook/request/admissionreview.go. */
-export function readReview(body: string, uid: string): ReviewResponse {
-  let review: { readonly kind?: string; readonly response?: ReviewResponse };
+const times = /"\d{4}-\d\d-\d\dT[\d:.]+Z"/g;
+
+/** `value` without each mention of the uid and the generated name of these objects. */
+export function withoutChance(value: object, objects: readonly Unstructured[]): object {
+  const drawn = new Set<unknown>(
+    objects.flatMap(({ metadata = {} }) => [metadata.uid, metadata.generateName && metadata.name]),
+  );
+  return JSON.parse(JSON.stringify(value, (_, each) => (drawn.has(each) ? undefined : each)));
+}
+
+/** What the answer of a webhook must fit. */
+export interface Expected {
+  readonly uid: string;
+  readonly apiVersion: string;
+  readonly isMutating: boolean;
+}
+
+interface Review {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly response?: ReviewResponse;
+}
+
+/** Throws NoAnswerError for an answer that is none. Settled by admissionreview.go, VerifyAdmissionResponse. */
+export function readReview(body: string, expected: Expected): ReviewResponse {
+  const { response, ...type } = parseReview(body);
+  const refuse = (why: string) => new NoAnswerError(`received invalid webhook response: ${why}`);
+  if (!response) throw refuse('webhook response was absent');
+  // Nothing else was checked in v1beta1, and its webhooks rely on that.
+  if (expected.apiVersion.endsWith('beta1')) return { ...response, patchType: 'JSONPatch' };
+  const mistake = findMistake(type, response, expected);
+  if (mistake) throw refuse(mistake);
+  return response;
+}
+
+function parseReview(body: string): Review {
   try {
-    review = JSON.parse(body);
+    return JSON.parse(body) ?? {};
   } catch {
     throw new NoAnswerError(`received an answer that is not JSON: ${body.slice(0, 100)}`);
   }
-  const { response } = review ?? {};
-  if (!response) throw new NoAnswerError('webhook response was absent');
-  if (response.uid !== uid)
-    throw new NoAnswerError(
-      `received invalid webhook response: expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`,
-    );
-  return response;
+}
+
+function findMistake(
+  { apiVersion = '/', kind = '' }: Review,
+  { uid = '', patch, patchType }: Partial<ReviewResponse>,
+  expected: Expected,
+): string | undefined {
+  const [got, wanted] = [`${apiVersion}, Kind=${kind}`, `${expected.apiVersion}, Kind=AdmissionReview`];
+  const [given, other] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
+  const rules: readonly (readonly [isBroken: unknown, text: string])[] = [
+    [uid !== expected.uid, `expected response.uid="${expected.uid}", got ${JSON.stringify(uid)}`],
+    [got !== wanted, `expected webhook response of ${wanted}, got ${got}`],
+    [!expected.isMutating && (patch || patchType), `validating webhook may not return response.${given}`],
+    [!patch !== !patchType, `webhook returned response.${given} but not response.${other}`],
+  ];
+  return rules.find(([isBroken]) => isBroken)?.[1];
 }
 
 /** Settled by apiserver pkg/admission/plugin/webhook/errors/statuserror.go, ToStatusErr. */
@@ -94,17 +144,22 @@ export function refuseForWebhook(name: string, status: ApiStatus = {}): ApiError
   });
 }
 
-/** Throws ApiError 500 for a patch that does not fit. */
+/** The object with the patch of a webhook; undefined if there is nothing in the patch. Throws ApiError 500 if it does not fit. */
 export function applyReview(
-  object: Unstructured,
+  name: string,
+  object: Unstructured | undefined,
   { patch, patchType }: ReviewResponse,
-): Unstructured {
-  if (!patch) return object;
+): Unstructured | undefined {
+  if (!patch) return undefined;
+  if (patchType !== 'JSONPatch')
+    throw new NoAnswerError(`unsupported patch type ${JSON.stringify(patchType)}`);
   try {
-    if (patchType !== 'JSONPatch')
-      throw new Error(`unsupported patch type ${JSON.stringify(patchType ?? '')}`);
-    const operations = JSON.parse(utf8(fromBase64(patch))) as JsonPatchOperation[];
-    return applyOperations(object, operations) as Unstructured;
+    const operations = JSON.parse(utf8(fromBase64(patch))) as JsonPatchOperation[] | null;
+    if (operations === null || operations.length === 0) return undefined;
+    if (object) return applyOperations(object, operations) as Unstructured;
+    throw new Error(
+      `admission webhook "${name}" attempted to modify the object, which is not supported for this operation`,
+    );
   } catch (error) {
     const message = `Internal error occurred: ${(error as Error).message}`;
     throw new ApiError({ code: 500, reason: 'InternalError', message });

@@ -1,9 +1,11 @@
 import {
   type AdmissionPlugin,
-  type AdmissionRequest,
+  ApiError,
   forbidden,
   type Lister,
   type MutatingWebhookConfiguration,
+  NoAnswerError,
+  type Unstructured,
   type ValidatingWebhookConfiguration,
   type Webhook,
 } from 'course/kit';
@@ -14,18 +16,24 @@ import {
   type ExpressionSurroundings,
   requestVariables,
 } from '../cel/request-values.ts';
+import { isOnlyEarly } from '../outside-calls.ts';
+import type { DetailedRequest } from '../request.ts';
 import {
   applyReview,
+  asSent,
+  reviewVersions,
+  withoutChance,
   describeReview,
   type ReviewResponse,
   readReview,
   refuseForWebhook,
 } from './admission-review.ts';
-import { type CallSurroundings, callWebhook } from './call-webhook.ts';
-import { matchesWebhook } from './matches-webhook.ts';
+import { callWebhook } from './call-webhook.ts';
+import { matchWebhook } from './matches-webhook.ts';
+import { convertObject, inVersion, type VersionSurroundings } from './versions.ts';
 
 /** What webhooks are asked with. */
-export interface WebhookSurroundings extends ExpressionSurroundings, CallSurroundings {
+export interface WebhookSurroundings extends ExpressionSurroundings, VersionSurroundings {
   readonly book: ExpressionBook;
   /** Tells whoever sends the request what the webhook wants them to know. */
   readonly warn: (text: string) => void;
@@ -36,44 +44,77 @@ const conditionsBudget = 50_000;
 
 type Configuration = MutatingWebhookConfiguration | ValidatingWebhookConfiguration;
 
-/** The webhooks that people have configured, as plugins, in the order of their names. */
-export function listWebhooks(
+/** The mutating webhooks as plugins. A deletion has no object that the chain could have changed, so there they only check. */
+export function listMutating(
   configurations: Lister<Configuration>,
-  step: 'change' | 'check',
+  { object }: DetailedRequest,
   given: WebhookSurroundings,
 ): AdmissionPlugin[] {
-  const inOrder = configurations
-    .list()
-    .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
-  return inOrder.flatMap(({ webhooks = [] }) =>
-    webhooks.map((webhook) => makePlugin(webhook, step, given)),
-  );
+  return inOrder(configurations).map((webhook) => {
+    const change = (request: DetailedRequest) => mutate(webhook, request, given);
+    return { ...describePlugin(webhook, given), ...(object ? { change } : { check: change }) };
+  });
 }
 
-function makePlugin(
-  webhook: Webhook,
-  step: 'change' | 'check',
+/** The validating webhooks as plugins. The chain asks one after the other, so a first plugin sends all their questions at once. */
+export function listValidating(
+  configurations: Lister<Configuration>,
   given: WebhookSurroundings,
-): AdmissionPlugin {
+): AdmissionPlugin[] {
+  const plugins = inOrder(configurations).map((webhook) => ({
+    ...describePlugin(webhook, given),
+    check: (request: DetailedRequest) =>
+      void ask(webhook, findSeen(webhook, request, given)!, false, given),
+  }));
+  if (plugins.length < 2) return plugins;
+  const check = (request: DetailedRequest) => askAtOnce(plugins, request);
+  return [{ name: 'ValidatingAdmissionWebhook', handles: () => true, check }, ...plugins];
+}
+
+/** Throws ApiError 504 until all have answered. What the answers mean is for the chain to say. */
+function askAtOnce(plugins: readonly AdmissionPlugin[], request: DetailedRequest): void {
+  let early: Error | undefined;
+  for (const plugin of plugins.filter((each) => each.handles(request)))
+    try {
+      plugin.check?.(request);
+    } catch (error) {
+      if (!(error instanceof ApiError || error instanceof NoAnswerError)) throw error;
+      if (isOnlyEarly(error.message)) early = error;
+    }
+  if (early) throw early;
+}
+
+function inOrder(configurations: Lister<Configuration>): Webhook[] {
+  return configurations
+    .list()
+    .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
+    .flatMap(({ webhooks = [] }) => webhooks);
+}
+
+function describePlugin(webhook: Webhook, given: WebhookSurroundings): AdmissionPlugin {
   const { name, failurePolicy, sideEffects, reinvocationPolicy } = webhook;
   const settings = { failurePolicy, sideEffects, reinvocationPolicy } as Partial<AdmissionPlugin>;
-  const plugin = {
-    name,
-    ...settings,
-    handles: (request: AdmissionRequest) =>
-      matchesWebhook(webhook, request, given.namespaces) && meets(webhook, request, given),
-  };
-  if (step === 'check') return { ...plugin, check: (request) => void ask(webhook, request, given) };
-  return {
-    ...plugin,
-    change: (request) => applyReview(request.object ?? {}, ask(webhook, request, given)),
-  };
+  return { name, ...settings, handles: (request) => Boolean(findSeen(webhook, request, given)) };
+}
+
+/** The request as a webhook sees it; undefined if it has no say in it. */
+function findSeen(webhook: Webhook, request: DetailedRequest, given: WebhookSurroundings) {
+  const version = matchWebhook(webhook, request, given);
+  const seen = version && inVersion(request, version, given);
+  return seen && meets(webhook, seen, given) ? seen : undefined;
+}
+
+function mutate(webhook: Webhook, request: DetailedRequest, given: WebhookSurroundings): Unstructured {
+  const { object = {} } = request;
+  const seen = findSeen(webhook, request, given)!;
+  const patched = applyReview(webhook.name, seen.object, ask(webhook, seen, true, given));
+  return patched ? convertObject(patched, object.apiVersion ?? '', request, given) : object;
 }
 
 /** Throws ApiError 403 if nobody can say it, and the webhook must not be left out. */
 function meets(
   { matchConditions = [], failurePolicy }: Webhook,
-  request: AdmissionRequest,
+  request: DetailedRequest,
   given: WebhookSurroundings,
 ): boolean {
   if (matchConditions.length === 0) return true;
@@ -89,16 +130,19 @@ function meets(
 
 /** Throws ApiError if the webhook refuses the request, NoAnswerError if it says nothing. */
 function ask(
-  { name, clientConfig, timeoutSeconds = 10 }: Webhook,
-  request: AdmissionRequest,
+  { name, clientConfig, timeoutSeconds = 10, admissionReviewVersions }: Webhook,
+  request: DetailedRequest,
+  isMutating: boolean,
   given: WebhookSurroundings,
 ): ReviewResponse {
-  const review = describeReview(request);
-  const kind = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1' };
-  const body = (uid: string) => ({ ...kind, request: { uid, ...review } });
-  const question = { name, clientConfig, timeoutSeconds, known: review, body };
-  const answer = callWebhook(question, given);
-  const response = readReview(answer.body, answer.uid);
+  const version = admissionReviewVersions.find((each) => reviewVersions.includes(each)) ?? 'v1';
+  const apiVersion = `admission.k8s.io/${version}`;
+  const review = describeReview(isMutating ? asSent(request) : request);
+  const body = (uid: string) => ({ kind: 'AdmissionReview', apiVersion, request: { uid, ...review } });
+  const { operation, object = {} } = request;
+  const known = withoutChance({ isMutating, review }, operation === 'CREATE' ? [object] : []);
+  const answer = callWebhook({ name, clientConfig, timeoutSeconds, known, body }, given);
+  const response = readReview(answer.body, { uid: answer.uid, apiVersion, isMutating });
   for (const text of response.warnings ?? []) given.warn(text);
   if (!response.allowed) throw refuseForWebhook(name, response.status);
   return response;

@@ -52,13 +52,37 @@ describe('a webhook', () => {
   it('lets others go on while it thinks', () => {
     configure('validatingwebhookconfigurations', 'check');
     const slow = start('POST', maps, { metadata: { name: 'slow' } });
-    expect(slow.awaited?.url).toBe('https://localhost/check');
+    expect(slow.awaited[0]?.url).toBe('https://localhost/check');
     expect(test.you.list('configmaps').items.map(({ metadata }) => metadata.name)).not.toContain(
       'slow',
     );
     send('POST', '/api/v1/namespaces/default/secrets', { metadata: { name: 'quick' } });
     expect(test.you.get('secrets', 'default', 'quick').metadata.name).toBe('quick');
     expect(send('POST', maps, { metadata: { name: 'slow' } }).status).toBe(201);
+  });
+
+  it('that validates is asked together with the others, about the object that is stored', () => {
+    configure('validatingwebhookconfigurations', 'first');
+    configure('validatingwebhookconfigurations', 'second');
+    const object = { metadata: { generateName: 'one-' } };
+    const { awaited } = start('POST', maps, object);
+    expect(awaited.map(({ url }) => url)).toEqual(['https://localhost/first', 'https://localhost/second']);
+    test.pass(2);
+    const { name, uid, creationTimestamp } = JSON.parse(awaited[0]!.body).request.object.metadata;
+    const { body } = start('POST', maps, object, awaited.map(answer)).answer;
+    expect(JSON.parse(body).metadata).toMatchObject({ name, uid, creationTimestamp });
+  });
+
+  it('for bindings and statuses lets Pods start, although times differ with each try', () => {
+    configure('validatingwebhookconfigurations', 'all', 'pods/*');
+    test.deploy('web', 1);
+    for (let second = 0; second < 30; second++) {
+      test.pass(1);
+      const { calls } = test.cluster.apiserver;
+      for (const call of calls.takeOrdered()) calls.keep(answer(call));
+    }
+    expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running']);
+    expect(asked.join()).toMatch(/CREATE web-.*CREATE binding web-.*UPDATE status web-/);
   });
 
   it('that is silent refuses, unless its silence means nothing', () => {
@@ -120,16 +144,16 @@ function send(method: string, url: string, object?: object): WebAnswer {
   const heard: OutsideAnswer[] = [];
   for (;;) {
     const { answer: given, awaited } = start(method, url, object, heard);
-    if (!awaited) return given;
-    heard.push(answer(awaited));
+    if (awaited.length === 0) return given;
+    heard.push(...awaited.map(answer));
   }
 }
 
-function answer({ key, uid, url, body }: OutsideCall): OutsideAnswer {
-  const { request } = JSON.parse(body);
+function answer({ key, uid, identity, url, body }: OutsideCall): OutsideAnswer {
+  const { request, ...type } = JSON.parse(body);
   const { pathname } = new URL(url);
-  asked.push(`${pathname} ${request.operation} ${request.name}`);
+  asked.push([pathname, request.operation, request.subResource ?? [], request.name].flat().join(' '));
   const response = answers[pathname] ?? {};
   if ('failed' in response) return { key, uid, failed: String(response.failed) };
-  return { key, uid, body: JSON.stringify({ response: { uid, allowed: true, ...response } }) };
+  return { key, uid, identity, body: JSON.stringify({ ...type, response: { uid, allowed: true, ...response } }) };
 }

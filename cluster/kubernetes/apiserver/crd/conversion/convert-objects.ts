@@ -26,7 +26,7 @@ export function convertObjects(
     name: metadata?.name ?? '',
     clientConfig,
     timeoutSeconds: 30,
-    known: { apiVersion, objects: others.map(withoutChance) },
+    known: { apiVersion, objects: others.map((each) => withoutChance(each, [each])) },
     body: (uid: string) => ({
       ...kind,
       request: { uid, desiredAPIVersion: apiVersion, objects: others },

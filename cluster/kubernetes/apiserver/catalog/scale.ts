@@ -1,0 +1,49 @@
+import { ApiError, type Stored, type Unstructured } from 'course/kit';
+import type { ScalePaths } from '../crd/definition.ts';
+import { readPath, writePath } from '../crd/scale-paths.ts';
+
+const ofWorkloads: ScalePaths = {
+  specReplicasPath: '.spec.replicas',
+  statusReplicasPath: '.status.replicas',
+};
+
+/**
+ * The size of a workload, or of a custom resource with these paths. Settled by ScaleREST in kubernetes
+ * pkg/registry/apps/deployment/storage/storage.go and apiextensions-apiserver pkg/registry/customresource/etcd.go.
+ */
+export function showScale(object: Stored<Unstructured>, paths?: ScalePaths): Stored<Unstructured> {
+  const { specReplicasPath, statusReplicasPath, labelSelectorPath } = paths ?? ofWorkloads;
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
+  const replicas = readPath(object, specReplicasPath);
+  if (paths && replicas === undefined) throw refuseMissing(specReplicasPath);
+  const selector = paths
+    ? String((labelSelectorPath && readPath(object, labelSelectorPath)) ?? '')
+    : writeSelector(readPath(object, '.spec.selector'));
+  return {
+    kind: 'Scale',
+    apiVersion: 'autoscaling/v1',
+    metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
+    spec: { replicas: replicas ?? 0 },
+    status: { replicas: readPath(object, statusReplicasPath) ?? 0, ...(selector && { selector }) },
+  } as Stored<Unstructured>;
+}
+
+/** The object with the size that a Scale asks for. */
+export function withScale(
+  object: Unstructured,
+  scale: Unstructured,
+  { specReplicasPath }: ScalePaths = ofWorkloads,
+): Unstructured {
+  return writePath(object, specReplicasPath, readPath(scale, '.spec.replicas') ?? 0) as Unstructured;
+}
+
+function refuseMissing(path: string): ApiError {
+  const message = `Internal error occurred: the spec replicas field ${JSON.stringify(path)} does not exist`;
+  return new ApiError({ code: 500, reason: 'InternalError', message });
+}
+
+function writeSelector(selector: unknown): string {
+  const { matchLabels = selector } = (selector ?? {}) as { matchLabels?: unknown };
+  const labels = Object.entries((matchLabels ?? {}) as Record<string, string>);
+  return labels.map(([key, value]) => `${key}=${value}`).join();
+}
