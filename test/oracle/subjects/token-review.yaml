@@ -1,0 +1,4 @@
+manifest:
+  apiVersion: authentication.k8s.io/v1
+  kind: TokenReview
+  spec: { token: nonsense, audiences: [vault] }
