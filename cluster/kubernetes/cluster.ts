@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import type { Write } from '#small-cluster';
 import type { Access } from './apiserver/access.ts';
-import { ApiServer, type ClientOptions } from './apiserver/apiserver.ts';
+import { ApiServer } from './apiserver/apiserver.ts';
 import { findComponent, type People } from './apiserver/users.ts';
 import type { ComponentFacts, ControllerFacts } from './component.ts';
 import { KubeScheduler } from './components/scheduler/kube-scheduler.ts';
@@ -22,6 +22,7 @@ import { Caches, type Messages } from './manager/caches.ts';
 import { startControllers } from './manager/controller-manager.ts';
 import { KnownObjects } from './manager/known-objects.ts';
 import { type Metrics, noMetrics } from './node/metrics/metrics-server.ts';
+import type { WriteOptions } from './http/api-backend.ts';
 import type { ClusterParts } from './parts.ts';
 import { type Program, StartedProgram, type StartProgram } from './started-program.ts';
 
@@ -93,7 +94,7 @@ export class Cluster {
   }
 
   /** The apiserver as somebody sees it: a component, a node, one of the people. */
-  clientOf(who: string, options?: ClientOptions): Client {
+  clientOf(who: string, options?: Pick<WriteOptions, 'dryRun'>): Client {
     return this.apiserver.clientOf(who, options);
   }
 

@@ -18,6 +18,8 @@ export interface ApiCall {
   /** Whether Pods are plain processes of this computer. */
   readonly hasUnconfinedPods: boolean;
   readonly writeOptions: WriteOptions;
+  /** Tells the client something, whether the call succeeds or not. */
+  warn(texts: readonly string[]): void;
   /** The registry of the call's resource. */
   readonly registry: ResourceRegistry;
   /** That of another one, for the same user. */

@@ -1,6 +1,7 @@
 import { type Client, type ManualClock, manualClock, type Pod, type Stored } from 'course/kit';
 import { FakeRuntime } from '../../../exercises/small-cluster/node/fake-runtime.ts';
 import type { Access } from '../apiserver/access.ts';
+import { expressions } from '../apiserver/cel/compile.ts';
 import { Cluster, type Failure } from '../cluster.ts';
 import { KubeProxy } from '../components/kube-proxy/kube-proxy.ts';
 import { Kubelet } from '../components/kubelet/kubelet.ts';
@@ -37,6 +38,7 @@ export class TestCluster {
       people,
       bindings: [],
       newUid,
+      loadExpressions: () => expressions,
       ...(access && { access }),
       ...(metrics && { metrics }),
       saved: saved ?? nothingSaved,

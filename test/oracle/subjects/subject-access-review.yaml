@@ -1,6 +1,7 @@
 manifest:
   apiVersion: authorization.k8s.io/v1
   kind: SubjectAccessReview
+  metadata: {}
   spec:
     user: nobody
     uid: one

@@ -3,6 +3,7 @@ path: /api/v1/namespaces/$namespace/serviceaccounts/default/token
 manifest:
   apiVersion: authentication.k8s.io/v1
   kind: TokenRequest
+  metadata: {}
   spec:
     audiences: [vault]
     expirationSeconds: 7200

@@ -1,4 +1,5 @@
 manifest:
   apiVersion: authentication.k8s.io/v1
   kind: TokenReview
+  metadata: {}
   spec: { token: nonsense, audiences: [vault] }

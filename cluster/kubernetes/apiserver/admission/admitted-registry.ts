@@ -32,7 +32,8 @@ export function admitWrites(
       return admission.speakFor({ ...speaker, notes }, () => registry.updateStatus(object));
     },
     delete(namespace, name, options) {
-      const asking = { ...speaker, options: { ...speaker.options, ...options } };
+      const { dryRun: _, ...others } = options ?? {};
+      const asking = { ...speaker, options: { ...others, ...(speaker.dryRun && { dryRun: ['All'] }) } };
       admission.checkDeletion(asking, type, registry.get(namespace, name));
       return registry.delete(namespace, name, options);
     },

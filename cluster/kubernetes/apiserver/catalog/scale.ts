@@ -1,4 +1,4 @@
-import { ApiError, type Stored, type Unstructured } from 'course/kit';
+import { ApiError, type LabelSelector, type Stored, type Unstructured } from 'course/kit';
 import type { ScalePaths } from '../crd/definition.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
 
@@ -42,8 +42,19 @@ function refuseMissing(path: string): ApiError {
   return new ApiError({ code: 500, reason: 'InternalError', message });
 }
 
+/** `app=web,tier in (a,b)`. A ReplicationController has plain labels. */
 function writeSelector(selector: unknown): string {
-  const { matchLabels = selector } = (selector ?? {}) as { matchLabels?: unknown };
-  const labels = Object.entries((matchLabels ?? {}) as Record<string, string>);
-  return labels.map(([key, value]) => `${key}=${value}`).join();
+  const { matchLabels, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
+  const labels = matchLabels ?? (matchExpressions.length > 0 ? {} : (selector ?? {}));
+  const terms = [
+    ...Object.entries(labels).map(([key, value]) => ({ key, text: `${key}=${value}` })),
+    ...matchExpressions.map(({ key, operator, values = [] }) => {
+      const set = ` ${operator.toLowerCase()} (${values.toSorted().join()})`;
+      return { key, text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}` };
+    }),
+  ];
+  return terms
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))
+    .map(({ text }) => text)
+    .join();
 }

@@ -4,9 +4,13 @@ import type {
   ResourceStrategy,
   Webhook,
 } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
 import type { ExpressionBook } from '../admission/cel/expression-book.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
+import { reviewVersions } from '../admission/webhooks/admission-review.ts';
+import { checkSelector } from './fields/selectors.ts';
+import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
+import { checkClientConfig } from './webhook-address.ts';
 import { checkRule } from './policies/match-resources.ts';
 import { checkConditions } from './policies/validate-expression.ts';
 
@@ -22,11 +26,13 @@ export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy>
     const { webhooks = [] } = object as MutatingWebhookConfiguration;
     return webhooks.flatMap((each, i) => {
       const field = `webhooks[${i}]`;
-      const { rules = [], matchConditions } = each;
+      const { name, matchConditions, admissionReviewVersions } = each;
+      const isRepeated = name && webhooks.findIndex((other) => other.name === name) < i;
       return [
         ...checkWebhook(field, each),
-        ...rules.flatMap((rule, j) => checkRule(`${field}.rules[${j}]`, rule)),
         ...checkConditions(book, `${field}.matchConditions`, matchConditions, requestVariables),
+        ...checkVersions(`${field}.admissionReviewVersions`, admissionReviewVersions),
+        ...(isRepeated ? [repeatedValue(`${field}.name`, name)] : []),
       ];
     });
   },
@@ -49,42 +55,39 @@ function fill(webhook: Webhook, isMutating: boolean): Webhook {
 }
 
 function checkWebhook(field: string, webhook: Webhook): FieldError[] {
-  const { name = '', clientConfig, sideEffects, failurePolicy, admissionReviewVersions } = webhook;
-  const { url, service } = clientConfig;
-  const { timeoutSeconds = 10, reinvocationPolicy } = webhook;
-  const isOutOfRange = timeoutSeconds < 1 || timeoutSeconds > 30;
+  const { name, rules = [], sideEffects, timeoutSeconds = 10 } = webhook;
+  const range = 'the timeout value must be between 1 and 30 seconds';
   return [
-    ...(name.split('.').length < 3
-      ? [
-          invalidValue(
-            `${field}.name`,
-            name,
-            'should be a domain with at least three segments separated by dots',
-          ),
-        ]
-      : []),
-    ...((url === undefined) === (service === undefined)
-      ? [requiredValue(`${field}.clientConfig`, 'exactly one of url or service is required')]
-      : []),
-    ...(url !== undefined && !url.startsWith('https://')
-      ? [invalidValue(`${field}.clientConfig.url`, url, "'https' is the only allowed URL scheme")]
-      : []),
-    ...(admissionReviewVersions?.length
-      ? []
-      : [requiredValue(`${field}.admissionReviewVersions`, 'must specify one of v1, v1beta1')]),
+    ...checkName(`${field}.name`, name),
+    ...rules.flatMap((rule, i) => checkRule(`${field}.rules[${i}]`, rule)),
+    ...checkChoice(`${field}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
+    ...checkChoice(`${field}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
     ...(sideEffects === undefined
       ? [requiredValue(`${field}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
       : checkChoice(`${field}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
-    ...checkChoice(`${field}.failurePolicy`, failurePolicy, ['Fail', 'Ignore']),
-    ...checkChoice(`${field}.reinvocationPolicy`, reinvocationPolicy, ['IfNeeded', 'Never']),
-    ...(isOutOfRange
-      ? [
-          invalidValue(
-            `${field}.timeoutSeconds`,
-            timeoutSeconds,
-            'the timeout value must be between 1 and 30 seconds',
-          ),
-        ]
-      : []),
+    ...(timeoutSeconds < 1 || timeoutSeconds > 30 ? [invalidValue(`${field}.timeoutSeconds`, timeoutSeconds, range)] : []),
+    ...checkSelector(`${field}.namespaceSelector`, webhook.namespaceSelector),
+    ...checkSelector(`${field}.objectSelector`, webhook.objectSelector),
+    ...checkChoice(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, ['IfNeeded', 'Never']),
+    ...checkClientConfig(`${field}.clientConfig`, webhook.clientConfig),
   ];
+}
+
+function checkName(field: string, name = ''): FieldError[] {
+  if (!name) return [requiredValue(field)];
+  const tooShort = name.split('.').length < 3 ? 'should be a domain with at least three segments separated by dots' : '';
+  const problem = dnsSubdomain(name).join(',') || tooShort;
+  return problem ? [invalidValue(field, name, problem)] : [];
+}
+
+function checkVersions(field: string, versions: readonly string[] = []): FieldError[] {
+  const known = reviewVersions.join(', ');
+  if (versions.length === 0) return [requiredValue(field, `must specify one of ${known}`)];
+  const ofEach = versions.flatMap((each, i) =>
+    versions.indexOf(each) < i
+      ? invalidValue(`${field}[${i}]`, each, 'duplicate version')
+      : checkText(`${field}[${i}]`, each, letterDnsLabel),
+  );
+  if (versions.some((each) => reviewVersions.includes(each))) return ofEach;
+  return [...ofEach, invalidValue(field, versions, `must include at least one of ${known}`)];
 }

@@ -1,3 +1,5 @@
+import { invalid } from 'course/kit';
+import { checkNotNegative } from '#apimachinery';
 import { showScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import { track } from './track-fields.ts';
@@ -13,6 +15,9 @@ export function customScale(paths?: ScalePaths): View {
     store(call, changed) {
       const { namespace, name } = call.info;
       const stored = call.registry.get(namespace, name);
+      const { replicas } = (changed.spec ?? {}) as { replicas?: number };
+      const errors = paths ? [] : checkNotNegative('spec.replicas', replicas);
+      if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       const scaled = withScale(stored, changed, paths);
       const metadata = { ...stored.metadata, resourceVersion };

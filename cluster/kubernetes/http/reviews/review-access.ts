@@ -10,7 +10,7 @@ import {
   type User,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { placeObject } from '../objects/write-objects.ts';
+import { placeObject } from '../objects/sent-metadata.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';

@@ -10,7 +10,7 @@ import { bindPod } from '#small-cluster';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/write-objects.ts';
+import { placeObject } from '../objects/sent-metadata.ts';
 import { admitSent } from './admit-sent.ts';
 import type { WebAnswer } from '../web-request.ts';
 

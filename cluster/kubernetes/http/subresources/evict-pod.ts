@@ -17,7 +17,7 @@ import {
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/write-objects.ts';
+import { placeObject } from '../objects/sent-metadata.ts';
 import { admitSent } from './admit-sent.ts';
 import { checkDeleteOptions, findDeleter } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';

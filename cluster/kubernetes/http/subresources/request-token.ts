@@ -4,7 +4,7 @@ import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tok
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/write-objects.ts';
+import { placeObject } from '../objects/sent-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';
 import { findBound } from './bound-object.ts';

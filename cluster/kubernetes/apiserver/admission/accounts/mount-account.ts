@@ -25,7 +25,9 @@ export function mountAccount(pod: Pod): Pod {
     container.volumeMounts?.includes(mount),
   );
   if (!isUsed) return pod;
-  return { ...pod, spec: { ...spec, ...equipped, volumes: [...volumes, makeVolume(name)] } };
+  // It is there already if a webhook has added a container since.
+  const added = volumes.some((each) => each.name === name) ? [] : [makeVolume(name)];
+  return { ...pod, spec: { ...spec, ...equipped, volumes: [...volumes, ...added] } };
 }
 
 /** The real name ends at random. Here a request that has to wait for a webhook is carried out again, and must be the same. */

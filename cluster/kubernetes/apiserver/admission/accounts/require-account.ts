@@ -21,21 +21,25 @@ interface KnownAccounts {
 export function requireAccount({ accounts, hasTokens }: KnownAccounts): AdmissionPlugin {
   return {
     name: 'ServiceAccount',
+    reinvocationPolicy: 'IfNeeded',
     handles: ({ operation, resource }) => operation === 'CREATE' && resource.resource === 'pods',
-    change({ namespace, object }) {
-      const { serviceAccountName: account = 'default', automountServiceAccountToken: isAsked } =
-        (object as Pod).spec ?? {};
-      const usual = accounts.get(namespace, account)?.automountServiceAccountToken ?? true;
-      const isWanted = hasTokens && (isAsked ?? usual);
-      if (!isWanted) return object!;
-      return { ...mountAccount(object as Pod) };
-    },
-    check({ resource, name, namespace, object }) {
-      const { serviceAccountName: account = 'default' } = (object as Pod).spec ?? {};
+    change({ resource, name, namespace, object }) {
+      const pod = object as Pod;
+      const { serviceAccountName = 'default', automountServiceAccountToken: isAsked } = pod.spec ?? {};
+      const account = accounts.get(namespace, serviceAccountName);
       // Each namespace gets this one, and a Pod can be faster.
-      if (account === 'default' || accounts.get(namespace, account)) return;
-      const why = `error looking up service account ${namespace}/${account}: serviceaccount "${account}" not found`;
-      throw forbidden(resource, name, why);
+      if (!account && serviceAccountName !== 'default') {
+        const why = `error looking up service account ${namespace}/${serviceAccountName}: serviceaccount "${serviceAccountName}" not found`;
+        throw forbidden(resource, name || (pod.metadata?.generateName ?? ''), why);
+      }
+      const isWanted = hasTokens && (isAsked ?? account?.automountServiceAccountToken ?? true);
+      return { ...addPullSecrets(isWanted ? mountAccount(pod) : pod, account) };
     },
   };
+}
+
+/** A Pod that names no Secrets for its images gets those of its account. */
+function addPullSecrets(pod: Pod, { imagePullSecrets = [] }: ServiceAccount = {}): Pod {
+  if (!pod.spec || pod.spec.imagePullSecrets?.length || imagePullSecrets.length === 0) return pod;
+  return { ...pod, spec: { ...pod.spec, imagePullSecrets } };
 }

@@ -1,5 +1,4 @@
 import {
-  addQuantities,
   compareQuantities,
   formatQuantity,
   type LimitRangeItem,
@@ -18,6 +17,7 @@ type Sizes = Pick<ResourceRequirements, 'requests' | 'limits'>;
  */
 export function findBrokenLimits(item: LimitRangeItem, sizes: Sizes): string[] {
   const { type, min = {}, max = {}, maxLimitRequestRatio = {} } = item;
+  const upper = type === 'PersistentVolumeClaim' ? 'request' : 'limit';
   const look = (
     bounds: Readonly<Record<string, Quantity>>,
     check: (name: string, bound: Quantity, request?: Quantity, limit?: Quantity) => string,
@@ -36,7 +36,7 @@ export function findBrokenLimits(item: LimitRangeItem, sizes: Sizes): string[] {
     ...look(max, (name, bound, request, limit) => {
       const start = `maximum ${name} usage per ${type} is ${tidy(bound)}`;
       if (limit === undefined) return `${start}.  No limit is specified`;
-      if (compareQuantities(limit, bound) > 0) return `${start}, but limit is ${tidy(limit)}`;
+      if (compareQuantities(limit, bound) > 0) return `${start}, but ${upper} is ${tidy(limit)}`;
       const isHigh = request !== undefined && compareQuantities(request, bound) > 0;
       return isHigh ? `${start}, but request is ${tidy(request)}` : '';
     }),
@@ -50,21 +50,6 @@ export function findBrokenLimits(item: LimitRangeItem, sizes: Sizes): string[] {
       return isHigh ? `${start}, but provided ratio is ${ratio.toFixed(6)}` : '';
     }),
   ];
-}
-
-/** What containers have together. A resource counts only if all of them name it. */
-export function addSizes(all: readonly Sizes[]): Sizes {
-  const add = (which: keyof Sizes) => {
-    const names = new Set(all.flatMap((each) => Object.keys(each[which] ?? {})));
-    const shared = [...names].filter((name) => all.every((each) => each[which]?.[name]));
-    return Object.fromEntries(
-      shared.map((name) => {
-        const amounts = all.map((each) => parseQuantity(each[which]![name]!));
-        return [name, formatQuantity(amounts.reduce((sum, each) => addQuantities(sum, each)))];
-      }),
-    );
-  };
-  return { requests: add('requests'), limits: add('limits') };
 }
 
 function tidy(quantity: Quantity): Quantity {

@@ -5,6 +5,7 @@ import {
   compareQuantities,
   type PersistentVolumeClaim,
   type Pod,
+  type PodSpec,
   parseQuantity,
   type Quantity,
   type ResourceRequirements,
@@ -47,17 +48,20 @@ export function countName({ group, resource }: Pick<ApiResource, 'group' | 'reso
 /** A Pod that has ended takes nothing. */
 function costOfPod({ spec, status }: Pod): Costs {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return {};
-  const { containers = [], initContainers = [], overhead = {} } = spec ?? {};
-  const total = (which: 'requests' | 'limits') => {
-    const sum = addAll(containers.map(({ resources }) => resources?.[which] ?? {}));
-    // They run one after the other, before the containers.
-    const most = initContainers.reduce(
-      (largest, { resources }) => takeLarger(largest, resources?.[which] ?? {}),
-      sum,
-    );
-    return addAll([most, overhead]);
-  };
+  const total = (which: 'requests' | 'limits') => addAll([spec ? sumOfPod(spec, which) : {}, spec?.overhead ?? {}]);
   return { pods: one, ...nameSizes({ requests: total('requests'), limits: total('limits') }) };
+}
+
+/** The most that the containers of a Pod have at one time. Init containers run one after the other, but sidecars go on. */
+export function sumOfPod({ containers = [], initContainers = [] }: PodSpec, which: 'requests' | 'limits'): Sums {
+  let [sidecars, most]: [Sums, Sums] = [{}, {}];
+  for (const { resources, restartPolicy } of initContainers) {
+    const now = addAll([sidecars, resources?.[which] ?? {}]);
+    if (restartPolicy === 'Always') sidecars = now;
+    most = takeLarger(most, now);
+  }
+  const running = addAll([sidecars, ...containers.map(({ resources }) => resources?.[which] ?? {})]);
+  return takeLarger(running, most);
 }
 
 /** The names under which a quota limits requests and limits. */
@@ -110,11 +114,11 @@ export function addAll(all: readonly Readonly<Record<string, Quantity | Amount>>
   return sums;
 }
 
-function takeLarger(largest: Sums, other: Readonly<Record<string, Quantity>>): Sums {
-  const isLarger = ([name, value]: [string, Quantity]) =>
+function takeLarger(largest: Sums, other: Sums): Sums {
+  const isLarger = ([name, value]: [string, Amount]) =>
     compareQuantities(value, largest[name] ?? '0') > 0;
   const changes = Object.entries(other).filter(isLarger);
-  return { ...largest, ...Object.fromEntries(changes.map(([name, value]) => [name, read(value)])) };
+  return { ...largest, ...Object.fromEntries(changes) };
 }
 
 function read(value: Quantity | Amount): Amount {

@@ -1,12 +1,16 @@
-import type { Container, PodSpec, SecurityContext, Volume } from 'course/kit';
+import type { PodSpec, Volume } from 'course/kit';
+import { type Context, findSetters, findUnset, listContainers, many, quoteAll, tellContainers } from './setters.ts';
 
 /** A rule of the Pod Security Standards. */
 export interface SecurityCheck {
-  readonly level: 'baseline' | 'restricted';
+  /** A check of `baseline` alone is one that a stricter check replaces. */
+  readonly levels: readonly string[];
   readonly title: string;
   /** What is wrong with a Pod, in the words of the real server; empty: nothing. */
   find(spec: PodSpec): string;
 }
+
+const [both, baseline, restricted] = [['baseline', 'restricted'], ['baseline'], ['restricted']];
 
 /** Capabilities that a container may add below `restricted`. */
 const usualCapabilities = [
@@ -53,24 +57,14 @@ const harmlessSysctls = [
 ];
 
 /**
- * In the order in which the real server tells them. Left out are AppArmor, SELinux and Windows, which this cluster does not have.
+ * In the order in which the real server tells them. Left out are Windows and the old annotations for AppArmor.
  * Settled by pod-security-admission v0.32, policy/.
  */
 export const securityChecks: readonly SecurityCheck[] = [
+  { levels: both, title: 'forbidden AppArmor profile', find: (spec) => findUnconfined(spec, 'appArmorProfile', 'AppArmor profile type') },
+  { levels: baseline, title: 'non-default capabilities', find: (spec) => findAdded(spec, usualCapabilities) },
   {
-    level: 'baseline',
-    title: 'non-default capabilities',
-    find: (spec) =>
-      forContainers(spec, ({ capabilities }) => {
-        const added = (capabilities?.add ?? []).filter((each) => !usualCapabilities.includes(each));
-        return (
-          added.length > 0 &&
-          `must not include ${quoteAll(added)} in securityContext.capabilities.add`
-        );
-      }),
-  },
-  {
-    level: 'baseline',
+    levels: both,
     title: 'host namespaces',
     find: ({ hostNetwork, hostPID, hostIPC }) =>
       Object.entries({ hostNetwork, hostPID, hostIPC })
@@ -79,40 +73,25 @@ export const securityChecks: readonly SecurityCheck[] = [
         .join(', '),
   },
   {
-    level: 'baseline',
+    levels: baseline,
     title: 'hostPath volumes',
-    find: ({ volumes = [] }) => {
-      const names = volumes.filter(({ hostPath }) => hostPath).map(({ name }) => name);
-      return names.length > 0 ? `${many('volume', names)} ${quoteAll(names)}` : '';
-    },
+    find: ({ volumes = [] }) => tellVolumes(volumes.filter(({ hostPath }) => hostPath)),
   },
+  { levels: both, title: 'hostPort', find: findHostPorts },
   {
-    level: 'baseline',
-    title: 'hostPort',
-    find(spec) {
-      const users = containersOf(spec).filter(({ ports = [] }) =>
-        ports.some((each) => each.hostPort),
-      );
-      if (users.length === 0) return '';
-      const ports = users
-        .flatMap((each) => each.ports ?? [])
-        .flatMap(({ hostPort }) => hostPort ?? []);
-      const names = users.map(({ name }) => name);
-      const [verb, noun] = [names[1] ? 'use' : 'uses', ports[1] ? 'hostPorts' : 'hostPort'];
-      return `${many('container', names)} ${quoteAll(names)} ${verb} ${noun} ${ports.join(', ')}`;
-    },
-  },
-  {
-    level: 'baseline',
+    levels: both,
     title: 'privileged',
-    find: (spec) =>
-      forContainers(
-        spec,
-        ({ privileged }) => privileged && 'must not set securityContext.privileged=true',
-      ),
+    find: (spec) => findSetters(spec, ({ privileged }) => privileged, 'must not set securityContext.privileged=true'),
   },
   {
-    level: 'baseline',
+    levels: both,
+    title: 'procMount',
+    find: (spec) => findSetters(spec, ({ procMount }) => procMount === 'Unmasked', 'must not set securityContext.procMount to "Unmasked"'),
+  },
+  { levels: both, title: 'seLinuxOptions', find: findSeLinuxOptions },
+  { levels: baseline, title: 'seccompProfile', find: findUnconfinedCalls },
+  {
+    levels: both,
     title: 'forbidden sysctls',
     find: ({ securityContext }) =>
       (securityContext?.sysctls ?? [])
@@ -121,110 +100,92 @@ export const securityChecks: readonly SecurityCheck[] = [
         .join(', '),
   },
   {
-    level: 'restricted',
+    levels: restricted,
     title: 'allowPrivilegeEscalation != false',
-    find: (spec) =>
-      forContainers(
-        spec,
-        ({ allowPrivilegeEscalation }) =>
-          allowPrivilegeEscalation !== false &&
-          'must set securityContext.allowPrivilegeEscalation=false',
-      ),
+    find: (spec) => tellContainers(spec, (each) => each.allowPrivilegeEscalation !== false, 'must set securityContext.allowPrivilegeEscalation=false'),
   },
   {
-    level: 'restricted',
+    levels: restricted,
     title: 'unrestricted capabilities',
     find: (spec) =>
-      forContainers(
-        spec,
-        ({ capabilities }) =>
-          !capabilities?.drop?.includes('ALL') &&
-          'must set securityContext.capabilities.drop=["ALL"]',
-      ),
+      [
+        tellContainers(spec, ({ capabilities }) => !capabilities?.drop?.includes('ALL'), 'must set securityContext.capabilities.drop=["ALL"]'),
+        findAdded(spec, ['NET_BIND_SERVICE']),
+      ].filter(Boolean).join('; '),
   },
+  { levels: restricted, title: 'restricted volume types', find: findRestrictedVolumes },
   {
-    level: 'restricted',
-    title: 'restricted volume types',
-    find: ({ volumes = [] }) =>
-      volumes
-        .map((volume) => [volume.name, typeOf(volume)] as const)
-        .filter(([, type]) => !harmlessVolumes.includes(type))
-        .map(([name, type]) => `volume "${name}" uses restricted volume type "${type}"`)
-        .join(', '),
-  },
-  {
-    level: 'restricted',
+    levels: restricted,
     title: 'runAsNonRoot != true',
     find: (spec) =>
-      forPodOrContainers(
-        spec,
-        ({ runAsNonRoot }) => runAsNonRoot,
-        'must set securityContext.runAsNonRoot=true',
-      ),
+      findSetters(spec, ({ runAsNonRoot }) => runAsNonRoot === false, 'must not set securityContext.runAsNonRoot=false') ||
+      findUnset(spec, 'runAsNonRoot', 'must set securityContext.runAsNonRoot=true'),
   },
   {
-    level: 'restricted',
+    levels: restricted,
     title: 'runAsUser=0',
-    find: (spec) =>
-      spec.securityContext?.runAsUser === 0
-        ? 'pod must not set runAsUser=0'
-        : forContainers(spec, ({ runAsUser }) => runAsUser === 0 && 'must not set runAsUser=0'),
+    find: (spec) => findSetters(spec, ({ runAsUser }) => runAsUser === 0, 'must not set runAsUser=0'),
   },
   {
-    level: 'restricted',
+    levels: restricted,
     title: 'seccompProfile',
     find: (spec) =>
-      forPodOrContainers(
-        spec,
-        ({ seccompProfile }) =>
-          seccompProfile && ['RuntimeDefault', 'Localhost'].includes(seccompProfile.type),
-        'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"',
-      ),
+      findUnconfinedCalls(spec) ||
+      findUnset(spec, 'seccompProfile', 'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"'),
   },
 ];
 
-/** `container "a" must ...`, or `containers "a", "b" must ...` */
-function forContainers(
-  spec: PodSpec,
-  judge: (context: SecurityContext) => string | false | undefined,
-): string {
-  const bad = containersOf(spec).map((each) => [each.name, judge(each.securityContext ?? {})]);
-  const texts = new Set(bad.flatMap(([, text]) => text || []));
-  return [...texts]
-    .map((text) => {
-      const names = bad.flatMap(([name, each]) => (each === text ? String(name) : []));
-      return `${many('container', names)} ${quoteAll(names)} ${text}`;
-    })
-    .join('; ');
+function findUnconfined(spec: PodSpec, profile: 'appArmorProfile' | 'seccompProfile', what: string): string {
+  return findSetters(spec, (each) => each[profile]?.type === 'Unconfined', `must not set ${what} to "Unconfined"`);
 }
 
-/** What can be said once for the Pod, or in each container. */
-function forPodOrContainers(
-  { securityContext, ...spec }: PodSpec,
-  holds: (context: SecurityContext) => unknown,
-  text: string,
-): string {
-  const ofPod = Boolean(holds((securityContext ?? {}) as SecurityContext));
-  const names = containersOf(spec)
-    .filter(({ securityContext: own = {} }) => !holds({ ...securityContext, ...own } as never))
-    .map(({ name }) => name);
-  if (names.length === 0) return '';
-  const who = `${many('container', names)} ${quoteAll(names)}`;
-  return ofPod ? `${who} ${text}` : `pod or ${who} ${text}`;
+function findUnconfinedCalls(spec: PodSpec): string {
+  return findUnconfined(spec, 'seccompProfile', 'securityContext.seccompProfile.type');
 }
 
-function containersOf({ initContainers = [], containers }: PodSpec): Container[] {
-  return [...initContainers, ...containers];
+function findAdded(spec: PodSpec, allowed: readonly string[]): string {
+  const addedBy = ({ capabilities }: Context) => (capabilities?.add ?? []).filter((each) => !allowed.includes(each));
+  const added = distinct(listContainers(spec).flatMap(({ securityContext = {} }) => addedBy(securityContext)));
+  const text = `must not include ${quoteAll(added)} in securityContext.capabilities.add`;
+  return tellContainers(spec, (each) => addedBy(each).length > 0, text);
+}
+
+function findHostPorts(spec: PodSpec): string {
+  const users = listContainers(spec).filter(({ ports = [] }) => ports.some((each) => each.hostPort));
+  if (users.length === 0) return '';
+  const ports = distinct(users.flatMap((each) => each.ports ?? []).flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])));
+  const names = users.map(({ name }) => name);
+  return `${many('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${many('hostPort', ports)} ${ports.join(', ')}`;
+}
+
+function findSeLinuxOptions(spec: PodSpec): string {
+  const isForbidden = (type = '') => !/^(container_(init_|kvm_|engine_)?t)?$/.test(type);
+  const all = [spec, ...listContainers(spec)].map((each) => (each.securityContext as Context)?.seLinuxOptions ?? {});
+  const types = distinct(all.flatMap(({ type = '' }) => (isForbidden(type) ? type : [])));
+  const texts = [
+    ...(types.length > 0 ? [`${many('type', types)} ${quoteAll(types)}`] : []),
+    ...(['user', 'role'] as const).filter((name) => all.some((each) => each[name])).map((name) => `${name} may not be set`),
+  ];
+  const isBad = ({ seLinuxOptions: { type, user, role } = {} }: Context) => isForbidden(type) || user || role;
+  return findSetters(spec, isBad, `set forbidden securityContext.seLinuxOptions: ${texts.join('; ')}`);
+}
+
+function findRestrictedVolumes({ volumes = [] }: PodSpec): string {
+  const bad = volumes.filter((volume) => !harmlessVolumes.includes(typeOf(volume)));
+  if (bad.length === 0) return '';
+  const types = distinct(bad.map(typeOf));
+  return `${tellVolumes(bad)} ${bad[1] ? 'use' : 'uses'} ${many('restricted volume type', types)} ${quoteAll(types)}`;
+}
+
+function tellVolumes(volumes: readonly Volume[]): string {
+  const names = volumes.map(({ name }) => name);
+  return names.length > 0 ? `${many('volume', names)} ${quoteAll(names)}` : '';
 }
 
 function typeOf(volume: Volume): string {
   return Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
 }
 
-function many(noun: string, names: readonly string[]): string {
-  return names.length > 1 ? `${noun}s` : noun;
-}
-
-function quoteAll(names: readonly string[]): string {
-  return names.map((name) => JSON.stringify(name)).join(', ');
+function distinct(texts: readonly string[]): string[] {
+  return [...new Set(texts)].sort();
 }

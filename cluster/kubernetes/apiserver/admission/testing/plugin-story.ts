@@ -62,7 +62,7 @@ function securitySteps(space: string): Step[] {
     label('an unknown version', open, { [`${security}/warn-version`]: '1.32' }),
     { ...label('Pods that are there', open, { [`${security}/enforce`]: 'restricted' }), settles: 1 },
     { title: 'a new label for such a Pod', request: `PATCH /api/v1/namespaces/${open}/pods/a`, body: { metadata: { labels: { a: 'b' } } } },
-    { title: 'a new image for such a Pod', request: `PATCH /api/v1/namespaces/${open}/pods/a/ephemeralcontainers`, body: { spec: { ephemeralContainers: [context({}, 'debug')] } } },
+    { title: 'a new container for such a Pod', request: `PATCH /api/v1/namespaces/${open}/pods/a/ephemeralcontainers`, body: { spec: { ephemeralContainers: [context({}, 'debug')] } } },
     label('a lower level', open, { [`${security}/enforce`]: 'baseline' }),
   ];
 }
@@ -93,6 +93,8 @@ function limitSteps(space: string): Step[] {
     pod(space, 'too small', sized({ cpu: '10m', memory: '1Gi' })),
     pod(space, 'no limit', podSpec()),
     pod(space, 'a large init container', sized({ memory: '1Gi' }, { initContainers: [first] })),
+    pod(space, 'a large sidecar', sized({ memory: '1Gi' }, { initContainers: [{ ...first, restartPolicy: 'Always' }] })),
+    pod(space, 'a container that the quota cannot count', sized({ memory: '1Gi' }, { initContainers: [{ ...first, resources: {} }] })),
     pod(space, 'beyond the quota', sized({ cpu: '700m', memory: '1Gi' })),
     claim('a large claim', '3Gi'),
     claim('a small claim', '1Mi'),
@@ -112,7 +114,6 @@ function otherSteps(space: string): Step[] {
     pod(space, 'a preemption policy of its own', podSpec({ preemptionPolicy: 'Never' })),
     pod(`${space}-missing`, 'a missing namespace', podSpec()),
     { title: 'a namespace that must stay', request: 'DELETE /api/v1/namespaces/kube-public?dryRun=All' },
-    { request: `POST ${core}/configmaps`, body: { metadata: { name: 'held', finalizers: ['example.com/hold'] } } },
     { request: `DELETE ${core}`, settles: 1 },
     pod(space, 'a namespace that ends', podSpec()),
   ];

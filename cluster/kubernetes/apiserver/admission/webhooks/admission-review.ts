@@ -60,8 +60,8 @@ export function asSent(request: DetailedRequest): DetailedRequest {
   const { operation, object, name: sentName } = request;
   if (operation !== 'CREATE' || !object?.metadata?.uid) return request;
   const { uid: _, creationTimestamp: __, generation: ___, name, ...others } = object.metadata;
-  const metadata = { ...(sentName && name && { name }), ...others };
-  return { ...request, object: { ...object, metadata } };
+  const metadata = { ...(sentName && name && { name }), ...others, creationTimestamp: null };
+  return { ...request, object: { ...object, metadata } as unknown as Unstructured };
 }
 
 /**

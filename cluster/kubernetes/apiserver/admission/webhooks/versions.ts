@@ -1,4 +1,5 @@
 import type { ApiResource, Stored, Unstructured } from 'course/kit';
+import { writeEmptyFields } from '../../../objects/empty-fields.ts';
 import type { Catalog } from '../../catalog/catalog.ts';
 import type { ServedResource } from '../../catalog/served-resource.ts';
 import { convertObjects, isConverted } from '../../crd/conversion/convert-objects.ts';
@@ -10,14 +11,14 @@ export interface VersionSurroundings extends CallSurroundings {
   readonly catalog: Pick<Catalog, 'findEquivalents' | 'defined'>;
 }
 
-/** The request for a webhook or policy that has asked for this version of the resource. */
+/** The request for a webhook or policy that has asked for this version. Patches and expressions rely on the empty fields. */
 export function inVersion(
   request: DetailedRequest,
   resource: ApiResource,
   given: VersionSurroundings,
 ): DetailedRequest {
   const { object, oldObject, requested = request.resource } = request;
-  const convert = (each: Unstructured) => convertObject(each, resource.apiVersion, request, given);
+  const convert = (each: Unstructured) => writeEmptyFields(convertObject(each, resource.apiVersion, request, given)) as Unstructured;
   return {
     ...request,
     resource,

@@ -10,19 +10,22 @@ import { findObject } from '#small-cluster';
 import { systemClasses } from '../priority-classes.ts';
 
 /**
- * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class.
+ * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class, or the Pod says otherwise.
  * Settled by kubernetes plugin/pkg/admission/priority/admission.go.
  */
 export function findPriority(pod: Pod, registries: Client): Partial<PodSpec> {
   const { priorityClassName: name } = pod.spec ?? {};
   const found = name ? findClass(name, registries) : findUsualClass(registries);
-  if (name && !found)
-    throw forbidden(
-      apiResources.pods,
-      pod.metadata?.name ?? '',
-      `no PriorityClass with name ${name} was found`,
-    );
+  const refuse = (why: string) => forbidden(apiResources.pods, pod.metadata?.generateName || (pod.metadata?.name ?? ''), why);
+  if (name && !found) throw refuse(`no PriorityClass with name ${name} was found`);
   const { value: priority = 0, preemptionPolicy = 'PreemptLowerPriority', metadata } = found ?? {};
+  const settled = [
+    ['integer value of priority', pod.spec?.priority, priority],
+    ['string value of PreemptionPolicy', pod.spec?.preemptionPolicy, preemptionPolicy],
+  ] as const;
+  for (const [what, sent, computed] of settled)
+    if (sent !== undefined && sent !== computed)
+      throw refuse(`the ${what} (${sent}) must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`);
   const priorityClassName = name || metadata?.name;
   return { priority, preemptionPolicy, ...(priorityClassName && { priorityClassName }) };
 }
