@@ -17,12 +17,12 @@ import { EtcdCluster } from './etcd/etcd-cluster.ts';
 import type { SavedLines } from './etcd/saved/saved-state.ts';
 import { ClusterEvents } from './events/event-recorder.ts';
 import { type Told, tellWrites } from './events/tell.ts';
+import type { WriteOptions } from './http/api-backend.ts';
 import type { Loaders } from './loaders.ts';
 import { Caches, type Messages } from './manager/caches.ts';
 import { startControllers } from './manager/controller-manager.ts';
 import { KnownObjects } from './manager/known-objects.ts';
 import { type Metrics, noMetrics } from './node/metrics/metrics-server.ts';
-import type { WriteOptions } from './http/api-backend.ts';
 import type { ClusterParts } from './parts.ts';
 import { type Program, StartedProgram, type StartProgram } from './started-program.ts';
 

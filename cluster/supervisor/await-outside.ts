@@ -22,7 +22,10 @@ export async function awaitOutside<Result>(
     const more = heard.length > 0 ? { ...request, heard } : request;
     const { answer, result } = await ask(more as NewRequest);
     if (!('awaits' in answer) || !callOutside || heard.length >= mostCalls) return result;
-    const hear = async (call: OutsideCall) => ({ ...(await callOutside(call)), identity: call.identity });
+    const hear = async (call: OutsideCall) => ({
+      ...(await callOutside(call)),
+      identity: call.identity,
+    });
     heard.push(...(await Promise.all(answer.awaits.map(hear))));
   }
 }

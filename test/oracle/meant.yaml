@@ -64,3 +64,17 @@ expressions:
 
 # Webhooks, tokens and subresources.
 admission:
+  - why: The issuer of tokens is a setting of each cluster. The course has that of kubeadm.
+    subject: ^token-re
+    kind: object
+    ours: kubernetes\.default\.svc\.cluster\.local
+  - why: The real server mixes up the two fields. The course names the one that is missing.
+    subject: webhook-configuration
+    request: clientConfig\.service\.name
+    kind: fields
+    real: 'Required value'
+  - why: The course reads expressions with another parser, which has other words for a syntax error.
+    subject: webhook-configuration
+    kind: message
+    real: Syntax error
+    ours: Syntax error

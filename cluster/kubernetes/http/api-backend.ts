@@ -33,11 +33,7 @@ export interface ApiBackend {
   /** Absent: nobody can send YAML. */
   readonly loadYaml?: Loaders['loadYaml'] | undefined;
   /** The registry of a resource, for somebody whom the guards have let in. What is written is noted under that name. */
-  admit(
-    user: User,
-    resource: ApiResource,
-    options?: WriteOptions,
-  ): ResourceRegistry;
+  admit(user: User, resource: ApiResource, options?: WriteOptions): ResourceRegistry;
   /** Asks the plugins about what is sent and never stored. */
   readonly admission: Pick<Admission, 'change' | 'check'>;
   /** What whoever sent the last request should know. */

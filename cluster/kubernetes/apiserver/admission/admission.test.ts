@@ -71,7 +71,7 @@ describe('a LimitRange', () => {
       });
     expect(claim('2Gi').code).toBe(201);
     expect(claim('5Gi').message).toContain(
-      'maximum storage usage per PersistentVolumeClaim is 2Gi, but limit is 5Gi',
+      'maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 5Gi',
     );
   });
 });

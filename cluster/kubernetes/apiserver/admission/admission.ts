@@ -167,5 +167,10 @@ function findPlace(resource: ApiResource, { metadata }: Unstructured) {
 
 function describeBinding({ namespace, name, body: node }: ClientRequest): Unstructured {
   const target = { kind: 'Node', name: node };
-  return { kind: 'Binding', apiVersion: 'v1', metadata: { name, namespace }, target } as Unstructured;
+  return {
+    kind: 'Binding',
+    apiVersion: 'v1',
+    metadata: { name, namespace },
+    target,
+  } as Unstructured;
 }

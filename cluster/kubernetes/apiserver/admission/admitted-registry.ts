@@ -33,7 +33,10 @@ export function admitWrites(
     },
     delete(namespace, name, options) {
       const { dryRun: _, ...others } = options ?? {};
-      const asking = { ...speaker, options: { ...others, ...(speaker.dryRun && { dryRun: ['All'] }) } };
+      const asking = {
+        ...speaker,
+        options: { ...others, ...(speaker.dryRun && { dryRun: ['All'] }) },
+      };
       admission.checkDeletion(asking, type, registry.get(namespace, name));
       return registry.delete(namespace, name, options);
     },

@@ -6,9 +6,13 @@ import { limitRanger } from './limits/limit-ranger.ts';
 import type { ParamSurroundings } from './policies/find-params.ts';
 import { policyPlugin } from './policies/policy-plugin.ts';
 import { quotaGuard } from './quotas/quota-guard.ts';
-import { podSecurity } from './security/pod-security.ts';
 import type { DetailedRequest } from './request.ts';
-import { listMutating, listValidating, type WebhookSurroundings } from './webhooks/webhook-plugins.ts';
+import { podSecurity } from './security/pod-security.ts';
+import {
+  listMutating,
+  listValidating,
+  type WebhookSurroundings,
+} from './webhooks/webhook-plugins.ts';
 
 /** What the plugins know of the cluster. */
 export interface PluginSurroundings
@@ -27,7 +31,9 @@ export interface PluginSurroundings
  * All plugins, in their order: what is built in, then webhooks, and the quota last, because what is refused costs nothing.
  * Settled by kubernetes pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
  */
-export function listPlugins(surroundings: PluginSurroundings): (request: DetailedRequest) => AdmissionPlugin[] {
+export function listPlugins(
+  surroundings: PluginSurroundings,
+): (request: DetailedRequest) => AdmissionPlugin[] {
   const { caches, client, hasAccounts, hasTokens, ...given } = surroundings;
   const around = {
     ...given,

@@ -1,4 +1,10 @@
-import { ApiError, type Clock, NoAnswerError, type ObjectMeta, type Unstructured } from 'course/kit';
+import {
+  ApiError,
+  type Clock,
+  NoAnswerError,
+  type ObjectMeta,
+  type Unstructured,
+} from 'course/kit';
 
 /** What a new object gets by chance and by the clock. */
 type Identity = Pick<ObjectMeta, 'uid' | 'name' | 'creationTimestamp'>;

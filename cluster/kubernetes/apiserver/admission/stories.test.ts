@@ -15,7 +15,12 @@ for (const [name, story] of Object.entries(stories)) {
   const steps = story(recordedSpace, (path) => ({ url: `https://localhost${path}` }));
   const ours = await tellStory(steps, startServer());
   const recording = readFileSync(new URL(`testing/${name}.jsonl`, import.meta.url), 'utf8');
-  const real = Object.fromEntries(recording.trim().split('\n').map((line) => JSON.parse(line)));
+  const real = Object.fromEntries(
+    recording
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line)),
+  );
   describe(`${name} are as with the real apiserver`, () => {
     it.each(Object.keys(ours))('%s', (title) => expect(ours[title]).toEqual(real[title]));
   });
@@ -39,7 +44,8 @@ function startServer(): Server {
       for (;;) {
         const { answer, awaited } = apiserver.calls.follow(heard, () => front.answer(request));
         const { status: code, headers } = answer;
-        if (awaited.length === 0) return { code, body: answer.body, warning: headers.warning ?? '', asked };
+        if (awaited.length === 0)
+          return { code, body: answer.body, warning: headers.warning ?? '', asked };
         for (const call of awaited) {
           const { pathname } = new URL(call.url);
           asked.push([pathname, call.body]);

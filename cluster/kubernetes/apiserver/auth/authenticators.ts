@@ -1,4 +1,12 @@
-import { type Authenticator, type Client, CredentialError, type PrivateJwk, type PublicJwk, readToken, type User } from 'course/kit';
+import {
+  type Authenticator,
+  type Client,
+  CredentialError,
+  type PrivateJwk,
+  type PublicJwk,
+  readToken,
+  type User,
+} from 'course/kit';
 import { findObject } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Access } from '../access.ts';

@@ -34,7 +34,11 @@ export function withScale(
   scale: Unstructured,
   { specReplicasPath }: ScalePaths = ofWorkloads,
 ): Unstructured {
-  return writePath(object, specReplicasPath, readPath(scale, '.spec.replicas') ?? 0) as Unstructured;
+  return writePath(
+    object,
+    specReplicasPath,
+    readPath(scale, '.spec.replicas') ?? 0,
+  ) as Unstructured;
 }
 
 function refuseMissing(path: string): ApiError {
@@ -50,7 +54,10 @@ function writeSelector(selector: unknown): string {
     ...Object.entries(labels).map(([key, value]) => ({ key, text: `${key}=${value}` })),
     ...matchExpressions.map(({ key, operator, values = [] }) => {
       const set = ` ${operator.toLowerCase()} (${values.toSorted().join()})`;
-      return { key, text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}` };
+      return {
+        key,
+        text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}`,
+      };
     }),
   ];
   return terms

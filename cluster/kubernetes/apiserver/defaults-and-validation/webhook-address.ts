@@ -11,7 +11,8 @@ export function checkClientConfig(field: string, { url, service }: ClientConfig)
   return [requiredValue(field, 'exactly one of url or service is required')];
 }
 
-const urlParts = /^(?:([a-z][\w+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/is;
+const urlParts =
+  /^(?:([a-z][\w+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/is;
 
 function checkUrl(field: string, url: string): FieldError[] {
   const [, scheme = '', user, host = '', query, fragment] = urlParts.exec(url) ?? [];
@@ -23,7 +24,9 @@ function checkUrl(field: string, url: string): FieldError[] {
     [fragment, fragment, 'fragments are not permitted in the URL'],
     [query, query, 'query parameters are not permitted in the URL'],
   ] as const;
-  return rules.flatMap(([isBroken, value, text]) => (isBroken ? invalidValue(field, value, text) : []));
+  return rules.flatMap(([isBroken, value, text]) =>
+    isBroken ? invalidValue(field, value, text) : [],
+  );
 }
 
 function checkService(
@@ -45,7 +48,9 @@ function findPathProblems(path: string): string[] {
   return [
     ...(path.startsWith('/') ? [] : ["must start with a '/'"]),
     ...segments.flatMap((segment, i) =>
-      segment ? dnsSubdomain(segment).map((text) => `segment[${i}]: ${text}`) : `segment[${i}] may not be empty`,
+      segment
+        ? dnsSubdomain(segment).map((text) => `segment[${i}]: ${text}`)
+        : `segment[${i}] may not be empty`,
     ),
   ];
 }

@@ -10,9 +10,9 @@ import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
 import { checkSelector } from './fields/selectors.ts';
 import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
-import { checkClientConfig } from './webhook-address.ts';
 import { checkRule } from './policies/match-resources.ts';
 import { checkConditions } from './policies/validate-expression.ts';
+import { checkClientConfig } from './webhook-address.ts';
 
 /** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
 export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy> => ({
@@ -65,17 +65,25 @@ function checkWebhook(field: string, webhook: Webhook): FieldError[] {
     ...(sideEffects === undefined
       ? [requiredValue(`${field}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
       : checkChoice(`${field}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
-    ...(timeoutSeconds < 1 || timeoutSeconds > 30 ? [invalidValue(`${field}.timeoutSeconds`, timeoutSeconds, range)] : []),
+    ...(timeoutSeconds < 1 || timeoutSeconds > 30
+      ? [invalidValue(`${field}.timeoutSeconds`, timeoutSeconds, range)]
+      : []),
     ...checkSelector(`${field}.namespaceSelector`, webhook.namespaceSelector),
     ...checkSelector(`${field}.objectSelector`, webhook.objectSelector),
-    ...checkChoice(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, ['IfNeeded', 'Never']),
+    ...checkChoice(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, [
+      'IfNeeded',
+      'Never',
+    ]),
     ...checkClientConfig(`${field}.clientConfig`, webhook.clientConfig),
   ];
 }
 
 function checkName(field: string, name = ''): FieldError[] {
   if (!name) return [requiredValue(field)];
-  const tooShort = name.split('.').length < 3 ? 'should be a domain with at least three segments separated by dots' : '';
+  const tooShort =
+    name.split('.').length < 3
+      ? 'should be a domain with at least three segments separated by dots'
+      : '';
   const problem = dnsSubdomain(name).join(',') || tooShort;
   return problem ? [invalidValue(field, name, problem)] : [];
 }

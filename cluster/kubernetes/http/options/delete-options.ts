@@ -40,7 +40,9 @@ export function checkDeleteOptions(options: DeleteOptions): DeleteOptions {
 /** The registry that carries a deletion out, or only acts as if. */
 export function findDeleter(call: ApiCall, { dryRun = [] }: DeleteOptions): ResourceRegistry {
   const { door, user, resource } = call;
-  return dryRun.length > 0 ? door.admit(user, resource, { ...call.writeOptions, dryRun: true }) : call.registry;
+  return dryRun.length > 0
+    ? door.admit(user, resource, { ...call.writeOptions, dryRun: true })
+    : call.registry;
 }
 
 /** Some clients send JSON without saying so. */

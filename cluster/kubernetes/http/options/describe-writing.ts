@@ -3,7 +3,10 @@ import type { WriteOptions } from '../api-backend.ts';
 import { readDryRun } from './write-options.ts';
 
 /** What webhooks and policies hear of the URL of a write. Settled by apimachinery pkg/apis/meta/v1/types.go, CreateOptions. */
-export function describeWriting({ subresource }: RequestInfo, query: URLSearchParams): WriteOptions {
+export function describeWriting(
+  { subresource }: RequestInfo,
+  query: URLSearchParams,
+): WriteOptions {
   const names = ['fieldManager', 'fieldValidation'];
   const given = names.filter((name) => query.get(name)).map((name) => [name, query.get(name)]);
   const dryRun = readDryRun(query);

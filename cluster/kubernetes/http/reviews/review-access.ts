@@ -10,10 +10,11 @@ import {
   type User,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
-import { placeObject } from '../objects/sent-metadata.ts';
+import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
+import { placeObject } from '../objects/sent-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 
 type Review = Unstructured & SubjectAccessReview;
@@ -30,7 +31,12 @@ export function reviewAccess(call: ApiCall): WebAnswer {
   const { user = '', uid = '', groups = [], extra = {} } = review.spec ?? {};
   const nobody = invalidValue('spec.user', '', 'at least one of user or group must be specified');
   const errors = user === '' && groups.length === 0 ? [nobody] : [];
-  return answerReview(call, review, { name: user, uid, groups, extra: extra as User['extra'] }, errors);
+  return answerReview(
+    call,
+    review,
+    { name: user, uid, groups, extra: extra as User['extra'] },
+    errors,
+  );
 }
 
 function answerReview(call: ApiCall, review: Review, user: User, ofUser: FieldError[]): WebAnswer {
@@ -39,14 +45,15 @@ function answerReview(call: ApiCall, review: Review, user: User, ofUser: FieldEr
   if (errors.length > 0) throw invalid({ group, kind: '' }, '', errors);
   const { allowed, reason } = call.door.guards.authorize(describeWish(review.spec, user));
   const status = { allowed, ...(reason && { reason }) };
-  return answerObject({ metadata: {}, ...review, kind, apiVersion, status }, 201);
+  return answerObject(writeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
 
 /** Settled by kubernetes pkg/apis/authorization/validation/validation.go, as is `checkPlace`. */
 function checkWish({ spec }: Review): FieldError[] {
   const { resourceAttributes, nonResourceAttributes } = spec ?? {};
   if (!resourceAttributes !== !nonResourceAttributes) return [];
-  if (resourceAttributes) return [refusePath(spec, 'cannot be specified in combination with resourceAttributes')];
+  if (resourceAttributes)
+    return [refusePath(spec, 'cannot be specified in combination with resourceAttributes')];
   const detail = 'exactly one of nonResourceAttributes or resourceAttributes must be specified';
   return [invalidValue('spec.resourceAttributes', null, detail)];
 }
@@ -54,18 +61,29 @@ function checkWish({ spec }: Review): FieldError[] {
 function checkPlace({ metadata = {}, spec }: Review, namespace: string): FieldError[] {
   const { namespace: _, managedFields: __, ...others } = metadata;
   const detail = namespace ? 'must be empty except for namespace' : 'must be empty';
-  const errors = Object.values(others).some(Boolean) ? [invalidValue('metadata', metadata, detail)] : [];
+  const errors = Object.values(others).some(Boolean)
+    ? [invalidValue('metadata', metadata, detail)]
+    : [];
   if (!namespace) return errors;
   const { resourceAttributes, nonResourceAttributes } = spec ?? {};
   const asked = resourceAttributes ? (resourceAttributes.namespace ?? '') : namespace;
   if (asked !== namespace)
-    errors.push(invalidValue('spec.resourceAttributes.namespace', asked, 'must match metadata.namespace'));
+    errors.push(
+      invalidValue('spec.resourceAttributes.namespace', asked, 'must match metadata.namespace'),
+    );
   if (nonResourceAttributes) errors.push(refusePath(spec, 'disallowed on this kind of request'));
   return errors;
 }
 
-function refusePath({ nonResourceAttributes: at }: SubjectAccessReviewSpec, detail: string): FieldError {
-  return invalidValue('spec.nonResourceAttributes', { Path: at?.path ?? '', Verb: at?.verb ?? '' }, detail);
+function refusePath(
+  { nonResourceAttributes: at }: SubjectAccessReviewSpec,
+  detail: string,
+): FieldError {
+  return invalidValue(
+    'spec.nonResourceAttributes',
+    { Path: at?.path ?? '', Verb: at?.verb ?? '' },
+    detail,
+  );
 }
 
 function describeWish(spec: SubjectAccessReviewSpec, user: User): RequestAttributes {

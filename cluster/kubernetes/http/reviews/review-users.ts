@@ -1,5 +1,13 @@
-import { ApiError, badRequest, readToken, type TokenReview, type Unstructured, type User } from 'course/kit';
+import {
+  ApiError,
+  badRequest,
+  readToken,
+  type TokenReview,
+  type Unstructured,
+  type User,
+} from 'course/kit';
 import { tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
+import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -17,8 +25,12 @@ export function reviewToken(call: ApiCall): WebAnswer {
   const { spec } = readSentObject(call).object as Unstructured & TokenReview;
   if (!spec?.token) throw badRequest('token is required for TokenReview in authentication');
   const { kind, apiVersion } = call.resource;
-  const status = judgeToken(call, spec.token, spec.audiences?.length ? spec.audiences : [tokenIssuer]);
-  return answerObject({ kind, apiVersion, metadata: {}, spec, status }, 201);
+  const status = judgeToken(
+    call,
+    spec.token,
+    spec.audiences?.length ? spec.audiences : [tokenIssuer],
+  );
+  return answerObject(writeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
 }
 
 function judgeToken({ door }: ApiCall, token: string, audiences: string[]): TokenReview['status'] {

@@ -11,12 +11,15 @@ import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import { placeObject } from '../objects/sent-metadata.ts';
-import { admitSent } from './admit-sent.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { admitSent } from './admit-sent.ts';
 
 /** `POST pods/<name>/binding`: what a scheduler does. Some post to `bindings`, and the Pod's name is in the object only. */
 export function bindToNode(call: ApiCall): WebAnswer {
-  const pods = call.door.admit(call.user, apiResources.pods, { ...call.writeOptions, subresource: 'binding' });
+  const pods = call.door.admit(call.user, apiResources.pods, {
+    ...call.writeOptions,
+    subresource: 'binding',
+  });
   const binding = admitSent(call, placeObject(call, readSentObject(call).object));
   const { target, metadata } = binding as Unstructured & Binding;
   if (!target?.name) throw badRequest('Binding "" is invalid: target.name: Required value');

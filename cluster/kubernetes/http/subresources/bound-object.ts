@@ -1,4 +1,12 @@
-import { ApiError, apiResources, badRequest, conflict, type ObjectClaim, type Pod, type Stored } from 'course/kit';
+import {
+  ApiError,
+  apiResources,
+  badRequest,
+  conflict,
+  type ObjectClaim,
+  type Pod,
+  type Stored,
+} from 'course/kit';
 import type { TokenWish } from '../../apiserver/auth/service-account-tokens.ts';
 import type { ApiCall } from '../api-call.ts';
 
@@ -19,7 +27,9 @@ export function findBound(
 ): Pick<TokenWish, 'pod' | 'secret' | 'node'> {
   const [version, group = ''] = apiVersion.split('/').reverse();
   const type = bindable.find((each) => each.kind === kind && group === '');
-  if (!type) throw badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`);
+  if (!type)
+    throw badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`);
+  if (!name) throw badRequest('Name parameter required.');
   const object = call.registryOf(type).get(call.info.namespace, name);
   const ofPod = kind === 'Pod' && describePod(call, object as Stored<Pod>);
   if (uid && uid !== object.metadata.uid) {
@@ -33,7 +43,9 @@ export function findBound(
 function describePod(call: ApiCall, { spec }: Stored<Pod>): Pick<TokenWish, 'node'> {
   const { name } = call.info;
   if (spec?.serviceAccountName !== name)
-    throw badRequest(`cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`);
+    throw badRequest(
+      `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`,
+    );
   return spec.nodeName ? { node: describeNode(call, spec.nodeName) } : {};
 }
 

@@ -18,9 +18,9 @@ import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import { placeObject } from '../objects/sent-metadata.ts';
-import { admitSent } from './admit-sent.ts';
 import { checkDeleteOptions, findDeleter } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { admitSent } from './admit-sent.ts';
 
 /**
  * `POST pods/<name>/eviction`: a delete that a PodDisruptionBudget can refuse. The real server reads in the budget's status how

@@ -1,6 +1,14 @@
-import { formatTime, invalid, type ServiceAccount, type Stored, type TokenRequest, type Unstructured } from 'course/kit';
+import {
+  formatTime,
+  invalid,
+  type ServiceAccount,
+  type Stored,
+  type TokenRequest,
+  type Unstructured,
+} from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { signToken, tokenIssuer } from '../../apiserver/auth/service-account-tokens.ts';
+import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
@@ -24,7 +32,11 @@ export function requestToken(call: ApiCall): WebAnswer {
   const filled = { ...sent, spec: { expirationSeconds: usualSeconds, ...sent.spec } };
   const complete = (each: Unstructured) => completeRequest(each as Request, account, now);
   const request = admitSent(call, filled, { complete }) as Request;
-  const { audiences = [], expirationSeconds: seconds = usualSeconds, boundObjectRef } = request.spec;
+  const {
+    audiences = [],
+    expirationSeconds: seconds = usualSeconds,
+    boundObjectRef,
+  } = request.spec;
   const { tokenKey } = door.access;
   if (!tokenKey) throw new Error('this server has no key for tokens of ServiceAccounts');
   const bound = boundObjectRef && findBound(call, boundObjectRef);
@@ -34,7 +46,7 @@ export function requestToken(call: ApiCall): WebAnswer {
     expirationTimestamp: formatTime(now + seconds * 1000),
   };
   const said = writeWarnings([...warnings, ...warnOfUid(sent, account)]);
-  return answerObject({ ...request, status }, 201, said);
+  return answerObject(writeEmptyFields({ ...request, status }), 201, said);
 }
 
 /** Throws ApiError 422. Settled by kubernetes pkg/apis/authentication/validation/validation.go. */
@@ -43,10 +55,13 @@ function completeRequest(request: Request, account: Stored, now: number): Unstru
   const { audiences = [], expirationSeconds: seconds = usualSeconds } = request.spec ?? {};
   const sentName = request.metadata?.name || name;
   const other = 'must match the service account name if specified';
-  if (sentName !== name) throw invalid(type, name, [invalidValue('metadata.name', sentName, other)]);
+  if (sentName !== name)
+    throw invalid(type, name, [invalidValue('metadata.name', sentName, other)]);
   const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
   if (seconds < 600 || seconds > 2 ** 32)
-    throw invalid(type, '', [invalidValue('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`)]);
+    throw invalid(type, '', [
+      invalidValue('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`),
+    ]);
   const metadata = { ...request.metadata, name, uid, creationTimestamp: formatTime(now) };
   const spec = { ...request.spec, audiences: audiences.length > 0 ? audiences : [tokenIssuer] };
   return { ...request, metadata, spec };

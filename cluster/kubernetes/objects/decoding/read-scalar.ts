@@ -43,6 +43,9 @@ export function readScalar(value: unknown, type: string): unknown {
     case 'bool':
       if (typeof value === 'boolean') return value;
       throw new TypeMismatch(describeValue(value), 'bool');
+    case 'ExtraValue':
+      if (Array.isArray(value)) return value.map((each) => requireText(each));
+      throw new TypeMismatch(describeValue(value), 'v1.ExtraValue');
     case 'string':
     case 'Duration':
       return requireText(value);

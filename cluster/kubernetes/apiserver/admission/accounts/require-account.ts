@@ -25,7 +25,8 @@ export function requireAccount({ accounts, hasTokens }: KnownAccounts): Admissio
     handles: ({ operation, resource }) => operation === 'CREATE' && resource.resource === 'pods',
     change({ resource, name, namespace, object }) {
       const pod = object as Pod;
-      const { serviceAccountName = 'default', automountServiceAccountToken: isAsked } = pod.spec ?? {};
+      const { serviceAccountName = 'default', automountServiceAccountToken: isAsked } =
+        pod.spec ?? {};
       const account = accounts.get(namespace, serviceAccountName);
       // Each namespace gets this one, and a Pod can be faster.
       if (!account && serviceAccountName !== 'default') {

@@ -40,7 +40,9 @@ export function limitRanger(ranges: Lister<LimitRange>): AdmissionPlugin {
         : (request.object ?? {}),
     check(request) {
       const { resource, name, object } = request;
-      const problems = [...new Set(find(request).flatMap((item) => findProblems(item, object ?? {})))];
+      const problems = [
+        ...new Set(find(request).flatMap((item) => findProblems(item, object ?? {}))),
+      ];
       const [first] = problems;
       if (first) throw forbidden(resource, name, problems[1] ? `[${problems.join(', ')}]` : first);
     },
@@ -96,8 +98,11 @@ function findProblems(item: LimitRangeItem, object: Unstructured): string[] {
   }
   const { spec = { containers: [] } } = object as Pod;
   const sum = (which: 'requests' | 'limits') =>
-    Object.fromEntries(Object.entries(sumOfPod(spec, which)).map(([name, amount]) => [name, formatQuantity(amount)]));
-  if (item.type === 'Pod') return findBrokenLimits(item, { requests: sum('requests'), limits: sum('limits') });
+    Object.fromEntries(
+      Object.entries(sumOfPod(spec, which)).map(([name, amount]) => [name, formatQuantity(amount)]),
+    );
+  if (item.type === 'Pod')
+    return findBrokenLimits(item, { requests: sum('requests'), limits: sum('limits') });
   const all = [...spec.containers, ...(spec.initContainers ?? [])];
   return all.flatMap(({ resources = {} }) => findBrokenLimits(item, resources));
 }

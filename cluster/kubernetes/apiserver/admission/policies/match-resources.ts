@@ -17,7 +17,8 @@ export function matchResources(
 ): ApiResource | undefined {
   const match = (all: MatchResources['resourceRules'] = []) => {
     const rules = all.filter(
-      ({ resourceNames = [] }) => resourceNames.length === 0 || resourceNames.includes(request.name),
+      ({ resourceNames = [] }) =>
+        resourceNames.length === 0 || resourceNames.includes(request.name),
     );
     return matchWebhook({ ...selectors, rules } as Matching, request, given);
   };

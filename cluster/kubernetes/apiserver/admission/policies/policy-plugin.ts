@@ -10,13 +10,16 @@ import {
 } from 'course/kit';
 import type { ExpressionBook } from '../cel/expression-book.ts';
 import { describeValues, type ExpressionSurroundings } from '../cel/request-values.ts';
+import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
 import { evaluatePolicy, type Refusal } from './evaluate-policy.ts';
 import { findParams, type ParamSurroundings, PolicyMistake } from './find-params.ts';
-import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
 import { matchResources } from './match-resources.ts';
 
 /** What policies are evaluated with. */
-export interface PolicySurroundings extends ExpressionSurroundings, ParamSurroundings, VersionSurroundings {
+export interface PolicySurroundings
+  extends ExpressionSurroundings,
+    ParamSurroundings,
+    VersionSurroundings {
   readonly book: ExpressionBook;
   readonly policies: Lister<ValidatingAdmissionPolicy>;
   readonly bindings: Lister<ValidatingAdmissionPolicyBinding>;

@@ -48,19 +48,26 @@ export function countName({ group, resource }: Pick<ApiResource, 'group' | 'reso
 /** A Pod that has ended takes nothing. */
 function costOfPod({ spec, status }: Pod): Costs {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return {};
-  const total = (which: 'requests' | 'limits') => addAll([spec ? sumOfPod(spec, which) : {}, spec?.overhead ?? {}]);
+  const total = (which: 'requests' | 'limits') =>
+    addAll([spec ? sumOfPod(spec, which) : {}, spec?.overhead ?? {}]);
   return { pods: one, ...nameSizes({ requests: total('requests'), limits: total('limits') }) };
 }
 
 /** The most that the containers of a Pod have at one time. Init containers run one after the other, but sidecars go on. */
-export function sumOfPod({ containers = [], initContainers = [] }: PodSpec, which: 'requests' | 'limits'): Sums {
+export function sumOfPod(
+  { containers = [], initContainers = [] }: PodSpec,
+  which: 'requests' | 'limits',
+): Sums {
   let [sidecars, most]: [Sums, Sums] = [{}, {}];
   for (const { resources, restartPolicy } of initContainers) {
     const now = addAll([sidecars, resources?.[which] ?? {}]);
     if (restartPolicy === 'Always') sidecars = now;
     most = takeLarger(most, now);
   }
-  const running = addAll([sidecars, ...containers.map(({ resources }) => resources?.[which] ?? {})]);
+  const running = addAll([
+    sidecars,
+    ...containers.map(({ resources }) => resources?.[which] ?? {}),
+  ]);
   return takeLarger(running, most);
 }
 

@@ -1,5 +1,13 @@
 import type { PodSpec, Volume } from 'course/kit';
-import { type Context, findSetters, findUnset, listContainers, many, quoteAll, tellContainers } from './setters.ts';
+import {
+  type Context,
+  findSetters,
+  findUnset,
+  listContainers,
+  many,
+  quoteAll,
+  tellContainers,
+} from './setters.ts';
 
 /** A rule of the Pod Security Standards. */
 export interface SecurityCheck {
@@ -61,8 +69,16 @@ const harmlessSysctls = [
  * Settled by pod-security-admission v0.32, policy/.
  */
 export const securityChecks: readonly SecurityCheck[] = [
-  { levels: both, title: 'forbidden AppArmor profile', find: (spec) => findUnconfined(spec, 'appArmorProfile', 'AppArmor profile type') },
-  { levels: baseline, title: 'non-default capabilities', find: (spec) => findAdded(spec, usualCapabilities) },
+  {
+    levels: both,
+    title: 'forbidden AppArmor profile',
+    find: (spec) => findUnconfined(spec, 'appArmorProfile', 'AppArmor profile type'),
+  },
+  {
+    levels: baseline,
+    title: 'non-default capabilities',
+    find: (spec) => findAdded(spec, usualCapabilities),
+  },
   {
     levels: both,
     title: 'host namespaces',
@@ -81,12 +97,22 @@ export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: both,
     title: 'privileged',
-    find: (spec) => findSetters(spec, ({ privileged }) => privileged, 'must not set securityContext.privileged=true'),
+    find: (spec) =>
+      findSetters(
+        spec,
+        ({ privileged }) => privileged,
+        'must not set securityContext.privileged=true',
+      ),
   },
   {
     levels: both,
     title: 'procMount',
-    find: (spec) => findSetters(spec, ({ procMount }) => procMount === 'Unmasked', 'must not set securityContext.procMount to "Unmasked"'),
+    find: (spec) =>
+      findSetters(
+        spec,
+        ({ procMount }) => procMount === 'Unmasked',
+        'must not set securityContext.procMount to "Unmasked"',
+      ),
   },
   { levels: both, title: 'seLinuxOptions', find: findSeLinuxOptions },
   { levels: baseline, title: 'seccompProfile', find: findUnconfinedCalls },
@@ -102,41 +128,68 @@ export const securityChecks: readonly SecurityCheck[] = [
   {
     levels: restricted,
     title: 'allowPrivilegeEscalation != false',
-    find: (spec) => tellContainers(spec, (each) => each.allowPrivilegeEscalation !== false, 'must set securityContext.allowPrivilegeEscalation=false'),
+    find: (spec) =>
+      tellContainers(
+        spec,
+        (each) => each.allowPrivilegeEscalation !== false,
+        'must set securityContext.allowPrivilegeEscalation=false',
+      ),
   },
   {
     levels: restricted,
     title: 'unrestricted capabilities',
     find: (spec) =>
       [
-        tellContainers(spec, ({ capabilities }) => !capabilities?.drop?.includes('ALL'), 'must set securityContext.capabilities.drop=["ALL"]'),
+        tellContainers(
+          spec,
+          ({ capabilities }) => !capabilities?.drop?.includes('ALL'),
+          'must set securityContext.capabilities.drop=["ALL"]',
+        ),
         findAdded(spec, ['NET_BIND_SERVICE']),
-      ].filter(Boolean).join('; '),
+      ]
+        .filter(Boolean)
+        .join('; '),
   },
   { levels: restricted, title: 'restricted volume types', find: findRestrictedVolumes },
   {
     levels: restricted,
     title: 'runAsNonRoot != true',
     find: (spec) =>
-      findSetters(spec, ({ runAsNonRoot }) => runAsNonRoot === false, 'must not set securityContext.runAsNonRoot=false') ||
-      findUnset(spec, 'runAsNonRoot', 'must set securityContext.runAsNonRoot=true'),
+      findSetters(
+        spec,
+        ({ runAsNonRoot }) => runAsNonRoot === false,
+        'must not set securityContext.runAsNonRoot=false',
+      ) || findUnset(spec, 'runAsNonRoot', 'must set securityContext.runAsNonRoot=true'),
   },
   {
     levels: restricted,
     title: 'runAsUser=0',
-    find: (spec) => findSetters(spec, ({ runAsUser }) => runAsUser === 0, 'must not set runAsUser=0'),
+    find: (spec) =>
+      findSetters(spec, ({ runAsUser }) => runAsUser === 0, 'must not set runAsUser=0'),
   },
   {
     levels: restricted,
     title: 'seccompProfile',
     find: (spec) =>
       findUnconfinedCalls(spec) ||
-      findUnset(spec, 'seccompProfile', 'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"'),
+      findUnset(
+        spec,
+        'seccompProfile',
+        'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"',
+      ),
   },
 ];
 
-function findUnconfined(spec: PodSpec, profile: 'appArmorProfile' | 'seccompProfile', what: string): string {
-  return findSetters(spec, (each) => each[profile]?.type === 'Unconfined', `must not set ${what} to "Unconfined"`);
+function findUnconfined(
+  spec: PodSpec,
+  profile: 'appArmorProfile' | 'seccompProfile',
+  what: string,
+): string {
+  return findSetters(
+    spec,
+    (each) => each[profile]?.type === 'Unconfined',
+    `must not set ${what} to "Unconfined"`,
+  );
 }
 
 function findUnconfinedCalls(spec: PodSpec): string {
@@ -144,30 +197,48 @@ function findUnconfinedCalls(spec: PodSpec): string {
 }
 
 function findAdded(spec: PodSpec, allowed: readonly string[]): string {
-  const addedBy = ({ capabilities }: Context) => (capabilities?.add ?? []).filter((each) => !allowed.includes(each));
-  const added = distinct(listContainers(spec).flatMap(({ securityContext = {} }) => addedBy(securityContext)));
+  const addedBy = ({ capabilities }: Context) =>
+    (capabilities?.add ?? []).filter((each) => !allowed.includes(each));
+  const added = distinct(
+    listContainers(spec).flatMap(({ securityContext = {} }) => addedBy(securityContext)),
+  );
   const text = `must not include ${quoteAll(added)} in securityContext.capabilities.add`;
   return tellContainers(spec, (each) => addedBy(each).length > 0, text);
 }
 
 function findHostPorts(spec: PodSpec): string {
-  const users = listContainers(spec).filter(({ ports = [] }) => ports.some((each) => each.hostPort));
+  const users = listContainers(spec).filter(({ ports = [] }) =>
+    ports.some((each) => each.hostPort),
+  );
   if (users.length === 0) return '';
-  const ports = distinct(users.flatMap((each) => each.ports ?? []).flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])));
+  const ports = distinct(
+    users
+      .flatMap((each) => each.ports ?? [])
+      .flatMap(({ hostPort }) => (hostPort ? String(hostPort) : [])),
+  );
   const names = users.map(({ name }) => name);
   return `${many('container', names)} ${quoteAll(names)} ${names[1] ? 'use' : 'uses'} ${many('hostPort', ports)} ${ports.join(', ')}`;
 }
 
 function findSeLinuxOptions(spec: PodSpec): string {
   const isForbidden = (type = '') => !/^(container_(init_|kvm_|engine_)?t)?$/.test(type);
-  const all = [spec, ...listContainers(spec)].map((each) => (each.securityContext as Context)?.seLinuxOptions ?? {});
+  const all = [spec, ...listContainers(spec)].map(
+    (each) => (each.securityContext as Context)?.seLinuxOptions ?? {},
+  );
   const types = distinct(all.flatMap(({ type = '' }) => (isForbidden(type) ? type : [])));
   const texts = [
     ...(types.length > 0 ? [`${many('type', types)} ${quoteAll(types)}`] : []),
-    ...(['user', 'role'] as const).filter((name) => all.some((each) => each[name])).map((name) => `${name} may not be set`),
+    ...(['user', 'role'] as const)
+      .filter((name) => all.some((each) => each[name]))
+      .map((name) => `${name} may not be set`),
   ];
-  const isBad = ({ seLinuxOptions: { type, user, role } = {} }: Context) => isForbidden(type) || user || role;
-  return findSetters(spec, isBad, `set forbidden securityContext.seLinuxOptions: ${texts.join('; ')}`);
+  const isBad = ({ seLinuxOptions: { type, user, role } = {} }: Context) =>
+    isForbidden(type) || user || role;
+  return findSetters(
+    spec,
+    isBad,
+    `set forbidden securityContext.seLinuxOptions: ${texts.join('; ')}`,
+  );
 }
 
 function findRestrictedVolumes({ volumes = [] }: PodSpec): string {

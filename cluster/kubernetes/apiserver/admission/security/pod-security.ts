@@ -68,7 +68,10 @@ function readWarnPolicy(labels: StringMap): Policy {
 
 /** A Pod that was let in is judged again only if it runs something else. */
 function hasSameImages(spec: PodSpec, before: PodSpec): boolean {
-  const imagesOf = (each: PodSpec) => listContainers(each).map(({ image }) => image).join();
+  const imagesOf = (each: PodSpec) =>
+    listContainers(each)
+      .map(({ image }) => image)
+      .join();
   return imagesOf(spec) === imagesOf(before);
 }
 
@@ -98,7 +101,9 @@ function checkNamespace(
   const isStricter = levels.indexOf(level) > levels.indexOf(old.level) || version !== old.version;
   const found = oldObject && isStricter ? tellViolators(client, name, level) : [];
   if (found.length === 0) return;
-  warn(`existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}:${version}"`);
+  warn(
+    `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${level}:${version}"`,
+  );
   for (const text of found) warn(text);
 }
 
@@ -110,8 +115,16 @@ function checkLabels(labels: StringMap, before: StringMap): FieldError[] {
     return [invalidValue(`metadata.labels[${key}]`, value, text)];
   };
   return ['enforce', 'audit', 'warn'].flatMap((mode) => [
-    ...check(`${prefix}/${mode}`, new RegExp(`^(${levels.join('|')})$`), `must be one of ${levels.join(', ')}`),
-    ...check(`${prefix}/${mode}-version`, /^(latest|v1\.(0|[1-9]\d*))$/, 'must be "latest" or "v1.x"'),
+    ...check(
+      `${prefix}/${mode}`,
+      new RegExp(`^(${levels.join('|')})$`),
+      `must be one of ${levels.join(', ')}`,
+    ),
+    ...check(
+      `${prefix}/${mode}-version`,
+      /^(latest|v1\.(0|[1-9]\d*))$/,
+      'must be "latest" or "v1.x"',
+    ),
   ]);
 }
 
@@ -119,7 +132,11 @@ function checkLabels(labels: StringMap, before: StringMap): FieldError[] {
 function tellViolators(client: Client, namespace: string, level: string): string[] {
   const groups = new Map<string, string[]>();
   for (const { metadata, spec } of client.list('pods', namespace).items) {
-    const titles = spec && findProblems(spec, level).map(({ title }) => title).join(', ');
+    const titles =
+      spec &&
+      findProblems(spec, level)
+        .map(({ title }) => title)
+        .join(', ');
     if (titles) groups.set(titles, [...(groups.get(titles) ?? []), metadata.name]);
   }
   return [...groups].map(([titles, [first, ...others]]) => {

@@ -3,7 +3,11 @@ import type { Container, PodSpec, SecurityContext } from 'course/kit';
 /** The security context of a Pod or a container, with the fields that only the standards read. */
 export type Context = SecurityContext & {
   readonly appArmorProfile?: { readonly type: string };
-  readonly seLinuxOptions?: { readonly type?: string; readonly user?: string; readonly role?: string };
+  readonly seLinuxOptions?: {
+    readonly type?: string;
+    readonly user?: string;
+    readonly role?: string;
+  };
   readonly procMount?: string;
 };
 
@@ -31,7 +35,11 @@ export function findSetters(spec: PodSpec, isBad: Judge, text: string): string {
 }
 
 /** `pod or container "a" must ...`, for a field that the Pod or each container must have. */
-export function findUnset(spec: PodSpec, field: 'runAsNonRoot' | 'seccompProfile', text: string): string {
+export function findUnset(
+  spec: PodSpec,
+  field: 'runAsNonRoot' | 'seccompProfile',
+  text: string,
+): string {
   if (spec.securityContext?.[field]) return '';
   const ofContainers = tellContainers(spec, (context) => !context[field], text);
   return ofContainers && `pod or ${ofContainers}`;

@@ -17,7 +17,8 @@ const { server, 'certificate-authority': authority } = clusters[0].cluster;
 if (new URL(server).hostname !== '127.0.0.1')
   throw new Error(`Expected an apiserver on 127.0.0.1, got ${server}.`);
 
-const making = 'req -x509 -newkey rsa:2048 -nodes -keyout - -subj /CN=webhook -addext subjectAltName=IP:127.0.0.1';
+const making =
+  'req -x509 -newkey rsa:2048 -nodes -keyout - -subj /CN=webhook -addext subjectAltName=IP:127.0.0.1';
 const pem = execFileSync('openssl', making.split(' '), { encoding: 'utf8', stdio: 'pipe' });
 const asked: [string, string][] = [];
 const webhooks = createServer({ key: pem, cert: pem }, async (incoming, response) => {
@@ -42,7 +43,10 @@ async function send(method: string, url: string, body = ''): Promise<Reply> {
   };
   const sent = request(server + url, { method, headers, ca: readFileSync(authority) }).end(body);
   const [response] = await once(sent, 'response');
-  const { statusCode: code, headers: { warning = '' } } = response;
+  const {
+    statusCode: code,
+    headers: { warning = '' },
+  } = response;
   return { code, warning, body: await text(response), asked: asked.splice(0) };
 }
 

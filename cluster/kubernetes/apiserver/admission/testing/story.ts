@@ -46,11 +46,18 @@ export async function tellStory(
 
 function summarize({ code, body, warning, asked }: Reply, shows: readonly string[]): object {
   const answer = JSON.parse(body);
-  const reviews = Object.fromEntries(asked.map(([path, review]) => [path, summarizeReview(review)]));
+  const reviews = Object.fromEntries(
+    asked.map(([path, review]) => [path, summarizeReview(review)]),
+  );
   return {
     ...(code < 300 ? pick(answer, shows) : { code, ...pick(answer, ['reason', 'message']) }),
     // Webhooks that are asked at once answer in any order.
-    ...(warning && { warnings: warning.split(/(?:^|, )299 - /).slice(1).sort() }),
+    ...(warning && {
+      warnings: warning
+        .split(/(?:^|, )299 - /)
+        .slice(1)
+        .sort(),
+    }),
     ...(asked.length > 0 && { calls: asked.length, asked: reviews }),
   };
 }

@@ -8,7 +8,14 @@ export function tokenStory(space: string): Step[] {
     title,
     request: `POST ${core}/serviceaccounts/default/token`,
     body: { spec: { audiences: ['one', 'two'], ...spec }, ...more },
-    shows: ['spec.audiences', 'spec.expirationSeconds', 'spec.boundObjectRef', 'metadata.name', 'metadata.namespace', 'metadata.creationTimestamp'],
+    shows: [
+      'spec.audiences',
+      'spec.expirationSeconds',
+      'spec.boundObjectRef',
+      'metadata.name',
+      'metadata.namespace',
+      'metadata.creationTimestamp',
+    ],
   });
   const bind = (title: string, kind: string, name: string, more: object = {}) =>
     token(title, { boundObjectRef: { apiVersion: 'v1', kind, name, ...more } });

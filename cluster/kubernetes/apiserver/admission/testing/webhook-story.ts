@@ -87,22 +87,42 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
   const { spec: workload } = deployment('set') as { spec: object };
   const set = named('set', { spec: { ...workload, paused: undefined } });
   const debug = { spec: { ephemeralContainers: [{ name: 'debug', image: 'busybox' }] } };
-  const widget = named('one', { apiVersion: `${space}.example.com/v1`, kind: 'Widget', ...size(1) });
+  const widget = named('one', {
+    apiVersion: `${space}.example.com/v1`,
+    kind: 'Widget',
+    ...size(1),
+  });
   return [
     ...makeNamespace(space),
-    { request: 'POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions', body: define(space) },
+    {
+      request: 'POST /apis/apiextensions.k8s.io/v1/customresourcedefinitions',
+      body: define(space),
+    },
     ...['evicted', 'kept', 'bound', 'posted'].map(pod),
     { request: `POST ${apps}/deployments`, body: deployment('web') },
     { request: `POST ${apps}/replicasets`, body: set },
     ...policy('size', rule(['deployments/scale']), 'object.spec.replicas < 5'),
     ...policy('stay', rule(['pods/eviction']), "request.name != 'kept'"),
-    ...policy('version', inV1[0]!, "object.apiVersion == 'autoscaling/v1' && object.spec.maxReplicas < 5"),
+    ...policy(
+      'version',
+      inV1[0]!,
+      "object.apiVersion == 'autoscaling/v1' && object.spec.maxReplicas < 5",
+    ),
     ...policy('options', rule(['secrets'], ['DELETE']), '!has(request.options.gracePeriodSeconds)'),
-    { request: `POST ${registration}/mutatingwebhookconfigurations`, body: named(space, { webhooks: mutating }) },
-    { request: `POST ${registration}/validatingwebhookconfigurations`, body: named(space, { webhooks: validating }), settles: 4 },
+    {
+      request: `POST ${registration}/mutatingwebhookconfigurations`,
+      body: named(space, { webhooks: mutating }),
+    },
+    {
+      request: `POST ${registration}/validatingwebhookconfigurations`,
+      body: named(space, { webhooks: validating }),
+      settles: 4,
+    },
     step('create', `POST ${core}/configmaps?fieldManager=me&fieldValidation=Strict`, named('one')),
     step('generated name', `POST ${core}/configmaps`, { metadata: { generateName: 'drawn-' } }),
-    step('name and generateName', `POST ${core}/configmaps`, { metadata: { name: 'own', generateName: 'drawn-' } }),
+    step('name and generateName', `POST ${core}/configmaps`, {
+      metadata: { name: 'own', generateName: 'drawn-' },
+    }),
     step('dry run', `POST ${core}/configmaps?dryRun=All`, named('dry')),
     step('patch', `PATCH ${core}/configmaps/one?fieldManager=me`, { data: { a: 'b' } }),
     step('delete', `DELETE ${core}/configmaps/one`, { propagationPolicy: 'Background' }),
@@ -110,7 +130,12 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     step('scale is no update of the Deployment', `PATCH ${apps}/deployments/web/scale`, size(2)),
     step('scale against a policy', `PATCH ${apps}/deployments/web/scale`, size(5)),
     step('status', `PATCH ${apps}/deployments/web/status`, { status: { replicas: 7 } }),
-    step('scale that a webhook changes', `PATCH ${apps}/replicasets/set/scale`, size(2), 'spec.replicas'),
+    step(
+      'scale that a webhook changes',
+      `PATCH ${apps}/replicasets/set/scale`,
+      size(2),
+      'spec.replicas',
+    ),
     step('eviction', `POST ${core}/pods/evicted/eviction`, eviction('evicted')),
     step('eviction against a policy', `POST ${core}/pods/kept/eviction`, eviction('kept')),
     step('ephemeral container', `PATCH ${core}/pods/kept/ephemeralcontainers`, debug),
@@ -118,7 +143,12 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     step('bindings', `POST ${core}/bindings`, binding('posted')),
     step('token', `POST ${core}/serviceaccounts/default/token`, { spec: {} }),
     step('equivalent version', `POST ${scalers('v2')}`, scaler('two'), 'spec.metrics'),
-    step('exact version', `POST ${scalers('v1')}`, scaler('one'), 'spec.targetCPUUtilizationPercentage'),
+    step(
+      'exact version',
+      `POST ${scalers('v1')}`,
+      scaler('one'),
+      'spec.targetCPUUtilizationPercentage',
+    ),
     step('equivalent version against a policy', `POST ${scalers('v2')}`, scaler('large', 5)),
     step('equivalent custom version', `POST ${widgets('v1')}`, widget, 'apiVersion'),
     step('custom scale', `PATCH ${widgets('v1')}/one/scale`, size(2), 'spec.replicas'),
@@ -135,7 +165,9 @@ export function webhookStory(space: string, clientConfig: (path: string) => obje
     ask('all are asked although one refuses', 'both'),
     ask('no webhook', 'none'),
     step('options against a policy', `DELETE ${core}/secrets/none`, { gracePeriodSeconds: 1 }),
-    ...['mutating', 'validating'].map((each) => ({ request: `DELETE ${registration}/${each}webhookconfigurations/${space}` })),
+    ...['mutating', 'validating'].map((each) => ({
+      request: `DELETE ${registration}/${each}webhookconfigurations/${space}`,
+    })),
   ];
 }
 

@@ -33,8 +33,13 @@ const optionKinds = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 
 export function describeReview(request: DetailedRequest): Readonly<Record<string, unknown>> {
   const { resource, requested = resource, subresource: subResource, user } = request;
   const { namespace, name, operation, object = null, oldObject = null, dryRun } = request;
-  const kindOf = ({ group, version, kind }: ApiResource) => request.kind ?? { group, version, kind };
-  const nameOf = (type: ApiResource) => ({ group: type.group, version: type.version, resource: type.resource });
+  const kindOf = ({ group, version, kind }: ApiResource) =>
+    request.kind ?? { group, version, kind };
+  const nameOf = (type: ApiResource) => ({
+    group: type.group,
+    version: type.version,
+    resource: type.resource,
+  });
   return {
     kind: kindOf(resource),
     resource: nameOf(resource),
@@ -51,7 +56,7 @@ export function describeReview(request: DetailedRequest): Readonly<Record<string
     options:
       operation === 'CONNECT'
         ? null
-        : { kind: optionKinds[operation], apiVersion: 'meta.k8s.io/v1', ...request.options },
+        : { ...request.options, kind: optionKinds[operation], apiVersion: 'meta.k8s.io/v1' },
   };
 }
 
@@ -120,12 +125,18 @@ function findMistake(
   { uid = '', patch, patchType }: Partial<ReviewResponse>,
   expected: Expected,
 ): string | undefined {
-  const [got, wanted] = [`${apiVersion}, Kind=${kind}`, `${expected.apiVersion}, Kind=AdmissionReview`];
+  const [got, wanted] = [
+    `${apiVersion}, Kind=${kind}`,
+    `${expected.apiVersion}, Kind=AdmissionReview`,
+  ];
   const [given, other] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
   const rules: readonly (readonly [isBroken: unknown, text: string])[] = [
     [uid !== expected.uid, `expected response.uid="${expected.uid}", got ${JSON.stringify(uid)}`],
     [got !== wanted, `expected webhook response of ${wanted}, got ${got}`],
-    [!expected.isMutating && (patch || patchType), `validating webhook may not return response.${given}`],
+    [
+      !expected.isMutating && (patch || patchType),
+      `validating webhook may not return response.${given}`,
+    ],
     [!patch !== !patchType, `webhook returned response.${given} but not response.${other}`],
   ];
   return rules.find(([isBroken]) => isBroken)?.[1];

@@ -18,7 +18,8 @@ export function inVersion(
   given: VersionSurroundings,
 ): DetailedRequest {
   const { object, oldObject, requested = request.resource } = request;
-  const convert = (each: Unstructured) => writeEmptyFields(convertObject(each, resource.apiVersion, request, given)) as Unstructured;
+  const convert = (each: Unstructured) =>
+    writeEmptyFields(convertObject(each, resource.apiVersion, request, given)) as Unstructured;
   return {
     ...request,
     resource,

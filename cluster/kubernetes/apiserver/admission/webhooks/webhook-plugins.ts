@@ -9,6 +9,7 @@ import {
   type ValidatingWebhookConfiguration,
   type Webhook,
 } from 'course/kit';
+import { keepEmptyFields } from '../../../objects/empty-fields.ts';
 import type { ExpressionBook } from '../cel/expression-book.ts';
 import { meetsConditions } from '../cel/match-conditions.ts';
 import {
@@ -21,12 +22,12 @@ import type { DetailedRequest } from '../request.ts';
 import {
   applyReview,
   asSent,
-  reviewVersions,
-  withoutChance,
   describeReview,
   type ReviewResponse,
   readReview,
   refuseForWebhook,
+  reviewVersions,
+  withoutChance,
 } from './admission-review.ts';
 import { callWebhook } from './call-webhook.ts';
 import { matchWebhook } from './matches-webhook.ts';
@@ -104,11 +105,16 @@ function findSeen(webhook: Webhook, request: DetailedRequest, given: WebhookSurr
   return seen && meets(webhook, seen, given) ? seen : undefined;
 }
 
-function mutate(webhook: Webhook, request: DetailedRequest, given: WebhookSurroundings): Unstructured {
+function mutate(
+  webhook: Webhook,
+  request: DetailedRequest,
+  given: WebhookSurroundings,
+): Unstructured {
   const { object = {} } = request;
   const seen = findSeen(webhook, request, given)!;
   const patched = applyReview(webhook.name, seen.object, ask(webhook, seen, true, given));
-  return patched ? convertObject(patched, object.apiVersion ?? '', request, given) : object;
+  if (!patched) return object;
+  return keepEmptyFields(convertObject(patched, object.apiVersion ?? '', request, given), object);
 }
 
 /** Throws ApiError 403 if nobody can say it, and the webhook must not be left out. */
@@ -138,7 +144,11 @@ function ask(
   const version = admissionReviewVersions.find((each) => reviewVersions.includes(each)) ?? 'v1';
   const apiVersion = `admission.k8s.io/${version}`;
   const review = describeReview(isMutating ? asSent(request) : request);
-  const body = (uid: string) => ({ kind: 'AdmissionReview', apiVersion, request: { uid, ...review } });
+  const body = (uid: string) => ({
+    kind: 'AdmissionReview',
+    apiVersion,
+    request: { uid, ...review },
+  });
   const { operation, object = {} } = request;
   const known = withoutChance({ isMutating, review }, operation === 'CREATE' ? [object] : []);
   const answer = callWebhook({ name, clientConfig, timeoutSeconds, known, body }, given);

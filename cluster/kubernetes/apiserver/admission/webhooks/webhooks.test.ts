@@ -40,12 +40,18 @@ describe('a webhook', () => {
     const made = send('POST', maps, { metadata: { name: 'one' } });
     expect(JSON.parse(made.body)).toMatchObject({ data: { by: 'hook' } });
     expect(made.headers.warning).toBe('299 - "be careful"');
+    answers['/add'] = {};
     answers['/check'] = { allowed: false, status: { code: 403, message: 'not today' } };
     expect(JSON.parse(send('DELETE', `${maps}/one`).body)).toMatchObject({
       code: 403,
       message: 'admission webhook "check.example.com" denied the request: not today',
     });
-    expect(asked).toEqual(['/add CREATE one', '/check CREATE one', '/check DELETE one']);
+    expect(asked).toEqual([
+      '/add CREATE one',
+      '/check CREATE one',
+      '/add DELETE one',
+      '/check DELETE one',
+    ]);
     expect(test.you.get('configmaps', 'default', 'one').data).toEqual({ by: 'hook' });
   });
 
@@ -66,7 +72,10 @@ describe('a webhook', () => {
     configure('validatingwebhookconfigurations', 'second');
     const object = { metadata: { generateName: 'one-' } };
     const { awaited } = start('POST', maps, object);
-    expect(awaited.map(({ url }) => url)).toEqual(['https://localhost/first', 'https://localhost/second']);
+    expect(awaited.map(({ url }) => url)).toEqual([
+      'https://localhost/first',
+      'https://localhost/second',
+    ]);
     test.pass(2);
     const { name, uid, creationTimestamp } = JSON.parse(awaited[0]!.body).request.object.metadata;
     const { body } = start('POST', maps, object, awaited.map(answer)).answer;
@@ -152,8 +161,15 @@ function send(method: string, url: string, object?: object): WebAnswer {
 function answer({ key, uid, identity, url, body }: OutsideCall): OutsideAnswer {
   const { request, ...type } = JSON.parse(body);
   const { pathname } = new URL(url);
-  asked.push([pathname, request.operation, request.subResource ?? [], request.name].flat().join(' '));
+  asked.push(
+    [pathname, request.operation, request.subResource ?? [], request.name].flat().join(' '),
+  );
   const response = answers[pathname] ?? {};
   if ('failed' in response) return { key, uid, failed: String(response.failed) };
-  return { key, uid, identity, body: JSON.stringify({ ...type, response: { uid, allowed: true, ...response } }) };
+  return {
+    key,
+    uid,
+    identity,
+    body: JSON.stringify({ ...type, response: { uid, allowed: true, ...response } }),
+  };
 }

@@ -19,7 +19,11 @@ export function podStrategy(
       const { spec = { containers: [] }, status, ...pod } = object as Pod;
       const tolerations = defaultTolerations(spec.tolerations);
       const filled = { ...pod, spec: { ...fillOwnSpec(spec), tolerations } };
-      return { ...filled, status: status ?? firstStatus(filled) };
+      // Plugins can give a new Pod other sizes, and with them another class.
+      return {
+        ...filled,
+        status: (pod.metadata?.resourceVersion && status) || firstStatus(filled),
+      };
     },
     admit(object, old) {
       const pod = object as Pod;

@@ -10,22 +10,24 @@ import { findObject } from '#small-cluster';
 import { systemClasses } from '../priority-classes.ts';
 
 /**
- * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class, or the Pod says otherwise.
+ * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class, or the Pod says something else.
  * Settled by kubernetes plugin/pkg/admission/priority/admission.go.
  */
 export function findPriority(pod: Pod, registries: Client): Partial<PodSpec> {
-  const { priorityClassName: name } = pod.spec ?? {};
+  const { priorityClassName: name, ...own } = pod.spec ?? { containers: [] };
   const found = name ? findClass(name, registries) : findUsualClass(registries);
-  const refuse = (why: string) => forbidden(apiResources.pods, pod.metadata?.generateName || (pod.metadata?.name ?? ''), why);
+  const refuse = (why: string) =>
+    forbidden(apiResources.pods, pod.metadata?.generateName || (pod.metadata?.name ?? ''), why);
   if (name && !found) throw refuse(`no PriorityClass with name ${name} was found`);
   const { value: priority = 0, preemptionPolicy = 'PreemptLowerPriority', metadata } = found ?? {};
-  const settled = [
-    ['integer value of priority', pod.spec?.priority, priority],
-    ['string value of PreemptionPolicy', pod.spec?.preemptionPolicy, preemptionPolicy],
-  ] as const;
-  for (const [what, sent, computed] of settled)
-    if (sent !== undefined && sent !== computed)
-      throw refuse(`the ${what} (${sent}) must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`);
+  const compare = (what: string, given: unknown, computed: unknown) => {
+    if (given === undefined || given === computed) return;
+    throw refuse(
+      `the ${what} (${given}) must not be provided in pod spec; priority admission controller computed ${computed} from the given PriorityClass name`,
+    );
+  };
+  compare('integer value of priority', own.priority, priority);
+  compare('string value of PreemptionPolicy', own.preemptionPolicy, preemptionPolicy);
   const priorityClassName = name || metadata?.name;
   return { priority, preemptionPolicy, ...(priorityClassName && { priorityClassName }) };
 }

@@ -64,13 +64,24 @@ function checkResources(field: string, resources: readonly string[]): FieldError
     const wider = below === undefined ? [] : [`${own}/*`, `*/${below}`];
     return wider
       .filter((other) => resources.slice(0, i).includes(other))
-      .map((other) => invalidValue(`${field}[${i}]`, each, `if '${other}' is present, must not specify ${each}`));
+      .map((other) =>
+        invalidValue(`${field}[${i}]`, each, `if '${other}' is present, must not specify ${each}`),
+      );
   });
   // The real server looks only at the last resource without a subresource, so it takes `[pods, '*']`.
   const last = resources.findLast((each) => each && !each.includes('/'));
   const rules = [
-    [resources.includes('*/*') && resources.length > 1, "if '*/*' is present, must not specify other resources"],
-    [resources.includes('*') && last !== '*', "if '*' is present, must not specify other resources without subresources"],
+    [
+      resources.includes('*/*') && resources.length > 1,
+      "if '*/*' is present, must not specify other resources",
+    ],
+    [
+      resources.includes('*') && last !== '*',
+      "if '*' is present, must not specify other resources without subresources",
+    ],
   ] as const;
-  return [...ofEach, ...rules.flatMap(([isBroken, text]) => (isBroken ? invalidValue(field, resources, text) : []))];
+  return [
+    ...ofEach,
+    ...rules.flatMap(([isBroken, text]) => (isBroken ? invalidValue(field, resources, text) : [])),
+  ];
 }

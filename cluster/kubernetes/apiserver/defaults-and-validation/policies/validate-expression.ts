@@ -32,7 +32,9 @@ export function checkConditions(
   return conditions.flatMap(({ name = '', expression }, i) => {
     const at = `${field}[${i}]`;
     return [
-      ...checkExpression(book, `${at}.expression`, expression, { variables, results: ['bool'] }),
+      ...(expression?.trim()
+        ? checkExpression(book, `${at}.expression`, expression, { variables, results: ['bool'] })
+        : [requiredValue(`${at}.expression`)]),
       ...(name ? checkText(`${at}.name`, name, qualifiedName) : [requiredValue(`${at}.name`)]),
       ...(name && names.indexOf(name) < i ? [repeatedValue(`${at}.name`, name)] : []),
     ];
