@@ -223,7 +223,7 @@ describe('the apiserver over HTTP', () => {
         'User "system:serviceaccount:default:default" cannot list',
       );
       ask('DELETE', account);
-      expect(review().status.authenticated).toBe(false);
+      expect(review().status).toEqual({ user: {}, error: 'invalid bearer token' });
       expect(read('GET', pods, { as: status.token }).code).toBe(401);
     });
 
@@ -279,7 +279,7 @@ describe('the apiserver over HTTP', () => {
         ...given,
         admit,
         checkSelection: () => {},
-        checkConnection: () => {},
+        admission: test.cluster.apiserver.admission,
         takeWarnings: () => [],
       };
       front = new ApiFront(broken, { note: (dealing) => dealings.push(dealing) });

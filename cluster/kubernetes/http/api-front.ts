@@ -11,8 +11,9 @@ import { allWell, type Health } from './health/component-statuses.ts';
 import { isApply } from './objects/apply-object.ts';
 import { chooseForm } from './objects/forms.ts';
 import { warnOfUnconfinedExec } from './objects/unconfined-pods.ts';
+import { describeWriting } from './options/describe-writing.ts';
 import { readSelection } from './options/read-selection.ts';
-import { checkWriteOptions, readDryRun } from './options/write-options.ts';
+import { checkWriteOptions } from './options/write-options.ts';
 import { printForPeople } from './print-for-people.ts';
 import { describeUnread, readRequest } from './read-request.ts';
 import type { WebAnswer, WebRequest } from './web-request.ts';
@@ -109,8 +110,8 @@ export class ApiFront {
     const query = new URL(request.url, 'http://apiserver').searchParams;
     checkWriteOptions(isApply({ info, request }) ? 'apply' : info.verb, query);
     door.checkSelection(resource, readSelection(query));
-    const options = { dryRun: readDryRun(query).length > 0 };
-    const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, options);
+    const writeOptions = describeWriting(info, query);
+    const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, writeOptions);
     return {
       request,
       info,
@@ -121,6 +122,7 @@ export class ApiFront {
       metrics,
       health,
       hasUnconfinedPods,
+      writeOptions,
       warn: (texts) => this.#warnings.push(...texts),
       registryOf,
       get registry() {

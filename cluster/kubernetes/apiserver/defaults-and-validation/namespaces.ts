@@ -32,12 +32,12 @@ export function requireNamespace(
   { metadata = {} }: Unstructured,
   findNamespace: FindNamespace,
 ): void {
-  const { namespace = 'default', name = '' } = metadata;
+  const { namespace = 'default', name = '', generateName } = metadata;
   const found = findNamespace(namespace);
   if (!found) throw notFound(apiResources.namespaces, namespace);
   if (!found.metadata.deletionTimestamp) return;
   const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
-  throw forbidden(resource, name, why);
+  throw forbidden(resource, generateName || name, why);
 }
 
 /** What stands in `spec.finalizers` of a namespace until it is empty. */

@@ -3,6 +3,7 @@ import {
   type AdmissionRequest,
   type Container,
   forbidden,
+  formatQuantity,
   type LimitRange,
   type LimitRangeItem,
   type Lister,
@@ -10,7 +11,8 @@ import {
   type Pod,
   type Unstructured,
 } from 'course/kit';
-import { addSizes, findBrokenLimits } from './check-limits.ts';
+import { sumOfPod } from '../quotas/cost.ts';
+import { findBrokenLimits } from './check-limits.ts';
 
 /** Here a Pod says what was filled in. */
 const annotation = 'kubernetes.io/limit-ranger';
@@ -38,7 +40,9 @@ export function limitRanger(ranges: Lister<LimitRange>): AdmissionPlugin {
         : (request.object ?? {}),
     check(request) {
       const { resource, name, object } = request;
-      const problems = find(request).flatMap((item) => findProblems(item, object ?? {}));
+      const problems = [
+        ...new Set(find(request).flatMap((item) => findProblems(item, object ?? {}))),
+      ];
       const [first] = problems;
       if (first) throw forbidden(resource, name, problems[1] ? `[${problems.join(', ')}]` : first);
     },
@@ -92,9 +96,13 @@ function findProblems(item: LimitRangeItem, object: Unstructured): string[] {
     // A claim has no limits, so what it requests is both.
     return findBrokenLimits(item, { ...(requests && { requests, limits: requests }) });
   }
-  const { containers = [], initContainers = [] } = (object as Pod).spec ?? {};
-  const sizes = containers.map(({ resources }) => resources ?? {});
-  if (item.type === 'Pod') return findBrokenLimits(item, addSizes(sizes));
-  const all = [...sizes, ...initContainers.map(({ resources }) => resources ?? {})];
-  return all.flatMap((each) => findBrokenLimits(item, each));
+  const { spec = { containers: [] } } = object as Pod;
+  const sum = (which: 'requests' | 'limits') =>
+    Object.fromEntries(
+      Object.entries(sumOfPod(spec, which)).map(([name, amount]) => [name, formatQuantity(amount)]),
+    );
+  if (item.type === 'Pod')
+    return findBrokenLimits(item, { requests: sum('requests'), limits: sum('limits') });
+  const all = [...spec.containers, ...(spec.initContainers ?? [])];
+  return all.flatMap(({ resources = {} }) => findBrokenLimits(item, resources));
 }

@@ -77,7 +77,7 @@ it('warns of Deployments, and of Pods that are there already', () => {
   });
   expect(label({ enforce: 'baseline', warn: 'baseline' })).toBe(
     '299 - "existing pods in namespace \\"default\\" violate the new PodSecurity enforce level \\"baseline:latest\\"", ' +
-      '299 - "old: host namespaces (hostPID=true)"',
+      '299 - "old: host namespaces"',
   );
   const template = {
     metadata: { labels: { app: 'x' } },

@@ -1,5 +1,5 @@
 import type { FieldError, MatchResources, RuleWithOperations } from 'course/kit';
-import { checkChoice, requiredValue } from '#apimachinery';
+import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
 import { checkSelector } from '../fields/selectors.ts';
 
 /** What a policy or binding says about requests, with what it leaves out. Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go. */
@@ -36,13 +36,52 @@ export function checkMatchResources(
 
 const operations = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
 
-/** What is wrong with a rule of a policy or webhook. */
+/** What is wrong with a rule of a policy or webhook. Settled by validateRuleWithOperations in the same file. */
 export function checkRule(field: string, rule: RuleWithOperations): FieldError[] {
-  const lists = ['operations', 'apiGroups', 'apiVersions', 'resources'] as const;
+  const { operations: named = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
   return [
-    ...lists.flatMap((name) => (rule[name]?.length ? [] : [requiredValue(`${field}.${name}`)])),
-    ...(rule.operations ?? []).flatMap((each, i) =>
-      checkChoice(`${field}.operations[${i}]`, each, operations),
-    ),
+    ...checkList(`${field}.operations`, named, 'operations'),
+    ...named.flatMap((each, i) => checkChoice(`${field}.operations[${i}]`, each, operations)),
+    ...checkList(`${field}.apiGroups`, apiGroups, 'API groups'),
+    ...checkList(`${field}.apiVersions`, apiVersions, 'API versions'),
+    ...apiVersions.flatMap((each, i) => (each ? [] : requiredValue(`${field}.apiVersions[${i}]`))),
+    ...checkResources(`${field}.resources`, resources),
+    ...checkChoice(`${field}.scope`, scope, ['*', 'Cluster', 'Namespaced']),
+  ];
+}
+
+function checkList(field: string, list: readonly string[], noun: string): FieldError[] {
+  if (list.length === 0) return [requiredValue(field)];
+  if (list.length === 1 || !list.includes('*')) return [];
+  return [invalidValue(field, list, `if '*' is present, must not specify other ${noun}`)];
+}
+
+function checkResources(field: string, resources: readonly string[]): FieldError[] {
+  if (resources.length === 0) return [requiredValue(field)];
+  const ofEach = resources.flatMap((each, i) => {
+    if (!each) return requiredValue(`${field}[${i}]`);
+    const [own, below] = each.split('/');
+    const wider = below === undefined ? [] : [`${own}/*`, `*/${below}`];
+    return wider
+      .filter((other) => resources.slice(0, i).includes(other))
+      .map((other) =>
+        invalidValue(`${field}[${i}]`, each, `if '${other}' is present, must not specify ${each}`),
+      );
+  });
+  // The real server looks only at the last resource without a subresource, so it takes `[pods, '*']`.
+  const last = resources.findLast((each) => each && !each.includes('/'));
+  const rules = [
+    [
+      resources.includes('*/*') && resources.length > 1,
+      "if '*/*' is present, must not specify other resources",
+    ],
+    [
+      resources.includes('*') && last !== '*',
+      "if '*' is present, must not specify other resources without subresources",
+    ],
+  ] as const;
+  return [
+    ...ofEach,
+    ...rules.flatMap(([isBroken, text]) => (isBroken ? invalidValue(field, resources, text) : [])),
   ];
 }
