@@ -12,6 +12,7 @@ import {
 import { isTrue } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { warnOfOnlyStored } from './only-stored.ts';
 import { answerStored } from './present.ts';
 import { checkChangedMetadata, placeObject } from './sent-metadata.ts';
 import { describeWrite } from './track-fields.ts';
