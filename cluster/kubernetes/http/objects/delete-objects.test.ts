@@ -80,7 +80,7 @@ it('options that contradict each other, or that there are not, are refused', () 
   expect(refuse({ propagationPolicy: 'Later' })).toBe(
     'DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Later": supported values: "Foreground", "Background", "Orphan", "nil"',
   );
-  expect(refuse({ dryRun: ['Some'] })).toContain('dryRun: Unsupported value: "Some"');
+  expect(refuse({ dryRun: ['Some'] })).toContain('dryRun: Unsupported value: ["Some"]');
   expect(refuse({ propagationPolicy: 'Orphan', orphanDependents: true })).toContain(
     'cannot be both set',
   );
