@@ -22,7 +22,13 @@ export async function ask(
     await server.settle(subject.settleSeconds ?? 0);
     const asker = new Asker(visit, subject);
     const answers = new Map<string, Answer>();
-    for (const [name, each] of cases) answers.set(name, await asker.ask(each));
+    for (const [name, each] of cases) {
+      const answer = await asker.ask(each).catch((cause: Error) => {
+        // The real server hangs up when a request makes it panic.
+        throw new Error(`${subject.name}, "${name}" got no answer: ${cause.message}`, { cause });
+      });
+      answers.set(name, answer);
+    }
     return answers;
   } finally {
     await visit.removeAllBut(0);
