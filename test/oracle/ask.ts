@@ -72,7 +72,7 @@ class Asker {
       const now = await this.#visit.send('GET', this.#object);
       if (now.code === 200) this.#stored = JSON.parse(now.body);
     }
-    const response = await this.#send(asked, true);
+    const response = await this.#sendFresh(asked);
     if (asked.before || /^(?!GET)/.test(asked.request ?? 'GET')) this.#state = undefined;
     return readAnswer(response, this.#said, [...this.#subject.ignore, ...(asked.ignore ?? [])]);
   }
@@ -99,6 +99,14 @@ class Asker {
     }
     this.#state = state;
     return undefined;
+  }
+
+  /** The real server itself writes the status of some kinds, at a moment of its own. So a conflict is tried once more. */
+  async #sendFresh(asked: Case): Promise<Response> {
+    const response = await this.#send(asked, true);
+    if (response.code !== 409 || !(asked.update ?? asked.status)) return response;
+    this.#stored = await this.#visit.demand('GET', this.#object);
+    return this.#send(asked, true);
   }
 
   #send(step: Case, isDry: boolean): Promise<Response> {
