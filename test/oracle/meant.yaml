@@ -76,6 +76,13 @@ network:
     request: ^update
     kind: message
     real: '\}: field is immutable'
+  - why: A port that cannot be had is the user's mistake, and not an error of the server.
+    subject: ^service-balancer$
+    real: ^500 .*failed to allocate requested HealthCheck NodePort
+  - why: The course names another byte of a text that is no base64, and does not tell an empty request from none.
+    subject: ^certificate-signing-request$
+    request: ^create spec.request=
+    kind: message
   - why: Nothing here follows the changes of a CSIDriver, so they are not counted.
     subject: ^csi-driver$
     real: '^metadata.generation'

@@ -65,3 +65,4 @@ cases:
   a wrong address in an update: { update: { spec.clusterIP: web } }
   back from the nodes: { given: { spec.type: NodePort }, update: { spec.type: ClusterIP } }
   a condition: { status: { status.conditions: [{ type: 'a b', status: Maybe }] } }
+  Pods for a headless one: { given: { spec: { clusterIP: None } }, update: { spec.selector: { app: web } } }

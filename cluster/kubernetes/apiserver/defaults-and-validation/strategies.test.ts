@@ -22,7 +22,7 @@ describe('objects of other resources', () => {
     ['persistentvolumeclaims', { spec: { accessModes: ['ReadWriteOnce'], ...storage } }],
     [
       'persistentvolumes',
-      { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } } },
+      { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' }, hostPath: { path: '/a' } } },
     ],
     ['rolebindings', { roleRef: role, subjects: [{ kind: 'User', name: 'ann' }] }],
     ['nodes', { spec: { taints: [{ key: 'disk', effect: 'NoSchedule' }] } }],
@@ -51,7 +51,7 @@ describe('objects of other resources', () => {
     });
     const { spec } = writeObject('csidrivers', { metadata, spec: { podInfoOnMount: true } });
     expect(spec).toMatchObject({ podInfoOnMount: true, volumeLifecycleModes: ['Persistent'] });
-    const attachment = { attacher: 'a', nodeName: 'b', source: {} };
+    const attachment = { attacher: 'a', nodeName: 'b', source: { persistentVolumeName: 'c' } };
     const { status } = writeObject('volumeattachments', { metadata, spec: attachment });
     expect(status).toEqual({ attached: false });
   });
@@ -71,7 +71,7 @@ describe('objects of other resources', () => {
     ],
     [
       'ingresses',
-      'spec: Invalid value: {}: either `defaultBackend` or `rules` must be specified',
+      'spec: Invalid value: null: either `defaultBackend` or `rules` must be specified',
       {},
     ],
     [
@@ -97,6 +97,21 @@ describe('objects of other resources', () => {
     ['nodes', 'metadata.taints[0].effect: Required value', { spec: { taints: [{ key: 'disk' }] } }],
   ])('are refused for what makes no sense: %s, %s', (resource, why, object) => {
     expect(refusalOf(resource, { metadata, ...object } as object)).toContain(why);
+  });
+
+  it.each<[ResourceName, object]>([
+    ['networkpolicies', { spec: { podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr: 'all' } }] }] } }],
+    ['persistentvolumes', { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } } }],
+    ['persistentvolumes', { spec: { hostPath: { path: '/a' } } }],
+    ['persistentvolumeclaims', { spec: { ...storage, dataSource: { kind: 'PersistentVolumeClaim', name: 'a' } } }],
+    ['clusterrolebindings', { roleRef: role }],
+    ['services', { spec: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', externalIPs: ['web'] } }],
+    ['storageclasses', { reclaimPolicy: 'Recycle' }],
+  ])('can be changed if they were stored with a mistake: %s', (resource, object) => {
+    const stored = { metadata, ...object } as object;
+    const labelled = { ...stored, metadata: { ...metadata, labels: { a: 'b' } } };
+    expect(refusalOf(resource, stored)).not.toBe('taken');
+    expect(refusalOf(resource, labelled, stored)).toBe('taken');
   });
 
   it('a binding stays with its role', () => {

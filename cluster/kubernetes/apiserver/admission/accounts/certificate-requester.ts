@@ -20,7 +20,7 @@ export const certificateRequester: AdmissionPlugin = {
     operation === 'CREATE' && resource.resource === 'certificatesigningrequests',
   change({ object, user: { name: username, uid, groups, extra } }) {
     const { spec, ...rest } = object as unknown as CertificateSigningRequest;
-    const { request, signerName, usages, expirationSeconds } = spec;
+    const { request, signerName, usages, expirationSeconds } = spec ?? {};
     const asked = { request, signerName, usages, ...(expirationSeconds !== undefined && { expirationSeconds }) };
     const asking = {
       username,

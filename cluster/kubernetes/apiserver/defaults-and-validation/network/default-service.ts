@@ -23,8 +23,8 @@ export function fillService({ spec = {}, status, ...service }: Service): Service
     spec: {
       ...(isExternal({ ...spec, type }) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
-      ...(type !== 'ExternalName' && { internalTrafficPolicy: 'Cluster' }),
       ...spec,
+      internalTrafficPolicy: type === 'ExternalName' ? undefined : (spec.internalTrafficPolicy ?? 'Cluster'),
       ...(ports && { ports: ports.map(fillPort) }),
       type,
       sessionAffinity,

@@ -10,7 +10,6 @@ const needs = {
   clusterIPs: hasAddress,
   ipFamilies: hasAddress,
   ipFamilyPolicy: hasAddress,
-  internalTrafficPolicy: hasAddress,
   externalTrafficPolicy: isExternal,
   healthCheckNodePort: needsHealthCheck,
   allocateLoadBalancerNodePorts: isBalancer,

@@ -2,11 +2,11 @@
 import type { EndpointSlice, Ingress, NetworkPolicy, NetworkPolicyPeer, Service } from 'course/kit';
 import { classAnnotation } from './ingresses.ts';
 import { readAddress, readNetwork, startOf, writeAddress } from './ip-addresses.ts';
+import { hintsAnnotation, modeAnnotation } from './validate-service.ts';
 
 /** Of fields that the Service's type does not use, and of addresses that are written oddly. */
 export function warnOfService({ metadata, spec = {} }: Service): string[] {
   const { type, externalIPs = [], loadBalancerIP, loadBalancerSourceRanges = [] } = spec;
-  const hints = 'service.kubernetes.io/topology-aware-hints';
   const isHeadless = spec.clusterIP === 'None';
   const isName = type === 'ExternalName';
   const ignored = [
@@ -17,9 +17,9 @@ export function warnOfService({ metadata, spec = {} }: Service): string[] {
     [!isName && spec.externalName, 'spec.externalName is ignored when spec.type is not "ExternalName"'],
   ] as const;
   return [
-    ...(metadata?.annotations?.[hints] === undefined
+    ...(metadata?.annotations?.[hintsAnnotation] === undefined
       ? []
-      : [`annotation ${hints} is deprecated, please use service.kubernetes.io/topology-mode instead`]),
+      : [`annotation ${hintsAnnotation} is deprecated, please use ${modeAnnotation} instead`]),
     ...externalIPs.flatMap((address, i) => warnOfAddress(`spec.externalIPs[${i}]`, address)),
     ...warnOfAddress('spec.loadBalancerIP', loadBalancerIP),
     ...loadBalancerSourceRanges.flatMap((range, i) =>

@@ -1,4 +1,4 @@
-import type { FieldError, LoadBalancerIngress, Service, ServicePort, ServiceSpec } from 'course/kit';
+import type { FieldError, LoadBalancerIngress, Service, ServicePort, ServiceSpec, StringMap } from 'course/kit';
 import {
   checkChoice,
   checkText,
@@ -15,6 +15,12 @@ import { isExternal, needsHealthCheck, needsNodePorts } from './default-service.
 import { checkEntrance } from './ingresses.ts';
 import { cidr, endpointAddress } from './ip-addresses.ts';
 
+/** Says how traffic is kept in its zone. */
+export const modeAnnotation = 'service.kubernetes.io/topology-mode';
+
+/** Its former name. */
+export const hintsAnnotation = 'service.kubernetes.io/topology-aware-hints';
+
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const longestAffinity = 86_400;
@@ -26,6 +32,7 @@ export function checkService({ metadata, spec = {}, status }: Service): FieldErr
   const isOther = type === 'ExternalName';
   const noHead = `may not be set to 'None' for ${type} services`;
   return [
+    ...checkTopologyMode(metadata?.annotations),
     ...errorIf(ports.length === 0 && !isHeadless && !isOther, requiredValue('spec.ports')),
     ...errorIf(isHeadless && needsNodePorts(spec), invalidValue('spec.clusterIPs[0]', 'None', noHead)),
     ...(isOther ? checkExternalName(spec) : []),
@@ -66,6 +73,14 @@ export function checkServiceUpdate({ spec = {} }: Service, { spec: old = {} }: S
       forbiddenValue('spec.healthCheckNodePort', 'field is immutable'),
     ),
   ];
+}
+
+function checkTopologyMode({ [hintsAnnotation]: hints, [modeAnnotation]: mode }: StringMap = {}) {
+  const why = `must match annotations[${hintsAnnotation}] when both are specified`;
+  return errorIf(
+    (hints ?? mode) !== (mode ?? hints),
+    invalidValue(`metadata.annotations[${modeAnnotation}]`, mode, why),
+  );
 }
 
 function checkExternalName(spec: ServiceSpec): FieldError[] {

@@ -42,7 +42,8 @@ export function warnOfNodeLabels({
   ];
 }
 
-function warnOfTerm(field: string, { matchExpressions = [] }: NodeSelectorTerm = {}): string[] {
+/** The same for one term of a node selector. */
+export function warnOfTerm(field: string, { matchExpressions = [] }: NodeSelectorTerm = {}): string[] {
   return matchExpressions.flatMap(({ key, values = [] }, i) => [
     ...warnOfKey(`${field}.matchExpressions[${i}].key`, key),
     ...values.flatMap((value, j) =>

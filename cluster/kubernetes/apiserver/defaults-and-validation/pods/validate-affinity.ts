@@ -66,8 +66,7 @@ function checkOperator(
   return [invalidValue(`${field}.operator`, operator, 'not a valid selector operator')];
 }
 
-/** The rules for one term of a node selector. */
-export const nodeTerm = fields<NodeSelectorTerm>({
+const nodeTerm = fields<NodeSelectorTerm>({
   matchExpressions: each((field, requirement) => [
     ...checkOperator(field, requirement, labelOperators),
     ...checkText(`${field}.key`, requirement.key ?? '', qualifiedName),

@@ -20,7 +20,7 @@ import {
 } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, protect, volumeModes } from './volume-fields.ts';
+import { checkAccessModes, checkPositive, checkSizes, dropAttributesClass, protect, volumeModes } from './volume-fields.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
 export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
@@ -29,9 +29,10 @@ export const claimStrategy = (registries: () => Client): Partial<ResourceStrateg
     return { ...claim, spec: fillDataSources(claim.spec), status: { phase: 'Pending', ...claim.status } };
   },
   admit(object, old) {
-    if (!old) return protect(object, 'kubernetes.io/pvc-protection');
-    requireRoomToGrow(object, old, registries());
-    return object;
+    const claim = dropAttributesClass(object, old);
+    if (!old) return protect(claim, 'kubernetes.io/pvc-protection');
+    requireRoomToGrow(claim, old, registries());
+    return claim;
   },
   validate(object, old) {
     const claim = object as PersistentVolumeClaim;

@@ -1,5 +1,6 @@
 // What is valid and most likely not meant. Settled by kubernetes pkg/api/persistentvolume and pkg/api/persistentvolumeclaim.
 import { type PersistentVolume, type PersistentVolumeClaim, parseQuantity } from 'course/kit';
+import { warnOfTerm } from '../pods/placement-warnings.ts';
 
 const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
 
@@ -10,6 +11,9 @@ export function warnOfVolume(volume: PersistentVolume): string[] {
   return [
     ...warnOfClassAnnotation(volume),
     ...(volume.spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [recycled] : []),
+    ...(volume.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap((term, i) =>
+      warnOfTerm(`spec.nodeAffinity.required.nodeSelectorTerms[${i}]`, term),
+    ),
   ];
 }
 

@@ -55,3 +55,9 @@ export function protect({ metadata, ...object }: Unstructured, finalizer: string
   const finalizers = [...new Set([...(metadata?.finalizers ?? []), finalizer])];
   return { ...object, metadata: { ...metadata, finalizers } };
 }
+
+/** A volume or claim without `volumeAttributesClassName`, whose feature is off in 1.32. What the stored one has stays. */
+export function dropAttributesClass(object: Unstructured, old?: Unstructured): Unstructured {
+  const { volumeAttributesClassName: _, ...spec } = object.spec as Record<string, unknown>;
+  return 'volumeAttributesClassName' in Object(old?.spec) ? object : { ...object, spec };
+}

@@ -57,9 +57,20 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   },
   quobyte: { required: ['registry', 'volume'] },
   cephfs: { required: ['monitors'] },
-  iscsi: { required: ['targetPortal', 'iqn'], defaults: { iscsiInterface: 'default' } },
+  iscsi: { required: ['targetPortal', 'iqn'], defaults: { iscsiInterface: 'default' },
+    check: (field, { iqn, lun = 0 }) => [
+      ...errorIf(iqn && !/^(iqn|eui|naa)/.test(iqn), invalidValue(`${field}.iqn`, iqn, 'must be valid format')),
+      ...errorIf(lun < 0 || lun > 255, invalidValue(`${field}.lun`, lun, 'must be between 0 and 255, inclusive')),
+    ],
+  },
   cinder: { required: ['volumeID'] },
-  fc: {},
+  fc: {
+    check: (field, { targetWWNs, wwids }) =>
+      errorIf(
+        !targetWWNs?.length && !wwids?.length,
+        requiredValue(`${field}.targetWWNs`, 'must specify either targetWWNs or wwids, but not both'),
+      ),
+  },
   flexVolume: { required: ['driver'] },
   azureFile: { required: ['secretName', 'shareName'] },
   vsphereVolume: { required: ['volumePath'] },

@@ -9,11 +9,11 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { nodeTerm } from '../pods/validate-affinity.ts';
+import { checkNodeSelector } from '../pods/validate-affinity.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { checkEach, checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
+import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, protect, volumeModes } from './volume-fields.ts';
+import { checkAccessModes, checkPositive, checkSizes, dropAttributesClass, protect, volumeModes } from './volume-fields.ts';
 import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
@@ -24,7 +24,8 @@ export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrat
   },
   admit(object, old) {
     const status = datePhase(object.status as Phase, old?.status as Phase | undefined, clock);
-    return { ...(old ? object : protect(object, 'kubernetes.io/pv-protection')), status };
+    const volume = dropAttributesClass(object, old);
+    return { ...(old ? volume : protect(volume, 'kubernetes.io/pv-protection')), status };
   },
   validate(object, old) {
     const { spec = {} } = object as PersistentVolume;
@@ -94,13 +95,8 @@ function checkCapacity(field: string, capacity?: ResourceList): FieldError[] {
 }
 
 function checkVolumeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
-  if (!required) return [requiredValue(field, 'must specify required node constraints')];
-  const at = `${field}.nodeSelectorTerms`;
-  const terms = required.nodeSelectorTerms ?? [];
-  return [
-    ...errorIf(terms.length === 0, requiredValue(at, 'must have at least one node selector term')),
-    ...checkEach(at, terms, (place, term) => nodeTerm(place, term)),
-  ];
+  if (required) return [...checkNodeSelector(field, required)];
+  return [requiredValue(field, 'must specify required node constraints')];
 }
 
 /** A volume that was stored without a source can get one. */
