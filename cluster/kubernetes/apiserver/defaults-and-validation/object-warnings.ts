@@ -47,12 +47,14 @@ function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
   return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
 }
 
-function warnOfHistory({ spec }: StatefulSet): string[] {
+function warnOfHistory(object: Unstructured): string[] {
+  const { spec } = object as StatefulSet;
   const why = 'a negative value retains all historical revisions; a value >= 0 is recommended';
   return (spec?.revisionHistoryLimit ?? 0) < 0 ? [`spec.revisionHistoryLimit: ${why}`] : [];
 }
 
-function warnOfKeyPair({ type, data = {} }: Secret): string[] {
+function warnOfKeyPair(object: Unstructured): string[] {
+  const { type, data = {} } = object as Secret;
   if (type !== 'kubernetes.io/tls') return [];
   const hasPem = (key: string) => utf8(fromBase64(data[key] ?? '')).includes('-----BEGIN ');
   const wrong = hasPem('tls.crt') ? !hasPem('tls.key') && 'key' : 'certificate';
