@@ -126,8 +126,12 @@ network:
     real: ^500 .*failed to allocate requested HealthCheck NodePort
   - why: The course names another byte of a text that is no base64, and does not tell an empty request from none.
     subject: ^certificate-signing-request$
-    request: ^create spec.request=
+    request: ^(create|update) spec.request=
     kind: message
+  - why: Both refuse the empty key. The course also says that the node affinity of a volume cannot change.
+    subject: ^persistent-volume$
+    request: ^update spec.nodeAffinity.*key left out$
+    kind: fields
   - why: Nothing here follows the changes of a CSIDriver, so they are not counted.
     subject: ^csi-driver$
     real: '^metadata.generation'

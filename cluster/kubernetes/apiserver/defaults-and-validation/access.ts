@@ -46,7 +46,11 @@ export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
     const { roleRef, subjects } = object as unknown as RoleBinding;
     const before = (old as RoleBinding | undefined)?.roleRef;
     const kinds = scope === 'cluster' ? ['ClusterRole'] : ['Role', 'ClusterRole'];
-    const shown = { APIGroup: roleRef.apiGroup, Kind: roleRef.kind ?? '', Name: roleRef.name ?? '' };
+    const shown = {
+      APIGroup: roleRef.apiGroup,
+      Kind: roleRef.kind ?? '',
+      Name: roleRef.name ?? '',
+    };
     return [
       ...checkChoice('roleRef.apiGroup', roleRef.apiGroup, [group]),
       ...checkChoice('roleRef.kind', roleRef.kind ?? '', kinds),

@@ -56,7 +56,11 @@ function checkBackend({ service, caBundle, insecureSkipTLSVerify: trusts }: Spec
     return [
       ...errorIf(
         caBundle,
-        invalidValue('spec.caBundle', `${fromBase64(caBundle ?? '').length} bytes`, 'local APIServices may not have a caBundle'),
+        invalidValue(
+          'spec.caBundle',
+          `${fromBase64(caBundle ?? '').length} bytes`,
+          'local APIServices may not have a caBundle',
+        ),
       ),
       ...errorIf(trusts, refuseTrust('local APIServices may not have insecureSkipTLSVerify')),
     ];

@@ -103,7 +103,8 @@ function checkRequest(request = ''): FieldError[] {
 function checkCertificate(certificate: string | undefined): FieldError[] {
   const none = 'must contain at least one CERTIFICATE PEM block';
   try {
-    if (certificate && !utf8(fromBase64(certificate)).includes('-----BEGIN ')) throw new Error(none);
+    if (certificate && !utf8(fromBase64(certificate)).includes('-----BEGIN '))
+      throw new Error(none);
     if (certificate) parseCertificate(utf8(fromBase64(certificate)));
     return [];
   } catch (error) {
@@ -116,7 +117,9 @@ function labelsOf(format: TextFormat): TextFormat {
   return (text) =>
     text
       .split('.')
-      .map((label) => format(label).map((why) => `validating label ${JSON.stringify(label)}: ${why}`))
+      .map((label) =>
+        format(label).map((why) => `validating label ${JSON.stringify(label)}: ${why}`),
+      )
       .find((problems) => problems.length > 0) ?? [];
 }
 

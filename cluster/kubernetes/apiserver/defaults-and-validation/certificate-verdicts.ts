@@ -26,13 +26,7 @@ export function checkVerdicts(
       now!.indexOf(type) < i ? [repeatedValue(`${field}[${i}].type`, type)] : [],
     ),
     ...(areMixed
-      ? [
-          invalidValue(
-            field,
-            now![both],
-            'Approved and Denied conditions are mutually exclusive',
-          ),
-        ]
+      ? [invalidValue(field, now![both], 'Approved and Denied conditions are mutually exclusive')]
       : []),
     ...gone.map((type) =>
       forbiddenValue(field, `updates may not remove a condition of type ${JSON.stringify(type)}`),

@@ -21,7 +21,12 @@ export const certificateRequester: AdmissionPlugin = {
   change({ object, user: { name: username, uid, groups, extra } }) {
     const { spec, ...rest } = object as unknown as CertificateSigningRequest;
     const { request, signerName, usages, expirationSeconds } = spec ?? {};
-    const asked = { request, signerName, usages, ...(expirationSeconds !== undefined && { expirationSeconds }) };
+    const asked = {
+      request,
+      signerName,
+      usages,
+      ...(expirationSeconds !== undefined && { expirationSeconds }),
+    };
     const asking = {
       username,
       groups,

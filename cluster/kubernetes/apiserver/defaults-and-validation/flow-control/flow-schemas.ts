@@ -54,7 +54,9 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
         rank === 1 && metadata?.name !== 'exempt',
         refuse("only the schema named 'exempt' may have matchingPrecedence 1"),
       ),
-      ...checkChoice('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map((error) => ({ ...error, badValue: { Type: error.badValue } })),
+      ...checkChoice('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map(
+        (error) => ({ ...error, badValue: { Type: error.badValue } }),
+      ),
       ...checkRequiredText(
         'spec.priorityLevelConfiguration.name',
         level?.name,
@@ -76,7 +78,10 @@ function checkRule(field: string, rule: Rule): FieldError[] {
     ...checkEach(`${field}.subjects`, subjects, checkSubject),
     ...errorIf(
       resourceRules.length + nonResourceRules.length === 0,
-      requiredValue(field, 'at least one of resourceRules and nonResourceRules has to be non-empty'),
+      requiredValue(
+        field,
+        'at least one of resourceRules and nonResourceRules has to be non-empty',
+      ),
     ),
     ...checkEach(`${field}.resourceRules`, resourceRules, checkResourceRule),
     ...checkEach(`${field}.nonResourceRules`, nonResourceRules, (at, requests) => [
@@ -155,11 +160,19 @@ const urlRules: readonly (readonly [broken: RegExp, why: string])[] = [
 ];
 
 const urlPath: TextFormat = (text) =>
-  urlRules.filter(([broken]) => broken.test(text)).map(([, why]) => why).slice(0, 1);
+  urlRules
+    .filter(([broken]) => broken.test(text))
+    .map(([, why]) => why)
+    .slice(0, 1);
 
 function checkUrls(field: string, urls: readonly string[] = []): FieldError[] {
   return [
-    ...checkList(field, urls, 'non-resource URLs', 'nonResourceURLs must contain at least one value'),
+    ...checkList(
+      field,
+      urls,
+      'non-resource URLs',
+      'nonResourceURLs must contain at least one value',
+    ),
     ...checkEach(field, urls, (at, url) => checkText(at, url, orAll(urlPath))),
   ];
 }

@@ -47,7 +47,10 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
         type === 'Exempt' && limited,
         forbiddenValue('spec.limited', 'must be nil if the type is not Limited'),
       ),
-      ...errorIf(isLimited && exempt, forbiddenValue('spec.exempt', 'must be nil if the type is Limited')),
+      ...errorIf(
+        isLimited && exempt,
+        forbiddenValue('spec.exempt', 'must be nil if the type is Limited'),
+      ),
       ...errorIf(
         isLimited && !limited,
         requiredValue('spec.limited', 'must not be empty when type is Limited'),
@@ -87,7 +90,10 @@ function checkLimited(field: string, limited: Limited): FieldError[] {
       requiredValue(at, 'must not be empty if limited.limitResponse.type is Limited'),
     ),
     ...(type === 'Queue' && queuing ? checkQueuing(at, queuing) : []),
-    ...errorIf(lent < 0 || lent > 100, refuse('lendablePercent', 'must be between 0 and 100, inclusive')),
+    ...errorIf(
+      lent < 0 || lent > 100,
+      refuse('lendablePercent', 'must be between 0 and 100, inclusive'),
+    ),
     ...errorIf(
       borrowed < 0,
       refuse('borrowingLimitPercent', 'if specified, must be a non-negative integer'),

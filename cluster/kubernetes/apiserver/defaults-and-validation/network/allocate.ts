@@ -86,9 +86,13 @@ function givePorts(
   for (const port of spec.ports ?? []) {
     const before = known.ports?.find(({ name }) => name === port.name)?.nodePort;
     // TCP and UDP of one port share their number.
-    const twin = [...ports, ...spec.ports!].find((each) => each.port === port.port && each.nodePort);
+    const twin = [...ports, ...spec.ports!].find(
+      (each) => each.port === port.port && each.nodePort,
+    );
     const give = () =>
-      spec.allocateLoadBalancerNodePorts === false ? undefined : (twin?.nodePort ?? takePort(taken));
+      spec.allocateLoadBalancerNodePorts === false
+        ? undefined
+        : (twin?.nodePort ?? takePort(taken));
     const nodePort = port.nodePort ?? (asked.has(before) ? give() : (before ?? give()));
     ports.push(nodePort ? { ...port, nodePort } : port);
   }

@@ -24,7 +24,8 @@ export function fillService({ spec = {}, status, ...service }: Service): Service
       ...(isExternal({ ...spec, type }) && { externalTrafficPolicy: 'Cluster' }),
       ...(type === 'LoadBalancer' && { allocateLoadBalancerNodePorts: true }),
       ...spec,
-      internalTrafficPolicy: type === 'ExternalName' ? undefined : (spec.internalTrafficPolicy ?? 'Cluster'),
+      internalTrafficPolicy:
+        type === 'ExternalName' ? undefined : (spec.internalTrafficPolicy ?? 'Cluster'),
       ...(ports && { ports: ports.map(fillPort) }),
       type,
       sessionAffinity,

@@ -35,7 +35,9 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
     return [
       ...checkRequiredChoice('addressType', addressType, [...addressFormats.keys()]),
       ...checkCount('endpoints', endpoints.length, 1000),
-      ...checkEach('endpoints', endpoints, (field, each) => checkEndpoint(field, each, addressType)),
+      ...checkEach('endpoints', endpoints, (field, each) =>
+        checkEndpoint(field, each, addressType),
+      ),
       ...checkEach('ports', ports, (field, { name = '', protocol, appProtocol }, i) => [
         ...checkOptionalText(`${field}.name`, name || undefined, dnsLabel),
         ...errorIf(
@@ -74,7 +76,8 @@ function checkEndpoint(field: string, endpoint: Endpoint, type: string): FieldEr
     ...checkEach(at, addresses, (place, address) =>
       format === endpointAddress && (familyOf(address) ?? type) !== type
         ? [invalidValue(at, address, `must be an ${type} address`)]
-        : checkText(place, address, format)),
+        : checkText(place, address, format),
+    ),
     ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
     ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
     ...checkCount(`${field}.hints.forZones`, zones.length, 8),

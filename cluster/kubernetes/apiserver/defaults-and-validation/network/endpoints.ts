@@ -7,7 +7,12 @@ import type {
 } from 'course/kit';
 import { checkText, invalidValue, requiredValue } from '#apimachinery';
 import { checkPortNumber, protocols } from '../fields/ports.ts';
-import { checkEach, checkOptionalText, checkRequiredChoice, errorIf } from '../fields/rule-lists.ts';
+import {
+  checkEach,
+  checkOptionalText,
+  checkRequiredChoice,
+  errorIf,
+} from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { endpointAddress, readAddress } from './ip-addresses.ts';
 

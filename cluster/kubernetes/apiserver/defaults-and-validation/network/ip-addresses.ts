@@ -68,7 +68,10 @@ export const noAddress: TextFormat = (text) =>
 /** Upstream refuses all of 127.0.0.0/8. Here Pods, nodes and Services live there, so only what is left of it is refused. */
 const special: readonly (readonly [networks: readonly string[], why: string])[] = [
   [['127.0.0.1/32', '::1/128'], 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
-  [['169.254.0.0/16', 'fe80::/10'], 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'],
+  [
+    ['169.254.0.0/16', 'fe80::/10'],
+    'may not be in the link-local range (169.254.0.0/16, fe80::/10)',
+  ],
   [
     ['224.0.0.0/24', 'ff02::/16'],
     'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)',

@@ -72,7 +72,10 @@ function checkEndPort(field: string, endPort: number, port?: number | string): F
     return [invalidValue(field, endPort, `may not be specified when \`port\` is ${why}`)];
   }
   return [
-    ...errorIf(endPort < port, invalidValue(field, port, 'must be greater than or equal to `port`')),
+    ...errorIf(
+      endPort < port,
+      invalidValue(field, port, 'must be greater than or equal to `port`'),
+    ),
     ...checkPortNumber(field, endPort),
   ];
 }

@@ -12,9 +12,15 @@ export function warnOfService({ metadata, spec = {} }: Service): string[] {
   const ignored = [
     [isHeadless && loadBalancerIP, 'spec.loadBalancerIP is ignored for headless services'],
     [isHeadless && externalIPs[0], 'spec.externalIPs is ignored for headless services'],
-    [isHeadless && spec.sessionAffinity !== 'None', 'spec.SessionAffinity is ignored for headless services'],
+    [
+      isHeadless && spec.sessionAffinity !== 'None',
+      'spec.SessionAffinity is ignored for headless services',
+    ],
     [isName && externalIPs[0], 'spec.externalIPs is ignored when spec.type is "ExternalName"'],
-    [!isName && spec.externalName, 'spec.externalName is ignored when spec.type is not "ExternalName"'],
+    [
+      !isName && spec.externalName,
+      'spec.externalName is ignored when spec.type is not "ExternalName"',
+    ],
   ] as const;
   return [
     ...(metadata?.annotations?.[hintsAnnotation] === undefined
@@ -46,8 +52,11 @@ export function warnOfPolicy({ spec }: NetworkPolicy): string[] {
 
 /** Of a new Ingress that names its class in the old way. */
 export function warnOfIngress({ metadata, spec }: Ingress, old: unknown): string[] {
-  if (old || spec?.ingressClassName || metadata?.annotations?.[classAnnotation] === undefined) return [];
-  return [`annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`];
+  if (old || spec?.ingressClassName || metadata?.annotations?.[classAnnotation] === undefined)
+    return [];
+  return [
+    `annotation "${classAnnotation}" is deprecated, please use 'spec.ingressClassName' instead`,
+  ];
 }
 
 /** Of names in place of addresses. */
@@ -69,7 +78,9 @@ function warnOfNetwork(field: string, text = ''): string[] {
   const usual = `${writeAddress({ ...found, address: start })}/${found.prefix}`;
   if (start === found.address) return warnOfSpelling(field, 'CIDR value', text, usual);
   const single = `${writeAddress(found)}/${found.bits}`;
-  return [`${field}: CIDR value "${text}" is ambiguous in this context (should be "${usual}" or "${single}"?)`];
+  return [
+    `${field}: CIDR value "${text}" is ambiguous in this context (should be "${usual}" or "${single}"?)`,
+  ];
 }
 
 function warnOfSpelling(field: string, what: string, text: string, usual: string): string[] {

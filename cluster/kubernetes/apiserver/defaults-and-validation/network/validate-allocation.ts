@@ -42,7 +42,10 @@ function checkAddresses({ clusterIP, clusterIPs = [] }: ServiceSpec): FieldError
   const refuse = (why: string) => invalidValue('spec.clusterIPs', clusterIPs, why);
   const [first, second] = clusterIPs.map(familyOf);
   return [
-    ...errorIf(clusterIP && clusterIPs[0] !== clusterIP, refuse('first value must match `clusterIP`')),
+    ...errorIf(
+      clusterIP && clusterIPs[0] !== clusterIP,
+      refuse('first value must match `clusterIP`'),
+    ),
     ...errorIf(!clusterIP, refuse('must be empty when `clusterIP` is not specified')),
     ...checkEach('spec.clusterIPs', clusterIPs, (field, address, i) =>
       i === 0 && address === 'None'
@@ -118,9 +121,13 @@ function checkFreePorts(spec: ServiceSpec, others: readonly Service[]): FieldErr
   };
   return [
     ...checkEach('spec.ports', ports, (field, { port, nodePort, protocol }, i) => {
-      const rivals = ports.slice(0, i).filter((each) => each.port !== port && each.protocol === protocol);
+      const rivals = ports
+        .slice(0, i)
+        .filter((each) => each.port !== port && each.protocol === protocol);
       return check(`${field}.nodePort`, nodePort, rivals);
     }),
-    ...(needsHealthCheck(spec) ? check('spec.healthCheckNodePort', healthCheckNodePort, ports) : []),
+    ...(needsHealthCheck(spec)
+      ? check('spec.healthCheckNodePort', healthCheckNodePort, ports)
+      : []),
   ];
 }

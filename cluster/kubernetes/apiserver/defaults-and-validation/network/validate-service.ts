@@ -1,4 +1,11 @@
-import type { FieldError, LoadBalancerIngress, Service, ServicePort, ServiceSpec, StringMap } from 'course/kit';
+import type {
+  FieldError,
+  LoadBalancerIngress,
+  Service,
+  ServicePort,
+  ServiceSpec,
+  StringMap,
+} from 'course/kit';
 import {
   checkChoice,
   checkText,
@@ -34,7 +41,10 @@ export function checkService({ metadata, spec = {}, status }: Service): FieldErr
   return [
     ...checkTopologyMode(metadata?.annotations),
     ...errorIf(ports.length === 0 && !isHeadless && !isOther, requiredValue('spec.ports')),
-    ...errorIf(isHeadless && needsNodePorts(spec), invalidValue('spec.clusterIPs[0]', 'None', noHead)),
+    ...errorIf(
+      isHeadless && needsNodePorts(spec),
+      invalidValue('spec.clusterIPs[0]', 'None', noHead),
+    ),
     ...(isOther ? checkExternalName(spec) : []),
     ...checkEach('spec.ports', ports, (field, port, i) =>
       checkPort(field, port, ports.slice(0, i), ports.length > 1),
@@ -55,7 +65,10 @@ export function checkService({ metadata, spec = {}, status }: Service): FieldErr
 }
 
 /** What must not change while a Service needs it. */
-export function checkServiceUpdate({ spec = {} }: Service, { spec: old = {} }: Service): FieldError[] {
+export function checkServiceUpdate(
+  { spec = {} }: Service,
+  { spec: old = {} }: Service,
+): FieldError[] {
   const { clusterIP, clusterIPs, healthCheckNodePort, loadBalancerClass } = spec;
   const once = 'may not change once set';
   return [
@@ -69,7 +82,8 @@ export function checkServiceUpdate({ spec = {} }: Service, { spec: old = {} }: S
       invalidValue('spec.loadBalancerClass', loadBalancerClass ?? null, once),
     ),
     ...errorIf(
-      needsHealthCheck(spec) && healthCheckNodePort !== (old.healthCheckNodePort ?? healthCheckNodePort),
+      needsHealthCheck(spec) &&
+        healthCheckNodePort !== (old.healthCheckNodePort ?? healthCheckNodePort),
       forbiddenValue('spec.healthCheckNodePort', 'field is immutable'),
     ),
   ];
@@ -136,7 +150,14 @@ function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
   return checkEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
     errorIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
-      repeatedValue(field, { Name: '', Protocol: protocol, AppProtocol: null, Port: port, TargetPort: 0, NodePort: 0 }),
+      repeatedValue(field, {
+        Name: '',
+        Protocol: protocol,
+        AppProtocol: null,
+        Port: port,
+        TargetPort: 0,
+        NodePort: 0,
+      }),
     ),
   );
 }
@@ -173,7 +194,10 @@ function checkPolicies(spec: ServiceSpec): FieldError[] {
     ...(external && !isExternal(spec)
       ? [invalidValue('spec.externalTrafficPolicy', external, notOpen)]
       : checkChoice('spec.externalTrafficPolicy', external, policies)),
-    ...errorIf(port && !needsHealthCheck(spec), invalidValue('spec.healthCheckNodePort', port, noCheck)),
+    ...errorIf(
+      port && !needsHealthCheck(spec),
+      invalidValue('spec.healthCheckNodePort', port, noCheck),
+    ),
     ...checkChoice('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
     ...checkChoice('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
   ];

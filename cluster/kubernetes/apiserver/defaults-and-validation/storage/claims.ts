@@ -20,13 +20,24 @@ import {
 } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, dropAttributesClass, protect, volumeModes } from './volume-fields.ts';
+import {
+  checkAccessModes,
+  checkPositive,
+  checkSizes,
+  dropAttributesClass,
+  protect,
+  volumeModes,
+} from './volume-fields.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
 export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default(object) {
     const claim = fillClaim(object as PersistentVolumeClaim);
-    return { ...claim, spec: fillDataSources(claim.spec), status: { phase: 'Pending', ...claim.status } };
+    return {
+      ...claim,
+      spec: fillDataSources(claim.spec),
+      status: { phase: 'Pending', ...claim.status },
+    };
   },
   admit(object, old) {
     const claim = dropAttributesClass(object, old);
@@ -119,12 +130,16 @@ function requireRoomToGrow(
 /** The size of a bound claim can change, and the volume and the class are found once. */
 function checkClaimUpdate(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
   const { spec = {}, status } = claim;
-  const { volumeName, storageClassName, volumeAttributesClassName } = spec as Record<string, string>;
+  const { volumeName, storageClassName, volumeAttributesClassName } = spec as Record<
+    string,
+    string
+  >;
   const known = { volumeName, storageClassName, ...old.spec };
   const change = compareQuantities(sizeOf(claim), sizeOf(old));
   const { resources = {} } = known;
   const resized = { ...resources, requests: { ...resources.requests, storage: sizeOf(claim) } };
-  const mayResize = spec.resources?.requests?.storage && (status?.phase === 'Bound' || change === 0);
+  const mayResize =
+    spec.resources?.requests?.storage && (status?.phase === 'Bound' || change === 0);
   const allowed = { ...known, volumeAttributesClassName, ...(mayResize && { resources: resized }) };
   const why =
     'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
@@ -132,7 +147,10 @@ function checkClaimUpdate(claim: PersistentVolumeClaim, old: PersistentVolumeCla
     ...errorIf(!deepEqual(spec, allowed), forbiddenValue('spec', why)),
     ...errorIf(
       change < 0 && compareQuantities(sizeOf(claim), status?.capacity?.storage ?? '0') <= 0,
-      forbiddenValue('spec.resources.requests.storage', 'field can not be less than status.capacity'),
+      forbiddenValue(
+        'spec.resources.requests.storage',
+        'field can not be less than status.capacity',
+      ),
     ),
     ...checkUnchanged('volumeMode', spec.volumeMode, known.volumeMode),
   ];

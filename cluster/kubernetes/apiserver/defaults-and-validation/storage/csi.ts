@@ -126,7 +126,9 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
         invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
       ),
       ...(old ? checkUnchanged('nodeTopology', nodeTopology, old.nodeTopology) : []),
-      ...(old ? checkUnchanged('storageClassName', storageClassName, old.storageClassName ?? '') : []),
+      ...(old
+        ? checkUnchanged('storageClassName', storageClassName, old.storageClassName ?? '')
+        : []),
     ];
   },
 };
@@ -138,17 +140,26 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
     status: { attached: false, ...(object as Partial<VolumeAttachment>).status },
   }),
   validate(object, old) {
-    const { attacher, nodeName = '', source = {} } = (object as Partial<VolumeAttachment>).spec ?? {};
+    const {
+      attacher,
+      nodeName = '',
+      source = {},
+    } = (object as Partial<VolumeAttachment>).spec ?? {};
     const { persistentVolumeName: volume, inlineVolumeSpec: inline } = source;
     const ofVolume = 'spec.source.persistentVolumeName';
     const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
       ...checkRequiredText('spec.attacher', attacher),
       ...errorIf(volume === undefined && !inline, requiredValue('spec.source', one)),
-...errorIf(volume === '', requiredValue(ofVolume, 'must specify non empty persistentVolumeName')),
+      ...errorIf(
+        volume === '',
+        requiredValue(ofVolume, 'must specify non empty persistentVolumeName'),
+      ),
       ...errorIf(volume && inline, forbiddenValue('spec.source', one)),
       ...checkText('spec.nodeName', nodeName, dnsSubdomain),
-      ...(old ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {}) : checkDriverName('spec.attacher', attacher)),
+      ...(old
+        ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {})
+        : checkDriverName('spec.attacher', attacher)),
       ...checkOptionalText(ofVolume, volume, dnsSubdomain),
     ];
   },

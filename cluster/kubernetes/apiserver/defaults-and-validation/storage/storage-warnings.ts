@@ -22,7 +22,9 @@ export function warnOfClaim(claim: PersistentVolumeClaim): string[] {
   const ofSizes = (['requests', 'limits'] as const).flatMap((name) => {
     const size = claim.spec?.resources?.[name]?.storage ?? '0';
     if (parseQuantity(size).nano % 10n ** 9n === 0n) return [];
-    return [`spec.resources.${name}[storage]: fractional byte value "${size}" is invalid, must be an integer`];
+    return [
+      `spec.resources.${name}[storage]: fractional byte value "${size}" is invalid, must be an integer`,
+    ];
   });
   return [...warnOfClassAnnotation(claim), ...ofSizes];
 }

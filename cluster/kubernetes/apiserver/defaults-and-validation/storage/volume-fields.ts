@@ -1,4 +1,10 @@
-import { compareQuantities, type FieldError, type Quantity, quantityValue, type Unstructured } from 'course/kit';
+import {
+  compareQuantities,
+  type FieldError,
+  type Quantity,
+  quantityValue,
+  type Unstructured,
+} from 'course/kit';
 import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkLength, errorIf } from '../fields/rule-lists.ts';

@@ -57,10 +57,18 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   },
   quobyte: { required: ['registry', 'volume'] },
   cephfs: { required: ['monitors'] },
-  iscsi: { required: ['targetPortal', 'iqn'], defaults: { iscsiInterface: 'default' },
+  iscsi: {
+    required: ['targetPortal', 'iqn'],
+    defaults: { iscsiInterface: 'default' },
     check: (field, { iqn, lun = 0 }) => [
-      ...errorIf(iqn && !/^(iqn|eui|naa)/.test(iqn), invalidValue(`${field}.iqn`, iqn, 'must be valid format')),
-      ...errorIf(lun < 0 || lun > 255, invalidValue(`${field}.lun`, lun, 'must be between 0 and 255, inclusive')),
+      ...errorIf(
+        iqn && !/^(iqn|eui|naa)/.test(iqn),
+        invalidValue(`${field}.iqn`, iqn, 'must be valid format'),
+      ),
+      ...errorIf(
+        lun < 0 || lun > 255,
+        invalidValue(`${field}.lun`, lun, 'must be between 0 and 255, inclusive'),
+      ),
     ],
   },
   cinder: { required: ['volumeID'] },
@@ -68,7 +76,10 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
     check: (field, { targetWWNs, wwids }) =>
       errorIf(
         !targetWWNs?.length && !wwids?.length,
-        requiredValue(`${field}.targetWWNs`, 'must specify either targetWWNs or wwids, but not both'),
+        requiredValue(
+          `${field}.targetWWNs`,
+          'must specify either targetWWNs or wwids, but not both',
+        ),
       ),
   },
   flexVolume: { required: ['driver'] },
@@ -127,7 +138,9 @@ export function checkSources(spec: Spec): FieldError[] {
   const [name, source] = first;
   const { required = [], check } = rulesByName[name]!;
   return [
-    ...required.filter((each) => !source[each]).map((each) => requiredValue(`spec.${name}.${each}`)),
+    ...required
+      .filter((each) => !source[each])
+      .map((each) => requiredValue(`spec.${name}.${each}`)),
     ...(check?.(`spec.${name}`, source) ?? []),
     ...more.map(([other]) =>
       forbiddenValue(`spec.${other}`, 'may not specify more than 1 volume type'),

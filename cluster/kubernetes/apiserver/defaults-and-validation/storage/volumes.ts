@@ -1,19 +1,26 @@
 import {
   type Clock,
   deepEqual,
-  formatTime,
-  type VolumeNodeAffinity,
   type FieldError,
+  formatTime,
   type PersistentVolume,
   type PersistentVolumeSpec,
   type ResourceStrategy,
+  type VolumeNodeAffinity,
 } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { checkNodeSelector } from '../pods/validate-affinity.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, dropAttributesClass, protect, volumeModes } from './volume-fields.ts';
+import { checkNodeSelector } from '../pods/validate-affinity.ts';
+import {
+  checkAccessModes,
+  checkPositive,
+  checkSizes,
+  dropAttributesClass,
+  protect,
+  volumeModes,
+} from './volume-fields.ts';
 import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
@@ -51,7 +58,11 @@ function datePhase(status: Phase, old: Phase | undefined, clock: Pick<Clock, 'no
 }
 
 function fillVolumeSpec(spec: PersistentVolumeSpec = {}): PersistentVolumeSpec {
-  return { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem', ...fillSources(spec) };
+  return {
+    persistentVolumeReclaimPolicy: 'Retain',
+    volumeMode: 'Filesystem',
+    ...fillSources(spec),
+  };
 }
 
 function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
@@ -111,7 +122,11 @@ function checkVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeSpec
     ...checkUnchanged('volumeMode', spec.volumeMode, old.volumeMode),
     ...errorIf(
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
-      invalidValue('nodeAffinity', spec.nodeAffinity ?? null, 'field is immutable, except for updating from beta label to GA'),
+      invalidValue(
+        'nodeAffinity',
+        spec.nodeAffinity ?? null,
+        'field is immutable, except for updating from beta label to GA',
+      ),
     ),
   ];
 }
