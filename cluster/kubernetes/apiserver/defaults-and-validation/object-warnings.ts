@@ -15,7 +15,7 @@ import {
 } from './network/network-warnings.ts';
 import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
 
-type Warning = (object: Unstructured, old: Unstructured | undefined) => string[];
+type Warning = (object: Pick<Unstructured, 'metadata'>, old: Unstructured | undefined) => string[];
 
 /** What is valid and most likely not meant. Settled by WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry. */
 const warnings = new Map<string, Warning>([

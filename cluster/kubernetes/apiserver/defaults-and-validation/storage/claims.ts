@@ -42,14 +42,14 @@ export const claimStrategy = (registries: () => Client): Partial<ResourceStrateg
   admit(object, old) {
     const claim = dropAttributesClass(object, old);
     if (!old) return protect(claim, 'kubernetes.io/pvc-protection');
-    requireRoomToGrow(claim, old, registries());
+    requireRoomToGrow(claim as PersistentVolumeClaim, old as PersistentVolumeClaim, registries());
     return claim;
   },
   validate(object, old) {
     const claim = object as PersistentVolumeClaim;
     return [
       ...checkClaimSpec('spec', claim.spec),
-      ...(old ? checkClaimUpdate(claim, old) : []),
+      ...(old ? checkClaimUpdate(claim, old as PersistentVolumeClaim) : []),
       ...checkSizes('status.capacity', claim.status?.capacity),
     ];
   },
