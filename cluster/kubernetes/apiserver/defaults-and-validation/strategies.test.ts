@@ -127,7 +127,15 @@ describe('objects of other resources', () => {
     ['clusterrolebindings', { roleRef: role }],
     [
       'services',
-      { spec: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', externalIPs: ['web'] } },
+      {
+        spec: {
+          type: 'LoadBalancer',
+          clusterIP: '10.0.0.20',
+          clusterIPs: ['10.0.0.20'],
+          externalTrafficPolicy: 'Local',
+          externalIPs: ['web'],
+        },
+      },
     ],
     ['storageclasses', { reclaimPolicy: 'Recycle' }],
   ])('can be changed if they were stored with a mistake: %s', (resource, object) => {
