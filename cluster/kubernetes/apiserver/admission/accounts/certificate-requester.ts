@@ -20,8 +20,13 @@ export const certificateRequester: AdmissionPlugin = {
     operation === 'CREATE' && resource.resource === 'certificatesigningrequests',
   change({ object, user: { name: username, uid, groups, extra } }) {
     const { spec, ...rest } = object as unknown as CertificateSigningRequest;
-    const { request, signerName, usages, expirationSeconds } = spec;
-    const asked = { request, signerName, usages, ...(expirationSeconds !== undefined && { expirationSeconds }) };
+    const { request, signerName, usages, expirationSeconds } = spec ?? {};
+    const asked = {
+      request,
+      signerName,
+      usages,
+      ...(expirationSeconds !== undefined && { expirationSeconds }),
+    };
     const asking = {
       username,
       groups,

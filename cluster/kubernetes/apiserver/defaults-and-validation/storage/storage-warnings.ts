@@ -1,5 +1,6 @@
 // What is valid and most likely not meant. Settled by kubernetes pkg/api/persistentvolume and pkg/api/persistentvolumeclaim.
 import { type PersistentVolume, type PersistentVolumeClaim, parseQuantity } from 'course/kit';
+import { warnOfTerm } from '../pods/placement-warnings.ts';
 
 const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
 
@@ -10,6 +11,9 @@ export function warnOfVolume(volume: PersistentVolume): string[] {
   return [
     ...warnOfClassAnnotation(volume),
     ...(volume.spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [recycled] : []),
+    ...(volume.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap((term, i) =>
+      warnOfTerm(`spec.nodeAffinity.required.nodeSelectorTerms[${i}]`, term),
+    ),
   ];
 }
 
@@ -18,7 +22,9 @@ export function warnOfClaim(claim: PersistentVolumeClaim): string[] {
   const ofSizes = (['requests', 'limits'] as const).flatMap((name) => {
     const size = claim.spec?.resources?.[name]?.storage ?? '0';
     if (parseQuantity(size).nano % 10n ** 9n === 0n) return [];
-    return [`spec.resources.${name}[storage]: fractional byte value "${size}" is invalid, must be an integer`];
+    return [
+      `spec.resources.${name}[storage]: fractional byte value "${size}" is invalid, must be an integer`,
+    ];
   });
   return [...warnOfClassAnnotation(claim), ...ofSizes];
 }

@@ -1,4 +1,10 @@
-import { compareQuantities, type FieldError, type Quantity, quantityValue, type Unstructured } from 'course/kit';
+import {
+  compareQuantities,
+  type FieldError,
+  type Quantity,
+  quantityValue,
+  type Unstructured,
+} from 'course/kit';
 import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkLength, errorIf } from '../fields/rule-lists.ts';
@@ -54,4 +60,10 @@ export function checkDriverName(field: string, name = ''): FieldError[] {
 export function protect({ metadata, ...object }: Unstructured, finalizer: string): Unstructured {
   const finalizers = [...new Set([...(metadata?.finalizers ?? []), finalizer])];
   return { ...object, metadata: { ...metadata, finalizers } };
+}
+
+/** A volume or claim without `volumeAttributesClassName`, whose feature is off in 1.32. What the stored one has stays. */
+export function dropAttributesClass(object: Unstructured, old?: Unstructured): Unstructured {
+  const { volumeAttributesClassName: _, ...spec } = object.spec as Record<string, unknown>;
+  return 'volumeAttributesClassName' in Object(old?.spec) ? object : { ...object, spec };
 }

@@ -1,19 +1,26 @@
 import {
   type Clock,
   deepEqual,
-  formatTime,
-  type VolumeNodeAffinity,
   type FieldError,
+  formatTime,
   type PersistentVolume,
   type PersistentVolumeSpec,
   type ResourceStrategy,
+  type VolumeNodeAffinity,
 } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
-import { nodeTerm } from '../pods/validate-affinity.ts';
 import type { ResourceList } from '../fields/quantities.ts';
-import { checkEach, checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
+import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
-import { checkAccessModes, checkPositive, checkSizes, protect, volumeModes } from './volume-fields.ts';
+import { checkNodeSelector } from '../pods/validate-affinity.ts';
+import {
+  checkAccessModes,
+  checkPositive,
+  checkSizes,
+  dropAttributesClass,
+  protect,
+  volumeModes,
+} from './volume-fields.ts';
 import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
 
 /** Settled by upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
@@ -24,7 +31,8 @@ export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrat
   },
   admit(object, old) {
     const status = datePhase(object.status as Phase, old?.status as Phase | undefined, clock);
-    return { ...(old ? object : protect(object, 'kubernetes.io/pv-protection')), status };
+    const volume = dropAttributesClass(object, old);
+    return { ...(old ? volume : protect(volume, 'kubernetes.io/pv-protection')), status };
   },
   validate(object, old) {
     const { spec = {} } = object as PersistentVolume;
@@ -50,7 +58,11 @@ function datePhase(status: Phase, old: Phase | undefined, clock: Pick<Clock, 'no
 }
 
 function fillVolumeSpec(spec: PersistentVolumeSpec = {}): PersistentVolumeSpec {
-  return { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem', ...fillSources(spec) };
+  return {
+    persistentVolumeReclaimPolicy: 'Retain',
+    volumeMode: 'Filesystem',
+    ...fillSources(spec),
+  };
 }
 
 function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
@@ -94,13 +106,8 @@ function checkCapacity(field: string, capacity?: ResourceList): FieldError[] {
 }
 
 function checkVolumeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
-  if (!required) return [requiredValue(field, 'must specify required node constraints')];
-  const at = `${field}.nodeSelectorTerms`;
-  const terms = required.nodeSelectorTerms ?? [];
-  return [
-    ...errorIf(terms.length === 0, requiredValue(at, 'must have at least one node selector term')),
-    ...checkEach(at, terms, (place, term) => nodeTerm(place, term)),
-  ];
+  if (required) return [...checkNodeSelector(field, required)];
+  return [requiredValue(field, 'must specify required node constraints')];
 }
 
 /** A volume that was stored without a source can get one. */
@@ -115,7 +122,11 @@ function checkVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeSpec
     ...checkUnchanged('volumeMode', spec.volumeMode, old.volumeMode),
     ...errorIf(
       old.nodeAffinity && !deepEqual(spec.nodeAffinity, old.nodeAffinity),
-      invalidValue('nodeAffinity', spec.nodeAffinity ?? null, 'field is immutable, except for updating from beta label to GA'),
+      invalidValue(
+        'nodeAffinity',
+        spec.nodeAffinity ?? null,
+        'field is immutable, except for updating from beta label to GA',
+      ),
     ),
   ];
 }
