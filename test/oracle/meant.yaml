@@ -85,7 +85,7 @@ workloads:
   - why: The real message quotes the template or the policy of a Job with the names of Go's inner types, the course with those of the manifest.
     subject: ^job
     kind: message
-    real: 'spec\.(template|podFailurePolicy): Invalid value: \{.*\}: field is immutable'
+    real: 'spec\.(template|podFailurePolicy): Invalid value: \{"(Spec|labels|Rules)"'
   - why: Labels that are empty are quoted as missing.
     kind: message
     real: 'spec\.template\.metadata\.labels: Invalid value: \{\}: `selector` does not match'

@@ -18,7 +18,9 @@ function typeOf(kind: string | undefined) {
 
 function writeEntry(object: Stored, i: number): string {
   const { namespace, name } = object.metadata;
-  const key = ['/registry', typeOf(object.kind).resource, namespace, name].filter(Boolean).join('/');
+  const key = ['/registry', typeOf(object.kind).resource, namespace, name]
+    .filter(Boolean)
+    .join('/');
   // A TestCluster counts its uids from 1 again.
   const value = JSON.stringify(object).replaceAll('"uid-', '"earlier-');
   const request = { compare: [], success: [{ op: 'put', key, value }], failure: [] };
@@ -42,19 +44,24 @@ const merging = { contentType: 'application/merge-patch+json' };
 describe('an object that was stored and is invalid now', () => {
   const invalid = stored.filter(({ metadata }) => metadata.name === 'old');
 
-  it.each(invalid.map(({ kind }) => kind!))('can be read, changed and deleted: %s', async (kind) => {
-    const { test, api } = await open();
-    const url = `${collectionOf(kind)}/old`;
-    const { code, ...object } = api.ask('GET', url);
-    expect(code).toBe(200);
-    expect(api.ask('POST', collectionOf(kind), { ...object, metadata: { name: 'new' } }).code).toBe(422);
-    expect(api.ask('PUT', url, object)).toMatchObject({ code: 200 });
-    const metadata = { labels: { seen: 'yes' } };
-    expect(api.ask('PATCH', url, { metadata }, merging)).toMatchObject({ code: 200, metadata });
-    expect(api.ask('DELETE', `${url}?propagationPolicy=Foreground`).code).toBe(200);
-    expect(test.pass(10)).toEqual([]);
-    expect(api.ask('GET', url).code).toBe(404);
-  });
+  it.each(invalid.map(({ kind }) => kind!))(
+    'can be read, changed and deleted: %s',
+    async (kind) => {
+      const { test, api } = await open();
+      const url = `${collectionOf(kind)}/old`;
+      const { code, ...object } = api.ask('GET', url);
+      expect(code).toBe(200);
+      expect(
+        api.ask('POST', collectionOf(kind), { ...object, metadata: { name: 'new' } }).code,
+      ).toBe(422);
+      expect(api.ask('PUT', url, object)).toMatchObject({ code: 200 });
+      const metadata = { labels: { seen: 'yes' } };
+      expect(api.ask('PATCH', url, { metadata }, merging)).toMatchObject({ code: 200, metadata });
+      expect(api.ask('DELETE', `${url}?propagationPolicy=Foreground`).code).toBe(200);
+      expect(test.pass(10)).toEqual([]);
+      expect(api.ask('GET', url).code).toBe(404);
+    },
+  );
 
   it('can be scaled, gets Pods from its template, and can be mended', async () => {
     const { test, api } = await open();
@@ -82,17 +89,28 @@ describe('an object that was stored and is invalid now', () => {
 describe('a namespace that was stored with a finalizer in its metadata', () => {
   const urlOf = (name: string) => `/api/v1/namespaces/${name}`;
 
-  it.each(['shop', 'leaving'])('has it in its spec alone, and waits for its contents: %s', async (name) => {
-    const { test, api } = await open();
-    if (name === 'shop') expect(api.ask('DELETE', urlOf(name)).code).toBe(200);
-    expect(test.pass(5)).toEqual([]);
-    const { metadata, ...rest } = api.ask('GET', urlOf(name));
-    expect(metadata).not.toHaveProperty('finalizers');
-    expect(rest).toMatchObject({ spec: { finalizers: ['kubernetes'] }, status: { phase: 'Terminating' } });
-    api.ask('PATCH', `${urlOf(name)}/configmaps/kept`, { metadata: { finalizers: null } }, merging);
-    expect(test.pass(5)).toEqual([]);
-    expect(api.ask('GET', urlOf(name)).code).toBe(404);
-  });
+  it.each(['shop', 'leaving'])(
+    'has it in its spec alone, and waits for its contents: %s',
+    async (name) => {
+      const { test, api } = await open();
+      if (name === 'shop') expect(api.ask('DELETE', urlOf(name)).code).toBe(200);
+      expect(test.pass(5)).toEqual([]);
+      const { metadata, ...rest } = api.ask('GET', urlOf(name));
+      expect(metadata).not.toHaveProperty('finalizers');
+      expect(rest).toMatchObject({
+        spec: { finalizers: ['kubernetes'] },
+        status: { phase: 'Terminating' },
+      });
+      api.ask(
+        'PATCH',
+        `${urlOf(name)}/configmaps/kept`,
+        { metadata: { finalizers: null } },
+        merging,
+      );
+      expect(test.pass(5)).toEqual([]);
+      expect(api.ask('GET', urlOf(name)).code).toBe(404);
+    },
+  );
 
   it.each(['leaving', 'held'])('goes at `finalize`, and by no other change: %s', async (name) => {
     const { api } = await open();

@@ -42,7 +42,10 @@ function checkNew(event: Unstructured): FieldError[] {
     ...(name ? checkText('metadata.name', name, dnsSubdomain) : []),
     ...checkSeries(series),
     ...errorIf(!eventTime, requiredValue('eventTime')),
-    ...errorIf(type !== 'Normal' && type !== 'Warning', invalidValue('type', '', `has invalid value: ${type}`)),
+    ...errorIf(
+      type !== 'Normal' && type !== 'Warning',
+      invalidValue('type', '', `has invalid value: ${type}`),
+    ),
     ...['firstTimestamp', 'lastTimestamp', 'count', 'source']
       .filter((field) => event[field] && !deepEqual(event[field], {}))
       .map((field) => invalidValue(field, '', 'needs to be unset')),
@@ -60,7 +63,11 @@ function checkUpdate(event: Unstructured, old: Unstructured): FieldError[] {
   return [
     ...(deepEqual(event.series, old.series) ? [] : checkSeries((event as Event).series)),
     ...Object.entries(fixed).flatMap(([name, none]) =>
-      checkUnchanged(name.replace('Component', 'Controller'), event[name] ?? none, old[name] ?? none),
+      checkUnchanged(
+        name.replace('Component', 'Controller'),
+        event[name] ?? none,
+        old[name] ?? none,
+      ),
     ),
   ];
 }
@@ -80,7 +87,10 @@ function checkPlace({ metadata, involvedObject, eventTime }: Event): FieldError[
   const fits = namespace
     ? eventTime || namespace === metadata?.namespace
     : places.includes(metadata?.namespace ?? 'default');
-  return errorIf(!fits, invalidValue('involvedObject.namespace', namespace, 'does not match event.namespace'));
+  return errorIf(
+    !fits,
+    invalidValue('involvedObject.namespace', namespace, 'does not match event.namespace'),
+  );
 }
 
 function checkReport(event: Event, reporter: string): FieldError[] {

@@ -1,8 +1,25 @@
-import { compareQuantities, type FieldError, type LimitRange, type LimitRangeItem, quantityMilliValue, type ResourceStrategy } from 'course/kit';
-import { checkText, forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  compareQuantities,
+  type FieldError,
+  type LimitRange,
+  type LimitRangeItem,
+  quantityMilliValue,
+  type ResourceStrategy,
+} from 'course/kit';
+import {
+  checkText,
+  forbiddenValue,
+  invalidValue,
+  repeatedValue,
+  requiredValue,
+} from '#apimachinery';
 import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
-import { checkContainerResourceName, checkResourceName, isExtendedResource } from './resource-names.ts';
+import {
+  checkContainerResourceName,
+  checkResourceName,
+  isExtendedResource,
+} from './resource-names.ts';
 
 /** Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem, and by ValidateLimitRange. */
 export const limitRangeStrategy: Partial<ResourceStrategy> = {
@@ -42,7 +59,8 @@ const lists = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'
 
 function checkItem(field: string, item: LimitRangeItem): FieldError[] {
   const { type, min, max } = item;
-  const checkName = type === 'Pod' || type === 'Container' ? checkContainerResourceName : checkResourceName;
+  const checkName =
+    type === 'Pod' || type === 'Container' ? checkContainerResourceName : checkResourceName;
   const namesIn = (list: (typeof lists)[number]) => Object.keys(item[list] ?? {});
   const isRefused = (list: string) => type === 'Pod' && list.startsWith('default');
   const names = new Set(lists.filter((list) => !isRefused(list)).flatMap(namesIn));
@@ -50,12 +68,18 @@ function checkItem(field: string, item: LimitRangeItem): FieldError[] {
   return [
     ...lists.flatMap((list) =>
       isRefused(list)
-        ? errorIf(namesIn(list).length, forbiddenValue(`${field}.${list}`, "may not be specified when `type` is 'Pod'"))
+        ? errorIf(
+            namesIn(list).length,
+            forbiddenValue(`${field}.${list}`, "may not be specified when `type` is 'Pod'"),
+          )
         : namesIn(list).flatMap((name) => checkName(`${field}.${list}[${name}]`, name)),
     ),
     ...errorIf(
       type === 'PersistentVolumeClaim' && !min?.storage && !max?.storage,
-      requiredValue(`${field}.limits`, 'either minimum or maximum storage value is required, but neither was provided'),
+      requiredValue(
+        `${field}.limits`,
+        'either minimum or maximum storage value is required, but neither was provided',
+      ),
     ),
     ...[...names].flatMap((name) => [
       ...checkOrder(field, read, name),
@@ -87,13 +111,18 @@ function checkOrder(field: string, item: LimitRangeItem, name: string): FieldErr
 }
 
 function checkRatio(field: string, item: LimitRangeItem, name: string): FieldError[] {
-  const [ratio, min, max] = [item.maxLimitRequestRatio, item.min, item.max].map((list) => list?.[name]);
+  const [ratio, min, max] = [item.maxLimitRequestRatio, item.min, item.max].map(
+    (list) => list?.[name],
+  );
   if (!ratio) return [];
   const most = min && max ? quantityMilliValue(max) / quantityMilliValue(min) : Number.NaN;
   const value = quantityMilliValue(ratio) / 1000;
   return [
     ...errorIf(value < 1, invalidValue(field, ratio, `ratio ${ratio} is less than 1`)),
-    ...errorIf(value > most, invalidValue(field, ratio, `ratio ${ratio} is greater than max/min = ${most.toFixed(6)}`)),
+    ...errorIf(
+      value > most,
+      invalidValue(field, ratio, `ratio ${ratio} is greater than max/min = ${most.toFixed(6)}`),
+    ),
   ];
 }
 
@@ -102,5 +131,8 @@ function checkOvercommit(field: string, item: LimitRangeItem, name: string): Fie
   const [limit, request] = [item.default?.[name], item.defaultRequest?.[name]];
   const isExact = isExtendedResource(name) || name.startsWith('hugepages-');
   const why = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`;
-  return errorIf(isExact && limit && request && compareQuantities(limit, request) !== 0, invalidValue(field, request, why));
+  return errorIf(
+    isExact && limit && request && compareQuantities(limit, request) !== 0,
+    invalidValue(field, request, why),
+  );
 }

@@ -1,7 +1,7 @@
 import {
   apiResources,
-  forbidden,
   type FieldError,
+  forbidden,
   type GroupResource,
   type Namespace,
   notFound,
@@ -64,12 +64,16 @@ export const namespaceStrategy: Partial<ResourceStrategy> = {
     if (old || finalizers.includes(contentHold)) return object;
     return { ...object, spec: { finalizers: [...finalizers, contentHold] } };
   },
-  validate: (object, old) => ((object as Namespace).spec?.finalizers ?? []).flatMap((name, i) => checkFinalizer(old ? `spec.finalizers[${i}]` : 'spec.finalizers', name)),
+  validate: (object, old) =>
+    ((object as Namespace).spec?.finalizers ?? []).flatMap((name, i) =>
+      checkFinalizer(old ? `spec.finalizers[${i}]` : 'spec.finalizers', name),
+    ),
 };
 
 function checkFinalizer(field: string, name: string): FieldError[] {
   const wrong = checkText(field, name, qualifiedName);
-  if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name)) return wrong;
+  if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name))
+    return wrong;
   const why = 'name is neither a standard finalizer name nor is it fully qualified';
   return [...wrong, invalidValue(field, name, why)];
 }

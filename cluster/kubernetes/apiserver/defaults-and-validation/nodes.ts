@@ -1,7 +1,20 @@
-import { deepEqual, type FieldError, type Node, type ResourceStrategy, type Taint } from 'course/kit';
-import { checkChoice, checkText, forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/rule-lists.ts';
+import {
+  deepEqual,
+  type FieldError,
+  type Node,
+  type ResourceStrategy,
+  type Taint,
+} from 'course/kit';
+import {
+  checkChoice,
+  checkText,
+  forbiddenValue,
+  invalidValue,
+  repeatedValue,
+  requiredValue,
+} from '#apimachinery';
 import { asGoStruct } from './fields/go-struct.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
 import { cidr } from './network/ip-addresses.ts';
 import { taintEffects } from './pods/validate-tolerations.ts';
@@ -30,7 +43,9 @@ export const nodeStrategy: Partial<ResourceStrategy> = {
     const { taints = [], podCIDRs = [] } = spec;
     return [
       // The real server says `metadata.taints`, too.
-      ...taints.flatMap((taint, i) => checkTaint(`metadata.taints[${i}]`, taint, taints.slice(0, i))),
+      ...taints.flatMap((taint, i) =>
+        checkTaint(`metadata.taints[${i}]`, taint, taints.slice(0, i)),
+      ),
       ...checkStatus(status),
       ...checkRanges(podCIDRs),
       ...checkUpdate(spec, (old as Node | undefined)?.spec),
@@ -56,11 +71,16 @@ function checkTaint(field: string, taint: Taint, before: readonly Taint[]): Fiel
   return [
     ...checkText(`${field}.key`, key, qualifiedName),
     ...checkText(`${field}.value`, value, labelValue),
-    ...(effect ? checkChoice(`${field}.effect`, effect, taintEffects) : [requiredValue(`${field}.effect`)]),
-    ...errorIf(before.some((other) => isSameTaint(other, taint)), {
-      ...repeatedValue(field, quoted),
-      detail: 'taints must be unique by key and effect pair',
-    }),
+    ...(effect
+      ? checkChoice(`${field}.effect`, effect, taintEffects)
+      : [requiredValue(`${field}.effect`)]),
+    ...errorIf(
+      before.some((other) => isSameTaint(other, taint)),
+      {
+        ...repeatedValue(field, quoted),
+        detail: 'taints must be unique by key and effect pair',
+      },
+    ),
   ];
 }
 
@@ -68,7 +88,9 @@ function checkStatus(status: Node['status'] = {}): FieldError[] {
   const { addresses = [] } = status;
   return [
     ...(['capacity', 'allocatable'] as const).flatMap((list) =>
-      Object.entries(status[list] ?? {}).flatMap(([name, amount]) => checkAmount(`status.${list}.${name}`, name, amount)),
+      Object.entries(status[list] ?? {}).flatMap(([name, amount]) =>
+        checkAmount(`status.${list}.${name}`, name, amount),
+      ),
     ),
     ...addresses.flatMap((address, i) =>
       errorIf(
@@ -95,5 +117,10 @@ function checkUpdate(spec: NonNullable<Node['spec']>, old: Node['spec'] = {}): F
   const fixed = { podCIDRs: 'podCIDR', providerID: 'providerID' } as const;
   return (['podCIDRs', 'providerID'] as const)
     .filter((name) => old[name]?.length && !deepEqual(spec[name], old[name]))
-    .map((name) => forbiddenValue(`spec.${name}`, `node updates may not change ${fixed[name]} except from "" to valid`));
+    .map((name) =>
+      forbiddenValue(
+        `spec.${name}`,
+        `node updates may not change ${fixed[name]} except from "" to valid`,
+      ),
+    );
 }

@@ -1,13 +1,18 @@
 import {
   type AdmissionPlugin,
   fromBase64,
-  type StatefulSet,
   type Secret,
+  type StatefulSet,
   type Unstructured,
   utf8,
 } from 'course/kit';
 import { dnsLabel } from './fields/text-formats.ts';
-import { warnOfIngress, warnOfPolicy, warnOfService, warnOfSlice } from './network/network-warnings.ts';
+import {
+  warnOfIngress,
+  warnOfPolicy,
+  warnOfService,
+  warnOfSlice,
+} from './network/network-warnings.ts';
 import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
 
 type Warning = (object: Unstructured, old: Unstructured | undefined) => string[];
@@ -36,14 +41,16 @@ export function objectWarnings(warn: (text: string) => void): AdmissionPlugin {
     name: 'ObjectWarnings',
     handles: ({ object, subresource }) => object !== undefined && !subresource,
     check({ resource: { resource, group }, object = {}, oldObject }) {
-      for (const text of warnings.get(`${resource}.${group}`)?.(object, oldObject) ?? []) warn(text);
+      for (const text of warnings.get(`${resource}.${group}`)?.(object, oldObject) ?? [])
+        warn(text);
     },
   };
 }
 
 function warnOfName({ metadata }: Unstructured, old: unknown): string[] {
   const problems = old || !metadata?.name ? '' : dnsLabel(metadata.name).join(' ');
-  const why = 'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';
+  const why =
+    'this is used in Pod names and hostnames, which can result in surprising behavior; a DNS label is recommended';
   return problems ? [`metadata.name: ${why}: [${problems}]`] : [];
 }
 
@@ -64,6 +71,7 @@ function warnOfKeyPair(object: Unstructured): string[] {
 function warnOfMountableSecrets(account: Unstructured, old: Unstructured | undefined): string[] {
   const key = 'kubernetes.io/enforce-mountable-secrets';
   const has = (each?: Unstructured) => each?.metadata?.annotations?.[key] !== undefined;
-  const why = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
+  const why =
+    'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
   return has(account) && !has(old) ? [`metadata.annotations[${key}]: ${why}`] : [];
 }

@@ -1,4 +1,11 @@
-import type { FieldError, PriorityClass, ResourceStrategy } from 'course/kit';
+import {
+  apiResources,
+  type Client,
+  type FieldError,
+  forbidden,
+  type PriorityClass,
+  type ResourceStrategy,
+} from 'course/kit';
 import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 
 /** The classes that every cluster has. */
@@ -22,8 +29,13 @@ const mostImportant = 1_000_000_000;
 const usualPolicy = 'PreemptLowerPriority';
 
 /** Settled by kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
-export const priorityClassStrategy: Partial<ResourceStrategy> = {
+export const priorityClassStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default: (object) => ({ preemptionPolicy: usualPolicy, value: 0, ...object }),
+  admit(object, old) {
+    if (object.globalDefault && !old?.globalDefault)
+      requireNoDefault(object.metadata?.name ?? '', registries());
+    return object;
+  },
   validate(object, old) {
     const given = object as unknown as PriorityClass;
     const { preemptionPolicy = usualPolicy } = given;
@@ -35,7 +47,15 @@ export const priorityClassStrategy: Partial<ResourceStrategy> = {
         : [requiredValue('preemptionPolicy')]),
     ];
   },
-};
+});
+
+/** Throws ApiError 403. Settled by the admission plugin Priority. */
+function requireNoDefault(name: string, client: Client): void {
+  const other = client.list('priorityclasses').items.find(({ globalDefault }) => globalDefault);
+  if (!other) return;
+  const why = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`;
+  throw forbidden(apiResources.priorityclasses, name, why);
+}
 
 function checkValue({ metadata, value }: PriorityClass): FieldError[] {
   const { name = '' } = metadata ?? {};

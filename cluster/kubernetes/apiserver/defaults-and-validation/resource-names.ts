@@ -17,7 +17,8 @@ export function isQuotaResource(name: string): boolean {
 /** What is wrong with the name of a resource: it is one of Kubernetes, or it has a domain. Settled by upstream validateResourceName. */
 export function checkResourceName(field: string, name: string): FieldError[] {
   const wrong = checkText(field, name, qualifiedName);
-  if (wrong.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name)) return wrong;
+  if (wrong.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name))
+    return wrong;
   return [invalidValue(field, name, 'must be a standard resource type or fully qualified')];
 }
 
@@ -41,7 +42,13 @@ export function isExtendedResource(name: string): boolean {
 export function checkAmount(field: string, name: string, amount: Quantity): FieldError[] {
   const isWhole = counted.test(name) || isExtendedResource(name);
   return [
-    ...errorIf(compareQuantities(amount, '0') < 0, invalidValue(field, amount, 'must be greater than or equal to 0')),
-    ...errorIf(isWhole && quantityMilliValue(amount) % 1000 !== 0, invalidValue(field, amount, 'must be an integer')),
+    ...errorIf(
+      compareQuantities(amount, '0') < 0,
+      invalidValue(field, amount, 'must be greater than or equal to 0'),
+    ),
+    ...errorIf(
+      isWhole && quantityMilliValue(amount) % 1000 !== 0,
+      invalidValue(field, amount, 'must be an integer'),
+    ),
   ];
 }

@@ -1,7 +1,7 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
 import { immutable, invalidValue, requiredValue } from '#apimachinery';
-import { errorIf } from './fields/rule-lists.ts';
 import type { ResourceList } from './fields/quantities.ts';
+import { errorIf } from './fields/rule-lists.ts';
 import { checkAmount, checkResourceName, isQuotaResource } from './resource-names.ts';
 
 type Spec = NonNullable<ResourceQuota['spec']>;
@@ -72,8 +72,14 @@ function checkScopeSelector({ scopeSelector, hard }: Spec): FieldError[] {
   };
   return [
     ...matchExpressions.flatMap(({ scopeName = '', ...rest }) => [
-      ...errorIf(!scopes.has(scopeName), invalidValue(`${field}.scopeName`, scopeName, 'unsupported scope')),
-      ...errorIf(!canLimit(scopeName, hard), invalidValue(field, quoted, 'unsupported scope applied to resource')),
+      ...errorIf(
+        !scopes.has(scopeName),
+        invalidValue(`${field}.scopeName`, scopeName, 'unsupported scope'),
+      ),
+      ...errorIf(
+        !canLimit(scopeName, hard),
+        invalidValue(field, quoted, 'unsupported scope applied to resource'),
+      ),
       ...checkOperator(field, { scopeName, ...rest } as Requirement),
     ]),
     ...errorIf(
@@ -98,12 +104,17 @@ function checkOperator(field: string, requirement: Requirement): FieldError[] {
     ),
     ...errorIf(takesValues && values.length === 0, requiredValue(`${field}.values`, some)),
     ...errorIf(takesNone && values.length > 0, invalidValue(`${field}.values`, values, none)),
-    ...errorIf(!takesValues && !takesNone, invalidValue(`${field}.operator`, operator, 'not a valid selector operator')),
+    ...errorIf(
+      !takesValues && !takesNone,
+      invalidValue(`${field}.operator`, operator, 'not a valid selector operator'),
+    ),
   ];
 }
 
 function canLimit(scope: string, hard: ResourceList = {}): boolean {
-  return Object.keys(hard).filter(isQuotaResource).every((name) => scopes.get(scope)?.test(name) ?? true);
+  return Object.keys(hard)
+    .filter(isQuotaResource)
+    .every((name) => scopes.get(scope)?.test(name) ?? true);
 }
 
 function areConflicting(names: readonly string[]): boolean {

@@ -1,9 +1,9 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
 import { checkText, immutable, invalidValue } from '#apimachinery';
 import { checkLabels } from './fields/metadata.ts';
+import { dnsLabel } from './fields/text-formats.ts';
 import { checkResources } from './pods/validate-resources.ts';
 import { checkTolerations } from './pods/validate-tolerations.ts';
-import { dnsLabel } from './fields/text-formats.ts';
 
 /** Settled by kubernetes pkg/apis/node/validation/validation.go. */
 export const runtimeClassStrategy: Partial<ResourceStrategy> = {

@@ -5,9 +5,9 @@ import {
   type FieldError,
   fromBase64,
   isObject,
-  utf8,
   type ResourceStrategy,
   type Secret,
+  utf8,
 } from 'course/kit';
 import { checkText, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from './fields/rule-lists.ts';
@@ -39,22 +39,31 @@ const accountName = 'kubernetes.io/service-account.name';
 /** What a Secret of a type cannot do without. */
 const needs = new Map<string, (data: Data, secret: Secret) => FieldError[]>([
   ['kubernetes.io/tls', (data) => requireKeys(data, 'tls.crt', 'tls.key')],
-  ['kubernetes.io/ssh-auth', (data) => errorIf(!data['ssh-privatekey'], requiredValue('data[ssh-privatekey]'))],
+  [
+    'kubernetes.io/ssh-auth',
+    (data) => errorIf(!data['ssh-privatekey'], requiredValue('data[ssh-privatekey]')),
+  ],
   ['kubernetes.io/dockercfg', (data) => requireJson(data, '.dockercfg')],
   ['kubernetes.io/dockerconfigjson', (data) => requireJson(data, '.dockerconfigjson')],
   [
     'kubernetes.io/basic-auth',
-    (data) => ('username' in data || 'password' in data ? [] : requireKeys(data, 'username', 'password')),
+    (data) =>
+      'username' in data || 'password' in data ? [] : requireKeys(data, 'username', 'password'),
   ],
   [
     'kubernetes.io/service-account-token',
     (_, { metadata }) =>
-      errorIf(!metadata?.annotations?.[accountName], requiredValue(`metadata.annotations[${accountName}]`)),
+      errorIf(
+        !metadata?.annotations?.[accountName],
+        requiredValue(`metadata.annotations[${accountName}]`),
+      ),
   ],
 ]);
 
 function requireKeys(data: Data, ...keys: string[]): FieldError[] {
-  return keys.filter((key) => !Object.hasOwn(data, key)).map((key) => requiredValue(`data[${key}]`));
+  return keys
+    .filter((key) => !Object.hasOwn(data, key))
+    .map((key) => requiredValue(`data[${key}]`));
 }
 
 function requireJson(data: Data, key: string): FieldError[] {

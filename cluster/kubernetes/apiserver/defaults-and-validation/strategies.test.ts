@@ -16,13 +16,24 @@ describe('objects of other resources', () => {
     ['ingresses', { spec: { rules: [{ host: '*.example.com', http: { paths } }] } }],
     [
       'horizontalpodautoscalers',
-      { spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }, maxReplicas: 3 } },
+      {
+        spec: {
+          scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
+          maxReplicas: 3,
+        },
+      },
     ],
     ['poddisruptionbudgets', { spec: { minAvailable: '50%', selector: {} } }],
     ['persistentvolumeclaims', { spec: { accessModes: ['ReadWriteOnce'], ...storage } }],
     [
       'persistentvolumes',
-      { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' }, hostPath: { path: '/a' } } },
+      {
+        spec: {
+          accessModes: ['ReadWriteOnce'],
+          capacity: { storage: '1Gi' },
+          hostPath: { path: '/a' },
+        },
+      },
     ],
     ['rolebindings', { roleRef: role, subjects: [{ kind: 'User', name: 'ann' }] }],
     ['nodes', { spec: { taints: [{ key: 'disk', effect: 'NoSchedule' }] } }],
@@ -100,12 +111,24 @@ describe('objects of other resources', () => {
   });
 
   it.each<[ResourceName, object]>([
-    ['networkpolicies', { spec: { podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr: 'all' } }] }] } }],
-    ['persistentvolumes', { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } } }],
+    [
+      'networkpolicies',
+      { spec: { podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr: 'all' } }] }] } },
+    ],
+    [
+      'persistentvolumes',
+      { spec: { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } } },
+    ],
     ['persistentvolumes', { spec: { hostPath: { path: '/a' } } }],
-    ['persistentvolumeclaims', { spec: { ...storage, dataSource: { kind: 'PersistentVolumeClaim', name: 'a' } } }],
+    [
+      'persistentvolumeclaims',
+      { spec: { ...storage, dataSource: { kind: 'PersistentVolumeClaim', name: 'a' } } },
+    ],
     ['clusterrolebindings', { roleRef: role }],
-    ['services', { spec: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', externalIPs: ['web'] } }],
+    [
+      'services',
+      { spec: { type: 'LoadBalancer', externalTrafficPolicy: 'Local', externalIPs: ['web'] } },
+    ],
     ['storageclasses', { reclaimPolicy: 'Recycle' }],
   ])('can be changed if they were stored with a mistake: %s', (resource, object) => {
     const stored = { metadata, ...object } as object;

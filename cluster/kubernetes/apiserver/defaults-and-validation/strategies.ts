@@ -15,8 +15,12 @@ import { hasHabit } from '../catalog/habits.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
+import { eventStrategy } from './events.ts';
 import { checkMetadata, checkShortFinalizers } from './fields/metadata.ts';
 import { findNewErrors } from './fields/new-errors.ts';
+import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
+import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
+import { leaseStrategy } from './leases.ts';
 import { limitRangeStrategy } from './limit-ranges.ts';
 import { nameFormatOf } from './names.ts';
 import { type FindNamespace, namespaceStrategy, requireNamespace } from './namespaces.ts';
@@ -25,8 +29,6 @@ import { endpointsStrategy } from './network/endpoints.ts';
 import { ingressClassStrategy } from './network/ingress-classes.ts';
 import { ingressStrategy } from './network/ingresses.ts';
 import { networkPolicyStrategy } from './network/network-policies.ts';
-import { flowSchemaStrategy } from './flow-control/flow-schemas.ts';
-import { priorityLevelStrategy } from './flow-control/priority-levels.ts';
 import { serviceStrategy } from './network/service-strategy.ts';
 import { nodeStrategy } from './nodes.ts';
 import { dropDisabledFields } from './pods/drop-disabled-fields.ts';
@@ -36,26 +38,29 @@ import { podTemplateStrategy } from './pods/pod-templates.ts';
 import { policyBindingStrategy } from './policies/binding-strategy.ts';
 import { policyStrategy } from './policies/policy-strategy.ts';
 import { priorityClassStrategy } from './priority-classes.ts';
+import { quotaStrategy } from './resource-quotas.ts';
 import { runtimeClassStrategy } from './runtime-classes.ts';
 import { configMapStrategy, secretStrategy } from './settings.ts';
 import { claimStrategy } from './storage/claims.ts';
-import { attachmentStrategy, csiDriverStrategy, csiNodeStrategy, storageCapacityStrategy } from './storage/csi.ts';
+import {
+  attachmentStrategy,
+  csiDriverStrategy,
+  csiNodeStrategy,
+  storageCapacityStrategy,
+} from './storage/csi.ts';
 import { storageClassStrategy } from './storage/storage-classes.ts';
 import { volumeStrategy } from './storage/volumes.ts';
 import { dropGeneration } from './uncounted.ts';
 import { webhookStrategy } from './webhooks.ts';
+import { autoscalerStrategy } from './workloads/autoscalers.ts';
+import { revisionStrategy } from './workloads/controller-revisions.ts';
+import { cronJobStrategy } from './workloads/cronjobs.ts';
 import { daemonSetStrategy } from './workloads/daemonsets.ts';
 import { deploymentStrategy } from './workloads/deployments.ts';
+import { budgetStrategy } from './workloads/disruption-budgets.ts';
 import { jobStrategy } from './workloads/jobs.ts';
-import { cronJobStrategy } from './workloads/cronjobs.ts';
-import { revisionStrategy } from './workloads/controller-revisions.ts';
-import { quotaStrategy } from './resource-quotas.ts';
-import { leaseStrategy } from './leases.ts';
-import { eventStrategy } from './events.ts';
 import { replicaSetStrategy } from './workloads/replicasets.ts';
 import { replicationControllerStrategy } from './workloads/replicationcontrollers.ts';
-import { autoscalerStrategy } from './workloads/autoscalers.ts';
-import { budgetStrategy } from './workloads/disruption-budgets.ts';
 import { statefulSetStrategy } from './workloads/statefulsets.ts';
 
 /** What strategies have to know of the cluster around them. */
@@ -136,7 +141,7 @@ function findSpecial(
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
     podtemplates: podTemplateStrategy,
-    priorityclasses: priorityClassStrategy,
+    priorityclasses: priorityClassStrategy(registries),
     prioritylevelconfigurations: priorityLevelStrategy,
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,

@@ -124,7 +124,8 @@ export class Registries {
     const { parts, clock, random, newUid, catalog } = this.#given;
     const options = { store, clock, random, newUid, matches: this.#matcherOf(type) };
     const strategy = this.#given.admission.respectedBy(this.#strategyOf(type));
-    const open = (rules: ResourceStrategy) => new parts['apiserver/registry'].Registry(rules, options);
+    const open = (rules: ResourceStrategy) =>
+      new parts['apiserver/registry'].Registry(rules, options);
     const isOfNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
     const registry = isOfNamespaces ? holdNamespaces(strategy, open) : open(strategy);
     const own = isDefined(type) ? speakVersion(registry, customVersion(type, catalog)) : registry;

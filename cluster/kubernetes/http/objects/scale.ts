@@ -60,7 +60,9 @@ function makeScale({
       const { namespace, name } = call.info;
       const stored = call.registry.get(namespace, name);
       const replicas = readPath(changed, '.spec.replicas') ?? 0;
-      const errors = call.resource.definition ? [] : checkNotNegative('spec.replicas', Number(replicas));
+      const errors = call.resource.definition
+        ? []
+        : checkNotNegative('spec.replicas', Number(replicas));
       if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       const scaled = writePath(stored, specReplicasPath, replicas) as Unstructured;
@@ -78,7 +80,10 @@ function writeSelector(selector: unknown): string {
     ...Object.entries(labels).map(([key, value]) => ({ key, text: `${key}=${value}` })),
     ...matchExpressions.map(({ key, operator, values = [] }) => {
       const set = ` ${operator.toLowerCase()} (${values.toSorted().join()})`;
-      return { key, text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}` };
+      return {
+        key,
+        text: `${operator === 'DoesNotExist' ? '!' : ''}${key}${values.length > 0 ? set : ''}`,
+      };
     }),
   ];
   return terms

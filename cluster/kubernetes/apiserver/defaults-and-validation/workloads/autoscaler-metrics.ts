@@ -2,8 +2,8 @@ import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
 import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkPositive } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
-import { checkContainerResourceName } from '../resource-names.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
+import { checkContainerResourceName } from '../resource-names.ts';
 
 interface Reference {
   readonly kind?: string;
@@ -34,7 +34,10 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
     ...checkTarget(`${field}.target`, target),
     ...errorIf(
       target.value === undefined && target.averageValue === undefined,
-      requiredValue(`${field}.target.averageValue`, 'must set either a target value or averageValue'),
+      requiredValue(
+        `${field}.target.averageValue`,
+        'must set either a target value or averageValue',
+      ),
     ),
   ],
   external: (field, { metric, target = {} }) => [
@@ -42,11 +45,17 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
     ...checkTarget(`${field}.target`, target),
     ...errorIf(
       target.value === undefined && target.averageValue === undefined,
-      requiredValue(`${field}.target.averageValue`, 'must set either a target value for metric or a per-pod target'),
+      requiredValue(
+        `${field}.target.averageValue`,
+        'must set either a target value for metric or a per-pod target',
+      ),
     ),
     ...errorIf(
       target.value !== undefined && target.averageValue !== undefined,
-      forbiddenValue(`${field}.target.value`, 'may not set both a target value for metric and a per-pod target'),
+      forbiddenValue(
+        `${field}.target.value`,
+        'may not set both a target value for metric and a per-pod target',
+      ),
     ),
   ],
   pods: (field, { metric, target = {} }) => [
@@ -85,11 +94,16 @@ export function checkMetric(field: string, metric: { readonly type?: string }): 
     ...present.slice(0, 1).flatMap((name) => sources[name]!(`${field}.${name}`, given[name]!)),
     ...errorIf(
       expected && !given[expected],
-      requiredValue(`${field}.${expected}`, 'must populate information for the given metric source'),
+      requiredValue(
+        `${field}.${expected}`,
+        'must populate information for the given metric source',
+      ),
     ),
     ...(present.length > 1 ? present : [])
       .filter((name) => name !== expected)
-      .map((name) => forbiddenValue(`${field}.${name}`, 'must populate the given metric source only')),
+      .map((name) =>
+        forbiddenValue(`${field}.${name}`, 'must populate the given metric source only'),
+      ),
   ];
 }
 
@@ -103,16 +117,24 @@ function checkName(field: string, name: string | undefined, missing = ''): Field
 }
 
 function checkUsageTarget(field: string, target: Target = {}): FieldError[] {
-  const given = [target.averageUtilization, target.averageValue].filter((each) => each !== undefined);
+  const given = [target.averageUtilization, target.averageValue].filter(
+    (each) => each !== undefined,
+  );
   return [
     ...checkTarget(field, target),
     ...errorIf(
       given.length === 0,
-      requiredValue(`${field}.averageUtilization`, 'must set either a target raw value or a target utilization'),
+      requiredValue(
+        `${field}.averageUtilization`,
+        'must set either a target raw value or a target utilization',
+      ),
     ),
     ...errorIf(
       given.length === 2,
-      forbiddenValue(`${field}.averageValue`, 'may not set both a target raw value and a target utilization'),
+      forbiddenValue(
+        `${field}.averageValue`,
+        'may not set both a target raw value and a target utilization',
+      ),
     ),
   ];
 }

@@ -41,11 +41,15 @@ export const autoscalerStrategy: Partial<ResourceStrategy> = {
     const { minReplicas = 1, maxReplicas = 0, metrics = [] } = spec;
     const atLeast = 'must be greater than or equal to';
     const scalesToZero = metrics.some(({ type }) => type === 'Object' || type === 'External');
-    const toZero = 'must specify at least one Object or External metric to support scaling to zero replicas';
+    const toZero =
+      'must specify at least one Object or External metric to support scaling to zero replicas';
     return [
       ...errorIf(minReplicas < 1, invalidValue('spec.minReplicas', minReplicas, `${atLeast} 1`)),
       ...checkPositive('spec.maxReplicas', maxReplicas),
-      ...errorIf(maxReplicas < minReplicas, invalidValue('spec.maxReplicas', maxReplicas, `${atLeast} \`minReplicas\``)),
+      ...errorIf(
+        maxReplicas < minReplicas,
+        invalidValue('spec.maxReplicas', maxReplicas, `${atLeast} \`minReplicas\``),
+      ),
       ...checkReference('spec.scaleTargetRef', spec.scaleTargetRef),
       ...checkGroup(spec.scaleTargetRef),
       ...metrics.flatMap((metric, i) => checkMetric(`spec.metrics[${i}]`, metric)),
@@ -78,7 +82,10 @@ function checkRules(field: string, rules: ScalingRules): FieldError[] {
   return [
     ...checkRange(`${field}.stabilizationWindowSeconds`, window, 0, 3600),
     ...checkChoice(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
-    ...errorIf(policies.length === 0, requiredValue(`${field}.policies`, 'must specify at least one Policy')),
+    ...errorIf(
+      policies.length === 0,
+      requiredValue(`${field}.policies`, 'must specify at least one Policy'),
+    ),
     ...policies.flatMap(({ type = '', value = 0, periodSeconds = 0 }, i) => [
       ...checkChoice(`${field}.policies[${i}].type`, type, ['Percent', 'Pods']),
       ...checkRange(`${field}.policies[${i}].value`, value, 1),

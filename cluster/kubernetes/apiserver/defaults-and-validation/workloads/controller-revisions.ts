@@ -6,7 +6,10 @@ import { errorIf } from '../fields/rule-lists.ts';
 export const revisionStrategy: Partial<ResourceStrategy> = {
   validate: ({ data, revision }, old) => [
     ...errorIf(!old && data === undefined, requiredValue('data', 'data is mandatory')),
-    ...errorIf(!old && data !== undefined && !isObject(data), requiredValue('data', 'data must be a valid JSON object')),
+    ...errorIf(
+      !old && data !== undefined && !isObject(data),
+      requiredValue('data', 'data must be a valid JSON object'),
+    ),
     ...checkNotNegative('revision', revision as number | undefined),
     ...errorIf(old && !deepEqual(data, old.data), invalidValue('data', data ?? null, immutable)),
   ],

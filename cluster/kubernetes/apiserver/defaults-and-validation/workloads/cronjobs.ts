@@ -26,10 +26,17 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
       ...checkSchedule('spec.schedule', spec.schedule),
       ...checkCounts('spec', spec, ['startingDeadlineSeconds']),
       ...checkTimeZone('spec.timeZone', spec.timeZone),
-      ...checkChoice('spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']),
+      ...checkChoice('spec.concurrencyPolicy', spec.concurrencyPolicy, [
+        'Allow',
+        'Forbid',
+        'Replace',
+      ]),
       ...checkJobTemplate('spec.jobTemplate.spec', spec.jobTemplate.spec!),
       ...checkCounts('spec', spec, ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit']),
-      ...errorIf(name.length > 52, invalidValue('metadata.name', name, 'must be no more than 52 characters')),
+      ...errorIf(
+        name.length > 52,
+        invalidValue('metadata.name', name, 'must be no more than 52 characters'),
+      ),
     ];
   },
 };
@@ -39,7 +46,10 @@ function checkJobTemplate(field: string, spec: JobSpec): FieldError[] {
   const { selector, manualSelector } = spec;
   return [
     ...checkJobSpec(field, spec),
-    ...errorIf(selector, invalidValue(`${field}.selector`, selector, '`selector` will be auto-generated')),
+    ...errorIf(
+      selector,
+      invalidValue(`${field}.selector`, selector, '`selector` will be auto-generated'),
+    ),
     ...errorIf(manualSelector, {
       type: 'FieldValueNotSupported',
       field: `${field}.manualSelector`,

@@ -1,7 +1,7 @@
-import { checkTemplate } from '../pods/pod-templates.ts';
 import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
 import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
 import { checkDaemonSetStrategy, fillStrategy } from './update-strategies.ts';
 import {
   checkEndless,

@@ -22,10 +22,18 @@ export const deploymentStrategy: Partial<ResourceStrategy> = {
       ...checkCounts('spec', spec, ['replicas']),
       ...checkReplicated(spec),
       ...checkDeploymentStrategy(spec.strategy),
-      ...checkCounts('spec', spec, ['minReadySeconds', 'revisionHistoryLimit', 'progressDeadlineSeconds']),
+      ...checkCounts('spec', spec, [
+        'minReadySeconds',
+        'revisionHistoryLimit',
+        'progressDeadlineSeconds',
+      ]),
       ...errorIf(
         deadline <= minReadySeconds,
-        invalidValue('spec.progressDeadlineSeconds', deadline, 'must be greater than minReadySeconds'),
+        invalidValue(
+          'spec.progressDeadlineSeconds',
+          deadline,
+          'must be greater than minReadySeconds',
+        ),
       ),
       ...checkSameSelector(spec, old as Deployment | undefined),
     ];

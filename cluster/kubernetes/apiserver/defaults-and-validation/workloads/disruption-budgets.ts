@@ -1,8 +1,8 @@
 import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
 import { checkChoice, invalidValue } from '#apimachinery';
 import { checkAtMostAll, checkCountOrShare } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 
 const fields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
@@ -22,7 +22,10 @@ export const budgetStrategy: Partial<ResourceStrategy> = {
         ...checkAtMostAll(`spec.${name}`, spec[name]),
       ]),
       ...checkSelector('spec.selector', spec.selector),
-      ...checkChoice('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, ['AlwaysAllow', 'IfHealthyBudget']),
+      ...checkChoice('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, [
+        'AlwaysAllow',
+        'IfHealthyBudget',
+      ]),
     ];
   },
 };

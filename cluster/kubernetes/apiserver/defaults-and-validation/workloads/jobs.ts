@@ -29,7 +29,10 @@ export const jobStrategy: Partial<ResourceStrategy> = {
     if (old || spec.manualSelector) return labelJob(object);
     const own = generateLabels(object as Job);
     const metadata = { ...spec.template.metadata };
-    const template = { ...spec.template, metadata: { ...metadata, labels: { ...own, ...metadata.labels } } };
+    const template = {
+      ...spec.template,
+      metadata: { ...metadata, labels: { ...own, ...metadata.labels } },
+    };
     const matchLabels = { [uidLabel]: own[uidLabel]!, ...spec.selector?.matchLabels };
     const selector = { ...spec.selector, matchLabels };
     return labelJob({ ...object, spec: { ...spec, selector, template } });
@@ -37,7 +40,9 @@ export const jobStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const spec = (object as Job).spec!;
     return [
-      ...(spec.manualSelector || !spec.selector ? [] : checkGenerated(spec, generateLabels(object as Job))),
+      ...(spec.manualSelector || !spec.selector
+        ? []
+        : checkGenerated(spec, generateLabels(object as Job))),
       ...checkJobSpec('spec', spec),
       ...errorIf(!spec.selector, requiredValue('spec.selector')),
       ...checkSelector('spec.selector', spec.selector),
@@ -86,10 +91,11 @@ function checkGenerated({ selector, template }: JobSpec, own: StringMap): FieldE
   return [
     ...Object.entries(own)
       .filter(([key, value]) => labels[key] !== value)
-      .map(([key, value]) =>
-{
+      .map(([key, value]) => {
         const [field, why] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
-        return key in labels ? invalidValue(field, quoteLabels(labels), why) : requiredValue(field, why);
+        return key in labels
+          ? invalidValue(field, quoteLabels(labels), why)
+          : requiredValue(field, why);
       }),
     ...errorIf(
       selector && isReadable(selector) && !matchesLabelSelector(selector, own),

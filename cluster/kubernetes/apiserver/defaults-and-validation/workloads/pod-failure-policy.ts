@@ -11,7 +11,10 @@ const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];
 export function fillFailurePolicy({ podFailurePolicy }: Partial<JobSpec> = {}): Partial<JobSpec> {
   if (!podFailurePolicy?.rules) return {};
   const rules = podFailurePolicy.rules.map((rule) => {
-    const patterns = rule.onPodConditions?.map((each) => ({ ...each, status: each.status || 'True' }));
+    const patterns = rule.onPodConditions?.map((each) => ({
+      ...each,
+      status: each.status || 'True',
+    }));
     return patterns ? { ...rule, onPodConditions: patterns } : rule;
   });
   return { podFailurePolicy: { rules } };
@@ -39,8 +42,14 @@ function checkRule(field: string, rule: Rule, spec: JobSpec): FieldError[] {
       ...checkText(`${field}.onPodConditions[${i}].type`, type, qualifiedName),
       ...checkWord(`${field}.onPodConditions[${i}].status`, status, ['False', 'True', 'Unknown']),
     ]),
-    ...errorIf(onExitCodes && hasConditions, refuse('both OnExitCodes and OnPodConditions is not supported')),
-    ...errorIf(!onExitCodes && !hasConditions, refuse('one of OnExitCodes and OnPodConditions is required')),
+    ...errorIf(
+      onExitCodes && hasConditions,
+      refuse('both OnExitCodes and OnPodConditions is not supported'),
+    ),
+    ...errorIf(
+      !onExitCodes && !hasConditions,
+      refuse('one of OnExitCodes and OnPodConditions is required'),
+    ),
   ];
 }
 
@@ -55,17 +64,33 @@ function checkExitCodes(
   const [at, values] = [`${field}.values`, given ?? []];
   return [
     ...checkWord(`${field}.operator`, operator, ['In', 'NotIn']),
-    ...errorIf(containerName !== undefined && !isKnown, invalidValue(`${field}.containerName`, containerName, unknown)),
-    ...errorIf(values.length === 0, invalidValue(at, given ?? null, 'at least one value is required')),
+    ...errorIf(
+      containerName !== undefined && !isKnown,
+      invalidValue(`${field}.containerName`, containerName, unknown),
+    ),
+    ...errorIf(
+      values.length === 0,
+      invalidValue(at, given ?? null, 'at least one value is required'),
+    ),
     ...values.flatMap((code, i) => [
-      ...errorIf(operator === 'In' && code === 0, invalidValue(`${at}[${i}]`, code, 'must not be 0 for the In operator')),
+      ...errorIf(
+        operator === 'In' && code === 0,
+        invalidValue(`${at}[${i}]`, code, 'must not be 0 for the In operator'),
+      ),
       ...errorIf(values.indexOf(code) < i, repeatedValue(`${at}[${i}]`, code)),
     ]),
-    ...errorIf(values.some((code, i) => code < (values[i - 1] ?? code)), invalidValue(at, values, 'must be ordered')),
+    ...errorIf(
+      values.some((code, i) => code < (values[i - 1] ?? code)),
+      invalidValue(at, values, 'must be ordered'),
+    ),
   ];
 }
 
-function checkWord(field: string, word: string | undefined, words: readonly string[]): FieldError[] {
+function checkWord(
+  field: string,
+  word: string | undefined,
+  words: readonly string[],
+): FieldError[] {
   if (word) return checkChoice(field, word, words);
   return [requiredValue(field, `valid values: [${words.map((each) => `"${each}"`).join(' ')}]`)];
 }

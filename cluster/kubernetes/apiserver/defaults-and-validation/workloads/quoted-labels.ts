@@ -10,7 +10,11 @@ export function quoteLabels(labels: StringMap | undefined): StringMap | null {
 export function quoteSelector(selector: LabelSelector | undefined): object | null {
   if (!selector) return null;
   const { matchLabels = {}, matchExpressions = [] } = selector;
-  const terms = matchExpressions.map(({ key = '', operator = '', values }) => ({ key, operator, values }));
+  const terms = matchExpressions.map(({ key = '', operator = '', values }) => ({
+    key,
+    operator,
+    values,
+  }));
   return {
     ...(Object.keys(matchLabels).length > 0 && { matchLabels: quoteLabels(matchLabels) }),
     ...(terms.length > 0 && { matchExpressions: terms }),

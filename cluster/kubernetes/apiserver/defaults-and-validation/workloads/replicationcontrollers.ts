@@ -1,9 +1,9 @@
-import { checkTemplate } from '../pods/pod-templates.ts';
 import type { FieldError, ReplicationController, ResourceStrategy, StringMap } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
 import { checkEndless, checkSelected } from './validate-template.ts';
 
 type Spec = NonNullable<ReplicationController['spec']>;

@@ -1,19 +1,26 @@
-import { checkTemplate } from '../pods/pod-templates.ts';
-import { deepEqual, type FieldError, type PodTemplateSpec, type ResourceStrategy, type StatefulSet } from 'course/kit';
-import { checkChoice, checkNotNegative, checkText, forbiddenValue, invalidValue } from '#apimachinery';
-import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
-import { asGoStruct } from '../fields/go-struct.ts';
-import { dnsLabel } from '../fields/text-formats.ts';
-import { quoteSelector } from './quoted-labels.ts';
-import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { checkClaimSpec, fillClaim } from '../storage/claims.ts';
 import {
-  checkEndless,
-  checkOwnSelector,
-  checkSelected,
-  isReadable,
-} from './validate-template.ts';
+  deepEqual,
+  type FieldError,
+  type PodTemplateSpec,
+  type ResourceStrategy,
+  type StatefulSet,
+} from 'course/kit';
+import {
+  checkChoice,
+  checkNotNegative,
+  checkText,
+  forbiddenValue,
+  invalidValue,
+} from '#apimachinery';
+import { checkCounts } from '../fields/counts.ts';
+import { asGoStruct } from '../fields/go-struct.ts';
+import { errorIf } from '../fields/rule-lists.ts';
+import { dnsLabel } from '../fields/text-formats.ts';
+import { fillTemplate } from '../pods/default-pod-spec.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
+import { checkClaimSpec, fillClaim } from '../storage/claims.ts';
+import { quoteSelector } from './quoted-labels.ts';
+import { checkEndless, checkOwnSelector, checkSelected, isReadable } from './validate-template.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;
 type UpdateStrategy = NonNullable<Spec['updateStrategy']>;
@@ -49,7 +56,9 @@ export const statefulSetStrategy: Partial<ResourceStrategy> = {
       ...(old ? [] : checkClaims(spec)),
       ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
       ...checkNotNegative('spec.ordinals.start', spec.ordinals?.start),
-      ...(spec.serviceName && !old ? checkText('spec.serviceName', spec.serviceName, dnsLabel) : []),
+      ...(spec.serviceName && !old
+        ? checkText('spec.serviceName', spec.serviceName, dnsLabel)
+        : []),
       ...checkPods(spec),
       ...checkUpdate(spec, (old as StatefulSet | undefined)?.spec),
     ];
@@ -83,7 +92,8 @@ function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): Fiel
   if (type === 'RollingUpdate')
     return checkNotNegative(`${field}.rollingUpdate.partition`, rollingUpdate?.partition);
   const quoted =
-    rollingUpdate && asGoStruct({ partition: 0, ...rollingUpdate }, ['partition', 'maxUnavailable']);
+    rollingUpdate &&
+    asGoStruct({ partition: 0, ...rollingUpdate }, ['partition', 'maxUnavailable']);
   const onlyRolling = "only allowed for updateStrategy 'RollingUpdate'";
   if (type === 'OnDelete')
     return errorIf(quoted, invalidValue(`${field}.rollingUpdate`, quoted, onlyRolling));

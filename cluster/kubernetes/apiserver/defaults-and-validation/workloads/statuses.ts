@@ -1,8 +1,8 @@
 import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 import { checkQuotaAmounts } from '../resource-quotas.ts';
 import { checkJobStatus } from './job-status.ts';
 
@@ -10,15 +10,31 @@ type Counts = Readonly<Record<string, number | undefined>>;
 type StatusRule = (object: Unstructured, old: Unstructured) => FieldError[];
 
 const ofReplicaSets = [
-  counting('replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas', 'observedGeneration'),
+  counting(
+    'replicas',
+    'fullyLabeledReplicas',
+    'readyReplicas',
+    'availableReplicas',
+    'observedGeneration',
+  ),
   atMost('status.replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'),
   atMost('readyReplicas', 'availableReplicas'),
 ];
 
 const rules: Readonly<Record<string, readonly StatusRule[]>> = {
   daemonsets: [
-    counting('currentNumberScheduled', 'numberMisscheduled', 'desiredNumberScheduled', 'numberReady'),
-    counting('observedGeneration', 'updatedNumberScheduled', 'numberAvailable', 'numberUnavailable'),
+    counting(
+      'currentNumberScheduled',
+      'numberMisscheduled',
+      'desiredNumberScheduled',
+      'numberReady',
+    ),
+    counting(
+      'observedGeneration',
+      'updatedNumberScheduled',
+      'numberAvailable',
+      'numberUnavailable',
+    ),
     counting('collisionCount'),
     checkCollisions,
   ],
@@ -30,16 +46,27 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
     checkCollisions,
   ],
   horizontalpodautoscalers: [counting('currentReplicas', 'desiredReplicas')],
-  jobs: [counting('active', 'succeeded', 'failed', 'ready', 'terminating'), (job, old) => checkJobStatus(job as Job, old as Job)],
+  jobs: [
+    counting('active', 'succeeded', 'failed', 'ready', 'terminating'),
+    (job, old) => checkJobStatus(job as Job, old as Job),
+  ],
   namespaces: [checkPhase],
-  poddisruptionbudgets: [counting('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods')],
+  poddisruptionbudgets: [
+    counting('disruptionsAllowed', 'currentHealthy', 'desiredHealthy', 'expectedPods'),
+  ],
   replicasets: ofReplicaSets,
   replicationcontrollers: ofReplicaSets,
   resourcequotas: [checkUsage],
   statefulsets: [
     counting('replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas'),
     counting('availableReplicas', 'observedGeneration', 'collisionCount'),
-    atMost('status.replicas', 'readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'),
+    atMost(
+      'status.replicas',
+      'readyReplicas',
+      'currentReplicas',
+      'updatedReplicas',
+      'availableReplicas',
+    ),
     atMost('status.readyReplicas', 'availableReplicas'),
     checkCollisions,
   ],
@@ -49,7 +76,11 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
  * What is impossible in a status that a client sends. The cluster's own controllers are not held to this, for they are the
  * learner's, and their exercises ask for less. Settled by the Validate*StatusUpdate functions of kubernetes pkg/apis.
  */
-export function checkStatus(resource: string, object: Unstructured, old: Unstructured): readonly FieldError[] {
+export function checkStatus(
+  resource: string,
+  object: Unstructured,
+  old: Unstructured,
+): readonly FieldError[] {
   const check = ({ status }: Unstructured) =>
     (rules[resource] ?? []).flatMap((rule) => rule({ ...old, status }, old));
   return findNewErrors(check, object, old);
@@ -70,7 +101,9 @@ function atMost(whole: string, ...parts: string[]): StatusRule {
     const counts = countsOf(object);
     return parts
       .filter((name) => (counts[name] ?? 0) > (counts[whole.replace('status.', '')] ?? 0))
-      .map((name) => invalidValue(`status.${name}`, counts[name] ?? 0, `cannot be greater than ${whole}`));
+      .map((name) =>
+        invalidValue(`status.${name}`, counts[name] ?? 0, `cannot be greater than ${whole}`),
+      );
   };
 }
 
@@ -90,7 +123,9 @@ function checkUsage(object: Unstructured): FieldError[] {
 function checkPhase(object: Unstructured): FieldError[] {
   const { metadata, status } = object as Namespace;
   const phase = status?.phase || 'Active';
-  const [right, when] = metadata?.deletionTimestamp ? ['Terminating', 'not empty'] : ['Active', 'empty'];
+  const [right, when] = metadata?.deletionTimestamp
+    ? ['Terminating', 'not empty']
+    : ['Active', 'empty'];
   const why = `may only be '${right}' if \`deletionTimestamp\` is ${when}`;
   return errorIf(phase !== right, invalidValue('status.Phase', phase, why));
 }

@@ -1,8 +1,8 @@
 import type { FieldError } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkAtMostAll, checkCountOrShare, readCount } from '../fields/counts.ts';
-import { errorIf } from '../fields/rule-lists.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
+import { errorIf } from '../fields/rule-lists.ts';
 
 /** How many Pods may be missing or too many during a rollout: numbers, or shares of all. */
 interface Leeway {

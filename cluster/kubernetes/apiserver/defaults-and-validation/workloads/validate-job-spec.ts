@@ -1,9 +1,9 @@
-import { checkTemplate } from '../pods/pod-templates.ts';
 import type { FieldError, JobSpec } from 'course/kit';
 import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
+import { checkTemplate } from '../pods/pod-templates.ts';
 import { checkFailurePolicy } from './pod-failure-policy.ts';
 
 const counts = [
@@ -63,13 +63,17 @@ function checkIndexed(field: string, spec: JobSpec): FieldError[] {
 function checkNotIndexed(field: string, spec: JobSpec): FieldError[] {
   return (['backoffLimitPerIndex', 'maxFailedIndexes', 'successPolicy'] as const)
     .filter((name) => spec[name] !== undefined)
-    .map((name) => invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'));
+    .map((name) =>
+      invalidValue(`${field}.${name}`, spec[name], 'requires indexed completion mode'),
+    );
 }
 
 function checkRestarts(field: string, { template, podFailurePolicy }: JobSpec): FieldError[] {
   const policy = template.spec?.restartPolicy || 'Always';
   if (policy === 'Always') return [requiredValue(field, 'valid values: "OnFailure", "Never"')];
   if (policy === 'OnFailure' && podFailurePolicy)
-    return [invalidValue(field, policy, 'only "Never" is supported when podFailurePolicy is specified')];
+    return [
+      invalidValue(field, policy, 'only "Never" is supported when podFailurePolicy is specified'),
+    ];
   return checkChoice(field, policy, ['OnFailure', 'Never']);
 }

@@ -54,7 +54,9 @@ function findRangeProblem(part: string, [least, most, words = []]: ScheduleField
   const [range = '', ...steps] = part.split('/');
   const ends = /^[*?]$/.test(range) ? [] : range.split('-');
   const named = (end: string) => (end ? words.indexOf(end.toLowerCase()) : -1);
-  const unread = [...ends.filter((end) => named(end) < 0), ...steps].find((each) => !/^\d+$/.test(each));
+  const unread = [...ends.filter((end) => named(end) < 0), ...steps].find(
+    (each) => !/^\d+$/.test(each),
+  );
   if (unread !== undefined)
     return `failed to parse int from ${unread}: strconv.Atoi: parsing "${unread}": invalid syntax`;
   const [first = least, last = steps.length > 0 ? most : first] = ends.map((end) =>
@@ -77,7 +79,10 @@ export function checkTimeZone(field: string, zone: string | undefined): FieldErr
   if (zone === undefined || isTimeZone(zone)) return [];
   const special = new Map([
     ['', 'timeZone must be nil or non-empty string'],
-    ['Local', 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'],
+    [
+      'Local',
+      'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones',
+    ],
   ]);
   return [invalidValue(field, zone, special.get(zone) ?? `unknown time zone ${zone}`)];
 }

@@ -1,4 +1,3 @@
-import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import {
   deepEqual,
   type FieldError,
@@ -10,6 +9,7 @@ import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } f
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
+import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 
 /** The part of a workload's spec that says which Pods are its own, and what new ones are like. */
 export interface PodOwnerSpec {
@@ -22,7 +22,10 @@ export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
   const { selector, template = {} } = spec;
   const wrong = checkOwnSelector(selector, 'deployment');
   if (!isReadable(selector))
-    return [...wrong, invalidValue('spec.selector', quoteSelector(selector), 'invalid label selector')];
+    return [
+      ...wrong,
+      invalidValue('spec.selector', quoteSelector(selector), 'invalid label selector'),
+    ];
   return [
     ...wrong,
     ...checkSelected(spec),
@@ -35,7 +38,13 @@ export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
 export function checkOwnSelector(selector: LabelSelector | undefined, kind: string): FieldError[] {
   if (!selector) return [requiredValue('spec.selector')];
   if (isEmptySelector(selector))
-    return [invalidValue('spec.selector', quoteSelector(selector), `empty selector is invalid for ${kind}`)];
+    return [
+      invalidValue(
+        'spec.selector',
+        quoteSelector(selector),
+        `empty selector is invalid for ${kind}`,
+      ),
+    ];
   return checkSelector('spec.selector', selector);
 }
 
@@ -47,7 +56,8 @@ export function isReadable(selector: LabelSelector | undefined): boolean {
 /** A workload must find the Pods that it makes. */
 export function checkSelected({ selector, template }: PodOwnerSpec): FieldError[] {
   const { labels } = template?.metadata ?? {};
-  if (selector && (!isReadable(selector) || matchesLabelSelector(selector, labels ?? {}))) return [];
+  if (selector && (!isReadable(selector) || matchesLabelSelector(selector, labels ?? {})))
+    return [];
   const why = '`selector` does not match template `labels`';
   return [invalidValue('spec.template.metadata.labels', quoteLabels(labels), why)];
 }
@@ -74,4 +84,3 @@ export function checkSameSelector(
   if (!old?.spec || deepEqual(selector, old.spec.selector)) return [];
   return [invalidValue('spec.selector', quoteSelector(selector), immutable)];
 }
-

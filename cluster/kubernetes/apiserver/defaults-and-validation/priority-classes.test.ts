@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest';
+import { loadReferences } from '../../testing/references.ts';
+import { TestCluster } from '../../testing/test-cluster.ts';
+
+it('only one PriorityClass is the default', async () => {
+  const { you } = new TestCluster(await loadReferences());
+  const create = (name: string) =>
+    you.create('priorityclasses', { metadata: { name }, value: 1, globalDefault: true });
+  const first = create('first');
+  expect(() => create('second')).toThrow('PriorityClass first is already marked as default');
+  expect(you.update('priorityclasses', { ...first, description: 'For all.' }).globalDefault).toBe(
+    true,
+  );
+});
