@@ -106,7 +106,10 @@ describe('the apiserver over HTTP', () => {
   it('has events in two groups, which look the same to people and have fields of different names', () => {
     const url = '/apis/events.k8s.io/v1/namespaces/default/events';
     const regarding = { kind: 'Pod', namespace: 'default', name: 'web' };
-    const event = { metadata: { name: 'a' }, regarding, reason: 'Test', note: 'It works.' };
+    const reporter = { reportingController: 'test', reportingInstance: 'one', action: 'Try' };
+    const said = { type: 'Normal', reason: 'Test', note: 'It works.' };
+    const eventTime = '2025-01-01T00:00:00.000000Z';
+    const event = { metadata: { name: 'a' }, regarding, eventTime, ...reporter, ...said };
     expect(send('POST', url, event)).toMatchObject({ status: 201, regarding });
     const accept = ['application/json;as=Table;v=v1;g=meta.k8s.io'];
     for (const [place, field] of [

@@ -55,7 +55,9 @@ async function follow(cluster: CheckedCluster, { root, text, make }: EventGroup)
 
   const one = `${url}/event-test`;
   const before = await cluster.get(one);
-  const patch = { [text]: 'patched', series: { count: 2, lastObservedTime: first } };
+  // In the newer group, nothing but the series can change.
+  const said = text === 'message' && { message: 'patched' };
+  const patch = { ...said, series: { count: 2, lastObservedTime: first } };
   const contentType = 'application/strategic-merge-patch+json';
   await cluster.do('PATCH', one, patch, { contentType });
   const patched = await cluster.get(one);
