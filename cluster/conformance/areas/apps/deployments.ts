@@ -167,7 +167,7 @@ export const deploymentChecks: readonly ConformanceCheck[] = [
       cluster.expect((await cluster.get(`/apis/apps/v1/deployments?${selector}`)).items.length, 1);
       const { status, metadata } = await cluster.do('PATCH', `${url}/status`, {
         metadata: { labels: { life: 'lost' } },
-        status: { readyReplicas: 0 },
+        status: { readyReplicas: 0, availableReplicas: 0 },
       });
       cluster.expect(status.readyReplicas ?? 0, 0);
       cluster.expect(metadata.labels.life, cluster.namespace);
