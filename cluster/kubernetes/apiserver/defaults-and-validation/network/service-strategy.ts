@@ -23,7 +23,8 @@ export function serviceStrategy(
       const service = object as Service;
       const before = old as Service | undefined;
       const unavailable = checkAllocation(service, before, othersThan(service), range);
-      if (unavailable.length > 0) return unavailable;
+      // Of the stored Service all faults are asked for, so that none of them counts as new.
+      if (unavailable.length > 0 && object !== old) return unavailable;
       return [...(before ? checkServiceUpdate(service, before) : []), ...checkService(service)];
     },
   };
