@@ -141,7 +141,7 @@ function findSpecial(
     poddisruptionbudgets: budgetStrategy,
     pods: podStrategy(lifecycle, registries),
     podtemplates: podTemplateStrategy,
-    priorityclasses: priorityClassStrategy,
+    priorityclasses: priorityClassStrategy(registries),
     prioritylevelconfigurations: priorityLevelStrategy,
     runtimeclasses: runtimeClassStrategy,
     replicasets: replicaSetStrategy,
