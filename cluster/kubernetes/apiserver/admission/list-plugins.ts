@@ -67,7 +67,15 @@ export function listPlugins(
       ...listValidating(checking, around),
     ];
     if (!request.subresource)
-      return [limits, ...accounts, certificateRequester, ...warnings, security, ...configured, quota];
+      return [
+        limits,
+        ...accounts,
+        certificateRequester,
+        ...warnings,
+        security,
+        ...configured,
+        quota,
+      ];
     return request.subresource === 'ephemeralcontainers' ? [security, ...configured] : configured;
   };
 }

@@ -14,7 +14,6 @@ import { readBody } from '../read-body.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { warnOfOnlyStored } from './only-stored.ts';
 import { answerStored } from './present.ts';
-import { warnOfOnlyStored } from './only-stored.ts';
 import { checkChangedMetadata, placeObject } from './sent-metadata.ts';
 import { describeWrite } from './track-fields.ts';
 import { findAppliedView } from './views.ts';

@@ -43,7 +43,10 @@ export function warnOfNodeLabels({
 }
 
 /** The same for one term of a node selector. */
-export function warnOfTerm(field: string, { matchExpressions = [] }: NodeSelectorTerm = {}): string[] {
+export function warnOfTerm(
+  field: string,
+  { matchExpressions = [] }: NodeSelectorTerm = {},
+): string[] {
   return matchExpressions.flatMap(({ key, values = [] }, i) => [
     ...warnOfKey(`${field}.matchExpressions[${i}].key`, key),
     ...values.flatMap((value, j) =>
