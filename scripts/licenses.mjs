@@ -3,12 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Packages whose types or code are copied without passing through the bundler. */
-const copied = [
-  '@bufbuild/cel',
-  '@bufbuild/cel-spec',
-  '@bufbuild/protobuf',
-  'kubernetes-types',
-].map((name) => `node_modules/${name}`);
+const copied = ['node_modules/kubernetes-types'];
 
 /** Writes the names, versions and licence texts of all packages that went into the bundles. */
 export function writeLicenses(metafiles, path) {

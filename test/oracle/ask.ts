@@ -20,7 +20,7 @@ export async function ask(
       if (needed.kind === 'CustomResourceDefinition') await server.settle(3);
     }
     await server.settle(subject.settleSeconds ?? 0);
-    const asker = new Asker(visit, subject);
+    const asker = new Asker(server, visit, subject);
     const answers = new Map<string, Answer>();
     for (const [name, each] of cases) {
       const answer = await asker.ask(each).catch((cause: Error) => {
@@ -47,6 +47,7 @@ async function createNeeded(visit: Visit, needed: Manifest): Promise<void> {
 
 /** Keeps the subject's object from case to case, as long as they want the same and change nothing. */
 class Asker {
+  readonly #server: Server;
   readonly #visit: Visit;
   readonly #subject: Subject;
   readonly #collection: string;
@@ -56,7 +57,8 @@ class Asker {
   #state: string | undefined;
   #stored: Tree = {};
 
-  constructor(visit: Visit, subject: Subject) {
+  constructor(server: Server, visit: Visit, subject: Subject) {
+    this.#server = server;
     this.#visit = visit;
     this.#subject = subject;
     this.#collection = subject.path ?? findCollection(subject.manifest);
@@ -96,6 +98,11 @@ class Asker {
       if (response.code >= 300)
         return readAnswer(response, JSON.stringify(status) ?? '', []).message;
       this.#stored = JSON.parse(response.body);
+    }
+    if (isStored && manifest.kind === 'CustomResourceDefinition') {
+      // The real server writes its status a moment later.
+      await this.#server.settle(3);
+      this.#stored = JSON.parse((await this.#visit.send('GET', this.#object)).body);
     }
     this.#state = state;
     return undefined;

@@ -138,6 +138,38 @@ network:
 
 # Definitions, their objects, and policies.
 expressions:
+  - why: >-
+      Kubernetes 1.32 evaluates comprehensions with two variables, but takes new ones only from 1.33 on, so that a cluster can go back
+      to 1.31. The course has no older version to go back to.
+    subject: ^definition-rules$
+    kind: taken
+    real: undeclared reference to 'all'
+  - why: The course stops at the first syntax error. The real parser goes on, and tells what follows from it.
+    subject: ^definition-rules$
+    kind: message
+    real: token recognition error
+  - why: A rule that the course cannot evaluate gives a warning.
+    kind: warnings
+    ours: ^this cluster does not check the rule
+  - why: Go writes `<`, `>` and `&` in a rule as `\u003c` and the like. The course shows them as they are.
+    subject: ^definition-rules$
+    kind: message
+    real: '"Rule":"[^"]*\\u00(3c|3e|26)'
+  - why: A rule that does not compile is refused for that alone, not also for its `optionalOldSelf`.
+    subject: ^definition-rules$
+    request: ^optionalOldSelf as a plain value$
+  - why: The real server prints all versions as Go holds them, with their schemas. The course leaves this value out.
+    subject: ^custom-resource-definition$
+    kind: message
+    real: must have exactly one version marked as storage version
+  - why: The real server tells a wrong name twice, also for `spec.version`, a field that v1 does not have.
+    subject: ^custom-resource-definition$
+    kind: fields
+    real: 'spec\.version: Invalid value'
+  - why: In a policy without variables, the course names the variable that is missing.
+    subject: ^validating-admission-policy$
+    kind: message
+    real: undeclared reference to 'variables'
 
 # Webhooks, tokens and subresources.
 admission:

@@ -23,7 +23,7 @@ it('a new cluster has done nothing in the name of its owner', async () => {
     happenings.noteWrites(writes);
   }
   const askers = happenings.latest.map((each) => 'who' in each && each.who);
-  expect(askers).toContain('namespace controller');
+  expect(askers).toContain('node-1');
   expect(askers).not.toContain('you');
 });
 

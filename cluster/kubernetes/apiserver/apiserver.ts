@@ -68,7 +68,10 @@ const eventSeconds = 3600;
 
 /** What the apiserver is given. */
 export interface ApiServerSurroundings
-  extends Omit<RegistrySurroundings, 'eventStore' | 'catalog' | 'admission' | 'book' | 'calls'>,
+  extends Omit<
+      RegistrySurroundings,
+      'eventStore' | 'catalog' | 'admission' | 'book' | 'warn' | 'calls'
+    >,
     Loaders {
   readonly etcd: LeasingStore;
   readonly parts: Pick<ClusterParts, (typeof apiserverParts)[number]>;
@@ -139,7 +142,8 @@ export class ApiServer implements Component, ApiBackend {
       },
     });
     this.admission = admission;
-    const shared = { ...given, catalog, admission, book, calls: this.calls };
+    const warn = (text: string) => this.#warnings.push(text);
+    const shared = { ...given, catalog, admission, book, warn, calls: this.calls };
     this.#registries = new Registries({ ...shared, eventStore });
     const registry = this.#registries.of(definitions);
     const defined = new DefinedResources(registry);
@@ -173,7 +177,7 @@ export class ApiServer implements Component, ApiBackend {
       newUid: given.newUid,
       hasAccounts: given.access !== undefined,
       hasTokens: Boolean(this.access.tokenKey && this.access.serverAuthority),
-      warn: (text) => this.#warnings.push(text),
+      warn,
     });
     this.#compactor = new Compactor(etcd, clock);
     this.guards = this.#placeGuards(given);

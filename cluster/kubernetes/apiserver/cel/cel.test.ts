@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { findKindType } from '#apimachinery';
-import { findMatches } from '../crd/validation/pattern.ts';
 import type { Authorize, Values } from './cel.ts';
 import { expressions } from './compile.ts';
 
@@ -29,8 +28,10 @@ function evaluate(text: string, more: Partial<Values> = {}): unknown {
     authorizer: { group: '', resource: 'pods', namespace: 'default' },
     variables: { odd: () => true },
   };
-  const values = { variables, authorize, findMatches, budget: { left: 100_000 }, ...more };
-  return expressions.compile(text, names, ['dyn']).evaluate(values);
+  const values = { variables, authorize, budget: { left: 100_000 }, ...more };
+  const expression = expressions.compile(text, names);
+  if (expression.mistakes.length > 0) throw new Error(expression.mistakes.join('\n'));
+  return expression.evaluate(values);
 }
 
 describe('an expression', () => {
@@ -45,7 +46,7 @@ describe('an expression', () => {
       "'environment' in object.metadata.labels ? object.metadata.labels['environment'] : 'none'",
       'prod',
     ],
-    ["object.spec.containers.filter(c, c.image.contains('example.com/')).size()", 1],
+    ["object.spec.containers.filter(c, c.image.contains('example.com/')).size()", 1n],
     ["object.spec.containers.all(c, c.image.startsWith('prod.'))", false],
     ["object.spec.containers.exists_one(c, c.name == 'a')", true],
     ['object.spec.containers.map(c, c.name)', ['a', 'b']],
@@ -59,30 +60,36 @@ describe('an expression', () => {
       "quantity(object.spec.containers[0].resources.limits.memory).isGreaterThan(quantity('500Mi'))",
       true,
     ],
-    ["quantity('1Gi').add(quantity('1Gi')).compareTo(quantity('2Gi'))", 0],
+    ["quantity('1Gi').add(quantity('1Gi')).compareTo(quantity('2Gi'))", 0n],
     ["url('https://example.com:80/a?b=1').getHostname()", 'example.com'],
     ["authorizer.group('').resource('pods').namespace('default').check('get').allowed()", true],
     ["authorizer.requestResource.check('delete').allowed()", false],
     ["'%s has %d'.format(['web', object.spec.replicas])", 'web has 3'],
     ["duration('1h') > duration('59m')", true],
+    ['object.spec.?paused.orValue(false)', false],
+    ["matches(object.metadata.name, '^web-')", true],
+    ['object.spec.ports.all(i, port, port > i)', true],
+    ["object.metadata.labels.exists(key, value, key == 'app' && value == 'web')", true],
+    ['object.spec.ports.existsOne(i, port, i > 0)', true],
+    ['object.spec.ports.transformList(i, port, i > 0, port + i)', [444n]],
+    ["{'a': 'b'}.transformMap(key, value, key + value)", new Map([['a', 'ab']])],
+    ["{'a': 'b'}.transformMapEntry(key, value, {value: key})", new Map([['b', 'a']])],
   ])('%s', (text, result) => {
     expect(evaluate(text)).toEqual(result);
   });
 
   it.each([
     ['object.spec.nothing == 1', 'no such key: nothing'],
-    [
-      "'got ' + object.spec.replicas",
-      "found no matching overload for '_+_' applied to '(string, int)'",
-    ],
+    ["'got ' + object.spec.replicas", 'no such overload'],
     ['object.spec.ports[7] == 1', 'index out of bounds: 7'],
   ])('%s fails: %s', (text, message) => {
     expect(() => evaluate(text)).toThrow(message);
   });
 
   it.each([
-    ['... [] bad', 'compilation failed: ERROR: <input>:1:2: Syntax error: '],
-    ['object.?spec', 'optional fields'],
+    ['... [] bad', 'ERROR: <input>:1:2: Syntax error: '],
+    ['('.repeat(300), 'expression recursion limit exceeded: 250'],
+    [`1${' + 1'.repeat(20_000)}`, 'it is too long'],
     [
       'nothing > 1',
       "<input>:1:1: undeclared reference to 'nothing' (in container '')\n | nothing > 1\n | ^",
@@ -91,19 +98,13 @@ describe('an expression', () => {
     ['nothing(object)', "undeclared reference to 'nothing'"],
     ['object.spec.ports.all(p, q > 1)', "undeclared reference to 'q'"],
     ["1 > 'a'", "found no matching overload for '_>_' applied to '(int, string)'"],
-  ])('%s is refused: %s', (text, message) => {
+  ])('%# is refused', (text, message) => {
     expect(() => evaluate(text)).toThrow(message);
-  });
-
-  it('must have a result of the right type', () => {
-    expect(() => expressions.compile('1 + 1', {}, ['bool'])).toThrow(
-      'must evaluate to bool but got int',
-    );
   });
 
   it('is compared with the types of the API', () => {
     const variables = { object: findKindType('apps/v1', 'Deployment')! };
-    const find = (text: string) => expressions.findTypeMistakes(text, variables).join('\n');
+    const find = (text: string) => expressions.compile(text, variables).mistakes.join('\n');
     expect(
       find('object.spec.replicas > 1 && object.spec.template.spec.containers.all(c, c.name != "")'),
     ).toBe('');
@@ -119,6 +120,8 @@ describe('an expression that makes too much work', () => {
   const nest = (macro: string, end: string) =>
     `${`${ten}.${macro}(x, `.repeat(9)}${end}${')'.repeat(9)}`;
   const long = `${"['aaaaaaaaaa']"}${'.map(x, x + x)'.repeat(60)}`;
+  const large = `['aaaaaaaaaa']${'.map(x, x + x)'.repeat(10)}`;
+  const shared = `[1]${'.map(x, [x, x])'.repeat(60)}`;
   it.each([
     ['loops in loops', nest('all', 'true')],
     ['loops without a function', nest('exists_one', 'false')],
@@ -129,7 +132,11 @@ describe('an expression that makes too much work', () => {
       `false && ${nest('all', 'true')} || ${nest('all', 'true')} || true`,
     ],
     ['comparing', `${ten}.all(a, ${ten}.all(b, ${ten}.all(c, ${ten}.all(d, object == object))))`],
-    ['patterns', `[${long.replace('60', '10')}].all(x, 'a'.matches('a'))`],
+    ['comparing a list that has itself twice', `[${shared}].all(x, x == x)`],
+    ['printing it', `'%s'.format(${shared})`],
+    ['replacing', `${large}.all(x, x.replace('a', x) != '')`],
+    ['patterns', `${large}.all(x, x.matches('(a{1000})*b'))`],
+    ['errors', nest('all', '1 / 0 > 0')],
   ])('%s', (_, text) => {
     expect(() => evaluate(text)).toThrow('operation cancelled: actual cost limit exceeded');
   });

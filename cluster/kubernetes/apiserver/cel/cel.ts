@@ -1,4 +1,5 @@
 import type { ApiType } from '#apimachinery';
+import type { Schema } from '../crd/schema.ts';
 
 /** What a client or a program can do, for expressions that ask for it: `authorizer.group('apps').resource('deployments').check('get')`. */
 export interface AskedAccess {
@@ -19,9 +20,6 @@ export type Authorize = (asked: AskedAccess) => {
   readonly reason: string;
 };
 
-/** Finds what fits a pattern with the syntax of Go, in linear time. The core has what it needs. */
-export type FindMatches = (text: string, pattern: string, most: number) => string[];
-
 /** With what an expression is evaluated. */
 export interface Values {
   /**
@@ -30,7 +28,6 @@ export interface Values {
    */
   readonly variables: Readonly<Record<string, unknown>>;
   readonly authorize?: Authorize;
-  readonly findMatches?: FindMatches;
   /** More work than this is not done for the expression. What was done is taken off. */
   readonly budget: Budget;
 }
@@ -42,7 +39,18 @@ export interface Budget {
 
 /** An expression that can be evaluated as often as needed. */
 export interface Expression {
-  /** Gives plain JSON. Throws Error if it cannot be evaluated: `no such key: replicas`. */
+  /** What the real server has against it: `ERROR: <input>:1:1: undeclared reference to 'x' ...`. A stored one is evaluated all the same. */
+  readonly mistakes: readonly string[];
+  /** Why it cannot be evaluated here, although the real server may take it. */
+  readonly unsupported?: string;
+  /** The type of its result: `list(string)`. */
+  readonly type: string;
+  /** Of a rule: the most work that it can make. */
+  readonly cost?: number;
+  /** Whether its result can be of this type. */
+  gives(type: string): boolean;
+  uses(variable: string): boolean;
+  /** True, false, null and texts are those of JavaScript; other results are only for other expressions. Throws Error: `no such key: replicas`. */
   evaluate(values: Values): unknown;
 }
 
@@ -51,11 +59,7 @@ export type VariableTypes = Readonly<Record<string, ApiType | 'dyn' | readonly s
 
 /** The Common Expression Language, as Kubernetes speaks it. It is large, so it is loaded when the first expression is used. */
 export interface Expressions {
-  /**
-   * Reads an expression whose result must have one of these types. Throws Error with the text of the real server for one that makes
-   * no sense: `compilation failed: ERROR: <input>:1:1: undeclared reference to 'x' ...`.
-   */
-  compile(text: string, variables: VariableTypes, results: readonly string[]): Expression;
-  /** What seems wrong with an expression by the types of its variables. It can be evaluated all the same. */
-  findTypeMistakes(text: string, variables: VariableTypes): string[];
+  compile(text: string, variables: VariableTypes): Expression;
+  /** An expression of a definition: `self` and `oldSelf` are values of this schema. */
+  compileRule(text: string, schema: Schema, isOldOptional: boolean): Expression;
 }

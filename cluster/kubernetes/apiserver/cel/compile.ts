@@ -1,89 +1,94 @@
-import { type CelInput, plan } from '@bufbuild/cel';
+import type { Schema } from '../crd/schema.ts';
+import { run } from './budget.ts';
 import type { AskedAccess, Expression, Expressions, VariableTypes } from './cel.ts';
+import { estimateCost } from './estimate-cost.ts';
+import { evaluate } from './evaluate.ts';
 import { makeAuthorizer } from './functions/access.ts';
-import { environment, step } from './functions/all.ts';
 import { inferType, type Scope } from './infer-type.ts';
-import { run } from './run.ts';
-import { type Part, readSyntax } from './syntax.ts';
-import { dyn, fits, type Type, tellType } from './types.ts';
-import { LazyMap, toInput, toPlain } from './values.ts';
+import { typeOfSchema, valueBySchema } from './schema-values.ts';
+import { readSyntax, Unsupported } from './syntax.ts';
+import { Mistake } from './tokens.ts';
+import { dyn, fits, objectOf, optionalOf, type Type, tellType, typeOfApi } from './types.ts';
+import { LazyMap, optional, toValue, type Value } from './values.ts';
+
+/** Gives the value of a variable. */
+type Convert = (json: unknown, name: string) => Value | undefined;
 
 /** What `require` gives to the core. */
 export const expressions: Expressions = {
-  compile(text, variables, results) {
-    const syntax = refuse(() => readSyntax(text));
-    const mistakes: string[] = [];
-    const type = inferType(syntax, makeScope(variables), (mistake) => mistakes.push(mistake));
-    if (mistakes.length > 0) throw new Error(`compilation failed: ${mistakes.join('\n')}`);
-    if (!results.some((each) => fits(type, each))) {
-      const wanted = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
-      throw new Error(`must evaluate to ${wanted} but got ${tellType(type)}`);
-    }
-    return makeExpression(syntax.root);
+  compile(text, variables) {
+    return compile(text, makeScope(variables), (json, name) =>
+      (special.get(name) ?? toValue)(json),
+    );
   },
-  findTypeMistakes(text, variables) {
-    const mistakes: string[] = [];
-    inferType(readSyntax(text), makeScope(variables), (mistake) => mistakes.push(mistake));
-    return mistakes;
+  compileRule(text, schema, isOldOptional) {
+    const self = typeOfSchema(schema);
+    const scope = new Map(
+      self && [
+        ['self', self],
+        ['oldSelf', isOldOptional ? optionalOf(self) : self],
+      ],
+    );
+    const convert: Convert = (json, name) => {
+      const value = json === undefined ? undefined : valueBySchema(json, schema);
+      return name === 'oldSelf' && isOldOptional ? optional(value) : value;
+    };
+    return compile(text, scope, convert, schema);
   },
 };
 
-function refuse<T>(read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw new Error(`compilation failed: ${(error as Error).message}`);
-  }
-}
+/** Variables that are no plain JSON. */
+const special = new Map<string, (json: unknown) => Value>([
+  ['authorizer', (json) => makeAuthorizer(json as Partial<AskedAccess>)],
+  ['variables', (json) => new LazyMap(json as Record<string, () => Value>)],
+]);
 
 function makeScope(variables: VariableTypes): Scope {
-  const entries = Object.entries(variables).map(([name, type]): [string, Type] => [
-    name,
-    readType(type),
-  ]);
-  return new Map(entries);
+  return new Map(Object.entries(variables).map(([name, type]) => [name, readType(type)]));
 }
 
 function readType(type: VariableTypes[string]): Type {
   if (typeof type === 'string') return dyn;
-  return 'fields' in type ? { name: 'object', api: type } : { name: 'object', fields: type };
+  return 'fields' in type
+    ? typeOfApi(type)
+    : objectOf((name) => (type.includes(name) ? dyn : undefined));
 }
 
-/** Variables that are no plain JSON. */
-const special: Readonly<Record<string, (value: unknown) => CelInput>> = {
-  authorizer: (value) => makeAuthorizer(value as Partial<AskedAccess>) as CelInput,
-  variables: (value) => new LazyMap(value as Record<string, () => unknown>),
-};
+function compile(text: string, scope: Scope, convert: Convert, self?: Schema): Expression {
+  try {
+    const root = readSyntax(text);
+    const { type, mistakes, used } = inferType(root, scope);
+    return {
+      mistakes: mistakes.map((each) => each.showIn(text)),
+      type: tellType(type),
+      ...(self && mistakes.length === 0 && { cost: estimateCost(root, self) }),
+      gives: (name) => fits(type, { name }),
+      uses: (name) => used.has(name),
+      evaluate: (values) =>
+        run(values, () => {
+          const names = [...used].filter((name) => scope.has(name));
+          const known = new Map(names.map((name) => [name, convert(values.variables[name], name)]));
+          return evaluate(root, (name) => known.get(name));
+        }),
+    };
+  } catch (error) {
+    // A chain of some thousand operators is too deep for the stack.
+    if (error instanceof RangeError) return unreadable(text, new Unsupported(0, 'it is too long'));
+    if (error instanceof Mistake) return unreadable(text, error);
+    throw error;
+  }
+}
 
-function makeExpression(root: Part): Expression {
-  const evaluate = plan(environment, countSteps(root));
+function unreadable(text: string, mistake: Mistake): Expression {
+  const shown = mistake.showIn(text);
   return {
-    evaluate: (values) =>
-      run(values, () => {
-        const inputs = Object.entries(values.variables).map(([name, value]) => [
-          name,
-          special[name]?.(value) ?? toInput(value),
-        ]);
-        return toPlain(evaluate(Object.fromEntries(inputs)));
-      }),
+    mistakes: [shown],
+    ...(mistake instanceof Unsupported && { unsupported: mistake.message }),
+    type: 'dyn',
+    gives: () => true,
+    uses: () => false,
+    evaluate() {
+      throw new Error(`compilation failed: ${shown}`);
+    },
   };
-}
-
-/** The same expression, in which each step of a loop calls a function: functions have a price, and loops can be in loops. */
-function countSteps(part: Part): Part {
-  const copy = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(copy);
-    if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
-    const fields = Object.entries(value).map(([name, each]) => {
-      const same = copy(each);
-      return [name, name === 'loopStep' ? callStep(same as Part) : same];
-    });
-    return Object.fromEntries(fields);
-  };
-  return copy(part) as Part;
-}
-
-function callStep(part: Part): Part {
-  const value = { $typeName: 'cel.expr.Expr.Call' as const, function: step, args: [part] };
-  return { ...part, exprKind: { case: 'callExpr', value } };
 }

@@ -89,15 +89,6 @@ describe('the size of a custom object', () => {
   });
 });
 
-it('who defines a resource hears what this cluster cannot do', () => {
-  const rules = [{ rule: 'self.size > 0' }];
-  const warned = { ...schema, 'x-kubernetes-validations': rules };
-  expect(
-    api.warningsOf(() => api.define('a.a.example.com', { kind: 'A', schema: warned })),
-  ).toContain('this cluster does not check the rules of `x-kubernetes-validations`');
-  expect(api.warningsOf(() => api.define('c.a.example.com', { kind: 'C', schema }))).toBe('');
-});
-
 it('a definition that wants a webhook for its versions says which', () => {
   const define = (conversion: object) => api.define('b.a.example.com', { kind: 'B', conversion });
   expect(define({ strategy: 'Webhook' })).toMatchObject({

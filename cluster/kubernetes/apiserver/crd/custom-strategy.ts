@@ -1,17 +1,14 @@
 import { type ApiResource, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { OtherVersion } from '../catalog/served-resource.ts';
-import { checkMetadata } from '../defaults-and-validation/fields/metadata.ts';
-import { findNewErrors } from '../defaults-and-validation/fields/new-errors.ts';
-import { dnsSubdomain } from '../defaults-and-validation/fields/text-formats.ts';
 import { type FindNamespace, requireNamespace } from '../defaults-and-validation/namespaces.ts';
 import { isConverted } from './conversion/convert-objects.ts';
 import type { DefinedVersion } from './definition.ts';
 import { fillDefaults } from './fill-defaults.ts';
 import { completeSchema, pruneFields } from './prune-fields.ts';
-import { checkScale } from './scale-paths.ts';
+import type { RuleSurroundings } from './rules/compile-rule.ts';
 import { findStoredType } from './serve-definition.ts';
-import { validateValue } from './validate-value.ts';
+import { validateObject } from './validate-object.ts';
 
 /**
  * What is special about one version of a resource that people have defined: what its schema says at this moment.
@@ -21,6 +18,7 @@ export function customStrategy(
   resource: ApiResource,
   catalog: Catalog,
   findNamespace: FindNamespace,
+  given: RuleSurroundings,
 ): ResourceStrategy {
   return {
     resource,
@@ -44,17 +42,8 @@ export function customStrategy(
       if (!definition || isConverted(definition)) return object;
       return { ...object, apiVersion: findStoredType(definition).apiVersion };
     },
-    validate(object, old) {
-      const { schema, subresources } = findVersion(object, resource, catalog) ?? {};
-      const check = ({ metadata: _, ...fields }: Unstructured) =>
-        validateValue(fields, schema?.openAPIV3Schema ?? {});
-      const scale = subresources?.scale;
-      return [
-        ...checkMetadata(object, dnsSubdomain, !old),
-        ...findNewErrors(check, object, old),
-        ...(scale ? checkScale(object, scale) : []),
-      ];
-    },
+    validate: (object, old) =>
+      validateObject(object, old, findVersion(object, resource, catalog), given),
   };
 }
 

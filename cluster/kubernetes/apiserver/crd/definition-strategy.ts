@@ -2,6 +2,7 @@ import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { definitions } from '../catalog/built-in.ts';
 import type { Definition, DefinitionStatus, StoredDefinition } from './definition.ts';
 import { judgeNames } from './life/judge-names.ts';
+import type { RuleSurroundings } from './rules/compile-rule.ts';
 import { checkDefinition } from './validation/check-definition.ts';
 
 /**
@@ -11,6 +12,7 @@ import { checkDefinition } from './validation/check-definition.ts';
 export function definitionStrategy(
   now: () => number,
   all: () => readonly StoredDefinition[],
+  given: RuleSurroundings,
 ): ResourceStrategy {
   return {
     resource: definitions,
@@ -18,7 +20,7 @@ export function definitionStrategy(
     // What is too broken to be judged is refused right after this.
     admit: (object) =>
       isComplete(object) ? { ...object, status: judge(object, all(), now()) } : object,
-    validate: (object, old) => checkDefinition(object, old as StoredDefinition | undefined),
+    validate: (object, old) => checkDefinition(object, old as StoredDefinition | undefined, given),
   };
 }
 
@@ -27,7 +29,7 @@ function fillNames(object: Unstructured): Unstructured {
   const kind: unknown = spec?.names?.kind;
   if (!spec || typeof kind !== 'string' || kind === '') return object;
   const names = { singular: kind.toLowerCase(), listKind: `${kind}List`, ...spec.names };
-  return { ...object, spec: { ...spec, names } };
+  return { ...object, spec: { conversion: { strategy: 'None' }, ...spec, names } };
 }
 
 function isComplete(object: Unstructured): object is Definition {

@@ -41,11 +41,19 @@ export function checkScale(
 
 /** What is wrong with the paths in a definition. */
 export function checkScalePaths(field: string, paths: Partial<ScalePaths>): FieldError[] {
-  const within = { specReplicasPath: '.spec.', statusReplicasPath: '.status.' } as const;
-  return (['specReplicasPath', 'statusReplicasPath'] as const).flatMap((name) => {
-    const [at, path, start] = [`${field}.${name}`, paths[name], within[name]];
-    if (!path) return [requiredValue(at)];
-    const rule = `should be a json path under ${start.slice(0, -1)}`;
-    return path.startsWith(start) ? [] : [invalidValue(at, path, rule)];
+  const within = {
+    specReplicasPath: ['.spec'],
+    statusReplicasPath: ['.status'],
+    labelSelectorPath: ['.spec', '.status'],
+  };
+  return Object.entries(within).flatMap(([name, starts]) => {
+    const [at, path] = [`${field}.${name}`, paths[name as keyof ScalePaths]];
+    if (!path) return name === 'labelSelectorPath' ? [] : [requiredValue(at)];
+    if (!path.startsWith('.'))
+      return [invalidValue(at, path, 'must be a simple json path starting with .')];
+    const rule = `should be a json path under ${starts.length > 1 ? 'either ' : ''}${starts.join(' or ')}`;
+    return starts.some((start) => path.startsWith(`${start}.`))
+      ? []
+      : [invalidValue(at, path, rule)];
   });
 }

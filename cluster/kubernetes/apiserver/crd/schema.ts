@@ -1,6 +1,6 @@
 import { findFieldType, findKindType } from '#apimachinery';
 
-/** What a definition says about a value: the part of OpenAPI v3 that Kubernetes allows, without rules in CEL. */
+/** What a definition says about a value: the part of OpenAPI v3 that Kubernetes allows. */
 export interface Schema {
   readonly type?: string;
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -21,6 +21,7 @@ export interface Schema {
   readonly minProperties?: number;
   readonly maxProperties?: number;
   readonly pattern?: string;
+  readonly format?: string;
   readonly default?: unknown;
   readonly nullable?: boolean;
   readonly description?: string;
@@ -31,6 +32,19 @@ export interface Schema {
   readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
   readonly 'x-kubernetes-int-or-string'?: boolean;
   readonly 'x-kubernetes-embedded-resource'?: boolean;
+  readonly 'x-kubernetes-list-type'?: string;
+  readonly 'x-kubernetes-list-map-keys'?: readonly string[];
+  readonly 'x-kubernetes-validations'?: readonly Rule[];
+}
+
+/** What a value must fulfil, in CEL. */
+export interface Rule {
+  readonly rule?: string;
+  readonly message?: string;
+  readonly messageExpression?: string;
+  readonly reason?: string;
+  readonly fieldPath?: string;
+  readonly optionalOldSelf?: boolean;
 }
 
 type Fields = Record<string, unknown>;

@@ -68,8 +68,11 @@ function findWrongChoices(value: unknown, schema: Schema, path: string): FieldEr
       : [`must validate one and only one schema (oneOf). Found ${found}`]),
     ...(not && fits(not) ? ['must not validate the schema (not)'] : []),
   ];
-  return wrong.map((rule) => ({
+  const errors = wrong.map((rule) => ({
     ...({ type: 'FieldValueInvalid', field: '<nil>', badValue: '' } as const),
     detail: `${JSON.stringify(path)} ${rule}`,
   }));
+  // Where no alternative fits, the first one says why.
+  const unmet = [anyOf, oneOf].flatMap((all) => (all.some(fits) ? [] : all.slice(0, 1)));
+  return [...errors, ...[...unmet, ...allOf].flatMap((each) => validateValue(value, each, path))];
 }

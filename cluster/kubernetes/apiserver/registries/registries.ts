@@ -58,6 +58,8 @@ export interface RegistrySurroundings {
   readonly admission: Pick<Admission, 'respectedBy'>;
   /** Reads the expressions that objects have. */
   readonly book: ExpressionBook;
+  /** Tells the client of the request something. */
+  readonly warn: (text: string) => void;
   /** Reaches the webhooks that convert objects. */
   readonly calls: Pick<OutsideCalls, 'ask'>;
   /** Where the addresses of Services are taken from; `10.96.0.0/16` by default. */
@@ -192,10 +194,11 @@ export class Registries {
         serviceNetwork,
         book,
       });
-    if (isDefined(type)) return customStrategy(type, catalog, findNamespace);
+    if (isDefined(type)) return customStrategy(type, catalog, findNamespace, this.#given);
     return definitionStrategy(
       () => clock.now(),
       () => catalog.defined.definitions(),
+      this.#given,
     );
   }
 }

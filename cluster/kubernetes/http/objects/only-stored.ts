@@ -1,5 +1,4 @@
-import { isObject, type Unstructured } from 'course/kit';
-import { definitions } from '../../apiserver/catalog/built-in.ts';
+import type { Unstructured } from 'course/kit';
 import { ownProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
@@ -19,7 +18,6 @@ export function warnOfOnlyStored(
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  if (resource === definitions) return warnOfDefinition(object);
   if (resource.definition || info.subresource) return [];
   if (!before && resource.resource === 'storageclasses') return warnOfProvisioner(object);
   if (!before && onlyStored.includes(resource.resource))
@@ -40,17 +38,4 @@ function warnOfProvisioner({ provisioner }: Unstructured): string[] {
   return [
     `this cluster does not act on the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. The provisioner ${ownProvisioner} creates them for you`,
   ];
-}
-
-/** What a definition wants and this cluster cannot do. */
-function warnOfDefinition(object: Unstructured): string[] {
-  return hasField(object.spec, 'x-kubernetes-validations')
-    ? ['this cluster does not check the rules of `x-kubernetes-validations`']
-    : [];
-}
-
-function hasField(value: unknown, name: string): boolean {
-  if (Array.isArray(value)) return value.some((each) => hasField(each, name));
-  if (!isObject(value)) return false;
-  return Object.hasOwn(value, name) || Object.values(value).some((each) => hasField(each, name));
 }

@@ -1,4 +1,5 @@
 import type { Expression, Expressions, VariableTypes } from '../../cel/cel.ts';
+import type { Schema } from '../../crd/schema.ts';
 
 /** More expressions than that are not in use at once. */
 const most = 1000;
@@ -13,8 +14,7 @@ export interface Reading {
 /** Reads each expression once. The language is loaded with the first one. */
 export class ExpressionBook {
   readonly #load: (() => Expressions) | undefined;
-  /** Those that make no sense have the reason. */
-  readonly #known = new Map<string, Expression | Error>();
+  readonly #known = new Map<string, Expression>();
   #language: Expressions | undefined;
 
   /** Without `load`, no expression makes sense. */
@@ -22,27 +22,22 @@ export class ExpressionBook {
     this.#load = load;
   }
 
-  /** Throws Error for a text that makes no sense. */
-  read(text: string, { variables, results }: Reading): Expression {
-    const id = JSON.stringify([text, results, variables]);
-    const known = this.#known.get(id) ?? this.#compile(text, { variables, results });
+  read(text: string, { variables }: Pick<Reading, 'variables'>): Expression {
+    const id = JSON.stringify([text, variables]);
+    const known = this.#known.get(id) ?? this.#open().compile(text, variables);
     if (this.#known.size >= most) this.#known.clear();
     this.#known.set(id, known);
-    if (known instanceof Error) throw known;
     return known;
   }
 
   /** What seems wrong by the types of the variables. */
-  findTypeMistakes(text: string, variables: VariableTypes): string[] {
-    return this.#open().findTypeMistakes(text, variables);
+  findTypeMistakes(text: string, variables: VariableTypes): readonly string[] {
+    return this.#open().compile(text, variables).mistakes;
   }
 
-  #compile(text: string, { variables, results }: Reading): Expression | Error {
-    try {
-      return this.#open().compile(text, variables, results);
-    } catch (error) {
-      return error as Error;
-    }
+  /** An expression of a definition, about values of this schema. The caller keeps it. */
+  readRule(text: string, schema: Schema, isOldOptional: boolean): Expression {
+    return this.#open().compileRule(text, schema, isOldOptional);
   }
 
   #open(): Expressions {

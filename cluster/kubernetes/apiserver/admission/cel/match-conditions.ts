@@ -1,5 +1,5 @@
 import type { Values, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionBook } from './expression-book.ts';
+import type { ExpressionBook, Reading } from './expression-book.ts';
 
 /** A condition that a request must meet. */
 export interface MatchCondition {
@@ -38,7 +38,7 @@ export function meetsConditions(
 export function evaluateText(
   book: ExpressionBook,
   text: string,
-  reading: Parameters<ExpressionBook['read']>[1],
+  reading: Reading,
   values: Values,
 ): unknown {
   const expression = book.read(text, reading);

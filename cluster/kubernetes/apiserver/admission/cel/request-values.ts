@@ -1,7 +1,6 @@
 import type { AdmissionRequest, Lister, Namespace, RequestAttributes, User } from 'course/kit';
 import type { Auth } from '../../auth/auth.ts';
 import type { AskedAccess, Budget, Values, VariableTypes } from '../../cel/cel.ts';
-import { findMatches } from '../../crd/validation/pattern.ts';
 import { isNamespace } from '../request.ts';
 import { describeReview } from '../webhooks/admission-review.ts';
 
@@ -52,7 +51,6 @@ export function describeValues(
       authorizer: { group, resource: resource.resource, subresource, namespace, name },
     },
     authorize: (access) => guards().authorize(describeAccess(access, user)),
-    findMatches,
     budget,
   };
 }

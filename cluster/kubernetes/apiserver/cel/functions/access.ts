@@ -1,22 +1,33 @@
-import { type CelFunc, type CelMap, CelScalar, celMethod, mapType } from '@bufbuild/cel';
+import { authorizeNow, spend } from '../budget.ts';
 import type { AskedAccess } from '../cel.ts';
-import { authorizeNow, spend } from '../run.ts';
+import { fail, type Value } from '../values.ts';
+import { forEach, type Library } from './overload.ts';
 
-const { BOOL, DYN, STRING } = CelScalar;
-const question = mapType(STRING, DYN);
-/** So much costs a look at all roles. Settled by apiserver pkg/cel/library/cost.go. */
-const checkCost = 350_000;
+/** What is asked so far, or the answer. */
+type Question = ReadonlyMap<Value, Value>;
+
+/** What a look at all roles costs. */
+const checkCost = 350;
+const words = [
+  'path',
+  'group',
+  'resource',
+  'subresource',
+  'namespace',
+  'name',
+  'fieldSelector',
+  'labelSelector',
+];
 
 /**
  * What an expression calls `authorizer`: a question that knows nothing yet, and one about the resource of the request. No user's map
  * has such keys.
  */
-export function makeAuthorizer(request: Partial<AskedAccess>): ReadonlyMap<string, unknown> {
+export function makeAuthorizer(request: Partial<AskedAccess>): Question {
   const known = Object.entries(request).filter(([, value]) => value !== undefined);
-  const requestResource = new Map([['@asks', 'true'], ...known] as [string, string][]);
-  return new Map<string, unknown>([
-    ['@asks', 'true'],
-    ['requestResource', requestResource],
+  return new Map<Value, Value>([
+    ['@asks', true],
+    ['requestResource', new Map<Value, Value>([['@asks', true], ...known])],
   ]);
 }
 
@@ -24,36 +35,31 @@ export function makeAuthorizer(request: Partial<AskedAccess>): ReadonlyMap<strin
  * `authorizer.group('apps').resource('deployments').namespace('default').check('create').allowed()`.
  * Settled by apiserver pkg/cel/library/authz.go.
  */
-export const accessFunctions: readonly CelFunc[] = [
-  ...['path', 'group', 'resource', 'subresource', 'namespace', 'name'].map((word) =>
-    celMethod(word, question, [STRING], question, function (value) {
-      return new Map([...requireQuestion(this), [word, value]]);
-    }),
-  ),
-  celMethod('serviceAccount', question, [STRING, STRING], question, function (namespace, name) {
-    return new Map([...requireQuestion(this), ['serviceAccount', `${namespace}:${name}`]]);
-  }),
-  celMethod('check', question, [STRING], question, function (verb) {
-    spend(checkCost / 1000);
-    const asked: Partial<AskedAccess> = Object.fromEntries(requireQuestion(this));
-    const { allowed, reason } = authorizeNow({ ...asked, verb });
-    return new Map<string, string | boolean>([
+export const accessFunctions: Library = {
+  ...forEach(words, (word) => ({
+    [`.${word}(map<string, dyn>, string) map<string, dyn>`]: (question: Question, value: string) =>
+      extend(question, word, value),
+  })),
+  '.serviceAccount(map<string, dyn>, string, string) map<string, dyn>': (
+    question: Question,
+    namespace: string,
+    name: string,
+  ) => extend(question, 'serviceAccount', `${namespace}:${name}`),
+  '.check(map<string, dyn>, string) map<string, dyn>': (question: Question, verb: string) => {
+    spend(checkCost);
+    const { allowed, reason } = authorizeNow(Object.fromEntries(extend(question, 'verb', verb)));
+    return new Map<Value, Value>([
       ['@allowed', allowed],
       ['@reason', reason],
     ]);
-  }),
-  celMethod('allowed', question, [], BOOL, function () {
-    return this.get('@allowed') === true;
-  }),
-  celMethod('reason', question, [], STRING, function () {
-    return String(this.get('@reason') ?? '');
-  }),
-  celMethod('errored', question, [], BOOL, () => false),
-  celMethod('error', question, [], STRING, () => ''),
-];
+  },
+  '.allowed(map<string, dyn>) bool': (answer: Question) => answer.get('@allowed') === true,
+  '.reason(map<string, dyn>) string': (answer: Question) => answer.get('@reason') ?? '',
+  '.errored(map<string, dyn>) bool': () => false,
+  '.error(map<string, dyn>) string': () => '',
+};
 
-function requireQuestion(value: CelMap): [string, string][] {
-  const entries = [...value] as [string, string][];
-  if (value.has('@asks')) return entries.filter(([name]) => name !== 'requestResource');
-  throw new Error('no such overload');
+function extend(question: Question, word: string, value: string): Question {
+  if (!question.has('@asks')) fail('no such overload');
+  return new Map([...question, [word, value]]);
 }

@@ -1,52 +1,43 @@
-import {
-  type CelFunc,
-  type CelList,
-  CelScalar,
-  type CelValue,
-  celMethod,
-  listType,
-} from '@bufbuild/cel';
+import { durationType, equals, fail, int, Typed, uint, type Value } from '../values.ts';
+import { compare, ordered } from './operators.ts';
+import { forEach, type Library } from './overload.ts';
 
-const { BOOL, DYN, INT } = CelScalar;
-const list = listType(DYN);
+type List = readonly Value[];
 
-/** Functions of lists that Kubernetes adds. Settled by apiserver pkg/cel/library/lists.go. */
-export const listFunctions: readonly CelFunc[] = [
-  celMethod('isSorted', list, [], BOOL, function () {
-    const items = [...this];
-    return items.every((each, i) => i === 0 || !isLess(each, items[i - 1]!));
-  }),
-  celMethod('sum', list, [], DYN, function () {
-    const items = [...this];
-    if (items.every((each) => typeof each === 'bigint'))
-      return items.reduce<bigint>((sum, each) => sum + (each as bigint), 0n);
-    return items.reduce<number>((sum, each) => sum + Number(each), 0);
-  }),
-  celMethod('min', list, [], DYN, function () {
-    return pick(this, 'min', (each, best) => isLess(each, best));
-  }),
-  celMethod('max', list, [], DYN, function () {
-    return pick(this, 'max', (each, best) => isLess(best, each));
-  }),
-  celMethod('indexOf', list, [DYN], INT, function (wanted) {
-    return BigInt([...this].indexOf(wanted));
-  }),
-  celMethod('lastIndexOf', list, [DYN], INT, function (wanted) {
-    return BigInt([...this].lastIndexOf(wanted));
-  }),
-];
+/** Settled by apiserver pkg/cel/library/lists.go and cel-go ext/sets.go. */
+export const listFunctions: Library = {
+  ...forEach(ordered, (type) => ({
+    [`.isSorted(list<${type}>) bool`]: (list: List) =>
+      list.every((each, i) => i === 0 || compare(list[i - 1]!, each) <= 0),
+    [`.min(list<${type}>) ${type}`]: (list: List) => pick(list, 'min', -1),
+    [`.max(list<${type}>) ${type}`]: (list: List) => pick(list, 'max', 1),
+  })),
+  '.sum(list<int>) int': (list: bigint[]) => int(list.reduce((sum, each) => sum + each, 0n)),
+  '.sum(list<double>) double': (list: number[]) =>
+    list.reduce((sum, each) => sum + Number(each), 0),
+  '.sum(list<uint>) uint': (list: Typed<bigint>[]) => uint(sumTyped(list)),
+  '.sum(list<duration>) duration': (list: Typed<bigint>[]) =>
+    new Typed(durationType, int(sumTyped(list))),
+  '.indexOf(list<A>, A) int': (list: List, item: Value) =>
+    BigInt(list.findIndex((each) => equals(each, item))),
+  '.lastIndexOf(list<A>, A) int': (list: List, item: Value) =>
+    BigInt(list.findLastIndex((each) => equals(each, item))),
+  'sets.contains(list<A>, list<A>) bool': containsAll,
+  'sets.equivalent(list<A>, list<A>) bool': (a: List, b: List) =>
+    containsAll(a, b) && containsAll(b, a),
+  'sets.intersects(list<A>, list<A>) bool': (a: List, b: List) =>
+    b.some((each) => containsAll(a, [each])),
+};
 
-function pick(
-  items: CelList,
-  name: string,
-  isBetter: (each: CelValue, best: CelValue) => boolean,
-): CelValue {
-  const [first, ...others] = items;
-  if (first === undefined) throw new Error(`${name} called on empty list`);
-  return others.reduce((best, each) => (isBetter(each, best) ? each : best), first);
+function pick(list: List, name: string, better: number): Value {
+  if (list.length === 0) fail(`${name} called on empty list`);
+  return list.reduce((best, each) => (compare(each, best) === better ? each : best));
 }
 
-function isLess(a: CelValue, b: CelValue): boolean {
-  if (typeof a !== typeof b || typeof a === 'object') throw new Error('no such overload');
-  return a! < b!;
+function sumTyped(list: readonly Typed<bigint>[]): bigint {
+  return list.reduce((sum, { value }) => sum + value, 0n);
+}
+
+function containsAll(list: List, items: List): boolean {
+  return items.every((item) => list.some((each) => equals(each, item)));
 }

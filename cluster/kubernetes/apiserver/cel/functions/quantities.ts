@@ -1,73 +1,34 @@
-import { type CelFunc, type CelMap, CelScalar, celFunc, celMethod, mapType } from '@bufbuild/cel';
-import {
-  type Amount,
-  addQuantities,
-  compareQuantities,
-  formatQuantity,
-  parseQuantity,
-  QuantityError,
-  subtractQuantities,
-} from 'course/kit';
+import { parseQuantity } from 'course/kit';
+import { fail, isInt, Typed } from '../values.ts';
+import { compare } from './operators.ts';
+import { forEach, type Library, succeeds } from './overload.ts';
 
-const { BOOL, DOUBLE, DYN, INT, STRING } = CelScalar;
-/** How an amount is kept: no user's map has this key. */
-const amount = '@quantity';
-const quantity = mapType(STRING, DYN);
+/** In billionths. */
+type Quantity = Typed<bigint>;
+
+const type = 'kubernetes.Quantity';
 const one = 1_000_000_000n;
+const quantity = (nano: bigint): Quantity => new Typed(type, nano);
+const isInteger = ({ value }: Quantity) => value % one === 0n && isInt(value / one);
 
 /** `quantity('1Gi').isGreaterThan(quantity('500Mi'))`. Settled by apiserver pkg/cel/library/quantity.go. */
-export const quantityFunctions: readonly CelFunc[] = [
-  celFunc('quantity', [STRING], quantity, (text) => keep(parseQuantity(text))),
-  celFunc('isQuantity', [STRING], BOOL, isQuantity),
-  celMethod('sign', quantity, [], INT, function () {
-    const { nano } = read(this);
-    return nano === 0n ? 0n : nano < 0n ? -1n : 1n;
-  }),
-  celMethod('isInteger', quantity, [], BOOL, function () {
-    return read(this).nano % one === 0n;
-  }),
-  celMethod('asInteger', quantity, [], INT, function () {
-    const { nano } = read(this);
-    if (nano % one === 0n) return nano / one;
-    throw new Error('cannot convert value to integer');
-  }),
-  celMethod('asApproximateFloat', quantity, [], DOUBLE, function () {
-    return Number(read(this).nano) / Number(one);
-  }),
-  ...(['isLessThan', 'isGreaterThan'] as const).map((name, i) =>
-    celMethod(name, quantity, [quantity], BOOL, function (other) {
-      return compareQuantities(read(this), read(other)) === [-1, 1][i];
-    }),
-  ),
-  celMethod('compareTo', quantity, [quantity], INT, function (other) {
-    return BigInt(compareQuantities(read(this), read(other)));
-  }),
-  ...Object.entries({ add: addQuantities, sub: subtractQuantities }).flatMap(([name, join]) => [
-    celMethod(name, quantity, [quantity], quantity, function (other) {
-      return keep(join(read(this), read(other)));
-    }),
-    celMethod(name, quantity, [INT], quantity, function (other) {
-      return keep(join(read(this), parseQuantity(String(other))));
-    }),
-  ]),
-];
-
-function isQuantity(text: string): boolean {
-  try {
-    parseQuantity(text);
-    return true;
-  } catch (error) {
-    if (error instanceof QuantityError) return false;
-    throw error;
-  }
-}
-
-function keep(value: Amount): Map<string, string> {
-  return new Map([[amount, formatQuantity(value)]]);
-}
-
-function read(kept: CelMap): Amount {
-  const text = kept.get(amount);
-  if (typeof text === 'string') return parseQuantity(text);
-  throw new Error('no such overload');
-}
+export const quantityFunctions: Library = {
+  [`quantity(string) ${type}`]: (text: string) => quantity(parseQuantity(text).nano),
+  'isQuantity(string) bool': succeeds(parseQuantity),
+  ...forEach(['sign', '.sign'], (name) => ({
+    [`${name}(${type}) int`]: ({ value }: Quantity) => BigInt(compare(value, 0n)),
+  })),
+  [`.isInteger(${type}) bool`]: isInteger,
+  [`.asInteger(${type}) int`]: (a: Quantity) =>
+    isInteger(a) ? a.value / one : fail('cannot convert value to integer'),
+  [`.asApproximateFloat(${type}) double`]: ({ value }: Quantity) => Number(value) / Number(one),
+  [`.isLessThan(${type}, ${type}) bool`]: (a: Quantity, b: Quantity) => a.value < b.value,
+  [`.isGreaterThan(${type}, ${type}) bool`]: (a: Quantity, b: Quantity) => a.value > b.value,
+  [`.compareTo(${type}, ${type}) int`]: (a: Quantity, b: Quantity) => BigInt(compare(a, b)),
+  ...forEach(Object.entries({ add: 1n, sub: -1n }), ([name, sign]) => ({
+    [`.${name}(${type}, ${type}) ${type}`]: (a: Quantity, b: Quantity) =>
+      quantity(a.value + sign * b.value),
+    [`.${name}(${type}, int) ${type}`]: (a: Quantity, b: bigint) =>
+      quantity(a.value + sign * b * one),
+  })),
+};

@@ -1,12 +1,18 @@
 import { deepEqual, type FieldError, type Unstructured } from 'course/kit';
 import { checkChoice, checkText, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { kindName } from '../../defaults-and-validation/fields/kind-name.ts';
 import { checkMetadata } from '../../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
 import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
 import type { DefinedNames, DefinedVersion, Definition, StoredDefinition } from '../definition.ts';
 import { isTrue } from '../life/conditions.ts';
+import { checkCosts } from '../rules/check-costs.ts';
+import { checkRules } from '../rules/check-rules.ts';
+import { asResource, type RuleSurroundings } from '../rules/compile-rule.ts';
 import { checkScalePaths } from '../scale-paths.ts';
+import type { Schema } from '../schema.ts';
 import { checkApproval } from './check-approval.ts';
+import { checkColumns, checkSelectableFields } from './check-columns.ts';
 import { checkConversion } from './check-conversion.ts';
 import { checkSchema } from './check-schema.ts';
 
@@ -14,15 +20,19 @@ import { checkSchema } from './check-schema.ts';
  * What is wrong with a definition; `old` is what is stored. Settled by apiextensions-apiserver
  * pkg/apis/apiextensions/validation/validation.go.
  */
-export function checkDefinition(object: Unstructured, old?: StoredDefinition): FieldError[] {
+export function checkDefinition(
+  object: Unstructured,
+  old: StoredDefinition | undefined,
+  given: RuleSurroundings,
+): FieldError[] {
   return [
     ...checkMetadata(object, dnsSubdomain, !old),
-    ...findNewErrors(checkSpec, object as Definition, old),
+    ...findNewErrors((each: Definition) => checkSpec(each, given), object as Definition, old),
     ...(old ? checkChanges(object as Definition, old) : []),
   ];
 }
 
-function checkSpec({ metadata, spec, status }: Definition): FieldError[] {
+function checkSpec({ metadata, spec, status }: Definition, given: RuleSurroundings): FieldError[] {
   const {
     group = '',
     scope,
@@ -30,7 +40,7 @@ function checkSpec({ metadata, spec, status }: Definition): FieldError[] {
     versions = [],
     conversion,
   }: Partial<Definition['spec']> = spec ?? {};
-  const hasRightName = metadata?.name === `${names?.plural}.${group}`;
+  const hasRightName = !metadata?.name || metadata.name === `${names?.plural}.${group}`;
   const rule = 'must be spec.names.plural+"."+spec.group';
   return [
     ...(hasRightName ? [] : [invalidValue('metadata.name', metadata?.name, rule)]),
@@ -39,7 +49,7 @@ function checkSpec({ metadata, spec, status }: Definition): FieldError[] {
     ...(scope
       ? checkChoice('spec.scope', scope, ['Cluster', 'Namespaced'])
       : [requiredValue('spec.scope')]),
-    ...checkVersions(versions),
+    ...checkVersions(versions, given),
     ...checkNames(names ?? {}),
     ...checkConversion(conversion),
     ...checkStoredVersions(status?.storedVersions ?? [], versions),
@@ -53,13 +63,24 @@ function checkGroup(group: string): FieldError[] {
   return [invalidValue('spec.group', group, 'should be a domain with at least one dot')];
 }
 
-function checkVersions(versions: readonly DefinedVersion[]): FieldError[] {
+function checkVersions(versions: readonly DefinedVersion[], given: RuleSurroundings): FieldError[] {
   const field = 'spec.versions';
   const names = new Set(versions.map(({ name }) => name));
   const stored = versions.filter(({ storage }) => storage);
   return [
     ...versions.flatMap(checkVersion),
-    ...checkSchemas(versions),
+    ...checkShared(versions, 'schema', (at, { schema }) =>
+      schema?.openAPIV3Schema
+        ? checkRoot(`${at}.openAPIV3Schema`, schema.openAPIV3Schema, given)
+        : [],
+    ),
+    ...checkShared(versions, 'subresources', (at, { subresources }) =>
+      subresources?.scale ? checkScalePaths(`${at}.scale`, subresources.scale) : [],
+    ),
+    ...checkShared(versions, 'additionalPrinterColumns', (at, each) =>
+      checkColumns(at, each.additionalPrinterColumns),
+    ),
+    ...checkShared(versions, 'selectableFields', checkSelectableFields),
     ...(names.size === versions.length
       ? []
       : [invalidValue(field, undefined, 'must contain unique version names')]),
@@ -71,31 +92,31 @@ function checkVersions(versions: readonly DefinedVersion[]): FieldError[] {
   ];
 }
 
-function checkVersion(
-  { name = '', schema, subresources }: Partial<DefinedVersion>,
-  index: number,
-): FieldError[] {
+function checkVersion({ name = '', schema }: Partial<DefinedVersion>, index: number): FieldError[] {
   const field = `spec.versions[${index}]`;
   return [
+    ...(schema?.openAPIV3Schema ? [] : [requiredValue(`${field}.schema.openAPIV3Schema`)]),
     ...checkText(`${field}.name`, name, letterDnsLabel),
-    ...(schema?.openAPIV3Schema
-      ? []
-      : [requiredValue(`${field}.schema.openAPIV3Schema`, 'schemas are required')]),
-    ...(subresources?.scale
-      ? checkScalePaths(`${field}.subresources.scale`, subresources.scale)
-      : []),
   ];
 }
 
-/** Where all versions have the same schema, upstream complains of it as if it were that of the whole definition. */
-function checkSchemas(versions: readonly DefinedVersion[]): FieldError[] {
-  const schemas = versions.map(({ schema }) => schema?.openAPIV3Schema ?? {});
-  if (versions.some(({ schema }) => !schema?.openAPIV3Schema)) return [];
-  if (schemas.every((each) => deepEqual(each, schemas[0])))
-    return checkSchema('spec.validation.openAPIV3Schema', schemas[0] ?? { type: 'object' });
-  return schemas.flatMap((each, i) =>
-    checkSchema(`spec.versions[${i}].schema.openAPIV3Schema`, each),
-  );
+/** What is the same in all versions, upstream complains of as if it were a field of the whole definition. */
+function checkShared(
+  versions: readonly DefinedVersion[],
+  name: keyof DefinedVersion,
+  check: (field: string, version: DefinedVersion) => FieldError[],
+): FieldError[] {
+  const [first] = versions;
+  if (first && versions.every((each) => deepEqual(each[name], first[name])))
+    return check(name === 'schema' ? 'spec.validation' : `spec.${name}`, first);
+  return versions.flatMap((each, i) => check(`spec.versions[${i}].${name}`, each));
+}
+
+function checkRoot(field: string, schema: Schema, given: RuleSurroundings): FieldError[] {
+  const wrong = checkSchema(field, schema);
+  if (wrong.length > 0) return wrong;
+  const root = asResource(schema);
+  return [...checkRules({ field, schema: root }, given), ...checkCosts(field, root, given.book)];
 }
 
 function checkNames(names: Partial<DefinedNames>): FieldError[] {
@@ -121,17 +142,13 @@ function checkNames(names: Partial<DefinedNames>): FieldError[] {
   ];
 }
 
-function kindName(text: string): string[] {
-  const wrong = letterDnsLabel(text.toLowerCase());
-  const words = `may have mixed case, but should otherwise match: ${wrong.join(',')}`;
-  return wrong.length > 0 ? [words] : [];
-}
-
 /** Objects can still be stored in a version that was the stored one. */
 function checkStoredVersions(
   stored: readonly string[],
   versions: readonly DefinedVersion[],
 ): FieldError[] {
+  if (!versions.some(({ storage }) => storage) && stored.length === 0)
+    return [invalidValue('status.storedVersions', null, 'must have at least one stored version')];
   const isThere = (name: string) => versions.some((each) => each.name === name);
   return stored.flatMap((name, i) =>
     isThere(name)
@@ -142,15 +159,15 @@ function checkStoredVersions(
 
 /** What decides where the objects are cannot change. */
 function checkChanges(definition: Definition, old: StoredDefinition): FieldError[] {
-  const fields: Readonly<Record<string, (each: Definition) => string>> = {
+  const fields: Readonly<Record<string, (each: Partial<Definition>) => string | undefined>> = {
     ...(isTrue(old, 'Established') && {
-      'spec.scope': ({ spec }) => spec.scope,
-      'spec.names.kind': ({ spec }) => spec.names.kind,
+      'spec.scope': ({ spec }) => spec?.scope,
+      'spec.names.kind': ({ spec }) => spec?.names?.kind,
     }),
-    'spec.group': ({ spec }) => spec.group,
-    'spec.names.plural': ({ spec }) => spec.names.plural,
+    'spec.group': ({ spec }) => spec?.group,
+    'spec.names.plural': ({ spec }) => spec?.names?.plural,
   };
   return Object.entries(fields)
     .filter(([, read]) => read(definition) !== read(old))
-    .map(([field, read]) => invalidValue(field, read(definition), immutable));
+    .map(([field, read]) => invalidValue(field, read(definition) ?? '', immutable));
 }

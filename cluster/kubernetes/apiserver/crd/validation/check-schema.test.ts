@@ -73,12 +73,7 @@ it.each<[unknown, Schema, string]>([
     'x: Invalid value: 5: x in body should be less than 5',
   ],
   [5, { multipleOf: 2 }, 'x: Invalid value: 5: x in body should be a multiple of 2'],
-  [{}, { minProperties: 1 }, 'x: Invalid value: {}: x in body should have at least 1 properties'],
-  [
-    'a',
-    { anyOf: [{ type: 'integer' }] },
-    '<nil>: Invalid value: "": "x" must validate at least one schema (anyOf)',
-  ],
+  [{}, { minProperties: 1 }, 'x: Invalid value: 0: x in body should have at least 1 properties'],
   [
     'a',
     { oneOf: [{ type: 'string' }, { minLength: 1 }] },

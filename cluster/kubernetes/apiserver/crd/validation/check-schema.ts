@@ -2,6 +2,7 @@ import type { FieldError } from 'course/kit';
 import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
+import { checkListType } from './list-types.ts';
 import { findPatternMistake } from './pattern.ts';
 
 /** Where a schema stands in another one. */
@@ -34,6 +35,7 @@ export function checkSchema(field: string, schema: Schema, level: Level = 'root'
     ...checkType(field, schema, level),
     ...checkFeatures(field, schema, level),
     ...checkPattern(field, schema),
+    ...checkListType(field, schema),
     ...(schema.default === undefined
       ? []
       : validateValue(schema.default, schema, `${field}.default`)),

@@ -1,5 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { isFields, type Schema } from '../schema.ts';
+import { fitsFormat } from './formats.ts';
 import { matchesPattern } from './pattern.ts';
 
 /** What is wrong with a value of the right type. Settled by kube-openapi pkg/validation, whose texts these are. */
@@ -9,23 +10,45 @@ export function findWrongLimits(value: unknown, schema: Schema, field: string): 
     const detail = `supported values: ${allowed.map((each) => JSON.stringify(each)).join(', ')}`;
     return [{ type: 'FieldValueNotSupported', field, badValue: value, detail }];
   }
-  return listBrokenRules(value, schema).map((rule) => {
+  const tooLarge = findTooLarge(value, schema, field);
+  if (tooLarge) return [tooLarge];
+  const broken = listBrokenRules(value, schema).map((rule): FieldError => {
     const detail = `${field} in body should ${rule}`;
-    return { type: 'FieldValueInvalid', field, badValue: value, detail };
+    return {
+      type: 'FieldValueInvalid',
+      field,
+      badValue: isFields(value) || Array.isArray(value) ? Object.keys(value).length : value,
+      detail,
+    };
   });
+  if (typeof value !== 'string' || fitsFormat(value, schema.format)) return broken;
+  const detail = `${field} in body must be of type ${schema.format}: ${JSON.stringify(value)}`;
+  return [...broken, { type: 'FieldValueTypeInvalid', field, badValue: value, detail }];
+}
+
+function findTooLarge(value: unknown, schema: Schema, field: string): FieldError | undefined {
+  const count = (most: number, unit: string) => `${most} ${unit}${most === 1 ? '' : 's'}`;
+  const { maxLength = Infinity, maxItems = Infinity, maxProperties = Infinity } = schema;
+  if (typeof value === 'string' && [...value].length > maxLength)
+    return {
+      type: 'FieldValueTooLong',
+      field,
+      detail: `may not be more than ${count(maxLength, 'byte')}`,
+    };
+  if (typeof value !== 'object' || value === null) return undefined;
+  const [size, most] = [Object.keys(value).length, Array.isArray(value) ? maxItems : maxProperties];
+  const detail = `must have at most ${count(most, 'item')}`;
+  return size > most ? { type: 'FieldValueTooMany', field, badValue: size, detail } : undefined;
 }
 
 function listBrokenRules(value: unknown, schema: Schema): string[] {
   if (typeof value === 'number') return checkNumber(value, schema);
   if (typeof value === 'string') return checkText(value, schema);
-  if (Array.isArray(value)) {
-    const { minItems, maxItems } = schema;
-    return checkSize(value.length, [minItems, maxItems], (limit) => `have ${limit} items`);
-  }
-  if (!isFields(value)) return [];
-  const { minProperties, maxProperties } = schema;
-  const size = Object.keys(value).length;
-  return checkSize(size, [minProperties, maxProperties], (limit) => `have ${limit} properties`);
+  const { minItems = 0, minProperties = 0 } = schema;
+  if (Array.isArray(value))
+    return value.length < minItems ? [`have at least ${minItems} items`] : [];
+  const isSmall = isFields(value) && Object.keys(value).length < minProperties;
+  return isSmall ? [`have at least ${minProperties} properties`] : [];
 }
 
 function checkNumber(value: number, schema: Schema): string[] {
@@ -39,18 +62,7 @@ function checkNumber(value: number, schema: Schema): string[] {
   ];
 }
 
-function checkText(value: string, { minLength, maxLength, pattern }: Schema): string[] {
-  return [
-    ...checkSize([...value].length, [minLength, maxLength], (limit) => `be ${limit} chars long`),
-    ...(matchesPattern(value, pattern) ? [] : [`match '${pattern}'`]),
-  ];
-}
-
-function checkSize(
-  size: number,
-  [least = 0, most = Infinity]: readonly [number | undefined, number | undefined],
-  tell: (limit: string) => string,
-): string[] {
-  if (size < least) return [tell(`at least ${least}`)];
-  return size > most ? [tell(`at most ${most}`)] : [];
+function checkText(value: string, { minLength = 0, pattern }: Schema): string[] {
+  if ([...value].length < minLength) return [`be at least ${minLength} chars long`];
+  return matchesPattern(value, pattern) ? [] : [`match '${pattern}'`];
 }

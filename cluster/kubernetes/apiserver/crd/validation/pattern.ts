@@ -15,13 +15,24 @@ export function matchesPattern(text: string, pattern: string | undefined): boole
   return typeof found !== 'string' && found.test(text);
 }
 
-/** What fits a pattern in a text, the first ones if `most` is less than all. Throws Error for what is no pattern. */
-export function findMatches(text: string, pattern: string, most: number): string[] {
+/**
+ * What fits a pattern in a text, the first ones if `most` is less than all. Throws Error for what is no pattern. Each search can read
+ * the rest of the text, and tells `spend` so.
+ */
+export function findMatches(
+  text: string,
+  pattern: string,
+  most: number,
+  spend: (work: number) => void,
+): string[] {
   const compiled = compilePattern(pattern);
   if (typeof compiled === 'string') throw new Error(compiled);
   const matcher = compiled.matcher(text);
   const found: string[] = [];
-  while (found.length < most && matcher.find()) found.push(matcher.group() ?? '');
+  while (found.length < most && matcher.find()) {
+    found.push(matcher.group() ?? '');
+    spend(text.length / 100);
+  }
   return found;
 }
 

@@ -1,12 +1,14 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicyBinding } from 'course/kit';
 import {
   checkChoice,
+  checkText,
   forbiddenValue,
   invalidValue,
   repeatedValue,
   requiredValue,
 } from '#apimachinery';
 import { checkSelector } from '../fields/selectors.ts';
+import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import { checkMatchResources, fillMatchResources } from './match-resources.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;
@@ -23,7 +25,9 @@ export const policyBindingStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as ValidatingAdmissionPolicyBinding;
     return [
-      ...(spec.policyName ? [] : [requiredValue('spec.policyName')]),
+      ...(spec.policyName
+        ? checkText('spec.policyName', spec.policyName, dnsSubdomain)
+        : [requiredValue('spec.policyName')]),
       ...checkParamRef('spec.paramRef', spec.paramRef),
       ...checkMatchResources('spec.matchResources', spec.matchResources),
       ...checkActions('spec.validationActions', spec.validationActions ?? []),
@@ -36,6 +40,7 @@ function checkParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
   const { name, selector, parameterNotFoundAction: action } = ref;
   const exclusive = 'name and selector are mutually exclusive';
   return [
+    ...(name ? checkText(`${field}.name`, name, pathSegment) : []),
     ...(name && selector
       ? [forbiddenValue(`${field}.name`, exclusive), forbiddenValue(`${field}.selector`, exclusive)]
       : []),

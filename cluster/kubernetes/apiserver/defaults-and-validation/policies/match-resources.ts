@@ -1,6 +1,7 @@
 import type { FieldError, MatchResources, RuleWithOperations } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
 import { checkSelector } from '../fields/selectors.ts';
+import { pathSegment } from '../fields/text-formats.ts';
 
 /** What a policy or binding says about requests, with what it leaves out. Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go. */
 export function fillMatchResources(given: MatchResources): MatchResources {
@@ -27,11 +28,19 @@ export function checkMatchResources(
     ...checkSelector(`${field}.namespaceSelector`, namespaceSelector),
     ...checkSelector(`${field}.objectSelector`, objectSelector),
     ...(['resourceRules', 'excludeResourceRules'] as const).flatMap((list) =>
-      (rules[list] ?? []).flatMap((rule, i) =>
-        checkRule(`${field}.${list}[${i}]`, rule as RuleWithOperations),
-      ),
+      (rules[list] ?? []).flatMap((rule, i) => [
+        ...checkNames(`${field}.${list}[${i}].resourceNames`, rule.resourceNames),
+        ...checkRule(`${field}.${list}[${i}]`, rule as RuleWithOperations),
+      ]),
     ),
   ];
+}
+
+function checkNames(field: string, names: readonly string[] = []): FieldError[] {
+  return names.flatMap((name, i) => [
+    ...checkText(`${field}[${i}]`, name, pathSegment),
+    ...(names.indexOf(name) < i ? [repeatedValue(`${field}[${i}]`, name)] : []),
+  ]);
 }
 
 const operations = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];

@@ -1,7 +1,9 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicy } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
 import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
 import { listVariables } from '../../admission/policies/evaluate-policy.ts';
+import { kindName } from '../fields/kind-name.ts';
+import { dnsSubdomain, letterDnsLabel, qualifiedName } from '../fields/text-formats.ts';
 import { checkMatchResources, fillMatchResources } from './match-resources.ts';
 import { checkTypes } from './type-checking.ts';
 import { checkConditions, checkExpression } from './validate-expression.ts';
@@ -32,21 +34,25 @@ export function policyStrategy(book: ExpressionBook): Partial<ResourceStrategy> 
         status: { ...status, observedGeneration, typeChecking },
       } as typeof object;
     },
-    validate: (object) => checkSpec(book, (object as ValidatingAdmissionPolicy).spec ?? {}),
+    validate: (object) => checkPolicy(book, object as ValidatingAdmissionPolicy),
   };
 }
 
-function checkSpec(book: ExpressionBook, spec: Spec): FieldError[] {
+function checkPolicy(
+  book: ExpressionBook,
+  { metadata, spec = {} }: ValidatingAdmissionPolicy,
+): FieldError[] {
   const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
   const { matchConditions, variables = [] } = spec;
   const names = variables.map(({ name }) => name);
-  const known = listVariables(spec, names);
+  const known = listVariables(
+    spec,
+    variables.filter(({ expression }) => expression).map(({ name }) => name),
+  );
   const nothing = 'validations or auditAnnotations must contain at least one item';
   return [
     ...checkChoice('spec.failurePolicy', spec.failurePolicy, ['Fail', 'Ignore']),
-    ...(['apiVersion', 'kind'] as const).flatMap((name) =>
-      paramKind && !paramKind[name] ? [requiredValue(`spec.paramKind.${name}`)] : [],
-    ),
+    ...(paramKind ? checkParamKind('spec.paramKind', paramKind) : []),
     ...checkConstraints(matchConstraints),
     ...checkConditions(book, 'spec.matchConditions', matchConditions, listVariables(spec, [])),
     ...variables.flatMap(({ name, expression }, i) => [
@@ -67,12 +73,31 @@ function checkSpec(book: ExpressionBook, spec: Spec): FieldError[] {
         checkExpression(book, field, text, { variables: known, results: [result] }),
       ),
     ),
-    ...auditAnnotations.flatMap(({ valueExpression }, i) =>
-      checkExpression(book, `spec.auditAnnotations[${i}].valueExpression`, valueExpression, {
-        variables: known,
-        results: ['string', 'null_type'],
-      }),
-    ),
+    ...auditAnnotations.flatMap(({ key = '', valueExpression }, i) => {
+      const field = `spec.auditAnnotations[${i}]`;
+      const reading = { variables: known, results: ['string', 'null_type'] };
+      const isRepeated = auditAnnotations.slice(0, i).some((each) => each.key === key);
+      return [
+        ...(metadata?.name
+          ? checkText(`${field}.key`, `${metadata.name}/${key}`, qualifiedName)
+          : [invalidValue(`${field}.key`, key, 'requires metadata.name be non-empty')]),
+        ...checkExpression(book, `${field}.valueExpression`, valueExpression, reading),
+        ...(isRepeated ? [repeatedValue(`${field}.key`, key)] : []),
+      ];
+    }),
+  ];
+}
+
+function checkParamKind(
+  field: string,
+  { apiVersion, kind }: NonNullable<Spec['paramKind']>,
+): FieldError[] {
+  const at = `${field}.apiVersion`;
+  const [, group, version = ''] = /^(?:([^/]*)\/)?(.*)$/s.exec(apiVersion ?? '')!;
+  return [
+    ...(group ? checkText(at, group, dnsSubdomain) : []),
+    ...(apiVersion ? checkText(at, version, letterDnsLabel) : [requiredValue(at)]),
+    ...(kind ? checkText(`${field}.kind`, kind, kindName) : [requiredValue(`${field}.kind`)]),
   ];
 }
 
@@ -102,6 +127,9 @@ function checkValidation(
   return [
     ...check(`${field}.expression`, expression, 'bool'),
     ...(messageExpression ? check(`${field}.messageExpression`, messageExpression, 'string') : []),
+    ...(message && !message.trim()
+      ? [invalidValue(`${field}.message`, message, 'must be non-empty if specified')]
+      : []),
     ...(/[\r\n]/.test(message.trim())
       ? [invalidValue(`${field}.message`, message, 'must not contain line breaks')]
       : []),

@@ -43,13 +43,8 @@ function findMistakes(
   const type = findKindType(apiVersion, kind);
   if (!type) return [];
   const variables = { ...listVariables(spec, names), object: type, oldObject: type };
-  try {
-    const mistakes = book.findTypeMistakes(text, variables);
-    return mistakes.length > 0 ? [`${apiVersion}, Kind=${kind}: ${mistakes.join('\n')}`] : [];
-  } catch {
-    // What makes no sense is refused right after this.
-    return [];
-  }
+  const mistakes = book.findTypeMistakes(text, variables);
+  return mistakes.length > 0 ? [`${apiVersion}, Kind=${kind}: ${mistakes.join('\n')}`] : [];
 }
 
 /** The kinds that the rules name. Where a rule says `*`, nobody looks. */

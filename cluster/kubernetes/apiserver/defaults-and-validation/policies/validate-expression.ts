@@ -12,13 +12,15 @@ export function checkExpression(
   text: string | undefined,
   reading: Reading,
 ): FieldError[] {
-  if (!text?.trim()) return [requiredValue(field, 'expression is not specified')];
-  try {
-    book.read(text, reading);
-    return [];
-  } catch (error) {
-    return [invalidValue(field, text, (error as Error).message)];
-  }
+  if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
+  const { mistakes, gives, type } = book.read(text, reading);
+  if (mistakes.length > 0)
+    return [invalidValue(field, text, `compilation failed: ${mistakes.join('\n')}`)];
+  const { results } = reading;
+  const wanted = results.length > 1 ? `one of [${results.join(' ')}]` : results[0];
+  return results.some(gives)
+    ? []
+    : [invalidValue(field, text, `must evaluate to ${wanted} but got ${type}`)];
 }
 
 /** The same for the match conditions of a policy or webhook, with their names. */

@@ -1,0 +1,62 @@
+import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
+import type { Expression } from '../../cel/cel.ts';
+import type { Rule, Schema } from '../schema.ts';
+
+/** What the rules of definitions need. */
+export interface RuleSurroundings {
+  readonly book: ExpressionBook;
+  /** Tells the client of the request something. */
+  readonly warn: (text: string) => void;
+}
+
+/** The expressions of a rule. */
+export interface CompiledRule {
+  readonly rule: Expression;
+  readonly messageExpression?: Expression;
+}
+
+const compiled = new WeakMap<Rule, CompiledRule>();
+
+/** `schema` is the one that has the rule. */
+export function compileRule(rule: Rule, schema: Schema, book: ExpressionBook): CompiledRule {
+  const read = (text = '') => book.readRule(text, schema, rule.optionalOldSelf === true);
+  const known = compiled.get(rule) ?? {
+    rule: read(rule.rule),
+    ...(rule.messageExpression && { messageExpression: read(rule.messageExpression) }),
+  };
+  compiled.set(rule, known);
+  return known;
+}
+
+/** The warning for a rule that is stored, but cannot be evaluated. */
+export function tellUnchecked({ rule }: Rule, { mistakes, unsupported }: Expression): string {
+  const why = unsupported ?? mistakes[0]!.split('\n')[0];
+  return `this cluster does not check the rule ${JSON.stringify(rule)}: ${why}`;
+}
+
+/** At the root, rules see `apiVersion`, `kind` and `metadata.name`, as in an object within an object. */
+export function asResource(schema: Schema): Schema {
+  return { ...schema, 'x-kubernetes-embedded-resource': true };
+}
+
+/** The schemas of the fields and entries of a value, by their paths in a definition. */
+export function listInnerSchemas({
+  properties = {},
+  additionalProperties: others,
+  items,
+}: Schema): [string, Schema][] {
+  const inner = Object.entries(properties).map(([name, each]): [string, Schema] => [
+    `properties[${name}]`,
+    each,
+  ]);
+  if (typeof others === 'object') inner.push(['additionalProperties', others]);
+  if (items) inner.push(['items', items]);
+  return inner;
+}
+
+export function hasRules(schema: Schema): boolean {
+  return (
+    Boolean(schema['x-kubernetes-validations']?.length) ||
+    listInnerSchemas(schema).some(([, each]) => hasRules(each))
+  );
+}
