@@ -169,7 +169,7 @@ describe('versions of a definition', () => {
     expect(api.ask('GET', at('v1beta1', 'a')).apiVersion).toBe('a.example.com/v1beta1');
     const without = { spec: { versions: versions('v1').slice(1) } };
     expect(api.ask('PATCH', definition, without).message).toContain(
-      'status.storedVersions[0]: Invalid value: "v1beta1": must appear in spec.versions',
+      'status.storedVersions[0]: Invalid value: "v1beta1": missing from spec.versions; v1beta1 was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in v1beta1 and removes v1beta1 from status.storedVersions',
     );
   });
 

@@ -27,9 +27,16 @@ export function checkDefinition(
 ): FieldError[] {
   return [
     ...checkMetadata(object, dnsSubdomain, !old),
+    ...(old ? [] : checkName(object as Definition)),
     ...findNewErrors((each: Definition) => checkSpec(each, given), object as Definition, old),
     ...(old ? checkChanges(object as Definition, old) : []),
   ];
+}
+
+function checkName({ metadata, spec }: Partial<Definition>): FieldError[] {
+  const name = metadata?.name;
+  if (!name || name === `${spec?.names?.plural}.${spec?.group ?? ''}`) return [];
+  return [invalidValue('metadata.name', name, 'must be spec.names.plural+"."+spec.group')];
 }
 
 function checkSpec({ metadata, spec, status }: Definition, given: RuleSurroundings): FieldError[] {
@@ -40,10 +47,7 @@ function checkSpec({ metadata, spec, status }: Definition, given: RuleSurroundin
     versions = [],
     conversion,
   }: Partial<Definition['spec']> = spec ?? {};
-  const hasRightName = !metadata?.name || metadata.name === `${names?.plural}.${group}`;
-  const rule = 'must be spec.names.plural+"."+spec.group';
   return [
-    ...(hasRightName ? [] : [invalidValue('metadata.name', metadata?.name, rule)]),
     ...checkApproval(group, metadata?.annotations),
     ...checkGroup(group),
     ...(scope
@@ -149,11 +153,11 @@ function checkStoredVersions(
 ): FieldError[] {
   if (!versions.some(({ storage }) => storage) && stored.length === 0)
     return [invalidValue('status.storedVersions', null, 'must have at least one stored version')];
+  const tellMissing = (name: string) =>
+    `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;
   const isThere = (name: string) => versions.some((each) => each.name === name);
   return stored.flatMap((name, i) =>
-    isThere(name)
-      ? []
-      : [invalidValue(`status.storedVersions[${i}]`, name, 'must appear in spec.versions')],
+    isThere(name) ? [] : [invalidValue(`status.storedVersions[${i}]`, name, tellMissing(name))],
   );
 }
 

@@ -8,7 +8,7 @@ const divisible =
   /^(cpu|memory|storage|ephemeral-storage|.*\.(cpu|memory|storage|ephemeral-storage))$/;
 
 /** What is wrong with amounts: none is below 0, and there is no half of a device. Settled by ValidateResourceQuantityValue. */
-export function checkAmounts(field: string, amounts: ResourceList = {}): FieldError[] {
+function checkAmounts(field: string, amounts: ResourceList = {}): FieldError[] {
   return Object.entries(amounts).flatMap(([name, amount]) => {
     const at = `${field}[${name}]`;
     if (compareQuantities(amount, '0') < 0)
