@@ -116,7 +116,9 @@ it('server-side apply refuses unknown fields, whatever the client wants', () => 
 
 it('objects are selected by the fields that their definition names', () => {
   const selectableFields = [{ jsonPath: '.spec.color' }];
-  api.define('widgets.a.example.com', { version: { selectableFields } });
+  const spec = { type: 'object', properties: { color: { type: 'string' } } };
+  const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
+  api.define('widgets.a.example.com', { version: { selectableFields, schema } });
   for (const [name, color] of [
     ['a', 'red'],
     ['b', 'blue'],
