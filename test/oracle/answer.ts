@@ -22,7 +22,7 @@ const passing: readonly (readonly [RegExp, string])[] = [
   [/(?<=resourceVersion\\*": ?\\*"|ResourceVersion in record \()\d+/g, '<version>'],
   [/(?<="continue": ?")[^"]+/g, '<continue>'],
   [/\beyJ[\w-]+\.[\w-]+\.[\w-]+/g, '<token>'],
-  [/(?<=kube-api-access-|generated-)[b-z2-9]{5}\b/g, '<random>'],
+  [/(?<=kube-api-access-)[a-z0-9]{5}\b|(?<=generated-)[b-z2-9]{5}\b/g, '<random>'],
   [/\b0xc[0-9a-f]{9}\b/g, '<pointer>'],
   [/\u00a0/g, ' '],
 ];

@@ -14,7 +14,7 @@ all kinds:
   - why: The items of a list keep their type. Clients fill it in anyway, and people's scripts for this cluster may read it.
     real: '^items\[\d+\]\.(apiVersion|kind): absent'
   - why: The real server blames itself with 500 for these mistakes of the client. The course says what is wrong, or ignores it.
-    subject: ^(metadata|requests)$
+    subject: ^(metadata|requests|mistakes-pod)$
     real: ^500 (resourceVersion. Invalid|strconv|map. |unknown patch type|couldn't get|failed to create typed)
   - why: A broken body, patch or token is refused with the same code, in the words of the course's own parser.
     subject: ^requests$
@@ -53,7 +53,7 @@ all kinds:
 # Pod and PodTemplate.
 pods:
   - why: The real message ends with a diff of the server's inner types.
-    subject: ^pod
+    subject: ^(mistakes-)?pod
     kind: message
     real: '(may not change fields other than .*|may not be changed)\n@@ '
   - why: Kubernetes 1.32 drops a volume of an image without a word. The course keeps it, and warns.

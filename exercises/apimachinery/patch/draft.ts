@@ -1,5 +1,5 @@
 import { isObject } from 'course/kit';
-import { formatPointer, isIndex, readValue } from './json-pointer.ts';
+import { formatPointer, readIndex, readValue } from './json-pointer.ts';
 import { refuseOperation } from './refusals.ts';
 
 type Fields = Record<string, unknown>;
@@ -37,7 +37,7 @@ export class Draft {
       this.#set(parent, name, value);
       return;
     }
-    const index = name === '-' ? parent.length : isIndex(name) ? Number(name) : Number.NaN;
+    const index = name === '-' ? parent.length : readIndex(name, parent.length + 1);
     if (!(index <= parent.length))
       throw refuseOperation(`${formatPointer(names)} is outside of the list`);
     parent.splice(index, 0, value);
@@ -46,15 +46,19 @@ export class Draft {
   /** Puts another value in a place. A field that is missing is added, as upstream does against the RFC. */
   replace(names: readonly string[], value: unknown): void {
     const [parent, name] = this.#findParent(names);
-    if (Array.isArray(parent)) this.read(names);
-    this.#set(parent, name, value);
+    if (!Array.isArray(parent)) {
+      this.#set(parent, name, value);
+      return;
+    }
+    this.read(names);
+    parent[readIndex(name, parent.length)] = value;
   }
 
   remove(names: readonly string[]): void {
     this.read(names);
     if (names.length === 0) throw refuseOperation('the whole object cannot be removed');
     const [parent, name] = this.#findParent(names);
-    if (Array.isArray(parent)) parent.splice(Number(name), 1);
+    if (Array.isArray(parent)) parent.splice(readIndex(name, parent.length), 1);
     else delete parent?.[name];
   }
 
@@ -68,7 +72,7 @@ export class Draft {
     throw refuseOperation(`${formatPointer(above)} is neither an object nor a list`);
   }
 
-  #set(parent: Fields | unknown[] | undefined, name: string, value: unknown): void {
+  #set(parent: Fields | undefined, name: string, value: unknown): void {
     if (!parent) this.#document = value;
     // Not by an assignment, for which `__proto__` is no name like any other.
     else

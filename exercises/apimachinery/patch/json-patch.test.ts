@@ -150,7 +150,7 @@ const unfitting: readonly (readonly [string, unknown])[] = [
   ['adds below what is not there', { op: 'add', path: '/none/a', value: 1 }],
   ['adds below a text', { op: 'add', path: '/text/a', value: 1 }],
   ['adds beyond the end of a list', { op: 'add', path: '/list/3', value: 1 }],
-  ['adds before the start of a list', { op: 'add', path: '/list/-1', value: 1 }],
+  ['adds before the start of a list', { op: 'add', path: '/list/-4', value: 1 }],
   ['counts with a leading zero', { op: 'remove', path: '/list/01' }],
   ['counts with a word', { op: 'add', path: '/list/first', value: 1 }],
   ['replaces the place behind the end of a list', { op: 'replace', path: '/list/-', value: 1 }],

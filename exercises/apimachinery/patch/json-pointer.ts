@@ -14,16 +14,19 @@ export function parsePointer(pointer: unknown): string[] {
 export function readValue(document: unknown, names: readonly string[]): unknown {
   let value = document;
   for (const [depth, name] of names.entries())
-    if (Array.isArray(value) && isIndex(name) && Number(name) < value.length)
-      value = value[Number(name)];
+    if (Array.isArray(value) && readIndex(name, value.length) < value.length)
+      value = value[readIndex(name, value.length)];
     else if (isObject(value) && Object.hasOwn(value, name)) value = value[name];
     else throw refuseOperation(`${formatPointer(names.slice(0, depth + 1))} does not exist`);
   return value;
 }
 
-/** Whether a name stands for an entry of a list. */
-export function isIndex(name: string): boolean {
-  return /^(0|[1-9]\d*)$/.test(name);
+/** Which of so many places in a list a name stands for, or NaN. `-1` is the last one, as upstream has it against the RFC. */
+export function readIndex(name: string, places: number): number {
+  if (!/^(0|-?[1-9]\d*)$/.test(name)) return Number.NaN;
+  const index = Number(name);
+  if (index < -places) return Number.NaN;
+  return index < 0 ? index + places : index;
 }
 
 /** A pointer as people read it in an error. */

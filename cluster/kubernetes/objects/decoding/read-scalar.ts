@@ -58,11 +58,12 @@ function requireText(value: unknown, wanted = 'string'): string {
   throw new TypeMismatch(describeValue(value), wanted);
 }
 
-/** Go names the first character that does not belong there, or else the beginning of the last group. */
+/** Go skips line breaks. It names the first character that does not belong there, or else the beginning of the last group. */
 function readBase64(text: string): string {
+  const joined = text.replace(/[\r\n]/g, '');
   try {
-    fromBase64(text);
-    return text;
+    fromBase64(joined);
+    return joined;
   } catch {
     const stray = text.search(/[^A-Za-z0-9+/=\r\n]/);
     const at = stray >= 0 ? stray : text.length - (text.length % 4);

@@ -2,6 +2,7 @@ import {
   deepEqual,
   type FieldError,
   type PodTemplateSpec,
+  parseQuantity,
   type ResourceStrategy,
   type StatefulSet,
 } from 'course/kit';
@@ -14,6 +15,7 @@ import {
 } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
+import type { ResourceList } from '../fields/quantities.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
@@ -134,9 +136,24 @@ const changeable = [
 function checkUpdate(spec: Spec, old: Spec | undefined): FieldError[] {
   if (!old) return [];
   const restored = Object.fromEntries(changeable.map((name) => [name, old[name]]));
-  if (deepEqual({ ...spec, ...restored }, old)) return [];
+  const fixed: Spec = { ...spec, ...restored };
+  if (deepEqual(fixed, old) || deepEqual(withPlainSizes(fixed), withPlainSizes(old))) return [];
   const names = changeable.map((name) => `'${name}'`);
   const all = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
   const why = `updates to statefulset spec for fields other than ${all} are forbidden`;
   return [forbiddenValue('spec', why)];
+}
+
+/** For comparing: `1Gi` and `1024Mi` and `1073741824` are one size. */
+function withPlainSizes({ volumeClaimTemplates = [], ...others }: Spec): unknown {
+  const count = (sizes: ResourceList = {}) =>
+    Object.fromEntries(
+      Object.entries(sizes).map(([name, size]) => [name, String(parseQuantity(size).nano)]),
+    );
+  const claims = volumeClaimTemplates.map(({ spec, ...claim }) => {
+    const { requests, limits } = spec?.resources ?? {};
+    const resources = { requests: count(requests), limits: count(limits) };
+    return { ...claim, spec: { ...spec, resources } };
+  });
+  return { ...others, claims };
 }

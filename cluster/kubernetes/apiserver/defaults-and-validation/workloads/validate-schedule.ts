@@ -87,8 +87,12 @@ export function checkTimeZone(field: string, zone: string | undefined): FieldErr
   return [invalidValue(field, zone, special.get(zone) ?? `unknown time zone ${zone}`)];
 }
 
-/** `Intl` also takes offsets and names in small letters. */
+/** The only names of three letters in IANA's list. */
+const shortZones = 'CET EET EST GMT HST MET MST PRC ROC ROK UCT UTC WET'.split(' ');
+
+/** `Intl` also takes offsets, names in small letters, and more short names, such as `PST`. */
 function isTimeZone(timeZone: string): boolean {
+  if (timeZone.length === 3) return shortZones.includes(timeZone);
   try {
     new Intl.DateTimeFormat('en', { timeZone });
     return timeZone.split('/').every((part) => /^[A-Z]/.test(part));
