@@ -182,8 +182,3 @@ admission:
     request: clientConfig\.service\.name
     kind: fields
     real: 'Required value'
-  - why: The course reads expressions with another parser, which has other words for a syntax error.
-    subject: webhook-configuration
-    kind: message
-    real: Syntax error
-    ours: Syntax error

@@ -1,16 +1,24 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MultiVersionStore } from 'course/kit';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { narrowExports } from '../../../grader/boundary/declared/narrow-exports.ts';
+import { declaredTypes } from '../../../grader/hosting.ts';
 import { expectSameAnswers } from './testing/reopen-at-random.ts';
 
 const folder = join(import.meta.dirname, '../../../grader/answer-keys/etcd/mvcc-store/accepted');
+const types = declaredTypes({
+  dir: join(import.meta.dirname, '../../../exercises/etcd/mvcc-store'),
+});
 
 it.each(readdirSync(folder))(
   'etcd can go on after a restart with any solution: %s',
   async (file) => {
+    // A solution can print.
+    vi.spyOn(console, 'log').mockImplementation(() => {});
     const part = (await import(join(folder, file))) as { MvccStore: new () => MultiVersionStore };
     expect(part.MvccStore).toBeDefined();
-    expectSameAnswers(part.MvccStore, 4);
+    // As the cluster takes a file.
+    expectSameAnswers(narrowExports(part, types).MvccStore, 4);
   },
 );
