@@ -22,6 +22,8 @@ const notGlobal = [
   ...['224.0.0.0/4', 'ff00::/8', '255.255.255.255/32'],
 ];
 
+const isSpecial = isInAny(notGlobal);
+
 /** Settled by apiserver pkg/cel/library/ip.go and cidr.go. */
 export const networkFunctions: Library = {
   'ip(string) net.IP': readIp,
@@ -32,7 +34,7 @@ export const networkFunctions: Library = {
   ...forEach(Object.entries(ranges), ([name, all]) => ({
     [`.${name}(net.IP) bool`]: isInAny(all),
   })),
-  '.isGlobalUnicast(net.IP) bool': (ip: Ip) => !isInAny(notGlobal)(ip),
+  '.isGlobalUnicast(net.IP) bool': (ip: Ip) => !isSpecial(ip),
   'cidr(string) net.CIDR': readCidr,
   'isCIDR(string) bool': succeeds(readCidr),
   'string(net.CIDR) string': ({ value: [bits, length] }: Cidr) => `${tellAddress(bits)}/${length}`,
@@ -49,7 +51,8 @@ export const networkFunctions: Library = {
 };
 
 function isInAny(networks: readonly string[]): (ip: Ip) => boolean {
-  return ({ value }) => networks.some((each) => contains(readCidr(each), value));
+  const cidrs = networks.map(readCidr);
+  return ({ value }) => cidrs.some((each) => contains(each, value));
 }
 
 function contains({ value: [bits, length] }: Cidr, address: string): boolean {

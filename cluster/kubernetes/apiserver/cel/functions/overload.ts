@@ -1,3 +1,4 @@
+import { spend } from '../budget.ts';
 import { shortNames, type Type } from '../types.ts';
 import type { Value } from '../values.ts';
 
@@ -47,6 +48,8 @@ export function succeeds(read: (text: string) => unknown): (text: string) => boo
       read(text);
       return true;
     } catch {
+      // An error takes long to make.
+      spend(10);
       return false;
     }
   };

@@ -31,7 +31,7 @@ export function findMatches(
   const found: string[] = [];
   while (found.length < most && matcher.find()) {
     found.push(matcher.group() ?? '');
-    spend(text.length / 100);
+    spend(text.length / 10);
   }
   return found;
 }
