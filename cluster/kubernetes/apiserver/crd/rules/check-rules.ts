@@ -104,7 +104,9 @@ function checkExpressions(
   if (condition.mistakes.length > 0)
     return refuse('rule', `compilation failed: ${condition.mistakes.join('\n')}`);
   if (condition.type !== 'bool') return refuse('rule', 'cel expression must evaluate to a bool');
-  if (message && !message.unsupported) {
+  if (message?.unsupported)
+    warn(`this cluster does not evaluate ${at}.messageExpression: ${message.unsupported}`);
+  else if (message) {
     if (message.mistakes.length > 0)
       return refuse(
         'messageExpression',
