@@ -1,3 +1,4 @@
+// The parser of CEL. It is our own, because @bufbuild/cel lacks the syntax of optional values (`a.?b`), which Gateway API uses.
 import { findOverloads } from './functions/all.ts';
 import { macros } from './macros.ts';
 import { Mistake, readTokens, type Token } from './tokens.ts';
