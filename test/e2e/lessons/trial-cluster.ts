@@ -48,10 +48,8 @@ export class TrialCluster {
     this.#course('init', 'my-cluster');
     const told = this.#course('cluster', 'up');
     this.#ownDoors = [/shop\.localhost(:\d+)/.exec(told)![1]!, /@[\d.]+( -p \d+)?/.exec(told)![0]];
-    for (const [, name, value] of this.#course('cluster', 'env').matchAll(
-      /^export (\w+)='?(.*?)'?$/gm,
-    ))
-      this.#environment[name!] = value;
+    for (const [line, name] of this.#course('cluster', 'env').matchAll(/^export (\w+)=.*/gm))
+      this.#environment[name!] = this.#valueAfter(line, name!);
   }
 
   /** Types the commands of one fence, one after the other. Says which line was not shown; null when all were. */
