@@ -5,6 +5,7 @@ import type { OpenSurvivor } from './author/mutate-accepted.ts';
 import type { Score } from './author/score.ts';
 import type { Preview } from './classroom/arrivals/preview.ts';
 import type { ArrivalsInput } from './classroom/arrivals/read-arrivals.ts';
+import type { Answers } from './classroom/assignment/answers.ts';
 import type { Assignment } from './classroom/assignment/assignment.ts';
 import type { RosterLearner } from './classroom/assignment/roster.ts';
 import type { RosterFile } from './classroom/assignment/roster-sheet.ts';
@@ -265,6 +266,7 @@ export async function copyForLearners(
 export async function readRoster(
   file: RosterFile,
   { timeZone, title, clockZone }: Assignment,
+  _answers?: Answers,
 ): Promise<RosterLearner[]> {
   const { parseRoster } = await import('./classroom/assignment/roster.ts');
   const { findRosterSheet } = await import('./classroom/assignment/roster-sheet.ts');
@@ -281,4 +283,5 @@ export async function reportAs(
   return (await import('./report/report-as.ts')).reportAs(reporter, graded, root);
 }
 export { sourceFindings } from './author/source-links.ts';
+export { Answers } from './classroom/assignment/answers.ts';
 export { handInNote, longestSignature, writeSignature } from './classroom/intake/signature.ts';

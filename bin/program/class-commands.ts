@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import { exportFormats } from '../../grader/index.ts';
 import type { EndWith } from '../exit-code.ts';
 import { classGroups, groups } from './help-groups.ts';
-import { collect, percent, positive, wholeNumber } from './read-values.ts';
+import { answer, collect, percent, positive, wholeNumber } from './read-values.ts';
 import { addTermCommand } from './term-command.ts';
 
 const out = () => new Option('--out <dir>', "the class's output folder").makeOptionMandatory();
@@ -34,6 +34,11 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
         '--groups <meaning>',
         "whether the roster's groups share their work (teams) or not; the class remembers it",
       ).choices(['teams', 'sections']),
+    )
+    .option(
+      '--answer <subject=meaning>',
+      'answer a question about a column or a kind of file; the class remembers it',
+      answer,
     )
     .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
     .addOption(database('keep the class in PostgreSQL, so that other computers can take part'))

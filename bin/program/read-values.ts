@@ -5,6 +5,13 @@ export function collect(value: string, before: readonly string[] = []): string[]
   return [...before, value];
 }
 
+/** `Status=ignore`. The subject can have a `=` of its own. */
+export function answer(text: string, before: object = {}): Record<string, string> {
+  const [, subject, meaning] = /^(.+)=([^=]+)$/s.exec(text) ?? [];
+  if (meaning) return { ...before, [subject!]: meaning.trim() };
+  throw new InvalidArgumentError('write it as the question shows it, such as "Status=ignore".');
+}
+
 /** How many nodes a cluster gets. */
 export function nodes(text: string): number {
   if (/^[1-5]$/.test(text)) return Number(text);

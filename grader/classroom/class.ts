@@ -4,6 +4,7 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { courseVersion } from '../course-version.ts';
 import type { SandboxDemand } from '../sandbox/box-supply.ts';
 import type { GroupMeaning } from './arrivals/arrival.ts';
+import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { checkSuites } from './assignment/check-suites.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
@@ -111,6 +112,7 @@ export class CourseClass extends OpenedClass {
     roster: readonly RosterLearner[] | null,
     known: readonly string[] = [],
     groups?: GroupMeaning,
+    answers?: Answers,
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { book } = this.store;
@@ -125,6 +127,7 @@ export class CourseClass extends OpenedClass {
       dir,
       known,
       roster,
+      answers,
       groups: await this.groupMeaning(),
       assignment,
       catalog,

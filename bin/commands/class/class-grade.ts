@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { countNoun } from '../../../exercises/words.ts';
 import {
+  Answers,
   beginClass,
   type CourseClass,
   courseRoot,
@@ -39,6 +40,7 @@ export interface ClassGradeOptions {
   readonly sheet?: string;
   readonly assignment?: string;
   readonly groups?: 'teams' | 'sections';
+  readonly answer?: Readonly<Record<string, string>>;
   readonly jobs?: number;
   readonly sandbox: 'required' | 'auto';
   readonly dryRun?: boolean;
@@ -64,6 +66,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
     await demandBox(options.sandbox);
   }
   const assignment = await readAssignment(assignmentFile(folder, options), catalog);
+  const answers = new Answers(options.answer);
   const roster = options.roster
     ? await readRoster(
         {
@@ -72,6 +75,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
           sheet: options.sheet,
         },
         assignment,
+        answers,
       )
     : null;
   const { out, roster: rosterFile = out, assignment: assignmentPath = out } = options;
@@ -83,6 +87,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
           dir: folder,
           known,
           roster,
+          answers,
           catalog,
           timeZone: assignment.clockZone,
           groups: options.groups ?? (await recallGroups(resolve(out), catalog)),
@@ -99,7 +104,14 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
   try {
     if (!preview && !options.replace) await confirmReplace(course, assignment);
     const pages = preview ? null : await course.followPages();
-    const enrolled = await course.enroll(folder, assignment, roster, known, options.groups);
+    const enrolled = await course.enroll(
+      folder,
+      assignment,
+      roster,
+      known,
+      options.groups,
+      answers,
+    );
     printText(
       `${countNoun(enrolled.learners, 'learner')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
     );

@@ -34,7 +34,7 @@ export function tellFindings(
   tell('Good to know', notes);
   tell(
     'Questions for you',
-    questions.map(({ text, remedy }) => `${text}\n    ${remedy}`),
+    questions.map(({ text, remedy }) => `${text}\n${remedy.replace(/^/gm, '    ')}`),
   );
   return (
     questions.length + notGraded.length + notMatched.length > 0 ||

@@ -1,3 +1,4 @@
+import type { Answers } from '../assignment/answers.ts';
 import type { Attempt } from '../intake/attempt.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { NameReading } from '../intake/file-name.ts';
@@ -44,4 +45,5 @@ export interface Arrivals {
   readonly hasRoster: boolean;
   /** Undefined: the teacher has not said it. */
   readonly groups: GroupMeaning | undefined;
+  readonly answers: Answers;
 }

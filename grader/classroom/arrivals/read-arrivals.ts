@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Exercise } from '../../../exercises/catalog.ts';
+import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster.ts';
 import type { FoundAttempt } from '../intake/attempt.ts';
@@ -30,6 +31,8 @@ export interface ArrivalsInput {
   readonly roster: readonly RosterLearner[] | null;
   /** What the teacher has said of the roster's groups. Until then, they are taken for teams. */
   readonly groups?: GroupMeaning | undefined;
+  /** What the teacher has said of what the course does not understand. */
+  readonly answers?: Answers;
   /** All exercises of the course: learners often hand in their whole workspace. */
   readonly catalog: readonly Exercise[];
   /** Where times are read that a download or an archive tells without a zone. */
@@ -44,7 +47,7 @@ export async function readArrivals(
   assignment: Assignment,
 ): Promise<Arrivals> {
   const { labels, passedOver } = await labelAll(input, assignment.title);
-  const { roster, groups } = input;
+  const { roster, groups, answers = new Answers() } = input;
   const people = groups === 'sections' ? roster?.map((one) => ({ ...one, group: '' })) : roster;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const read = new Map<FoundAttempt, Uploads>();
@@ -61,7 +64,7 @@ export async function readArrivals(
     return { ...seat, attempts: marked };
   });
   const recoded = labels.map(({ entry }) => entry).filter(({ encoding }) => encoding);
-  return { learners, passedOver, recoded, hasRoster: roster !== null, groups };
+  return { learners, passedOver, recoded, hasRoster: roster !== null, groups, answers };
 }
 
 /** Says of all entries whose they are by their names. */

@@ -4,7 +4,7 @@ import type { GradebookRow } from './gradebook.ts';
 
 /** What only the teacher can decide. Without the answer, a grade would rest on a guess. */
 export interface Question {
-  readonly about: 'groups' | 'owner' | 'attempt' | 'time';
+  readonly about: 'groups' | 'owner' | 'attempt' | 'time' | 'unread';
   /** Ids of those whose grades depend on it. */
   readonly learners: readonly string[];
   /** Their exercises that have no grade until it is answered. */

@@ -1,0 +1,51 @@
+import { quoteWord } from '../../../exercises/quote-word.ts';
+import { ClassInputError } from './class-input-error.ts';
+
+/** What a teacher can answer, each with what it then means: `{ ignore: 'it changes no grade' }`. */
+export type Choices<Meaning extends string = string> = Readonly<Record<Meaning, string>>;
+
+/**
+ * What a teacher has said of input that the course does not understand by itself, by subject: a column of the roster, a kind of
+ * file, the letters of a time zone. One answer holds for the whole class.
+ */
+export class Answers {
+  readonly #asked = new Set<string>();
+
+  constructor(readonly given: Readonly<Record<string, string>> = {}) {}
+
+  /** Undefined while there is no answer. Throws ClassInputError for one that is not among the choices. */
+  to<Meaning extends string>(subject: string, choices: Choices<Meaning>): Meaning | undefined {
+    const answer = this.textFor(subject);
+    if (answer === undefined || Object.hasOwn(choices, answer)) return answer as Meaning;
+    throw new ClassInputError(
+      `"${answer}" is no answer for "${subject}".`,
+      tellHowToAnswer(subject, choices),
+    );
+  }
+
+  /** An answer in free words, such as a time zone. */
+  textFor(subject: string): string | undefined {
+    const key = Object.keys(this.given).findLast((one) => fold(one) === fold(subject));
+    this.#asked.add(fold(subject));
+    return key === undefined ? undefined : this.given[key];
+  }
+
+  /** Whether the input had this subject. An answer for another one has no effect. */
+  wasAskedFor(subject: string): boolean {
+    return this.#asked.has(fold(subject));
+  }
+}
+
+/** The remedy of a question: what to add to the command, a line for each choice. */
+export function tellHowToAnswer(subject: string, choices: Choices): string {
+  const lines = Object.entries(choices).map(
+    ([meaning, effect]) => `  --answer ${quoteWord(`${subject}=${meaning}`)}  ${effect}`,
+  );
+  return ['Run `class grade` again with one of these. The class remembers it.', ...lines].join(
+    '\n',
+  );
+}
+
+function fold(subject: string): string {
+  return subject.normalize().trim().replace(/\s+/g, ' ').toLowerCase();
+}
