@@ -26,15 +26,15 @@ export function tellFindings(
   tell(
     'These are not in the roster, so each has a row of its own',
     strangers,
-    without.length > 0
-      ? 'If one is from a learner below, write the name of the entry into the column "entry" of the roster.'
-      : '',
+    `${without.length > 0 ? 'If one is from a learner below, write the name of the entry into the column "entry" of the roster. ' : ''}If one is no submission, add --answer "NAME=ignore".`,
   );
   tell('Without a submission', without);
   tell('Good to know', notes);
   tell(
     'Questions for you',
-    questions.map(({ text, remedy }) => `${text}\n${remedy.replace(/^/gm, '    ')}`),
+    questions.map(({ text, remedy }, at) =>
+      remedy === questions[at + 1]?.remedy ? text : `${text}\n${remedy.replace(/^/gm, '    ')}`,
+    ),
   );
   return (
     questions.length + notGraded.length + notMatched.length > 0 ||

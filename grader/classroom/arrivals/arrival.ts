@@ -4,14 +4,18 @@ import type { EntryKind } from '../intake/entry.ts';
 import type { NameReading } from '../intake/file-name.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
+import type { SideFile } from '../intake/side-file.ts';
 import type { TakenIn } from '../intake/take-in.ts';
 import type { Seat } from '../matching/seat-learners.ts';
+import type { Partner, Statement } from '../unread/statement.ts';
 
 /** One attempt, read: what it holds and which exercises were found in it. */
 export interface ReadAttempt extends Attempt {
   /** The entry's name in the class's folder, and its kind. */
   readonly name: string;
   readonly kind: EntryKind;
+  /** The way to the entry from the class's folder. */
+  readonly place: string;
   /** The archive, folder or file in the entry, where that holds several uploads; else empty. */
   readonly upload: string;
   /** What tells whether it is newer than another attempt. Deadlines go by `time`. */
@@ -29,6 +33,8 @@ export interface ReadAttempt extends Attempt {
 /** A learner with all that they handed in, oldest first. */
 export interface Arrival extends Seat {
   readonly attempts: readonly ReadAttempt[];
+  /** What came with them and is not graded. */
+  readonly sides: readonly SideFile[];
 }
 
 /** What the roster's groups are: `teams` share their work, members of `sections` do not. */
@@ -39,6 +45,11 @@ export interface Arrivals {
   readonly learners: readonly Arrival[];
   /** Files in the folder that are no learner's work. */
   readonly passedOver: readonly string[];
+  /** The same with their texts, but for those that are known to be harmless. */
+  readonly loose: readonly SideFile[];
+  /** What side files and names say that can change a grade. */
+  readonly statements: readonly Statement[];
+  readonly partners: readonly Partner[];
   /** Entries whose names are not UTF-8. */
   readonly recoded: readonly NameReading[];
   /** Without a roster, everybody in the folder is a learner of the class. */

@@ -4,7 +4,7 @@ import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
 import { missesAll } from './find-file.ts';
 import { listNotes } from './list-notes.ts';
 import { listQuestions } from './list-questions.ts';
-import { nameLearner } from './name-learner.ts';
+import { keyOfAttempt, nameLearner } from './name-learner.ts';
 import { tellAttempt, tellInstead, tellLeftOut, tellPassedOver } from './tell-attempt.ts';
 
 /** Something that was handed in and cannot be graded, or not wholly. */
@@ -66,20 +66,18 @@ function listEntries(learners: readonly Arrival[]): Entry[] {
   const entries = new Map<string, { attempt: ReadAttempt; owners: Arrival[] }>();
   for (const learner of learners)
     for (const attempt of learner.attempts) {
-      const known = entries.get(keyOf(attempt));
+      const known = entries.get(keyOfAttempt(attempt));
       if (known) known.owners.push(learner);
-      else entries.set(keyOf(attempt), { attempt, owners: [learner] });
+      else entries.set(keyOfAttempt(attempt), { attempt, owners: [learner] });
     }
   return [...entries.values()];
 }
 
-function keyOf({ path, upload }: ReadAttempt): string {
-  return `${path}\n${upload}`;
-}
-
 function tellNotGraded(entry: Entry, exercises: readonly string[]): NotGraded[] {
   const { attempt, owners } = entry;
-  const isLast = owners.some(({ attempts }) => keyOf(attempts.at(-1)!) === keyOf(attempt));
+  const isLast = owners.some(
+    ({ attempts }) => keyOfAttempt(attempts.at(-1)!) === keyOfAttempt(attempt),
+  );
   const isLost = isLast && owners.some(({ attempts }) => missesAll(attempts, exercises));
   const texts = isLost
     ? [tellInstead(attempt, exercises)]

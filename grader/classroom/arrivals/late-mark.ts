@@ -29,10 +29,10 @@ export function readLateMark(name: string): boolean | undefined {
   return late.test(words) ? true : undefined;
 }
 
-/** Adds what the names around an attempt's files say of its time. `path` leads to its entry from the class's folder. */
-export function markLate(attempt: ReadAttempt, path: string, seat: Seat): ReadAttempt {
+/** Adds what the names around an attempt's files say of its time. */
+export function markLate(attempt: ReadAttempt, seat: Seat): ReadAttempt {
   if (attempt.late !== undefined) return attempt;
-  const { work, found, upload } = attempt;
+  const { place: path, work, found, upload } = attempt;
   // An assistant can leave a note such as `LATE.txt`.
   const notes = work.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
   const paths = [path, work.wrapper, upload, ...found.files.values(), ...notes];

@@ -1,6 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
+import { tellUnread } from '../unread/tell-unread.ts';
 import type { Arrival, Arrivals } from './arrival.ts';
 import { listDivided } from './divided-groups.ts';
 import { findFiles } from './find-file.ts';
@@ -16,6 +17,7 @@ export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] 
     ...tellDivided(arrivals, exercises),
     ...tellRecoded(arrivals),
     ...tellTimes(arrivals, assignment),
+    ...tellUnread(arrivals, exercises),
   ];
 }
 

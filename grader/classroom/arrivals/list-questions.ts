@@ -1,12 +1,18 @@
 import { quoteWord } from '../../../exercises/quote-word.ts';
+import { tellHowToAnswer } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
+import { askForStatements } from '../unread/ask-for-statements.ts';
+import { askForZones } from '../unread/ask-for-zones.ts';
+import { askBesideZeros } from '../unread/beside-zero.ts';
+import { askForPartners } from '../unread/partners.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
 import { listDivided } from './divided-groups.ts';
 import { findFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
+import { areNumbered, numbers } from './numbered-attempts.ts';
 import { isSurelyNewer } from './upload-order.ts';
 
 /** Asks wherever a grade would rest on a guess. */
@@ -24,6 +30,10 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
       ? others.flatMap((one) => askForAttempt(one, exercises))
       : []),
     ...(assignment.late ? others.flatMap(askForTime) : []),
+    ...askForStatements(arrivals, assignment),
+    ...askForZones(arrivals, assignment),
+    ...askForPartners(arrivals, exercises),
+    ...askBesideZeros(arrivals, exercises),
   ];
 }
 
@@ -95,7 +105,9 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
       learners: [person.id],
       exercises: open,
       text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
-      remedy: `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
+      remedy: areNumbered(attempts)
+        ? `${tellHowToAnswer(numbers.subject, numbers.choices)}\nOr choose for one learner with \`class attempt LEARNER NUMBER --out FOLDER\`.`
+        : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
     },
   ];
 }

@@ -9,3 +9,8 @@ export function nameAttempt({ name, upload }: ReadAttempt): string {
 export function nameLearner({ person: { id, name } }: Pick<Arrival, 'person'>): string {
   return name === id ? id : `${name} (${id})`;
 }
+
+/** Tells the attempts of a class apart, in whatever order they stand. */
+export function keyOfAttempt({ path, upload }: ReadAttempt): string {
+  return `${path}\n${upload}`;
+}

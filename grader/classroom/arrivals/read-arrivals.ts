@@ -15,12 +15,17 @@ import { decodeText } from '../intake/find-work/decode-text.ts';
 import { findElsewhere } from '../intake/find-work/find-elsewhere.ts';
 import { findWork } from '../intake/find-work/find-work.ts';
 import { groupHandIns, type HandIn } from '../intake/hand-in.ts';
+import { readSideFiles } from '../intake/reading/read-side-files.ts';
+import type { SideFile } from '../intake/side-file.ts';
 import { takeIn } from '../intake/take-in.ts';
 import { learnerFinder } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
+import { accountForRest } from '../unread/account-for-rest.ts';
+import { kindOfEnding } from '../unread/kind-of-file.ts';
 import type { Arrival, Arrivals, GroupMeaning, ReadAttempt } from './arrival.ts';
 import { markLate } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
+import { isIgnored, isTeachers, listStrays, readAsNotes } from './strays.ts';
 
 /** Where a class's work comes from. */
 export interface ArrivalsInput {
@@ -46,47 +51,84 @@ export async function readArrivals(
   input: ArrivalsInput,
   assignment: Assignment,
 ): Promise<Arrivals> {
-  const { labels, passedOver } = await labelAll(input, assignment.title);
-  const { roster, groups, answers = new Answers() } = input;
+  const { dir, roster, groups, answers = new Answers() } = input;
+  const { labels, passedOver, ignored } = await labelAll({ ...input, answers }, assignment.title);
   const people = groups === 'sections' ? roster?.map((one) => ({ ...one, group: '' })) : roster;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const read = new Map<FoundAttempt, Uploads>();
   const handIns: HandIn[] = [];
   for (const handIn of groupHandIns(labels)) {
-    for (const one of handIn.attempts) read.set(one, await readUploads(one, input, exercises));
+    for (const one of handIn.attempts)
+      read.set(one, await readUploads(one, { ...input, answers }, exercises));
     const signatures = handIn.attempts.flatMap((one) => [...read.get(one)!.whole.work.signatures]);
     handIns.push({ ...handIn, signatures: [...new Set(signatures)] });
   }
   const ownWords = [assignment.title, ...exercises].join(' ');
-  const learners = seatLearners(handIns, people ?? null, ownWords).map((seat): Arrival => {
-    const attempts = inOrder(attemptsOf(seat).map((one) => read.get(one)!));
-    const marked = attempts.map((one) => markLate(one, relative(input.dir, one.path), seat));
-    return { ...seat, attempts: marked };
-  });
-  const recoded = labels.map(({ entry }) => entry).filter(({ encoding }) => encoding);
-  return { learners, passedOver, recoded, hasRoster: roster !== null, groups, answers };
+  const seats = seatLearners(handIns, people ?? null, ownWords);
+  const strays = roster ? listStrays(seats, (one) => read.get(one)!.isNotes) : [];
+  const learners = seats
+    .filter((seat) => !strays.includes(seat))
+    .map((seat): Arrival => {
+      const all = attemptsOf(seat).map((one) => read.get(one)!);
+      const attempts = inOrder(all).map((one) => markLate(one, seat));
+      return { ...seat, attempts, sides: all.flatMap(({ sides }) => sides) };
+    });
+  const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
+  const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
+  const used = new Set([...(input.known ?? []), ...ignored, ...entries.map(({ path }) => path)]);
+  return accountForRest(
+    {
+      learners,
+      passedOver: [...passedOver, ...strayNames],
+      loose: await readSideFiles(dir, '', used),
+      recoded: entries.filter(({ encoding }) => encoding),
+      hasRoster: roster !== null,
+      groups,
+      answers,
+    },
+    assignment,
+    input.trees,
+  );
 }
 
 /** Says of all entries whose they are by their names. */
 async function labelAll(
-  { dir: top, known, roster, catalog, timeZone = null }: ArrivalsInput,
+  {
+    dir: top,
+    known,
+    roster,
+    catalog,
+    timeZone = null,
+    answers,
+  }: ArrivalsInput & { answers: Answers },
   title: string,
-): Promise<{ labels: Label[]; passedOver: string[] }> {
+): Promise<{ labels: Label[]; passedOver: string[]; ignored: string[] }> {
   const findLearner = learnerFinder(roster, title);
   const exercises = new Set(catalog.map(({ file }) => bareName(file)));
+  const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
   const labels: Label[] = [];
   const passedOver: string[] = [];
+  const ignored: string[] = [];
   for (const place of await findEntries(top, known, findLearner)) {
-    const isWork = (entry: ClassEntry) =>
-      countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
-    const entries = [...place.entries, ...place.doubtful.filter(isWork)];
-    const rest = place.doubtful.filter((entry) => !isWork(entry));
-    const rows = readFileLists(rest, entries);
-    for (const label of labelEntries(entries, { dir: place.dir, exercises, timeZone }))
+    const isWork = (entry: ClassEntry) => {
+      if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
+      if (!place.doubtful.includes(entry) && !isTeachers(entry.name)) return true;
+      return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
+    };
+    const all = [...place.entries, ...place.doubtful];
+    const entries = all.filter(isWork);
+    const rest = all.filter((entry) => !entries.includes(entry));
+    ignored.push(...rest.filter(({ name }) => isIgnored(name, answers)).map(({ path }) => path));
+    // Beside a learner's login, another name in a row is a partner's.
+    const rows = readFileLists(
+      rest,
+      entries.filter(({ name }) => !logins.has(name)),
+    );
+    for (const label of labelEntries(entries, { dir: place.dir, exercises, timeZone, answers }))
       labels.push({ ...label, row: rows.get(label.entry.name.normalize()) });
     passedOver.push(...place.passedOver, ...rest.map(({ name }) => name));
   }
-  return { labels, passedOver };
+  return { labels, passedOver, ignored };
 }
 
 function attemptsOf({ handIns }: Seat): FoundAttempt[] {
@@ -97,20 +139,27 @@ function attemptsOf({ handIns }: Seat): FoundAttempt[] {
 interface Uploads {
   readonly whole: ReadAttempt;
   readonly uploads: readonly ReadAttempt[];
+  readonly sides: readonly SideFile[];
+  /** It is only a text without code. */
+  readonly isNotes: boolean;
 }
 
 async function readUploads(
   attempt: FoundAttempt,
-  { catalog, trees, timeZone }: ArrivalsInput,
+  { dir, catalog, trees, timeZone, answers }: ArrivalsInput & { answers: Answers },
   exercises: readonly string[],
 ): Promise<Uploads> {
-  const work = await takeIn(attempt, trees, timeZone);
+  const taken = await takeIn(attempt, trees, timeZone);
+  const others = taken.others.filter((name) => !isIgnored(kindOfEnding(name), answers));
+  const work = { ...taken, others };
   const readText = (path: string) => decodeText(readFileSync(join(trees, work.tree, path)));
   const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
   const found = find([...work.files.keys()]);
-  const { path, late, serial, parts } = attempt;
+  const { path, late, serial, zone, parts, notes = [] } = attempt;
   const whole: ReadAttempt = {
     path,
+    place: relative(dir, path),
+    zone,
     upload: '',
     time: work.time,
     made: work.time,
@@ -122,7 +171,11 @@ async function readUploads(
     found,
     elsewhere: findElsewhere(catalog, found, work.elsewhere),
   };
-  return { whole, uploads: splitUploads(whole, exercises, find) };
+  const asNotes = await readAsNotes(attempt);
+  const beside = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
+  const inside = work.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
+  const sides = [...inside, ...beside.flat(), ...(asNotes ?? [])];
+  return { whole, uploads: splitUploads(whole, exercises, find), sides, isNotes: asNotes !== null };
 }
 
 /** An empty folder is what platforms make for those who hand in nothing. */
@@ -132,15 +185,14 @@ function isEmpty({ work }: ReadAttempt): boolean {
   return problem === null && files.size === 0 && things.every((count) => count === 0);
 }
 
-/** Oldest first, counted anew. What holds no work, such as a teammate's note, is no attempt beside one that does. */
+/** Oldest first. What holds no work, such as a teammate's note, is no attempt beside one that does. */
 function inOrder(attempts: readonly Uploads[]): ReadAttempt[] {
   const withWork = attempts.filter(
-    ({ whole: { work } }) =>
-      work.files.size > 0 || work.leftOut.length > 0 || work.problem !== null,
+    ({ whole: { work }, isNotes }) =>
+      work.files.size > 0 || work.leftOut.length > 0 || (work.problem !== null && !isNotes),
   );
   const rest = attempts.filter(({ whole }) => !isEmpty(whole)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)
     .toSorted((a, b) => (a.whole.time?.ms ?? 0) - (b.whole.time?.ms ?? 0))
-    .flatMap(({ uploads }) => uploads)
-    .map((attempt, index) => ({ ...attempt, number: index + 1 }));
+    .flatMap(({ uploads }) => uploads);
 }

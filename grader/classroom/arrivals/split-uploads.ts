@@ -52,7 +52,10 @@ function placeOf(path: string): string {
   const parts = path.split('/');
   const isUpload = (part: string, index: number) =>
     isArchive(part) ||
-    (index < parts.length - 1 && (readVersion(part) !== null || readLateMark(part) !== undefined));
+    (index < parts.length - 1 &&
+      (/^\d[\d\s_:.TZ-]*$/.test(part) ||
+        readVersion(part) !== null ||
+        readLateMark(part) !== undefined));
   return parts.slice(0, parts.findLastIndex(isUpload) + 1).join('/');
 }
 

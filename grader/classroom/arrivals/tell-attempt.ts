@@ -44,7 +44,8 @@ export function tellInstead({ work, found }: ReadAttempt, exercises: readonly st
   return `It has only ${files} for ${others}, which does not count here, and ${tellMissing(exercises)}.`;
 }
 
-function listMissing(
+/** The exercises of which an attempt has no file to grade, in one of the two ways. */
+export function listMissing(
   attempt: ReadAttempt,
   exercises: readonly string[],
   how: 'not-gradable' | 'not-submitted',

@@ -21,7 +21,10 @@ export function compareUploads(a: ReadAttempt, b: ReadAttempt): number {
 
 /** Whether it is known, and not only likely, that `newer` came after `older`. They stand in this order among a learner's attempts. */
 export function isSurelyNewer(newer: ReadAttempt, older: ReadAttempt): boolean {
-  if (newer.path !== older.path) return isNewerEntry(newer, older);
+  if (newer.serial !== older.serial && newer.serial !== undefined && older.serial !== undefined)
+    return newer.serial > older.serial;
+  const areTold = newer.made?.source === 'platform' && older.made?.source === 'platform';
+  if (newer.path !== older.path || areTold) return isNewerEntry(newer, older);
   if (compareVersions(newer, older) > 0) return true;
   // Beside an archive, a file can have the time of its download, so only the archive can show that it is the newer one.
   if (newer.made?.source !== 'archive' || !older.made || older.made.ms >= newer.made.ms)
@@ -33,7 +36,6 @@ export function isSurelyNewer(newer: ReadAttempt, older: ReadAttempt): boolean {
 }
 
 function isNewerEntry(newer: ReadAttempt, older: ReadAttempt): boolean {
-  if (newer.serial !== undefined && older.serial !== undefined) return newer.serial > older.serial;
   if (!newer.made || !older.made) return false;
   if (newer.made.source !== 'files') return newer.made.ms > older.made.ms;
   return older.made.source === 'files' && newer.made.ms > older.made.ms + copyMs;
@@ -45,7 +47,7 @@ function compareVersions(a: ReadAttempt, b: ReadAttempt): number {
 }
 
 /** By the numbers in two names: `week-1 (2).zip` comes after `week-1.zip`. */
-function compareNumbers(a: string, b: string): number {
+export function compareNumbers(a: string, b: string): number {
   const numbersIn = (name: string) => (name.match(/\d+/g) ?? []).join(' ');
   return numbersIn(a).localeCompare(numbersIn(b), 'en', { numeric: true });
 }

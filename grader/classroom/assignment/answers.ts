@@ -15,7 +15,7 @@ export class Answers {
 
   /** Undefined while there is no answer. Throws ClassInputError for one that is not among the choices. */
   to<Meaning extends string>(subject: string, choices: Choices<Meaning>): Meaning | undefined {
-    const answer = this.textFor(subject);
+    const answer = this.textFor(subject) ?? ('ignore' in choices ? this.#forAll() : undefined);
     if (answer === undefined || Object.hasOwn(choices, answer)) return answer as Meaning;
     throw new ClassInputError(
       `"${answer}" is no answer for "${subject}".`,
@@ -32,7 +32,12 @@ export class Answers {
 
   /** Whether the input had this subject. An answer for another one has no effect. */
   wasAskedFor(subject: string): boolean {
-    return this.#asked.has(fold(subject));
+    return subject === '*' || this.#asked.has(fold(subject));
+  }
+
+  /** `*=ignore` is for scripts, where nobody can answer. */
+  #forAll(): 'ignore' | undefined {
+    return this.given['*'] === 'ignore' ? 'ignore' : undefined;
   }
 }
 

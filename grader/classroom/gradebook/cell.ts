@@ -120,8 +120,8 @@ export function takesPenalty({ override }: Cell): boolean {
 /** How late a learner's attempt was, by the learner's own due time. */
 export function latenessOf(
   work: Pick<StoredWork, 'submittedMs' | 'late'>,
-  learner: StoredLearner,
-  { dueMs, late, timeZone = null }: GradingRules,
+  learner: Pick<StoredLearner, 'submittedMs' | 'extension'>,
+  { dueMs, late, timeZone = null }: Pick<GradingRules, 'dueMs' | 'late' | 'timeZone'>,
 ): Lateness {
   const submittedMs = work.submittedMs ?? learner.submittedMs;
   const due = dueFor(dueMs, learner.extension, timeZone);

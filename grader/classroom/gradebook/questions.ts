@@ -9,6 +9,8 @@ export interface Question {
   readonly learners: readonly string[];
   /** Their exercises that have no grade until it is answered. */
   readonly exercises: readonly string[];
+  /** Where they differ from learner to learner: each one's own. */
+  readonly held?: readonly (readonly [learner: string, exercises: readonly string[]])[];
   /** For a time: the attempts that it concerns. */
   readonly attempts?: readonly number[];
   readonly text: string;
@@ -53,7 +55,7 @@ export function holdCells(
   questions: readonly Question[],
 ): Cell[] {
   const own = questions.filter(({ learners }) => learners.includes(learner));
-  const held = new Set(own.flatMap(({ exercises }) => exercises));
+  const held = new Set(own.flatMap((question) => listHeld(question, learner)));
   return cells.map((cell) =>
     held.has(cell.exercise) && !cell.override ? { ...cell, held: true, points: 0 } : cell,
   );
@@ -61,13 +63,19 @@ export function holdCells(
 
 /** Whether the answer can still change the grade of one of these learners. */
 export function isOpen(question: Question, rows: readonly GradebookRow[]): boolean {
-  const { about, learners, exercises, attempts = [] } = question;
-  const dependsOn = (cell: Cell) =>
+  const { about, learners, attempts = [] } = question;
+  const dependsOn = (cell: Cell, learner: string) =>
     about === 'time'
       ? takesPenalty(cell) && attempts.includes(cell.attempt ?? 0)
-      : cell.held && exercises.includes(cell.exercise);
+      : cell.held && listHeld(question, learner).includes(cell.exercise);
   return rows.some(
     ({ learner, excused, cells }) =>
-      !excused && learners.includes(learner.id) && cells.some(dependsOn),
+      !excused &&
+      learners.includes(learner.id) &&
+      cells.some((cell) => dependsOn(cell, learner.id)),
   );
+}
+
+function listHeld({ held, exercises }: Question, learner: string): readonly string[] {
+  return held?.find(([id]) => id === learner)?.[1] ?? exercises;
 }

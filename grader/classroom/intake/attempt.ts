@@ -1,3 +1,4 @@
+import type { ZoneDoubt } from './downloads/read-moment.ts';
 import type { ClassEntry } from './entry.ts';
 
 /** What somebody handed in at one time. */
@@ -10,11 +11,15 @@ export interface Attempt {
   readonly serial?: number;
   /** Whether the system that it comes from calls it late; undefined when it does not say. */
   readonly late?: boolean;
+  /** Where the time that the system tells can be in another zone. */
+  readonly zone?: ZoneDoubt | undefined;
 }
 
 /** An attempt before its entries are read. */
 export interface FoundAttempt extends Attempt {
   readonly parts: readonly AttemptPart[];
+  /** What the system put beside them, such as a receipt or a typed text. */
+  readonly notes?: readonly ClassEntry[];
   /** When, ms, as the platform tells. Null: it does not. Undefined: as the files say. */
   readonly submittedMs?: number | null;
 }

@@ -7,13 +7,11 @@ import type { HandInTime } from './hand-in-time.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { isPassedOver, pathVerdict } from './safe-path.ts';
+import { holdsCode, isHarmless, type SideFile, textOf } from './side-file.ts';
 import { handInNote, readSignature } from './signature.ts';
 
 const remarkLength = 300;
 const namesKept = 50;
-/** Modules of TypeScript or JavaScript: a shell's `export PATH=` is none. */
-const exportsSomething =
-  /^\s*(?:export\s+(?:default|abstract|async|class|function|const|let|var|enum|type|interface|[{*])|(?:module\.)?exports\b)/m;
 /** Sakai adds them to each submission. */
 const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submissionText\.html)$/;
 
@@ -46,6 +44,8 @@ export class CollectedFiles {
   readonly others: string[] = [];
   /** Names of what else was there: notes, and a workspace's usual files. */
   readonly notes: string[] = [];
+  /** The same files, and hidden ones, with their texts; without those that are known to be harmless. */
+  readonly sides: SideFile[] = [];
   readonly elsewhere: FileElsewhere[] = [];
   /** Whose the notes of `course hand-in` say that it is. */
   readonly signatures = new Set<string>();
@@ -58,6 +58,9 @@ export class CollectedFiles {
   private archives: InnerArchive[] = [];
   private readonly hashes = new Map<string, string>();
   private readonly folded = new Map<string, string>();
+  /** Names of files that are read only for their texts. */
+  private readonly onlyRead = new Set<string>();
+  private sideBytes = 0;
   private entries = 0;
   private asides = 0;
 
@@ -109,14 +112,14 @@ export class CollectedFiles {
     if (this.entries > caps.entries)
       throw new IntakeProblem(`it holds more than ${caps.entries} files and folders`);
     const verdict = pathVerdict(name);
-    if ('is' in verdict && verdict.is === 'trace') return null;
+    if ('is' in verdict && verdict.is === 'trace') return this.offerSide(name, bytes);
     this.count += 1;
-    if ('is' in verdict) return this.note(name, bytes, verdict.is);
+    if ('is' in verdict) return this.note(name, bytes, verdict.is) ?? this.offerSide(name, bytes);
     if ('look' in verdict) {
       // Who has more notes than are kept of them has handed in a folder of data.
       const isWorthIt =
         bytes <= caps.fileBytes && (this.notes.length < namesKept || name.endsWith(handInNote));
-      return isWorthIt ? verdict.look : this.note(name, bytes);
+      return isWorthIt ? verdict.look : (this.note(name, bytes) ?? this.offerSide(name, bytes));
     }
     const refusal = 'refuse' in verdict ? verdict.refuse : this.refusal(verdict.keep, bytes);
     if (refusal === null && 'keep' in verdict) return verdict.keep;
@@ -127,11 +130,14 @@ export class CollectedFiles {
   /** Keeps a file that `offer` wanted, or only looks into it. True when it is kept. */
   keep(path: string, content: Buffer, time: HandInTime | null = null): boolean {
     const kind = kindOfFile(path);
+    if (kind === 'unknown') this.addSide(path, content);
+    if (this.onlyRead.has(path)) return false;
     if (time) this.times.set(path, time);
     if (kind === 'unknown') {
       const signature = readSignature(path, content);
       if (signature && this.signatures.size < namesKept) this.signatures.add(signature);
-      if (exportsSomething.test(content.toString('latin1'))) this.leaveOut(path, nameAdvice);
+      const text = content.toString('latin1');
+      if (holdsCode(text)) this.leaveOut(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
       else this.note(path, content.length);
       return false;
     }
@@ -175,6 +181,25 @@ export class CollectedFiles {
     return null;
   }
 
+  /** Wants a file for its text, as long as all such texts are small. */
+  private offerSide(name: string, bytes: number): string | null {
+    if (bytes === 0 || isHarmless(name) || name.endsWith('/') || this.sides.length >= namesKept)
+      return null;
+    if (kindOfFile(name) !== 'unknown' || this.sideBytes + bytes > caps.fileBytes) {
+      this.sides.push({ name, text: null });
+      return null;
+    }
+    this.onlyRead.add(name);
+    return name;
+  }
+
+  private addSide(name: string, content: Buffer): void {
+    if (content.length === 0 || isHarmless(name) || this.sides.length >= namesKept) return;
+    const text = this.sideBytes + content.length > caps.fileBytes ? null : textOf(content);
+    if (text !== null) this.sideBytes += content.length;
+    this.sides.push({ name, text });
+  }
+
   private setAside(name: string, content: Buffer): void {
     mkdirSync(this.aside, { recursive: true });
     this.asides += 1;
@@ -206,6 +231,8 @@ export class CollectedFiles {
 
 const nameAdvice =
   'it exports something, but its name does not end with ".ts". If it is TypeScript, rename it';
+
+const fenceAdvice = `${nameAdvice}, and remove the lines that begin with \`\`\``;
 
 function tooLarge(bytes: number, most: number = caps.fileBytes): string {
   return `it has ${bytes} bytes, more than ${most}`;

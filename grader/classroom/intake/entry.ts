@@ -43,6 +43,9 @@ const endings: readonly (readonly [string, EntryKind])[] = [
 const systemFiles =
   /^(?:\..*|~\$.*|Thumbs\.db|desktop\.ini|__MACOSX|node_modules|Icon\r|index\.html|assignment\.json|submission_metadata\.yml)$/i;
 
+/** Microsoft Teams keeps these beside "Submitted files". */
+export const drafts = /^(?:working files|arbeitsdateien|fichiers de travail|archivos de trabajo)$/i;
+
 /** Mostly lists of a teacher. */
 const tables = /\.(?:csv|tsv|xlsx?|ods|json|ya?ml)$/i;
 
@@ -100,7 +103,7 @@ export function readClassFolder(
 }
 
 /** An output folder of `course class`, also one of another run. */
-function isOutput(path: string, stat: Stats): boolean {
+export function isOutput(path: string, stat: Stats): boolean {
   const names = stat.isDirectory() ? listNames(path) : [];
   return (
     names.includes('class.db') ||

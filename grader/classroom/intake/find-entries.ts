@@ -1,6 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { countOwners } from './downloads/label-entries.ts';
-import { type ClassEntry, type ClassFolder, readClassFolder } from './entry.ts';
+import { type ClassEntry, type ClassFolder, drafts, readClassFolder } from './entry.ts';
 import { listZip } from './reading/read-zip.ts';
 
 /** A folder in which learners' entries lie side by side. */
@@ -13,8 +13,6 @@ export type FindLearner = (entry: ClassEntry, beside?: readonly ClassEntry[]) =>
 
 /** A download can unpack to a folder, in which there is one for the assignment. */
 const deepest = 3;
-/** Microsoft Teams keeps these beside "Submitted files". */
-const drafts = /^(?:working files|arbeitsdateien|fichiers de travail|archivos de trabajo)$/i;
 
 /**
  * Finds the learners' entries: in the folder, or where that has no learner's, in folders of it that hold the work of several, as

@@ -51,7 +51,7 @@ function splitResubmissions(labels: readonly Label[]): (readonly Label[])[] {
 }
 
 function attemptOf(labels: readonly Label[]): FoundAttempt {
-  const { submittedMs, late, serial } = labels[0]!;
+  const { submittedMs, late, serial, zone } = labels[0]!;
   // A note of the system's own, such as a receipt, is only of interest where nothing else came.
   const files = labels.filter(({ file }) => file !== null);
   const own = files.length > 0 ? files : labels;
@@ -61,6 +61,8 @@ function attemptOf(labels: readonly Label[]): FoundAttempt {
     // A store takes no bytes that are not UTF-8.
     path: join(Buffer.from(dirname(entry.path)).toString(), entry.name),
     parts,
+    notes: labels.filter((label) => !own.includes(label)).map((label) => label.entry),
+    ...(zone && { zone }),
     ...(serial !== undefined && { serial }),
     ...(submittedMs !== undefined && { submittedMs }),
     ...(late !== undefined && { late: labels.some((label) => label.late) }),

@@ -2,7 +2,7 @@ import { caps } from './caps.ts';
 import { kindOfFile } from './entry.ts';
 
 /** Folders whose files are never a learner's work. */
-const passedFolders = /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist)$/;
+const passedFolders = /^(?:\.(?!\.?$).*|node_modules|__MACOSX|dist|Feedback Attachment\(s\))$/;
 
 /** Browsers and mail programs add `.txt` to what they do not know. */
 const typeScript = /\.ts(?:\.txt)?$/i;

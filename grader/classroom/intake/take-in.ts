@@ -8,6 +8,7 @@ import { kindOfFile } from './entry.ts';
 import { chooseTime, type HandInTime } from './hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { readArchive, readPart } from './reading/read-part.ts';
+import type { SideFile } from './side-file.ts';
 
 /** What one attempt holds, kept in a folder of ours that is named by its content. */
 export interface TakenIn {
@@ -28,6 +29,8 @@ export interface TakenIn {
   readonly others: readonly string[];
   /** Names of notes, and of a workspace's usual files. */
   readonly notes: readonly string[];
+  /** The files that are not graded and not known to be harmless. */
+  readonly sides: readonly SideFile[];
   readonly elsewhere: readonly FileElsewhere[];
   /** Whose it says that it is. */
   readonly signatures: ReadonlySet<string>;
@@ -168,6 +171,6 @@ function describeFiles(files: CollectedFiles): Omit<TakenIn, 'time' | 'problem'>
 
 /** What is told of files besides their content. */
 function namesIn(files: CollectedFiles) {
-  const { leftOut, remarks, others, notes, elsewhere, times, wrapper, signatures } = files;
-  return { leftOut, remarks, others, notes, elsewhere, times, wrapper, signatures };
+  const { leftOut, remarks, others, notes, sides, elsewhere, times, wrapper, signatures } = files;
+  return { leftOut, remarks, others, notes, sides, elsewhere, times, wrapper, signatures };
 }

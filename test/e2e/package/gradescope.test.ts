@@ -59,6 +59,23 @@ it('run_autograder grades a single uploaded file by the time that Gradescope not
   expect(shares).toEqual(Object.keys(exercise.points).map(() => 1));
 });
 
+it("run_autograder counts lateness from the learner's own deadline", () => {
+  cpSync(join(exercise.answerKey, 'reference.ts'), join(root, 'submission/node-affinity.ts'));
+  const due = '2018-07-01T00:00:00.000000-07:00';
+  writeFileSync(
+    join(root, 'submission_metadata.json'),
+    JSON.stringify({
+      created_at: '2018-07-03T14:22:32.365935-07:00',
+      assignment: { due_date: due },
+      users: [due, '2018-07-03T00:00:00.000000-07:00'].map((due_date) => ({
+        assignment: { due_date },
+      })),
+    }),
+  );
+  const rules = { exercises: { [exercise.id]: 10 }, due, late: { percentPerDay: 20 } };
+  expect(runAutograder(rules).score).toBe(8);
+});
+
 it('run_autograder gives 0 with the reason where no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);

@@ -10,7 +10,7 @@ const upload = /^(.+)_([^_]+)_attempt_(\d{4})-(\d\d)-(\d\d)-(\d\d)-(\d\d)-(\d\d)
 /** Blackboard, "Assignment File Download". Each attempt has its time, in the server's zone; the receipt names the zone. */
 export function labelBlackboard(
   entries: readonly ClassEntry[],
-  { timeZone }: LabelPlace,
+  place: LabelPlace,
 ): (Label | null)[] {
   const parts = entries.map(({ name }) => upload.exec(name));
   const receipts = new Map(
@@ -26,12 +26,14 @@ export function labelBlackboard(
     const receipt = receipts.get(markOf(found));
     const [, , login, year, month, day, hour, minute, second, file] = found;
     const local = `${year}-${month}-${day} ${hour}:${minute}:${second}`;
+    const moment = readMoment(`${local} ${receipt?.zone ?? ''}`, place);
     return {
       entry,
       owners: [{ ids: [receipt?.login ?? login!], name: receipt?.name ?? '' }],
       file: file ?? null,
       mark: local,
-      submittedMs: readMoment(`${local} ${receipt?.zone ?? ''}`, timeZone),
+      submittedMs: moment?.ms ?? null,
+      zone: moment?.zone,
     };
   });
 }
@@ -44,6 +46,7 @@ function markOf(found: RegExpExecArray): string {
 function readReceipt(path: string): { name?: string; login?: string; zone?: string } {
   const text = readFileSync(encodePath(path), 'utf8').slice(0, 2000);
   const [, name, login] = /^\uFEFF?Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
-  const [, zone] = /^Date Submitted:.*\s([A-Z]{2,5})\s*$/m.exec(text) ?? [];
+  const [, zone] =
+    /^[^:\n]+:.*\d[:.h]\d\d.*\s(?![AP]M\b)([A-Z]{2,5}(?:[+-]\d\d:?\d\d)?)\s*$/m.exec(text) ?? [];
   return { ...(name !== undefined && { name, login: login! }), ...(zone && { zone }) };
 }

@@ -1,7 +1,7 @@
-import { momentOf, ownZone } from '../../assignment/time-zone.ts';
 import { readWrittenDate } from '../../assignment/written-date.ts';
 import type { ClassEntry } from '../entry.ts';
 import type { Label, LabelPlace, Owner } from './label.ts';
+import { placeInZone } from './read-moment.ts';
 
 /** The numbers of the user and of the assignment. */
 const upload = /^(\d+)-\d+ - (.+)$/;
@@ -12,7 +12,7 @@ const upload = /^(\d+)-\d+ - (.+)$/;
  */
 export function labelBrightspace(
   entries: readonly ClassEntry[],
-  { timeZone }: LabelPlace,
+  place: LabelPlace,
 ): (Label | null)[] {
   return entries.map((entry) => {
     const [, user, rest] = upload.exec(entry.name) ?? [];
@@ -22,13 +22,15 @@ export function labelBrightspace(
     if (user === undefined || at < 0) return null;
     const owner = { ids: parts.slice(0, at - 1), name: parts[at - 1]! };
     const accounts: Owner['accounts'] = [{ platform: 'Brightspace', name: user }];
+    // The time is that of the teacher's account, and names no zone.
+    const { ms, zone } = placeInZone(dates[at] as number, '', place);
     return {
       entry,
       owners: [{ ...owner, accounts }],
       file: parts.slice(at + 1).join(' - '),
       mark: parts[at]!,
-      // The time is that of the teacher's account, and names no zone.
-      submittedMs: momentOf(dates[at] as number, timeZone ?? ownZone()),
+      submittedMs: ms,
+      zone,
     };
   });
 }

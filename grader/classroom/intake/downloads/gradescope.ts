@@ -28,7 +28,7 @@ export function labelGradescope(
       owners,
       file: '',
       mark: entry.name,
-      submittedMs: readMoment(String(about![':created_at'] ?? '')),
+      submittedMs: readMoment(String(about![':created_at'] ?? ''))?.ms ?? null,
     };
   });
 }

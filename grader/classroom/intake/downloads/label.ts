@@ -1,5 +1,6 @@
 import type { Account } from '../../assignment/account.ts';
 import type { ClassEntry } from '../entry.ts';
+import type { ZoneClues, ZoneDoubt } from './read-moment.ts';
 
 /** Who handed something in, as the name of an entry tells it. */
 export interface Owner {
@@ -35,6 +36,7 @@ export interface Label {
   readonly mark: string;
   /** When it was handed in, ms. Null: the download does not tell. Undefined: as the files say. */
   readonly submittedMs?: number | null;
+  readonly zone?: ZoneDoubt | undefined;
   /** Whether the system calls it late; undefined when it does not say. */
   readonly late?: boolean;
   /** The order in which the system received the files, where it counts them. */
@@ -44,9 +46,8 @@ export interface Label {
 }
 
 /** The folder that entries lie in, and the time zone of the class where it has one. */
-export interface LabelPlace {
+export interface LabelPlace extends ZoneClues {
   readonly dir: string;
-  readonly timeZone: string | null;
   /** Bare names of the course's exercises. */
   readonly exercises?: ReadonlySet<string>;
 }

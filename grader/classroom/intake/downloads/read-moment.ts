@@ -1,57 +1,115 @@
-import { momentOf } from '../../assignment/time-zone.ts';
+import type { Answers } from '../../assignment/answers.ts';
+import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { isTimeZone, momentOf, offsetOf, ownZone } from '../../assignment/time-zone.ts';
 
-/** Hours from UTC of the zones that learning platforms write as letters. */
-const zones: Readonly<Record<string, number>> = {
-  UTC: 0,
-  GMT: 0,
-  Z: 0,
-  WET: 0,
-  WEST: 1,
-  BST: 1,
-  CET: 1,
-  CEST: 2,
-  EET: 2,
-  EEST: 3,
-  EST: -5,
-  EDT: -4,
-  CST: -6,
-  CDT: -5,
-  MST: -7,
-  MDT: -6,
-  PST: -8,
-  PDT: -7,
-  AKST: -9,
-  AKDT: -8,
-  HST: -10,
-  AEST: 10,
-  AEDT: 11,
-  AWST: 8,
-  NZST: 12,
-  NZDT: 13,
-  JST: 9,
+const hour = 3_600_000;
+
+/** The offsets of the zones that platforms write as letters. Some letters have several meanings; the most common is first. */
+const zones: Readonly<Record<string, string>> = {
+  UTC: '+00:00',
+  GMT: '+00:00',
+  Z: '+00:00',
+  WET: '+00:00',
+  WEST: '+01:00',
+  BST: '+01:00 +06:00',
+  CET: '+01:00',
+  MEZ: '+01:00',
+  CEST: '+02:00',
+  MESZ: '+02:00',
+  EET: '+02:00',
+  SAST: '+02:00',
+  EEST: '+03:00',
+  MSK: '+03:00',
+  AST: '-04:00 +03:00',
+  IST: '+05:30 +02:00 +01:00',
+  EST: '-05:00',
+  EDT: '-04:00',
+  CST: '-06:00 +08:00',
+  CDT: '-05:00',
+  MST: '-07:00',
+  MDT: '-06:00',
+  PST: '-08:00 +08:00',
+  PDT: '-07:00',
+  AKST: '-09:00',
+  AKDT: '-08:00',
+  HST: '-10:00',
+  SGT: '+08:00',
+  HKT: '+08:00',
+  AWST: '+08:00',
+  JST: '+09:00',
+  KST: '+09:00',
+  AEST: '+10:00',
+  AEDT: '+11:00',
+  NZST: '+12:00',
+  NZDT: '+13:00',
 };
+
+/** What tells in which zone a time is. */
+export interface ZoneClues {
+  /** Where the clocks of the class are; null where the assignment does not tell. */
+  readonly timeZone: string | null;
+  readonly answers?: Answers | undefined;
+}
+
+/** That a time can be in another zone than the one in which it was read. */
+export interface ZoneDoubt {
+  /** For the teacher's answer. */
+  readonly subject: string;
+  readonly says: string;
+  readonly likely: readonly string[];
+  /** The moment in the other zones. */
+  readonly othersMs: readonly number[];
+}
+
+/** A moment in ms since 1970. */
+export interface Moment {
+  readonly ms: number;
+  readonly zone?: ZoneDoubt;
+}
 
 /** Sakai's older form, in UTC: `20261102101112123`. */
 const digits = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d{3})$/;
 
 const moment =
-  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,3})\d*)?\s*(?:([A-Z]{1,5})|([+-]\d\d):?(\d\d))?$/;
+  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,3})\d*)?\s*(?:([A-Z]{1,5})|(?:GMT|UTC)?([+-]\d\d):?(\d\d)?)?$/;
 
-/**
- * A moment as learning platforms write it, `2026-11-02 10:11:12.123456 CET`, in ms since 1970; null when it is none. Without a
- * zone, or with one that is not known, it is read in `timeZone`, or else in this computer's own.
- */
-export function readMoment(text: string, timeZone: string | null = null): number | null {
-  const [, day, time, fraction = '0', letters = '', hours, minutes] =
+/** A moment as learning platforms write it, `2026-11-02 10:11:12.123456 CET`; null when it is none. */
+export function readMoment(text: string, clues: ZoneClues = { timeZone: null }): Moment | null {
+  const [, day, time, fraction = '0', letters = '', hours, minutes = '00'] =
     moment.exec(text.trim().replace(digits, '$1-$2-$3 $4:$5:$6.$7 UTC')) ?? [];
-  if (day === undefined) return null;
-  const local = `${day}T${time}.${fraction.padEnd(3, '0')}`;
-  const zone = zones[letters];
-  if (zone === undefined && hours === undefined && timeZone !== null)
-    return momentOf(Date.parse(`${local}Z`), timeZone);
-  const ms =
-    zone === undefined
-      ? Date.parse(hours === undefined ? local : `${local}${hours}:${minutes}`)
-      : Date.parse(`${local}Z`) - zone * 3_600_000;
-  return Number.isNaN(ms) ? null : ms;
+  const wallMs = Date.parse(`${day}T${time}.${fraction.padEnd(3, '0')}Z`);
+  if (day === undefined || Number.isNaN(wallMs)) return null;
+  if (hours !== undefined) return { ms: momentOf(wallMs, `${hours}:${minutes}`) };
+  return placeInZone(wallMs, letters, clues);
+}
+
+/** The moment at which clocks show `wallMs`, in the zone that has these letters, or none. The class's zone settles what it can. */
+export function placeInZone(wallMs: number, letters: string, clues: ZoneClues): Moment {
+  const subject = letters || 'time zone';
+  const likely = listLikely(wallMs, letters, clues.timeZone);
+  const answer =
+    likely.length > 1 || zones[letters]?.includes(' ') ? readAnswer(subject, clues) : undefined;
+  const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) => momentOf(wallMs, zone));
+  if (othersMs.every((other) => other === ms)) return { ms: ms! };
+  return { ms: ms!, zone: { subject, says: letters ? `"${letters}"` : 'none', likely, othersMs } };
+}
+
+function listLikely(wallMs: number, letters: string, timeZone: string | null): string[] {
+  const known = zones[letters]?.split(' ');
+  // Without a word from the assignment, its deadline is in UTC, and this computer's clock is the only other clue.
+  if (!known) return timeZone === null ? [ownZone(), 'UTC'] : [timeZone];
+  const distance = (zone: string) =>
+    Math.abs(momentOf(wallMs, zone) - momentOf(wallMs, timeZone ?? ownZone()));
+  const same = known.filter((zone) => distance(zone) === 0);
+  const near = same.length > 0 ? same : known.filter((zone) => distance(zone) <= 3 * hour);
+  return near.length === 1 ? near : known;
+}
+
+function readAnswer(subject: string, { answers }: ZoneClues): string | undefined {
+  const answer = answers?.textFor(subject);
+  if (answer === undefined || offsetOf(answer) !== null || isTimeZone(answer)) return answer;
+  throw new ClassInputError(
+    `"${answer}" is no time zone.`,
+    `Answer with a name or an offset: --answer "${subject}=Asia/Shanghai", or "${subject}=+08:00".`,
+  );
 }

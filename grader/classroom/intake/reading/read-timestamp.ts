@@ -13,8 +13,9 @@ export function readTimestamp(folder: string): HandInTime | null {
   const below = listFolder(folder).filter((entry) => entry.isFolder);
   const folders = below.length === 1 ? [folder, below[0]!.path] : [folder];
   for (const path of folders.map((place) => join(place, 'timestamp.txt'))) {
-    const ms = readMoment(readSmallFile(path) ?? '');
-    if (ms !== null) return { ms, source: 'platform' };
+    const moment = readMoment(readSmallFile(path) ?? '');
+    // One whose zone is not sure is left to the rule for side files.
+    if (moment && !moment.zone) return { ms: moment.ms, source: 'platform' };
   }
   return null;
 }

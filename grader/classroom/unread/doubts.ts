@@ -1,0 +1,55 @@
+import { makeVisible } from '../../verdict/visible.ts';
+import type { Arrival } from '../arrivals/arrival.ts';
+import { nameLearner } from '../arrivals/name-learner.ts';
+import { type Choices, tellHowToAnswer } from '../assignment/answers.ts';
+import type { Assignment } from '../assignment/assignment.ts';
+import { latenessOf } from '../gradebook/cell.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { nameSome } from '../pages/name-some.ts';
+
+/** Something unread that can change one learner's grade. */
+export interface Doubt {
+  readonly subject: string;
+  /** The same for a subject. The learners follow it after a colon. */
+  readonly question: string;
+  readonly learner: Arrival;
+  readonly exercises: readonly string[];
+  /** What was found of this learner. */
+  readonly evidence: string;
+  readonly choices: Choices;
+  /** What the teacher can do where no choice is right. */
+  readonly otherwise?: string;
+}
+
+/** One question for each subject, however many learners it concerns. */
+export function askOnce(doubts: readonly Doubt[]): Question[] {
+  const open = doubts.filter(({ learner }) => !learner.person.excused);
+  return [...new Set(open.map(({ subject }) => subject))].map((subject) => {
+    const own = open.filter((doubt) => doubt.subject === subject);
+    const found = own.map(({ learner, evidence }) => `${nameLearner(learner)} has ${evidence}`);
+    const { ignore, ...choices } = Object.assign({}, ...own.map((doubt) => doubt.choices));
+    const remedy = tellHowToAnswer(subject, { ...choices, ...(ignore && { ignore }) });
+    const held = new Map<string, string[]>();
+    for (const {
+      learner: { person },
+      exercises,
+    } of own)
+      held.set(person.id, [...(held.get(person.id) ?? []), ...exercises]);
+    return {
+      about: 'unread',
+      learners: [...held.keys()],
+      exercises: [...new Set([...held.values()].flat())],
+      held: [...held],
+      text: makeVisible(`${own[0]!.question}: ${nameSome([...new Set(found)])}.`),
+      remedy: [remedy, ...new Set(own.flatMap(({ otherwise }) => otherwise || []))].join('\n'),
+    };
+  });
+}
+
+/** What lateness costs in each attempt of a learner, in percent. */
+export function listPenalties({ person, attempts }: Arrival, assignment: Assignment): number[] {
+  const learner = { extension: person.extension, submittedMs: null };
+  return attempts.map(
+    ({ time, late }) => latenessOf({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
+  );
+}

@@ -1,0 +1,123 @@
+import type { Arrival, Arrivals } from '../arrivals/arrival.ts';
+import { nameLearner } from '../arrivals/name-learner.ts';
+import type { Question } from '../gradebook/questions.ts';
+import type { SideFile } from '../intake/side-file.ts';
+import { splitWords } from '../matching/find-mentions.ts';
+import { foldId } from '../matching/fold.ts';
+import { kindOfColumn } from '../tables/column-kinds.ts';
+import { askOnce, type Doubt } from './doubts.ts';
+import { PeopleFinder } from './find-people.ts';
+import { kindOfName } from './kind-of-file.ts';
+import { readFields } from './read-fields.ts';
+import type { Partner } from './statement.ts';
+
+const choices = {
+  partner: 'they worked together, and both get the points',
+  ignore: 'each learner gets points only for their own hand-in',
+} as const;
+
+/** Above this, names that stand together are a list and no team. */
+const largestTeam = 6;
+
+/** Searches signatures, comments in the code, and side files. `commentsOf` gives those that the learner wrote. */
+export function findPartners(
+  { learners, loose }: Pick<Arrivals, 'learners' | 'loose'>,
+  commentsOf: (learner: Arrival) => readonly string[],
+): Partner[] {
+  const absent = learners.filter(({ attempts, perhaps }) => attempts.length + perhaps.length === 0);
+  if (absent.length === 0) return [];
+  const finder = new PeopleFinder(learners);
+  const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
+  // To search all lines of a large class for all learners would take minutes.
+  const words = new Set(absent.flatMap(listWords));
+  const find = (texts: readonly string[]) =>
+    splitWords(texts.join(' ')).some(({ text }) => words.has(text)) ? finder.find(texts) : [];
+  const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
+    const team = [...new Set(ids)].map((id) => byId.get(id)!);
+    const working = team.filter(({ attempts }) => attempts.length > 0);
+    const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.work.tree));
+    if (works.size !== 1 || team.length > largestTeam) return [];
+    const of = working[0]!.person.id;
+    const others = team.filter((one) => absent.includes(one));
+    return others.map(({ person }) => ({ subject, learner: person.id, of, text: text.trim() }));
+  };
+  const inHandIns = learners.flatMap((learner) => {
+    const { person, attempts, sides } = learner;
+    const lines = [
+      ...attempts.flatMap(({ work, found }) => [
+        ...work.signatures,
+        ...`${work.wrapper}${[...found.files.values()].join('/')}`.split('/'),
+      ]),
+      ...commentsOf(learner),
+      ...sides.flatMap(({ text }) => text?.split('\n') ?? []),
+    ];
+    return lines.flatMap((line) => {
+      const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
+      return pair('names in hand-ins', line, [person.id, ...find(parts)]);
+    });
+  });
+  const inLists = loose.flatMap((file) =>
+    listTeams(file).flatMap((rows) =>
+      pair(
+        `${kindOfName(file.name)}: names`,
+        rows.flat().join(', '),
+        rows.some((row) => find(row).length > 0) ? rows.flatMap((row) => finder.find(row)) : [],
+      ),
+    ),
+  );
+  const all = [...inHandIns, ...inLists];
+  return [...new Map(all.map((one) => [`${one.learner}\n${one.of}`, one])).values()];
+}
+
+function listWords({ person: { id, name, email, logins = [] } }: Arrival): string[] {
+  const text = [id, name, foldId(name).replaceAll(' ', ''), email, ...logins].join(' ');
+  return splitWords(text.replace(/@\S+/g, '')).map((word) => word.text);
+}
+
+/** What can be a team in a list: a row, or all rows with one value in a column of groups. */
+function listTeams({ name, text }: SideFile): (readonly string[])[][] {
+  const teams = new Map<unknown, (readonly string[])[]>();
+  for (const { label, value, around } of readFields(name, text ?? '')) {
+    // In JSON, the key and the object's own values come first.
+    const row = around[around.length > 2 ? 2 : 0] ?? [];
+    if (row.length < 50) teams.set(row, [row]);
+    if (kindOfColumn(label) === 'group') teams.set(value, [...(teams.get(value) ?? []), row]);
+  }
+  return [...teams.values()];
+}
+
+/** Gives partners the work of the other, where the teacher has said so. Who is named by two hand-ins gets neither. */
+export function sharePartnersWork(arrivals: Arrivals): Arrivals {
+  const { learners, partners, answers } = arrivals;
+  const agreed = partners.filter(({ subject }) => answers.to(subject, choices) === 'partner');
+  const share = (learner: Arrival): Arrival => {
+    const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
+    if (!only || more.length > 0) return learner;
+    const other = learners.find(({ person }) => person.id === only.of)!;
+    const why = [`the partner of ${nameLearner(other)}: "${only.text}"`];
+    return { ...learner, why, attempts: other.attempts, sides: other.sides };
+  };
+  return { ...arrivals, learners: learners.map(share) };
+}
+
+/** Asks for those partners who still have nothing. */
+export function askForPartners(arrivals: Arrivals, exercises: readonly string[]): Question[] {
+  const { learners, partners, answers } = arrivals;
+  const find = (id: string) => learners.find(({ person }) => person.id === id)!;
+  const doubts = partners.flatMap(({ subject, learner, of, text }): Doubt[] => {
+    const answer = answers.to(subject, choices);
+    if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
+    return [
+      {
+        subject,
+        question: 'Did these learners work with a partner? They would get 0 points',
+        learner: find(learner),
+        exercises,
+        evidence: `no work, but is named with ${nameLearner(find(of))} in "${text.slice(0, 80)}"`,
+        choices: answer ? { ignore: choices.ignore } : choices,
+        otherwise: 'Or write the teams into the column "team" of the roster.',
+      },
+    ];
+  });
+  return askOnce(doubts);
+}

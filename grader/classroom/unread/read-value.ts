@@ -1,0 +1,56 @@
+import { readLateMark } from '../arrivals/late-mark.ts';
+import type { Assignment } from '../assignment/assignment.ts';
+import { findDuration, findMoment } from './find-time.ts';
+import type { Field } from './read-fields.ts';
+import type { Value } from './statement.ts';
+
+/** Labels by what they say of a time. */
+export const labels = {
+  harmless:
+    /grade[ds]?\b|grading|marked|bewert|releas|export|download|generated|birth|enrol|access|log ?in|cut ?off|closes?\b|opens?\b|allow|lock|runtime|execution|elapsed|limit|timeout/,
+  extension: /\bdue\b|deadline|exten[ds]|until|frist|verlanger|prolong|prorrog|extra|延期|截止/,
+  submitted: /submi|hand(?:ed)? ?in|upload|turn(?:ed)? ?in|abgabe|abgegeben|entreg|remis|提交/,
+  made: /creat|modif|updat|commit|push|stamp|receiv/,
+} as const;
+
+const statuses = {
+  extension: /(?<!file |name )\bextension\b|extended (?:to|until)|verlanger|prolong|prorrog|延期/,
+  excused: /^ex$|\b(?:excused|exempt(?:ed)?|withdrawn|dropped|entschuldigt|dispense|abgemeldet)\b/,
+  void: /^(?:draft|cancell?ed|retracted|invalid|rejected|deleted|entwurf|brouillon|borrador)\b/,
+  submitted: /^(?:submitted|turned in|handed in|abgegeben|zur bewertung abgegeben|已提交)/,
+} as const;
+
+/** Words in lower case, without accents and joints: `dueDate` and `due_date` are `due date`. */
+export function foldLabel(text: string): string {
+  const spaced = text.replace(/(?<=\p{Ll})(?=\p{Lu})|[_-]/gu, ' ');
+  return spaced.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+}
+
+const nothing = /^(?:[0:.,\s]*|no|none|null|false|n\/?a|nein|non|[-–])$/i;
+
+/** Judges by the value first, because labels come in all languages. Null: it cannot change a grade. */
+export function readValue({ label, value }: Field, assignment: Assignment): Value | null {
+  const [name, text] = [foldLabel(label), foldLabel(value.slice(0, 300))];
+  if (nothing.test(value)) return null;
+  const isLateness = readLateMark(label) === true || /lateness|delay|\bslip\b/.test(name);
+  const isTelling = isLateness || labels.extension.test(name) || labels.submitted.test(name);
+  if (!isTelling && labels.harmless.test(name)) return null;
+  const moment = findMoment(value.slice(0, 300), assignment);
+  if (moment) return /\blate due\b|\(grade\)/.test(name) ? null : moment;
+  const mark = value.length < 60 ? readLateMark(value) : undefined;
+  const hasAmount = isLateness || mark || statuses.extension.test(`${name} ${text}`);
+  const ms = findDuration(
+    foldLabel(value.slice(0, 100)),
+    hasAmount || /extra/.test(name) ? name : null,
+  );
+  if (ms !== null) return { is: 'duration', ms };
+  if (isLateness || mark !== undefined) return { is: 'mark', late: mark ?? true };
+  if (/^(?:true|yes|x|1)$/i.test(value) && statuses.excused.test(name))
+    return { is: 'status', says: 'excused' };
+  if (statuses.extension.test(name) && !/^\.?[a-z]{1,4}$/.test(value.replace(/true|yes/, '1')))
+    return { is: 'status', says: 'extension' };
+  const says = (Object.keys(statuses) as (keyof typeof statuses)[]).find(
+    (one) => (one === 'extension' || value.length < 60) && statuses[one].test(text),
+  );
+  return says ? { is: 'status', says } : null;
+}
