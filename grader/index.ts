@@ -38,7 +38,7 @@ export type { GradeChange } from './classroom/gradebook/changes.ts';
 export type { Gradebook } from './classroom/gradebook/gradebook.ts';
 export type { ClassProgress } from './classroom/store/job-queue.ts';
 export type { ClassStatus } from './classroom/store/postgres/class-status.ts';
-export { decodeFile } from './classroom/tables/encoding.ts';
+export { decodeFile, isXlsx } from './classroom/tables/encoding.ts';
 export { termFormats } from './classroom/term/formats.ts';
 export { courseRoot } from './course-root.ts';
 export { courseVersion } from './course-version.ts';

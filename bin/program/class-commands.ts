@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { exportFormats } from '../../grader/index.ts';
 import type { EndWith } from '../exit-code.ts';
+import { addFillOptions } from './fill-options.ts';
 import { classGroups, groups } from './help-groups.ts';
 import { answer, collect, percent, positive, wholeNumber } from './read-values.ts';
 import { addTermCommand } from './term-command.ts';
@@ -143,25 +144,18 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .action(async (options) =>
       (await import('../commands/class/class-report.ts')).classReport(options),
     );
-  course
+  const exporting = course
     .command('export')
     .helpGroup(classGroups.results)
     .description('give grades or feedback to another system')
     .addOption(out())
-    .addOption(
-      new Option('--format <form>', 'the form').choices(exportFormats).makeOptionMandatory(),
-    )
-    .option('--to <file>', 'write this file instead of printing')
-    .option('--into <csv>', "the other system's own export, to be filled in")
-    .option(
-      '--column <name>',
-      "the column to fill in, where the assignment's title does not decide",
-    )
+    .addOption(new Option('--format <form>', 'the form').choices(exportFormats));
+  addFillOptions(exporting)
     .option('--zeros', 'count as 0 what was handed in and could not be graded')
     .option('--learner <id>', 'one learner alone')
     .addHelpText(
       'after',
-      '\nExamples:\n  npx course class export --out results --format canvas --into grades.csv > filled.csv\n  npx course class export --out results --format moodle-feedback --to back.zip',
+      '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
     )
     .action(async (options) =>
       endWith(await (await import('../commands/class/class-export.ts')).classExport(options)),

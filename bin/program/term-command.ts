@@ -1,12 +1,13 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type TermRequest, termFormats } from '../../grader/index.ts';
 import type { EndWith } from '../exit-code.ts';
+import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';
 import { percent, wholeNumber } from './read-values.ts';
 
 /** `course class term`: one gradebook of several weeks. */
 export function addTermCommand(course: Command, endWith: EndWith): void {
-  course
+  const term = course
     .command('term <folders...>')
     .helpGroup(classGroups.results)
     .description("one gradebook of the weeks' output folders, and who falls behind")
@@ -20,9 +21,8 @@ export function addTermCommand(course: Command, endWith: EndWith): void {
         .default('skip'),
     )
     .option('--behind <percent>', 'below this, a learner falls behind', percent, 50)
-    .addOption(new Option('--format <form>', 'print the grades in this form').choices(termFormats))
-    .option('--into <csv>', "the other system's own export, to be filled in")
-    .option('--column <name>', 'the column to fill in, where the title does not decide')
+    .addOption(new Option('--format <form>', 'print the grades in this form').choices(termFormats));
+  addFillOptions(term)
     .option('--zeros', 'count as 0 what has no grade')
     .addHelpText('after', '\nExample:\n  npx course class term results/week-* --drop 1 --out term')
     .action(async (folders, options) =>

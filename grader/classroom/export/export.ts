@@ -14,7 +14,9 @@ import { archiveFormats, type ExportFormat } from './formats.ts';
 import { gradebookCsv } from './gradebook-csv.ts';
 import { gradebookJson } from './gradebook-json.ts';
 import { gradescopeExport } from './gradescope.ts';
-import { type FilledFile, fillCanvas } from './into/canvas.ts';
+import { fillCanvas } from './into/canvas.ts';
+import { fillTable } from './into/fill-table.ts';
+import type { FilledFile, FillOptions } from './into/filled-file.ts';
 import { readKnownNames } from './into/known-names.ts';
 import { fillMoodle, moodleImport } from './into/moodle.ts';
 import { listCounted } from './list-counted.ts';
@@ -22,11 +24,9 @@ import { readLineNotes } from './notes.ts';
 import { outcomeOf, pointsOf } from './outcome.ts';
 
 /** What an export needs besides its format. */
-export interface ExportOptions {
-  /** The school system's own export to fill in, and its path for messages. */
+export interface ExportOptions extends FillOptions {
+  /** The table to fill in, and its path for messages. */
   readonly into?: { readonly bytes: Uint8Array; readonly path: string } | undefined;
-  /** The column to fill in, where the assignment's title does not decide it. */
-  readonly column?: string | undefined;
   /** One learner alone. */
   readonly learner?: string | undefined;
   /** Count as 0 what was handed in and not graded. */
@@ -62,6 +62,8 @@ async function exportGrades(
   const lineNotes = (rows = grades.rows) => readLineNotes(course, rows);
   switch (format) {
     case 'csv':
+      if (options.into)
+        return fillTable(grades, await filledFile(course, options), await lineNotes());
       return gradebookCsv(grades, zeros, await lineNotes());
     case 'json':
       return gradebookJson(grades, zeros, await lineNotes());
@@ -96,10 +98,10 @@ async function exportGrades(
 
 async function filledFile(
   course: OpenedClass,
-  { into, column, zeros }: ExportOptions,
+  { into, ...options }: ExportOptions,
 ): Promise<FilledFile> {
   const namesOf = readKnownNames(await course.store.book.fact('names'));
-  return { ...into!, column, zeros, namesOf };
+  return { ...options, ...into!, namesOf };
 }
 
 async function junitExport(

@@ -3,6 +3,7 @@ import { countNoun } from '../../../exercises/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { Exported } from '../export/exported.ts';
+import type { FillOptions } from '../export/into/filled-file.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { listBehind } from './behind.ts';
 import { exportTerm } from './export-term.ts';
@@ -14,7 +15,7 @@ import { tellRules } from './wording.ts';
 import { writeTermPage } from './write-page.ts';
 
 /** What a teacher wants of a term. */
-export interface TermRequest extends TermRules, Pick<ExportOptions, 'into' | 'column'> {
+export interface TermRequest extends TermRules, FillOptions, Pick<ExportOptions, 'into'> {
   readonly folders: readonly string[];
   readonly weights: readonly GivenWeight[];
   /** Below this percentage a learner falls behind. */
@@ -36,13 +37,13 @@ export async function sumUpTerm(
   checkCounting(weeks, request.drop);
   const term = makeTerm(request, weeks);
   const behind = listBehind(term, request.behind);
-  const { data, remarks } = format
-    ? exportTerm(term, format, request)
-    : { data: summaryOf(term, behind.length), remarks: [] };
+  const { data, remarks, complete } = format
+    ? await exportTerm(term, format, request)
+    : { data: summaryOf(term, behind.length), remarks: [], complete: true };
   const page = out === undefined ? [] : [`The term's page: ${writeTermPage(term, behind, out)}`];
   const open = listOpen(term);
   const told = [...page, ...remarks, ...listNotes(term), ...open];
-  return { data, remarks: told, complete: open.length === 0 };
+  return { data, remarks: told, complete: complete && open.length === 0 };
 }
 
 function checkCounting(weeks: readonly Week[], drop: number): void {

@@ -2,19 +2,24 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { csv } from '../export/csv.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { Exported } from '../export/exported.ts';
-import { type FilledFile, fillCanvas } from '../export/into/canvas.ts';
+import { fillCanvas } from '../export/into/canvas.ts';
+import { fillTable } from '../export/into/fill-table.ts';
+import type { FilledFile, FillOptions } from '../export/into/filled-file.ts';
 import { fillMoodle, moodleImport } from '../export/into/moodle.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { TermFormat } from './formats.ts';
 import type { Term, TermRow } from './term.ts';
 
-type Written = Pick<Exported, 'data' | 'remarks'>;
-type Into = Pick<ExportOptions, 'into' | 'column'>;
+type Into = Pick<ExportOptions, 'into'> & FillOptions;
+type Writer = (term: Term, options: Into) => Exported | Promise<Exported>;
 
-const writers: Readonly<Record<TermFormat, (term: Term, options: Into) => Written>> = {
-  csv: (term) => ({ data: termCsv(term), remarks: [] }),
-  json: (term) => ({ data: termJson(term), remarks: [] }),
+const writers: Readonly<Record<TermFormat, Writer>> = {
+  csv: (term, options) =>
+    options.into
+      ? fillTable(asGradebook(term), filledFile(term, options))
+      : { data: termCsv(term), remarks: [], complete: true },
+  json: (term) => ({ data: termJson(term), remarks: [], complete: true }),
   canvas: (term, options) => {
     if (options.into) return fillCanvas(asGradebook(term), filledFile(term, options));
     throw new ClassInputError(
@@ -29,7 +34,11 @@ const writers: Readonly<Record<TermFormat, (term: Term, options: Into) => Writte
 };
 
 /** The term in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
-export function exportTerm(term: Term, format: TermFormat, options: Into = {}): Written {
+export async function exportTerm(
+  term: Term,
+  format: TermFormat,
+  options: Into = {},
+): Promise<Exported> {
   return writers[format](term, options);
 }
 
@@ -71,7 +80,7 @@ function termJson({ rules: { title, drop, absent, zeros = false }, weeks, rows }
 
 /** The term as one assignment of 100 points. Who has no grade is not in it, so their cell in the school's file stays as it is. */
 function asGradebook({ rules: { title }, rows }: Term): Gradebook {
-  const settled = rows.filter(({ status }) => status === 'graded' || status === 'excused');
+  const settled = rows.filter(isSettled);
   if (settled.length === 0)
     throw new ClassInputError(
       'Nobody has a grade for the term yet.',
@@ -81,12 +90,17 @@ function asGradebook({ rules: { title }, rows }: Term): Gradebook {
   return { rules, rows: settled.map(asRow), of: 100, questions: [] };
 }
 
+function isSettled({ status }: TermRow): boolean {
+  return status === 'graded' || status === 'excused';
+}
+
 function asRow({ learner, status, total }: TermRow): GradebookRow {
   const rest = { lateMs: 0, percentOff: 0, cells: [], undecided: 0 };
   return { learner, excused: status === 'excused', total: total ?? 0, ...rest };
 }
 
-function filledFile({ rows }: Term, { into, column }: Into): FilledFile {
+function filledFile({ rows }: Term, { into, column, sheet, outOf }: Into): FilledFile {
   const names = new Map(rows.map((row) => [row.learner, row.names]));
-  return { ...into!, column, namesOf: (learner) => names.get(learner)! };
+  const others = rows.filter((row) => !isSettled(row)).map(asRow);
+  return { ...into!, column, sheet, outOf, others, namesOf: (learner) => names.get(learner)! };
 }

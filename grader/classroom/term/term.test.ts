@@ -127,31 +127,38 @@ it('who falls behind is told why, and never for work without a grade', () => {
 });
 
 describe('exports', () => {
-  it('leave empty what has no grade', () => {
+  it('leave empty what has no grade', async () => {
     const made = adaHas([80, null]);
-    expect(exportTerm(made, 'csv').data).toContain(
+    expect((await exportTerm(made, 'csv')).data).toContain(
       'ada,ada,,,ungraded,,100,80,,80,graded,,ungraded',
     );
-    expect(JSON.parse(String(exportTerm(made, 'json').data))).toMatchObject({
+    expect(JSON.parse(String((await exportTerm(made, 'json')).data))).toMatchObject({
       format: 'course/term/v1',
       learners: [{ total: 100 }, { total: null, weeks: [{ points: 8 }, { points: null }] }],
     });
-    expect(exportTerm(made, 'moodle').data).not.toContain('ada');
+    expect((await exportTerm(made, 'moodle')).data).not.toContain('ada');
   });
 
-  it("fill the school's column on its scale", () => {
+  it("fill the school's column on its scale", async () => {
     const file = (ben: string, ada: string) =>
       `Student,ID,SIS Login ID,Term (7)\nPoints Possible,,,50\nben,1,ben,${ben}\nada,2,ada,${ada}\n`;
     const into = { bytes: Buffer.from(file('', '3')), path: 'g.csv' };
-    const fill = (second: number | null) =>
-      Buffer.from(exportTerm(adaHas([80, second]), 'canvas', { into }).data).toString();
-    expect(fill(60)).toBe(file('50', '35'));
-    expect(fill(null)).toBe(file('50', '3'));
+    const fill = async (second: number | null) =>
+      Buffer.from((await exportTerm(adaHas([80, second]), 'canvas', { into })).data).toString();
+    expect(await fill(60)).toBe(file('50', '35'));
+    expect(await fill(null)).toBe(file('50', '3'));
   });
 
-  it('and the page keep names as text', () => {
+  it('fill any table, and do not take a learner whose grade waits for a stranger', async () => {
+    const into = { bytes: Buffer.from('login,Final\nben,\nada,3\n'), path: 'g.csv' };
+    const filled = await exportTerm(adaHas([80, null]), 'csv', { into, column: 'Final', outOf: 6 });
+    expect(Buffer.from(filled.data).toString()).toBe('login,Final\nben,6\nada,3\n');
+    expect(filled.remarks.join()).not.toContain('ada');
+  });
+
+  it('and the page keep names as text', async () => {
     const made = term([week(1, [{ id: 'x', name: '=1+<img src=x>', percent: 0 }])]);
-    expect(exportTerm(made, 'csv').data).toContain("'=1+");
+    expect((await exportTerm(made, 'csv')).data).toContain("'=1+");
     const page = termPage({ term: made, behind: listBehind(made, 50), linkTo: () => '' });
     expect(page).toContain('=1+&lt;img');
     expect(page).not.toContain('<img');

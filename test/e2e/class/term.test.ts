@@ -40,5 +40,11 @@ it('weeks keep their folders, and sum up to a term', { timeout: 240_000 }, async
   const links = [...page.matchAll(/<a href="(.+?)"/g)].map(([, link]) => at(`term/${link}`));
   expect(links.map(existsSync)).toEqual([true, true, true, true]);
 
+  writeFiles(dir, { 'own.csv': 'Login;Week 1 /20;Term\nada;;\n' });
+  const own = ['--into', at('own.csv'), '--to', at('own.csv')];
+  expect((await run('export', '--out', at('week-1'), ...own)).code).toBe(0);
+  expect((await run('term', at('week-1'), at('week-2'), ...own)).code).toBe(0);
+  expect(readFileSync(at('own.csv'), 'utf8')).toBe('Login;Week 1 /20;Term\nada;20;75\n');
+
   expect((await grade(2, 'week-1', '--replace')).code).toBe(0);
 });

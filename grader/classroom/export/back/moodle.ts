@@ -5,7 +5,7 @@ import { foldName } from '../../matching/fold.ts';
 import { feedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
-import type { FilledFile } from '../into/canvas.ts';
+import type { FilledFile } from '../into/filled-file.ts';
 import { matchLearners } from '../into/match-learners.ts';
 import { byMail, type Delivery, obstacles, type Plan, type RoutedClass } from './route.ts';
 import { findMailboxes, type Mailbox } from './uploads.ts';

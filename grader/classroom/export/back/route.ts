@@ -1,6 +1,6 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { Feedback } from '../../pages/feedback.ts';
-import type { FilledFile } from '../into/canvas.ts';
+import type { FilledFile } from '../into/filled-file.ts';
 import type { LineNotes } from '../notes.ts';
 import type { Packed } from './pack.ts';
 

@@ -6,7 +6,7 @@ import { type Feedback, feedbackMarkdown } from '../../pages/feedback.ts';
 import { gatherFeedback } from '../../report.ts';
 import type { Exported } from '../exported.ts';
 import type { ArchiveFormat } from '../formats.ts';
-import type { FilledFile } from '../into/canvas.ts';
+import type { FilledFile } from '../into/filled-file.ts';
 import { readLineNotes } from '../notes.ts';
 import { outcomeOf } from '../outcome.ts';
 import { routeCanvas } from './canvas.ts';

@@ -8,18 +8,8 @@ import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers
 import { readTable, type Table } from '../../tables/table.ts';
 import { type Exported, exportedWithout } from '../exported.ts';
 import { outcomeOf } from '../outcome.ts';
-import type { KnownNames } from './known-names.ts';
+import type { FilledFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
-
-/** The other system's own export that is to be filled in. */
-export interface FilledFile {
-  readonly bytes: Uint8Array;
-  readonly path: string;
-  /** The header of the assignment's column, where the title does not decide it. */
-  readonly column?: string | undefined;
-  readonly zeros?: boolean | undefined;
-  namesOf(learner: GradebookRow['learner']): KnownNames;
-}
 
 /** Where the scores go. `worth`: the points in Canvas, null for a column that is new there. */
 interface ScoreColumn {

@@ -11,7 +11,7 @@ import { csv } from '../csv.ts';
 import { type Exported, exportedWithout } from '../exported.ts';
 import { type LineNotes, notesOf, tellNotes } from '../notes.ts';
 import { outcomeOf } from '../outcome.ts';
-import type { FilledFile } from './canvas.ts';
+import type { FilledFile } from './filled-file.ts';
 import { matchLearners } from './match-learners.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { RosterLearner } from '../../../assignment/roster.ts';
 import { type Gradebook, gradebook } from '../../../gradebook/gradebook.ts';
 import type { JobSummary, StoredLearner } from '../../../store/class-book.ts';
-import type { FilledFile } from '../canvas.ts';
+import type { FilledFile } from '../filled-file.ts';
 import { readKnownNames, writeKnownNames } from '../known-names.ts';
 
 /** A learner of a made class: `percent` of the points, null when the work could not be graded. */

@@ -1,0 +1,116 @@
+import { realpathSync, statSync, writeFileSync } from 'node:fs';
+import writeFileAtomic from 'write-file-atomic';
+import {
+  archiveFormats,
+  ClassInputError,
+  type ExportFormat,
+  exportFormats,
+  isXlsx,
+} from '../../../grader/index.ts';
+import { UsageError } from '../../usage-error.ts';
+import { readGivenBytes } from './class-files.ts';
+
+/** The options of `class export` and `class term` that say what is written, and where. */
+export interface OutputOptions {
+  readonly format?: ExportFormat | undefined;
+  readonly to?: string | undefined;
+  readonly into?: string | undefined;
+  readonly column?: string | undefined;
+  readonly sheet?: string | undefined;
+  readonly outOf?: number | undefined;
+  readonly zeros?: boolean | undefined;
+  readonly learner?: string | undefined;
+}
+
+interface Effect {
+  readonly option: keyof OutputOptions;
+  readonly flag: string;
+  readonly formats: readonly ExportFormat[];
+  readonly needsInto?: boolean;
+}
+
+/** With which formats an option has an effect. `--into` alone means `csv`. */
+const effects: readonly Effect[] = [
+  { option: 'into', flag: '--into', formats: ['csv', 'canvas', 'moodle', 'moodle-feedback'] },
+  { option: 'column', flag: '--column', formats: ['csv', 'canvas'], needsInto: true },
+  { option: 'sheet', flag: '--sheet', formats: ['csv'], needsInto: true },
+  { option: 'outOf', flag: '--out-of', formats: ['csv'], needsInto: true },
+  { option: 'to', flag: '--to', formats: exportFormats },
+  { option: 'zeros', flag: '--zeros', formats: exportFormats.filter((one) => !isArchive(one)) },
+  {
+    option: 'learner',
+    flag: '--learner',
+    formats: ['gradescope', 'junit', 'github', ...archiveFormats],
+  },
+];
+
+/** Throws UsageError for an option that would change nothing. `offered` are the formats of the command. */
+export function refuseIdleOptions(options: OutputOptions, offered: readonly ExportFormat[]): void {
+  const { format, into } = options;
+  for (const { option, flag, formats, needsInto } of effects) {
+    if (options[option] === undefined) continue;
+    if (needsInto && into === undefined)
+      throw new UsageError(
+        `${flag} has no effect without --into.`,
+        `Name the table to fill in with --into FILE, or leave out ${flag}.`,
+      );
+    if (formats.includes(formatOf(options)!)) continue;
+    const given = format ? `with --format ${format}` : into ? 'with --into' : 'without --format';
+    const others = formats.filter((one) => offered.includes(one)).join(', ');
+    throw new UsageError(
+      `${flag} has no effect ${given}.`,
+      `Leave it out, or use it with one of these formats: ${others}.`,
+    );
+  }
+}
+
+/** The format that was named, or else the one that `--into` means. */
+export function formatOf<Format>({ format, into }: { format?: Format; into?: string | undefined }) {
+  return format ?? (into === undefined ? undefined : ('csv' as const));
+}
+
+/** The file of `--into`. Throws an error with a remedy if the output could not be used where it is to go. */
+export function prepareOutput({ format, into: path, to }: OutputOptions) {
+  const into = path === undefined ? undefined : { bytes: readGivenBytes(path, 'table'), path };
+  const isWorkbook = into !== undefined && isXlsx(into.bytes);
+  if (into?.bytes.length === 0)
+    throw new UsageError(
+      `${path} is empty.`,
+      `If you typed > ${path}, your shell has emptied it. Get the file again, and use --to.`,
+    );
+  if (isWorkbook && (format ?? 'csv') !== 'csv')
+    throw new UsageError(
+      `${path} is a workbook, but --format ${format} needs the CSV file of that system.`,
+      'To fill in the workbook, leave out --format.',
+    );
+  if (to === undefined && process.stdout.isTTY && (isWorkbook || isArchive(format)))
+    throw new UsageError(
+      `${isWorkbook ? `${path} is a workbook` : `The format ${format} is a zip archive`}, which a terminal cannot show.`,
+      `Name a file for it: --to ${isWorkbook ? 'filled.xlsx' : 'feedback.zip'}`,
+    );
+  if (to !== path && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
+    throw new UsageError(
+      `${to} would not open, because the export is ${isWorkbook ? 'a' : 'no'} workbook.`,
+      isWorkbook ? 'Give --to a name with .xlsx.' : 'Give --to another ending, such as .csv.',
+    );
+  return into;
+}
+
+/** Prints an export, or writes it to `--to`. The teacher's own table is replaced in one step, so that a full disk cannot destroy it. */
+export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Array): void {
+  if (to === undefined) return void process.stdout.write(data);
+  try {
+    const exists = statSync(to, { throwIfNoEntry: false })?.isFile();
+    const isOwn = exists && into !== undefined && realpathSync(to) === realpathSync(into);
+    (isOwn ? writeFileAtomic.sync : writeFileSync)(to, data);
+  } catch (error) {
+    throw new ClassInputError(
+      `${to} cannot be written (${(error as NodeJS.ErrnoException).code}).`,
+      'Give --to the name of a file in a folder that exists. If the file is open in a spreadsheet, close it.',
+    );
+  }
+}
+
+function isArchive(format: ExportFormat | undefined): boolean {
+  return archiveFormats.some((one) => one === format);
+}

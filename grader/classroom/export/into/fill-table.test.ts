@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import { fillTable } from './fill-table.ts';
+import type { FilledFile } from './filled-file.ts';
+import { type MadeLearner, madeFile, madeGrades } from './testing/made-grades.ts';
+
+const ann = { id: '00123', name: 'Ann Lee', logins: ['alee', 'ann@x.org'], percent: 75 };
+const ben = { id: '00124', name: 'Ben Ott', logins: ['bott'], percent: 100 };
+
+/** `§` marks the cell that must get Ann's grade. */
+async function fill(
+  text: string,
+  learners: readonly MadeLearner[] = [ann],
+  options: Partial<FilledFile> = {},
+) {
+  const file = madeFile(learners, text.replace('§', ''), options);
+  const { data, remarks, complete } = await fillTable(madeGrades(learners), file);
+  return { text: Buffer.from(data).toString(), told: remarks.join('\n'), complete };
+}
+
+describe('any table gets the grade, and every other byte stays', () => {
+  it.each([
+    ['a title above', 'Week 1\n\nMatrikelnr.;Name;Week 1\r\n123;LEE Ann;§\r\n', '7,5', 10],
+    ['unknown headers', 'Course,Week 1\nNo.,Cand.,Week 01 /20\n1,="00123",§', '15', 20],
+    ['names in two unknown columns', 'Week 1 (max. 5),Fam.,Giv.\n§,Lee,Ann', '3.75', 5],
+    ['name and login in one cell', 'Who,Week 1 (%)\n"Lee, A. (alee)",§', '75', 100],
+    ['a row of points', 'id,week-1 (98)\nPoints possible,40\nalee,§', '30', 40],
+    ['a date in the header', 'id,Week 1 (due 30/11)\nalee,§', '7.5', 10],
+    ['decimal points', 'id;Week 1;Week 2\nalee;§;1.5', '7.5', 10],
+    ['percent signs', 'id,Week 1\nalee,§\nzed,20.00 %', '75 %', 100],
+    ['a week with a like number', 'id,Week 10,Week 1 (4),Week 1.1\nalee,,§,', '3', 4],
+    [
+      'Brightspace',
+      'OrgDefinedId,Username,Week 1 Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator\n#00123,#alee,§,#',
+      '15',
+      20,
+    ],
+    [
+      'Blackboard',
+      'Last Name\tFirst Name\tUsername\tWeek 1 [Total Pts: 50 Score] |4711\nLee\tAnn\talee\t§',
+      '37.5',
+      50,
+    ],
+    [
+      "Moodle's gradebook",
+      'First name,Last name,Email address,Assignment: Week 1 (Real),Course total (Real)\nAnn,Lee,ann@x.org,§,-',
+      '7.5',
+      10,
+    ],
+    ['Gradescope', 'Name,SID,Week 1,Week 1 - Max Points\nAnn Lee,123,§,8.0', '6', 8],
+  ])('%s', async (_, table, grade, outOf) => {
+    expect(await fill(table)).toEqual({
+      text: table.replace('§', grade),
+      told: expect.stringContaining(`out of ${outOf},`),
+      complete: true,
+    });
+  });
+});
+
+it('takes column and scale from the teacher', async () => {
+  const { text } = await fill('id,Lab (20),Lab (20)\nalee,,', [ann], { column: 'C', outOf: 2 });
+  expect(text).toBe('id,Lab (20),Lab (20)\nalee,,1.5');
+});
+
+it("gives Canvas' gradebook its sign for excused learners", async () => {
+  const table = 'Student,ID,SIS Login ID,Section,Week 1 (9)\nPoints Possible,,,,5\nAnn,1,alee,,';
+  expect((await fill(table, [{ ...ann, excused: true }])).text).toBe(`${table}EX`);
+});
+
+it('tells what it replaced, and whose rows it left alone', async () => {
+  const table = 'id,Week 1\nalee,4\nbott,-\ncem,2\ndan,3\nzed,1\nAverage,2.5';
+  const [cem, dan] = [
+    { id: 'cem', percent: 0, excused: true },
+    { id: 'dan', percent: null },
+  ];
+  const { text, told, complete } = await fill(table, [ann, ben, cem, dan]);
+  expect(text).toBe(table.replace(',4', ',7.5').replace('-', '10'));
+  expect(told).toMatch(/4 is now 7\.5\nExcused.*\n {2}cem\nNot in the class.*: zed\.\n.*out: dan/);
+  expect(complete).toBe(false);
+});
+
+describe('a grade is left out and named', () => {
+  it.each([
+    ['without a row', '', /Not in the table/],
+    ['in two rows', '123,Ann Lee,\n123,Ann Lee,', /several rows/],
+    ['for a namesake with another id', '999,Ann Lee,', /whose row/],
+    ['for another person with the id', '123,Zed Quist,', /whose row/],
+    ['for a longer name', ',Mary Ann Lee,', /Not in the table/],
+    ['for a formula', '123,Ann Lee,=A1', /formula/],
+    ['for a text', '123,Ann Lee,ill', /has "ill"/],
+  ])('%s', async (_, rows, why) => {
+    const table = `id,name,Week 1\n124,Ben Ott,10\n${rows}`;
+    const { text, told, complete } = await fill(table, [ann, ben]);
+    expect({ text, complete }).toEqual({ text: table, complete: false });
+    expect(told).toMatch(why);
+    expect(told).toContain('Ann Lee (00123) gets 7.5');
+  });
+
+  it('for two learners of one name, unless the section tells them apart', async () => {
+    const two = [
+      { ...ann, section: 'A' },
+      { ...ben, name: 'Ann Lee', section: 'B' },
+    ];
+    const table = 'name,section,Week 1\nAnn Lee,,\nAnn Lee,,';
+    expect(await fill(table, two)).toMatchObject({ text: table, complete: false });
+    const { text } = await fill('name,section,Week 1\nAnn Lee,B,\nAnn Lee,A,', two);
+    expect(text).toBe('name,section,Week 1\nAnn Lee,B,10\nAnn Lee,A,7.5');
+  });
+});
+
+it.each([
+  ['no such column', 'id,Week 11\nalee,', /no column "Week 1".*\n {2}A {2}id\n {2}B {2}Week 11/],
+  ['two columns', 'id,Quiz: Week 1,Lab: Week 1\nalee,,', /2 columns for "Week 1"/],
+  ['two scales', 'id,Week 1 /20\nPoints,30\nalee,', /20 by its name, and 30 by the row/],
+  ['a scale that is a formula', 'id,Week 1\nPoints,=4*5\nalee,', /formula on line 2/],
+  ['a weight', 'id,Week 1 (15%)\nalee,', /scale .* not clear/],
+  ['letters', 'id,Week 1 [Total Pts: 20 Letter] |7\nalee,', /scale .* not clear/],
+  ['numbers above the points', 'id,Week 1\nalee,\nzed,85', /Line 3 has 85/],
+  ['another class', 'id,Week 1\nzed,', /No learner of this class/],
+])('refuses %s', async (_, table, message) => {
+  await expect(fill(table)).rejects.toThrow(message);
+});

@@ -1,0 +1,203 @@
+import { countNoun } from '../../../../exercises/words.ts';
+import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { isAboutColumns, isSum } from '../../assignment/roster-cells.ts';
+import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
+import { roundPoints } from '../../gradebook/points.ts';
+import { nameSome } from '../../pages/name-some.ts';
+import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
+import { findColumn } from '../../tables/column-kinds.ts';
+import { isXlsx } from '../../tables/encoding.ts';
+import { parseNumber } from '../../tables/numbers.ts';
+import { type Exported, exportedWithout } from '../exported.ts';
+import type { LineNotes } from '../notes.ts';
+import { outcomeOf } from '../outcome.ts';
+import { fillCanvas } from './canvas.ts';
+import type { FilledFile } from './filled-file.ts';
+import { type FoundRows, findRows } from './find-rows.ts';
+import { findGradeColumn, isDoubtful, isScaleRow, listScales, type Scale } from './grade-column.ts';
+import { fillMoodle } from './moodle.ts';
+import { type OpenTable, openTable } from './open-table.ts';
+
+/** Why a grade finds no cell, and what to do. */
+const obstacles = {
+  missing: ['Not in the table', 'Add their rows, or enter their grades yourself.'],
+  unsure: [
+    'Left out, because id and name do not show surely whose row it is',
+    'Correct the id or the name there, or add a column with ids.',
+  ],
+  doubled: ['Left out, because they are in several rows', 'Keep one row for each learner.'],
+  formula: ['Left out, because their cell has a formula', 'Empty the cell to get the grade.'],
+  merged: ['Left out, because their cell is merged with others', 'Unmerge it.'],
+  text: ['Left out, because their cell has a text', 'Empty the cell to get the grade.'],
+} as const;
+
+type Obstacle = keyof typeof obstacles;
+
+/** What Moodle and Blackboard write into a cell that has no grade yet. */
+const noGrade = /^(?:[-–—]*|needs (?:grading|marking)(?:\(.*\))?|in progress)$/i;
+
+/** The column that gets the grades. */
+interface Target extends OpenTable {
+  readonly column: number;
+  readonly found: FoundRows;
+}
+
+/**
+ * Any table, CSV or .xlsx, with the totals in the assignment's column, and all other cells as they were. Canvas' gradebook and
+ * Moodle's worksheet also get what only they understand. Throws ClassInputError where sheet, column or scale is in doubt.
+ */
+export async function fillTable(
+  grades: Gradebook,
+  file: FilledFile,
+  lineNotes?: LineNotes,
+): Promise<Exported> {
+  const name = file.column ?? grades.rules.title;
+  const opened = await openTable(file, name);
+  const own = fillForPlatform(opened.table.header, grades, file, lineNotes);
+  if (own) return own;
+  const column = findGradeColumn(opened.table, name, file.column !== undefined);
+  const found = findRows([...grades.rows, ...(file.others ?? [])], opened.table, file, column);
+  if (found.columns.includes(column))
+    throw new ClassInputError(
+      `The column "${opened.table.header[column]}" of ${opened.table.path} has the learners' names.`,
+      'Choose the column for the grades with --column.',
+    );
+  return fillColumn({ ...opened, column, found }, grades, file);
+}
+
+function fillForPlatform(
+  header: readonly string[],
+  grades: Gradebook,
+  file: FilledFile,
+  lineNotes?: LineNotes,
+): Exported | undefined {
+  if (isXlsx(file.bytes) || file.outOf !== undefined) return undefined;
+  const tell = (filled: Exported, kind: string, scale: string) => {
+    const remark = `${file.path} is ${kind}, so the grades are on the scale of its ${scale}.`;
+    return { ...filled, remarks: [remark, ...filled.remarks] };
+  };
+  if (isCanvasGradebook(header) && header.some((name) => name.startsWith('SIS ')))
+    return tell(fillCanvas(grades, file), "Canvas' gradebook", 'row "Points Possible"');
+  if (findColumn(header, 'graded') < 0 || file.column !== undefined) return undefined;
+  return tell(fillMoodle(grades, file, lineNotes), "Moodle's worksheet", 'maximum grade');
+}
+
+function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Exported {
+  const { table, column, found } = target;
+  const { outOf, source } = chooseScale(target, grades, file);
+  const written = new Map<number, number>();
+  const left = new Map<Obstacle, string[]>();
+  const replaced: string[] = [];
+  let same = 0;
+  for (const row of grades.rows) {
+    const outcome = outcomeOf(row, file.zeros);
+    if (typeof outcome === 'string') continue;
+    const grade = roundPoints(grades.of === 0 ? outcome : (outcome * outOf) / grades.of);
+    const cell = findCell(target, row);
+    if ('obstacle' in cell) {
+      const told = `${nameOf(row)} gets ${grade}${cell.detail ? ` (${cell.detail})` : ''}`;
+      left.set(cell.obstacle, [...(left.get(cell.obstacle) ?? []), told]);
+    } else if (cell.before === grade) same += 1;
+    else {
+      written.set(cell.place, grade);
+      if (!Number.isNaN(cell.before))
+        replaced.push(`${nameOf(row)}: ${cell.before} is now ${grade}`);
+    }
+  }
+  const having = (outcome: string) =>
+    grades.rows.filter((row) => outcomeOf(row, file.zeros) === outcome);
+  const strangers = [...found.strangers].filter(([place]) => !isRemark(target, place));
+  const filled = exportedWithout(target.write(column, written, found.columns), having('ungraded'), [
+    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} of this class.`,
+    `They are out of ${outOf}, ${source}`,
+    ...tellList('Replaced', replaced),
+    ...tellList('Excused, so their cells stay as they were', having('excused').map(nameOf)),
+    ...(strangers.length > 0
+      ? [`Not in the class, so their rows stay: ${nameSome(strangers.map(([, name]) => name))}.`]
+      : []),
+    ...[...left].flatMap(([obstacle, names]) => {
+      const [why, remedy] = obstacles[obstacle];
+      return [...tellList(why, names), remedy];
+    }),
+  ]);
+  return { ...filled, complete: filled.complete && left.size === 0 };
+}
+
+function findCell(
+  target: Target,
+  { learner }: GradebookRow,
+): { place: number; before: number } | { obstacle: Obstacle; detail?: string } {
+  const { table, column, found } = target;
+  const all = found.rows.get(learner.id) ?? [];
+  const [place, ...more] = all.filter((one) => !found.unsure.has(one));
+  const detail = all.map((one) => `line ${table.rows[one]!.line}`).join(', ');
+  if (place === undefined) return { obstacle: all.length > 0 ? 'unsure' : 'missing', detail };
+  if (more.length > 0) return { obstacle: 'doubled', detail };
+  const { isFormula, isMerged } = target.describe(place, column);
+  if (isFormula || isMerged) return { obstacle: isFormula ? 'formula' : 'merged', detail };
+  const [text, before] = [table.rows[place]!.cells[column]!, numberIn(target, place)];
+  if (!Number.isNaN(before) || noGrade.test(text)) return { place, before };
+  return { obstacle: 'text', detail: `${detail} has "${text}"` };
+}
+
+/** The number that a cell shows; NaN if it has none. */
+function numberIn({ table, column, describe }: Target, place: number): number {
+  const text = table.rows[place]!.cells[column]!;
+  const number = parseNumber(text.replace(/ ?%$/, ''));
+  const isFraction = describe(place, column).isPercent && !text.endsWith('%');
+  return isFraction ? roundPoints(number * 100) : number;
+}
+
+function isRemark({ table, found }: Target, place: number): boolean {
+  const { cells } = table.rows[place]!;
+  const personal = found.columns.map((column) => cells[column]!);
+  return isScaleRow(cells) || isSum(cells) || isAboutColumns(cells, personal);
+}
+
+/** `source` ends the sentence that tells the scale. Throws ClassInputError where the table says two things, or an unclear one. */
+function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): Scale {
+  const { table, column, found } = target;
+  const [header, { title }] = [table.header[column]!, grades.rules];
+  const places = new Set([...found.rows.values()].flat());
+  const doubt = (problem: string, remedy = 'Give its full points, such as --out-of 100.') =>
+    new ClassInputError(`${table.path}: the scale of "${header}" is not clear. ${problem}`, remedy);
+  const percents = [...places].filter((place) => target.describe(place, column).isPercent);
+  if (percents.length > 0 && (outOf ?? 100) !== 100)
+    throw doubt(`Its cells show percent, but --out-of is ${outOf}.`, 'Leave out --out-of.');
+  if (outOf !== undefined) return { outOf, source: 'as --out-of says.' };
+  const formula = table.rows.find(
+    ({ cells }, place) =>
+      isScaleRow(cells) &&
+      target.describe(place, column).isFormula &&
+      Number.isNaN(numberIn(target, place)),
+  );
+  if (formula) throw doubt(`The formula on line ${formula.line} has no stored result.`);
+  const told = listScales(table, column, places, title);
+  if (percents.length > 0) told.push({ outOf: 100, source: 'the format of its cells' });
+  const [first] = told;
+  const other = told.find((scale) => scale.outOf !== first!.outOf);
+  if (first && other)
+    throw doubt(`It is ${first.outOf} by ${first.source}, and ${other.outOf} by ${other.source}.`);
+  if (isDoubtful(header, title) && told.every(({ source }) => source === 'its name'))
+    throw doubt('Its name can mean something else than points.');
+  if (first) return { outOf: first.outOf, source: `as ${first.source} says.` };
+  const most = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
+  const high = [...places, ...found.strangers.keys()].find(
+    (place) => !isRemark(target, place) && numberIn(target, place) > most,
+  );
+  if (high !== undefined)
+    throw doubt(
+      `Line ${table.rows[high]!.line} has ${numberIn(target, high)}, but the grades are out of ${grades.of}.`,
+    );
+  const source = 'as in the course, because the table tells no scale. For another, give --out-of.';
+  return { outOf: grades.of, source };
+}
+
+function nameOf({ learner: { id, name } }: GradebookRow): string {
+  return name === id ? id : `${name} (${id})`;
+}
+
+/** Names everybody, however many: the teacher must look after each of them. */
+function tellList(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [`${heading}:`, ...lines.map((line) => `  ${line}`)];
+}

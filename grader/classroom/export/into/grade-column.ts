@@ -1,0 +1,119 @@
+import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { foldId } from '../../matching/fold.ts';
+import { findColumn } from '../../tables/column-kinds.ts';
+import { parseNumber } from '../../tables/numbers.ts';
+import { columnLetters } from '../../tables/sheet-xml.ts';
+import type { Table } from '../../tables/table.ts';
+
+const number = String.raw`(\d+(?:[.,]\d+)?)`;
+const unit = String.raw`(?:points?|pts?|p|marks|punkte|pkt|puntos|punti|punten|分|点)\.?`;
+// Not `due 30/11`, and not `part 1 of 2`.
+const outOf = String.raw`(?:(?<!\d)/|\b(?:out of|(?<!\d )of|von|sur|max[a-z]*\.?(?: points)?|total pts))[: ]*`;
+
+/** What systems and people write around a title, in a folded header. */
+const decorations = [
+  // Blackboard: `Week 1 [Total Pts: 20 Score] |4711`. Brightspace: `Week 1 Points Grade <Numeric MaxPoints:20>`.
+  /\[.*?\]|<.*?>|\|\d+$|points grade/g,
+  // Moodle: `Assignment: Week 1 (Real)`.
+  /\([^()]*\)\s*$/,
+  new RegExp(`${outOf}${number}\\s*$|[\\s,-]+(?:${unit}|score|grade|%)\\s*$`),
+  /^[^:]+:/,
+];
+
+/** Ways in which a header tells the full points. The first that fits counts. */
+const scales = [
+  new RegExp(`${outOf}(?:up to )?${number}(?![\\d.,]*\\s*[%/])`),
+  new RegExp(`[([]\\s*${number}\\s*${unit}\\s*[)\\]]`),
+  // A longer number is a year, or a system's own.
+  /[([](?:0 ?[-–] ?)?(\d\d?(?:[.,]\d+)?|100)[)\]]/,
+];
+const percent =
+  /(?:^|[^\d\s])\s*%|\b100 ?%|\b(?:percent(?:age)?|prozent|pourcentage|porcentaje)\b(?!.*\|\d+$)/;
+/** A weight or a scale? Points or letters? A date? */
+const doubtful =
+  /\d ?%|\b(?:letter|feedback|text|note|stufe|complete\/incomplete|percentage)[)\]>]|\(\d+\/\d+\)/;
+const fullPoints =
+  /^(?:points possible|possible points|(?:max(?:imum|\.)? ?|total )?(?:points|score|marks)|max(?:imum|\.)?|out of|(?:max(?:\.|imale)? |mogliche )?punkt(?:e|zahl)|bareme|puntos|满分)\s*:?$/;
+
+const plain = (text: string) => foldId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
+
+/** The columns that have a name: letter for letter, or else but for capitals and signs, or else with something around it. */
+export function listColumns(header: readonly string[], name: string): number[] {
+  const isBare = (text: string) => {
+    let rest = foldId(text);
+    return decorations.some((decoration) => {
+      rest = rest.replace(decoration, '');
+      return plain(rest) === plain(name);
+    });
+  };
+  // "Week 1.1" is not "Week 11".
+  const numbers = (text: string) => `${text.match(/\d+/g)?.map(Number) ?? ''}`;
+  const hasNumbers = (text: string) => `,${numbers(text)},`.includes(`,${numbers(name)},`);
+  const isLike = (text: string) => plain(name) !== '' && (!numbers(name) || hasNumbers(text));
+  const ways = [
+    (text: string) => text === name,
+    (text: string) => isLike(text) && plain(text) === plain(name),
+    (text: string) => isLike(text) && isBare(text),
+  ];
+  const found = ways.map((fits) => [...header.keys()].filter((at) => fits(header[at]!)));
+  return found.find(({ length }) => length > 0) ?? [];
+}
+
+/** The column for the grades, by its name, or by its letter if the teacher gave one. Throws ClassInputError rather than guess. */
+export function findGradeColumn({ header, path }: Table, name: string, isGiven: boolean): number {
+  const letters = header.map((_, at) => columnLetters(at + 1));
+  const fits = listColumns(header, name);
+  if (fits.length === 1) return fits[0]!;
+  if (fits.length === 0 && isGiven && letters.includes(name)) return letters.indexOf(name);
+  const list = (columns: number[]) => columns.map((at) => `\n  ${letters[at]}  ${header[at]}`);
+  const named = [...header.keys()].filter((at) => header[at]);
+  throw new ClassInputError(
+    fits.length > 0
+      ? `${path} has ${fits.length} columns for "${name}":${list(fits).join('')}`
+      : `${path} has no column "${name}". Its columns are:${list(named).join('')}`,
+    `Choose one with --column and its name or letter${fits.length > 0 ? '' : ', or add the column to the table'}.`,
+  );
+}
+
+/** The full points of a column, and where the table says so. */
+export interface Scale {
+  readonly outOf: number;
+  readonly source: string;
+}
+
+/** Whether a row that is no learner's tells the full points of the columns. */
+export function isScaleRow(cells: readonly string[]): boolean {
+  return fullPoints.test(foldId(cells.find(Boolean) ?? ''));
+}
+
+/** All that a table says about the scale of a column. `places`: the rows of the class's learners. */
+export function listScales(
+  { header, rows }: Table,
+  column: number,
+  places: ReadonlySet<number>,
+  title: string,
+): Scale[] {
+  const below = rows
+    .filter(({ cells }, place) => !places.has(place) && isScaleRow(cells))
+    .map(({ cells }) => ({ text: cells[column]!, source: `the row "${cells.find(Boolean)}"` }));
+  // Gradescope has such a column for each assignment. Moodle's worksheet has one assignment.
+  const own = header.findIndex((name) => plain(name) === `${plain(header[column]!)}maxpoints`);
+  const isGrade = findColumn(header, 'grade') === column;
+  const highest = own < 0 && isGrade ? findColumn(header, 'highestGrade') : own;
+  const beside = [...places].map((place) => {
+    return { text: rows[place]!.cells[highest] ?? '', source: `the column "${header[highest]}"` };
+  });
+  const told = [...below, ...beside]
+    .map(({ text, source }) => ({ outOf: parseNumber(text.replace(/^\/ ?/, '')), source }))
+    .filter(({ outOf }) => outOf > 0);
+  const name = foldId(header[column]!).replace(foldId(title), '');
+  const found = (told.length > 0 ? scales.slice(0, -1) : scales).map((one) => one.exec(name)?.[1]);
+  const outOf = percent.test(name) ? 100 : parseNumber(found.find(Boolean) ?? '');
+  return outOf > 0 ? [{ outOf, source: 'its name' }, ...told] : told;
+}
+
+/** Whether a header speaks of something that can be a scale, and can be something else. */
+export function isDoubtful(header: string, title: string): boolean {
+  const name = foldId(header).replace(foldId(title), '');
+  return doubtful.test(name) && !percent.test(name);
+}

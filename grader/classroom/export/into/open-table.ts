@@ -1,0 +1,105 @@
+import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { changeCells } from '../../tables/change-cells.ts';
+import { type CellFacts, SheetEditor } from '../../tables/change-sheet.ts';
+import { countColumnNames } from '../../tables/column-kinds.ts';
+import { isXlsx } from '../../tables/encoding.ts';
+import { hasDecimalCommas, writeNumber } from '../../tables/numbers.ts';
+import { readTable, type Table } from '../../tables/table.ts';
+import { readSheets, type Sheet } from '../../tables/workbook.ts';
+import type { FilledFile } from './filled-file.ts';
+import { listColumns } from './grade-column.ts';
+
+/** A text table or a sheet, into which grades can be written. Rows are given by their places. */
+export interface OpenTable {
+  readonly table: Table;
+  describe(place: number, column: number): CellFacts;
+  /** The whole file, with these grades in a column. `people` are the columns that tell learners apart. */
+  write(column: number, grades: ReadonlyMap<number, number>, people: readonly number[]): Uint8Array;
+}
+
+/** Opens the file, and of a workbook the sheet that has the column `name`. Throws ClassInputError rather than guess. */
+export async function openTable(file: FilledFile, name: string): Promise<OpenTable> {
+  const { bytes, path } = file;
+  const countKnown = (cells: readonly string[]) => {
+    const filled = cells.filter(Boolean).length;
+    const hasColumn = filled > 1 && listColumns(cells, name).length > 0;
+    // A title above the table has fewer cells than the header.
+    return countColumnNames(cells) + (hasColumn ? 1 + filled / 100_000 : 0);
+  };
+  if (!isXlsx(bytes)) {
+    if (file.sheet === undefined) return openText(readTable(bytes, path, countKnown));
+    throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Leave out --sheet.');
+  }
+  const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, countKnown);
+  const sheet = chooseSheet(await readSheets(bytes, path), file, (one) => {
+    const { header } = read(one);
+    return listColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
+  });
+  return openSheet(read(sheet), new SheetEditor(bytes, sheet.name));
+}
+
+/** `rank` is 2 for a sheet with the column, and 1 for one that only lists people. */
+function chooseSheet(
+  sheets: readonly Sheet[],
+  { path, sheet }: FilledFile,
+  rank: (sheet: Sheet) => number,
+): Sheet {
+  const used = sheets.filter(({ text }) => /[^",\s]/.test(text));
+  if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your learners to it.');
+  const ranks = used.map((one) => (sheet === undefined ? rank(one) : 0));
+  const fits = used.filter(({ name }, at) =>
+    sheet === undefined ? ranks[at] === Math.max(...ranks) : name.trim() === sheet.trim(),
+  );
+  if (fits.length === 1) return fits[0]!;
+  const names = (fits.length > 0 ? fits : used).map(({ name }) => `"${name}"`).join(', ');
+  throw new ClassInputError(
+    fits.length > 0
+      ? `${path} has several sheets that the grades can go into.`
+      : `${path} has no table on a sheet "${sheet}".`,
+    `Choose one with --sheet: ${names}.`,
+  );
+}
+
+function openText(table: Table): OpenTable {
+  const texts = table.rows.flatMap(({ cells }) => cells.map((text) => text.replace(/ ?%$/, '')));
+  const hasPoints = texts.some((text) => /^\d+\.\d+$/.test(text));
+  // Spreadsheets put semicolons between cells where the comma is in numbers.
+  const comma = hasDecimalCommas(texts) || (!hasPoints && table.separator === ';');
+  const signOf = (column: number) =>
+    table.rows.map(({ cells }) => /\d( ?%)$/.exec(cells[column]!)?.[1]).find(Boolean) ?? '';
+  const signs = table.header.map((_, column) => signOf(column));
+  return {
+    table,
+    describe: (place, column) => ({
+      isFormula: table.rows[place]!.cells[column]!.startsWith('='),
+      isMerged: false,
+      isPercent: signs[column] !== '',
+    }),
+    write: (column, grades) =>
+      changeCells(
+        table,
+        [...grades].map(([row, grade]) => {
+          return { row, column, text: writeNumber(grade, comma) + signs[column] };
+        }),
+      ),
+  };
+}
+
+function openSheet(table: Table, editor: SheetEditor): OpenTable {
+  const lineOf = (place: number) => table.rows[place]!.line;
+  const describe = (place: number, column: number) => editor.describe(lineOf(place), column + 1);
+  return {
+    table,
+    describe,
+    write: (column, grades, people) => {
+      const numbers = [...grades].map(([place, grade]): [number, number] => {
+        const stored = describe(place, column).isPercent ? Math.round(grade * 100) / 10_000 : grade;
+        return [lineOf(place), stored];
+      });
+      const constant = people.map((at) => at + 1);
+      return numbers.length === 0
+        ? editor.bytes
+        : editor.write(column + 1, new Map(numbers), constant);
+    },
+  };
+}
