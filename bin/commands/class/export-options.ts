@@ -88,7 +88,9 @@ export function prepareOutput({ format, into: path, to }: OutputOptions) {
       `${isWorkbook ? `${path} is a workbook` : `The format ${format} is a zip archive`}, which a terminal cannot show.`,
       `Name a file for it: --to ${isWorkbook ? 'filled.xlsx' : 'feedback.zip'}`,
     );
-  if (to !== path && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
+  // A damaged workbook gets its own message when it is read.
+  const isDamaged = !isWorkbook && /\.xlsx$/i.test(path ?? '');
+  if (to !== path && !isDamaged && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
     throw new UsageError(
       `${to} would not open, because the export is ${isWorkbook ? 'a' : 'no'} workbook.`,
       isWorkbook ? 'Give --to a name with .xlsx.' : 'Give --to another ending, such as .csv.',

@@ -14,7 +14,13 @@ import { outcomeOf } from '../outcome.ts';
 import { fillCanvas } from './canvas.ts';
 import type { FilledFile } from './filled-file.ts';
 import { type FoundRows, findRows } from './find-rows.ts';
-import { findGradeColumn, isDoubtful, isScaleRow, listScales, type Scale } from './grade-column.ts';
+import {
+  findGradeColumn,
+  findScaleLabel,
+  isDoubtful,
+  listScales,
+  type Scale,
+} from './grade-column.ts';
 import { fillMoodle } from './moodle.ts';
 import { type OpenTable, openTable } from './open-table.ts';
 
@@ -110,6 +116,7 @@ function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Export
   const filled = exportedWithout(target.write(column, written, found.columns), having('ungraded'), [
     `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} of this class.`,
     `They are out of ${outOf}, ${source}`,
+    `Learners were found by ${[...new Set(found.columns)].map((at) => `"${table.header[at]}"`).join(', ')}.`,
     ...tellList('Replaced', replaced),
     ...tellList('Excused, so their cells stay as they were', having('excused').map(nameOf)),
     ...(strangers.length > 0
@@ -151,7 +158,7 @@ function numberIn({ table, column, describe }: Target, place: number): number {
 function isRemark({ table, found }: Target, place: number): boolean {
   const { cells } = table.rows[place]!;
   const personal = found.columns.map((column) => cells[column]!);
-  return isScaleRow(cells) || isSum(cells) || isAboutColumns(cells, personal);
+  return findScaleLabel(cells) !== undefined || isSum(cells) || isAboutColumns(cells, personal);
 }
 
 /** `source` ends the sentence that tells the scale. Throws ClassInputError where the table says two things, or an unclear one. */
@@ -165,13 +172,6 @@ function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): 
   if (percents.length > 0 && (outOf ?? 100) !== 100)
     throw doubt(`Its cells show percent, but --out-of is ${outOf}.`, 'Leave out --out-of.');
   if (outOf !== undefined) return { outOf, source: 'as --out-of says.' };
-  const formula = table.rows.find(
-    ({ cells }, place) =>
-      isScaleRow(cells) &&
-      target.describe(place, column).isFormula &&
-      Number.isNaN(numberIn(target, place)),
-  );
-  if (formula) throw doubt(`The formula on line ${formula.line} has no stored result.`);
   const told = listScales(table, column, places, title);
   if (percents.length > 0) told.push({ outOf: 100, source: 'the format of its cells' });
   const [first] = told;
@@ -181,6 +181,13 @@ function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): 
   if (isDoubtful(header, title) && told.every(({ source }) => source === 'its name'))
     throw doubt('Its name can mean something else than points.');
   if (first) return { outOf: first.outOf, source: `as ${first.source} says.` };
+  const top = Math.min(...places);
+  const unread = table.rows.find(({ cells }, place) => {
+    const isNameless = place < top && !found.strangers.has(place) && !isRemark(target, place);
+    const isFilled = /\d/.test(cells[column]!) || target.describe(place, column).isFormula;
+    return isFilled && !places.has(place) && (isNameless || findScaleLabel(cells));
+  });
+  if (unread) throw doubt(`Line ${unread.line} can tell it, but does not do so clearly.`);
   const most = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
   const high = [...places, ...found.strangers.keys()].find(
     (place) => !isRemark(target, place) && numberIn(target, place) > most,

@@ -27,6 +27,7 @@ const scales = [
   // A longer number is a year, or a system's own.
   /[([](?:0 ?[-–] ?)?(\d\d?(?:[.,]\d+)?|100)[)\]]/,
 ];
+const onlyPoints = new RegExp(`^(?:${outOf})?${number} ?(?:${unit})?$`);
 const percent =
   /(?:^|[^\d\s])\s*%|\b100 ?%|\b(?:percent(?:age)?|prozent|pourcentage|porcentaje)\b(?!.*\|\d+$)/;
 /** A weight or a scale? Points or letters? A date? */
@@ -81,9 +82,9 @@ export interface Scale {
   readonly source: string;
 }
 
-/** Whether a row that is no learner's tells the full points of the columns. */
-export function isScaleRow(cells: readonly string[]): boolean {
-  return fullPoints.test(foldId(cells.find(Boolean) ?? ''));
+/** The label of a row that tells the full points of the columns; undefined for other rows. */
+export function findScaleLabel(cells: readonly string[]): string | undefined {
+  return cells.find((cell) => fullPoints.test(foldId(cell)));
 }
 
 /** All that a table says about the scale of a column. `places`: the rows of the class's learners. */
@@ -94,17 +95,26 @@ export function listScales(
   title: string,
 ): Scale[] {
   const below = rows
-    .filter(({ cells }, place) => !places.has(place) && isScaleRow(cells))
-    .map(({ cells }) => ({ text: cells[column]!, source: `the row "${cells.find(Boolean)}"` }));
-  // Gradescope has such a column for each assignment. Moodle's worksheet has one assignment.
+    .filter(({ cells }, place) => !places.has(place) && findScaleLabel(cells))
+    .map(({ cells }) => ({ text: cells[column]!, source: `the row "${findScaleLabel(cells)}"` }));
+  // Gradescope has such a column for each assignment. Others have it behind the grades.
   const own = header.findIndex((name) => plain(name) === `${plain(header[column]!)}maxpoints`);
   const isGrade = findColumn(header, 'grade') === column;
-  const highest = own < 0 && isGrade ? findColumn(header, 'highestGrade') : own;
+  const isNext = /^(?:max(?:imum)?(?:points|score|marks)?|outof|pointspossible)$/.test(
+    plain(header[column + 1] ?? ''),
+  );
+  const highest =
+    [own, isNext ? column + 1 : -1, isGrade ? findColumn(header, 'highestGrade') : -1].find(
+      (at) => at >= 0,
+    ) ?? -1;
   const beside = [...places].map((place) => {
     return { text: rows[place]!.cells[highest] ?? '', source: `the column "${header[highest]}"` };
   });
   const told = [...below, ...beside]
-    .map(({ text, source }) => ({ outOf: parseNumber(text.replace(/^\/ ?/, '')), source }))
+    .map(({ text, source }) => ({
+      outOf: parseNumber(onlyPoints.exec(foldId(text))?.[1] ?? ''),
+      source,
+    }))
     .filter(({ outOf }) => outOf > 0);
   const name = foldId(header[column]!).replace(foldId(title), '');
   const found = (told.length > 0 ? scales.slice(0, -1) : scales).map((one) => one.exec(name)?.[1]);
