@@ -115,6 +115,9 @@ describe('each kind of entry gives the same work', () => {
     ['ada', (target) => writeFiles(target, work)],
     ['ada.zip', (target) => writeZip(target, work)],
     ['ada.tar.gz', (target) => writeTarGz(target, work)],
+    ['ada.zip', (target) => writeTarGz(target, work)],
+    ['ada.tar', (target) => writeTarGz(target, work)],
+    ['ada.tgz', (target) => writeZip(target, work)],
     ['ada.tgz', (target) => writeTarGz(target, work)],
     [
       'ada.bundle',
@@ -383,6 +386,18 @@ describe('what cannot be read', () => {
     await expectProblem('bomb', /more than \d+ bytes come out of it/);
   });
 
+  it.each([
+    ['Rar!\x1a\x07\0', /a rar archive.*Unpack it/],
+    ['7z\xbc\xaf\x27\x1c\0', /a 7z archive.*Unpack it/],
+    ['%PDF-1.7\n', /a PDF document.*Ask for/],
+    ['\n<!DOCTYPE html><title>Log in</title>', /a web page.*Download it again/],
+    ['export const a = 1;', /it is text/],
+    ['\0\0\0\0', /damaged or cut off/],
+  ])('%j with the name of a zip', async (bytes, problem) => {
+    writeFileSync(join(dir, 'ada.zip'), bytes, 'latin1');
+    await expectProblem('ada', problem);
+  });
+
   it.each(['ada.zip', 'ada.tar.gz', 'ada.bundle'])(
     '%s that broke off, or is empty',
     async (name) => {
@@ -394,7 +409,7 @@ describe('what cannot be read', () => {
         git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', path, 'HEAD');
       }
       truncateSync(path, 100);
-      await expectProblem('cut', /cannot be read as|git cannot read it/);
+      await expectProblem('cut', /damaged or cut off.*Download it again|git cannot read it/);
       truncateSync(path, 0);
       await expectProblem('empty', /it is empty/);
     },

@@ -8,6 +8,7 @@ import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { packedAdvice, pathVerdict } from '../safe-path.ts';
+import { findPacking } from './find-packing.ts';
 import { readClone } from './read-clone.ts';
 import { listFolder, readFolder, readOne } from './read-folder.ts';
 import { readGit } from './read-git.ts';
@@ -30,22 +31,23 @@ export function readPart(
 }
 
 /**
- * Collects the files of an archive. Gives the time of its newest file, which zip archives often tell without a zone: it is read
+ * Collects the files of an archive, whichever kind its name says. Gives the time of its newest file, which zip archives often tell without a zone: it is read
  * in `timeZone`, or in this computer's own. Throws IntakeProblem.
  */
 export async function readArchive(
   path: string,
-  kind: EntryKind,
+  named: EntryKind,
   files: FileSink,
   timeZone: string | null,
 ): Promise<HandInTime | null> {
-  if (kind === 'packed') throw new IntakeProblem(packedAdvice);
-  if (kind === 'unknown') throw new IntakeProblem(whyUnknown(path));
+  if (named === 'packed') throw new IntakeProblem(packedAdvice);
+  if (named === 'unknown') throw new IntakeProblem(whyUnknown(path));
   const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
   if (size === 0) throw new IntakeProblem('it is empty, perhaps an upload that broke off');
   if (size > caps.archiveBytes)
     throw new IntakeProblem(`it has ${size} bytes, more than ${caps.archiveBytes}`);
+  const kind = findPacking(path, named);
   if (kind === 'bundle') return readGit(path, kind, files);
   const newestMs = await readPacked(path, kind, files, timeZone);
   // What was packed is never newer than its archive, whatever a clock said.

@@ -8,6 +8,7 @@ import type { FileSink } from '../collected-files.ts';
 import { encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
+import { brokenArchive } from './find-packing.ts';
 
 const ordinary = new Set<Header['type'] | undefined>(['file', 'contiguous-file', undefined]);
 
@@ -32,8 +33,7 @@ export async function readTar(
     const [, newest] = await Promise.all([pipeline(streams), taking]);
     return newest;
   } catch (error) {
-    if (error instanceof IntakeProblem) throw error;
-    throw new IntakeProblem(`it cannot be read as a tar archive (${(error as Error).message})`);
+    throw brokenArchive(error);
   }
 }
 

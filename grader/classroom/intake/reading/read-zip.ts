@@ -6,6 +6,7 @@ import { decodeName, encodePath } from '../file-name.ts';
 import { laterOf, packedTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { isPassedOver } from '../safe-path.ts';
+import { brokenArchive } from './find-packing.ts';
 
 /**
  * Collects the ordinary files of a zip archive. Gives when the newest of them was changed, ms, or null. Throws IntakeProblem when
@@ -33,7 +34,7 @@ export async function readZip(
     }
     return newest;
   } catch (error) {
-    throw asProblem(error);
+    throw brokenArchive(error);
   } finally {
     if (zip.isOpen) zip.close();
   }
@@ -67,7 +68,7 @@ async function openZip(path: string): Promise<ZipFile> {
       decodeStrings: false,
     });
   } catch (error) {
-    throw asProblem(error);
+    throw brokenArchive(error);
   }
 }
 
@@ -79,7 +80,10 @@ function offerEntry(entry: Entry, files: FileSink): string | null {
     return null;
   }
   if (!entry.canDecodeFileData()) {
-    files.leaveOut(name, entry.isEncrypted() ? 'it is encrypted' : 'its compression is not known');
+    const why = entry.isEncrypted()
+      ? 'it is encrypted. Ask for an archive without a password'
+      : 'the course does not know its compression. Unpack the archive there';
+    files.leaveOut(name, why);
     return null;
   }
   return files.offer(name, entry.uncompressedSize);
@@ -126,9 +130,4 @@ async function readContent(zip: ZipFile, entry: Entry): Promise<Buffer> {
   const chunks: Buffer[] = [];
   for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks);
-}
-
-function asProblem(error: unknown): IntakeProblem {
-  if (error instanceof IntakeProblem) return error;
-  return new IntakeProblem(`it cannot be read as a zip archive (${(error as Error).message})`);
 }
