@@ -1,6 +1,6 @@
 # Grades a learner's workspace on each push: copy it to .github/workflows/course.yml of the repository that holds the
-# workspace, and put the course's tarball where the first step of "course" says. The step's summary shows points and groups,
-# each failure is an annotation at its line.
+# workspace. Set the variable COURSE_TARBALL of the repository or the organization to the address of the course's tarball. The
+# step's summary shows points and groups, each failure is an annotation at its line.
 name: course
 on: [push]
 permissions:
@@ -20,7 +20,14 @@ jobs:
           # Ubuntu 24.04 keeps unprivileged programs from making namespaces unless told otherwise.
           sudo sysctl -q kernel.apparmor_restrict_unprivileged_userns=0 || true
       - name: course
-        run: npm install --prefix "$RUNNER_TEMP/course" --allow-remote=root ${{ vars.COURSE_TARBALL }}
+        env:
+          COURSE_TARBALL: ${{ vars.COURSE_TARBALL }}
+        run: |
+          if [ -z "$COURSE_TARBALL" ]; then
+            echo "::error::The variable COURSE_TARBALL is not set. Set it to the address of the course's tarball, under Settings > Secrets and variables > Actions > Variables."
+            exit 1
+          fi
+          npm install --prefix "$RUNNER_TEMP/course" --allow-remote=root "$COURSE_TARBALL"
       - name: grade
         run: |
           export PATH="$RUNNER_TEMP/course/node_modules/.bin:$PATH"

@@ -7,7 +7,11 @@ RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends bubblewrap tini \
  && rm -rf /var/lib/apt/lists/*
 RUN --mount=type=bind,target=/here \
-    npm install --global /here/my-cluster-course-*.tgz && npm cache clean --force
+    set -- /here/my-cluster-course-*.tgz; \
+    if [ $# -ne 1 ] || [ ! -f "$1" ]; then \
+      echo "The image needs exactly one my-cluster-course-VERSION.tgz. Put it beside the Dockerfile, and build again." >&2; exit 1; \
+    fi; \
+    npm install --global "$1" && npm cache clean --force
 # Bubblewrap needs no root. A number, because Kubernetes cannot tell from a name that it is not root.
 USER 1000:1000
 ENV HOME=/tmp
