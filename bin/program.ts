@@ -239,7 +239,10 @@ export function courseProgram(endWith: EndWith): Command {
       'what your teacher gave you; by default assignment.json in your workspace, else all that you have begun',
     )
     .option('--from <name>', 'your full name and your id at school; the course remembers it')
-    .option('--out <file>', 'where to write it; by default hand-in.zip in this folder')
+    .option(
+      '--out <file>',
+      'file or folder; by default hand-in-TITLE.zip here, or hand-in.zip without an assignment',
+    )
     .action(async (options) =>
       endWith(await (await import('./commands/hand-in.ts')).handIn(options)),
     );
