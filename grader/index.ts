@@ -36,6 +36,7 @@ export { tellMoment } from './classroom/assignment/tell-moment.ts';
 export { archiveFormats, type ExportFormat, exportFormats } from './classroom/export/formats.ts';
 export type { GradeChange } from './classroom/gradebook/changes.ts';
 export type { Gradebook } from './classroom/gradebook/gradebook.ts';
+export { scalePoints } from './classroom/gradebook/points.ts';
 export type { ClassProgress } from './classroom/store/job-queue.ts';
 export type { ClassStatus } from './classroom/store/postgres/class-status.ts';
 export { decodeFile, isXlsx } from './classroom/tables/encoding.ts';

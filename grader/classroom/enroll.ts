@@ -58,6 +58,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await followNames(arrivals.learners, store.book.byHand);
   const findings = listFindings(arrivals, assignment);
   await keepQuestions(store.book, findings);
+  await store.book.setFact('notes', JSON.stringify(findings.notes));
   return { learners: learners.length, ...findings };
 }
 

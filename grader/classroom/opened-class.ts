@@ -8,6 +8,7 @@ import { ClassInputError } from './assignment/class-input-error.ts';
 import { addMarking } from './by-hand/add-marking.ts';
 import { shareByTests } from './gradebook/cell.ts';
 import { type Gradebook, type GradingRules, gradebook } from './gradebook/gradebook.ts';
+import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import type { Override } from './store/by-hand.ts';
 import type { StoredWork } from './store/class-book.ts';
@@ -51,6 +52,11 @@ export class OpenedClass {
       },
     });
     return addMarking(grades, book.byHand);
+  }
+
+  /** The files that have no points because their tests could not run. */
+  listStopped(grades: Gradebook): Promise<StoppedWork[]> {
+    return listStopped(this.store.book, grades);
   }
 
   /** The text of a job's graded file, as it was handed in. */

@@ -28,6 +28,8 @@ export async function makeClassPage(
     lostComments: await comments.listLost(grades.rows),
     copies: await findCopies(course, grades),
     notMatched: JSON.parse((await course.store.book.fact('not matched')) ?? '[]'),
+    notes: JSON.parse((await course.store.book.fact('notes')) ?? '[]'),
+    stopped: await course.listStopped(grades),
     links: new Map(
       [...names].map(([id, name]) => [id, `feedback/${encodeURIComponent(name)}.html`]),
     ),

@@ -32,6 +32,7 @@ import { tellChanges } from './tell-changes.ts';
 import { tellFindings } from './tell-findings.ts';
 import { tellLine } from './tell-line.ts';
 import { tellPreview } from './tell-preview.ts';
+import { tellStopped } from './tell-stopped.ts';
 
 /** What `course class grade` was told. */
 export interface ClassGradeOptions {
@@ -120,6 +121,7 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
     printText(`${summary(grades)}\n`);
     if (pages) printText(`The class's page: ${await pages.update()}\n`);
     if (finished) await tellChanges(course, preview);
+    await tellStopped(course, grades);
     const unsettled = tellFindings(
       { ...enrolled, questions: grades.questions },
       listSettled(grades),

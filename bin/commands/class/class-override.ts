@@ -1,4 +1,4 @@
-import { ClassInputError } from '../../../grader/index.ts';
+import { ClassInputError, scalePoints } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 
@@ -18,32 +18,38 @@ export async function classOverride(
   points: string,
   { out, reason, group, bonus, latePenalty }: ClassOverrideOptions,
 ): Promise<void> {
-  const number = points === 'none' ? null : Number(points.trim() || Number.NaN);
+  const number = points === 'none' ? null : Number(points.replace(/%$/, '').trim() || Number.NaN);
+  const unit = points.endsWith('%') ? 'percent' : undefined;
   if (number !== null && !(number >= 0 && number < Number.POSITIVE_INFINITY))
     throw new ClassInputError(
       `The points are ${JSON.stringify(points)}.`,
-      'Give a number from 0 up, or none to take an earlier override back.',
+      'Give a number from 0 up, a percentage such as 50%, or none to take an earlier override back.',
     );
-  const { total, percentOff } = await changeClass(out, async (course) => {
+  const { total, percentOff, of } = await changeClass(out, async (course) => {
     const id = await course.override({
       learner,
       exercise,
       group,
       points: number,
+      unit,
       reason,
       bonus,
       latePenalty,
     });
     const { cells } = (await course.gradebook()).rows.find((row) => row.learner.id === id)!;
-    const { percentOff } = cells.find((cell) => cell.exercise === exercise)!;
-    return { total: await tellTotal(course, id), percentOff };
+    const { percentOff, of } = cells.find((cell) => cell.exercise === exercise)!;
+    return { total: await tellTotal(course, id), percentOff, of };
   });
   const what = group === undefined ? exercise : `"${group}" of ${exercise}`;
   const penalty = percentOff > 0 ? `${tellPenalty(percentOff, { group, latePenalty })}\n` : '';
+  const scale =
+    group === undefined || unit || number === null || scalePoints(number, of) === number
+      ? ''
+      : `These are ${number} of the exercise's own 100 points, so the pages show ${scalePoints(number, of)}. For a share of the group, give a percentage such as 50%.\n`;
   printText(
     number === null
       ? `${learner} has the graded points for ${what} again: ${total}.\n`
-      : `${learner} has ${number} points for ${what}: ${reason}\n${penalty}That makes ${total}.\n`,
+      : `${learner} has ${unit ? `${number} % of the` : number} points for ${what}: ${reason}\n${scale}${penalty}That makes ${total}.\n`,
   );
 }
 

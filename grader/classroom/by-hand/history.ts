@@ -1,4 +1,6 @@
 import { tellMoment } from '../assignment/tell-moment.ts';
+import type { GradingRules } from '../gradebook/gradebook.ts';
+import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Decision, Override } from '../store/by-hand.ts';
 
@@ -23,6 +25,7 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
   const { byHand } = course.store.book;
   const changes = [...(await byHand.overrides()), ...(await byHand.decisions())]
     .filter((change) => learner === undefined || change.learner === learner)
+    .map((change) => scaleChange(change, course.rules()))
     .sort((one, other) => one.atMs - other.atMs);
   const before = new Map<string, Change>();
   return changes
@@ -39,6 +42,13 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
         text: change.reason ? `${what}: ${change.reason}` : what,
       };
     });
+}
+
+/** Points for a group are told as the pages show them. */
+function scaleChange(change: Change, { exercises }: GradingRules): Change {
+  if ('about' in change || !change.group || change.points === null) return change;
+  const column = exercises.find(({ id }) => id === change.exercise);
+  return column ? { ...change, points: scalePoints(change.points, column.points) } : change;
 }
 
 function nameTarget(change: Change): string {

@@ -1,4 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import type { Cell } from '../gradebook/cell.ts';
+import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findCell } from './find-named.ts';
 
@@ -6,10 +8,12 @@ import { findCell } from './find-named.ts';
 export interface GivenPoints {
   readonly learner: string;
   readonly exercise: string;
-  /** A group of the exercise's tests: its points are the exercise's own, as the feedback shows them. Absent: the whole. */
+  /** A group of the exercise's tests: its points are the exercise's own, of 100 in all. Absent: the whole. */
   readonly group?: string | undefined;
   /** Null takes back what was given. */
   readonly points: number | null;
+  /** The points are those that pages show, also for a group, or a percentage of full points. */
+  readonly unit?: 'assignment' | 'percent' | undefined;
   readonly reason: string;
   /** More than full points are meant. */
   readonly bonus?: boolean | undefined;
@@ -21,15 +25,17 @@ export interface GivenPoints {
 
 /** Sets points by hand; they stay when the work is graded again. Gives the learner's id. Throws ClassInputError. */
 export async function setPoints(course: OpenedClass, given: GivenPoints): Promise<string> {
-  const { exercise, points, reason, latePenalty = true } = given;
+  const { exercise, reason, latePenalty = true } = given;
   const { cell, id } = await findCell(course, given.learner, exercise);
   const group = given.group === undefined ? null : findGroup(course, exercise, given.group);
   const most = group === null ? cell.of : course.exercise(exercise).points[group]!;
+  const points = convertPoints(given, cell, group, most);
   const what = group === null ? exercise : `"${group}" of ${exercise}`;
+  const [unit, full] = given.unit === 'percent' ? ['%', '100%'] : ['points', most];
   if (points !== null && points > most && !given.bonus)
     throw new ClassInputError(
-      `${points} points are more than ${what} counts: ${most}.`,
-      `Give a number up to ${most}, or add --bonus if you mean more than full points.`,
+      `${given.points} ${unit} are more than ${what} counts: ${most}.`,
+      `Give a number up to ${full}, or add --bonus if you mean more than full points.`,
     );
   if (group !== null && !latePenalty)
     throw new ClassInputError(
@@ -41,6 +47,21 @@ export async function setPoints(course: OpenedClass, given: GivenPoints): Promis
     given.since,
   );
   return id;
+}
+
+function convertPoints(
+  { points, unit }: GivenPoints,
+  cell: Cell,
+  group: string | null,
+  most: number,
+): number | null {
+  if (points === null || unit === undefined) return points;
+  if (unit === 'percent') return points === 100 ? most : roundPoints((points * most) / 100);
+  if (group === null) return points;
+  // Who changes only the reason sends the rounded points again.
+  const kept = cell.groups.find((given) => given.group === group)?.points;
+  if (kept !== undefined && scalePoints(kept, cell.of) === points) return kept;
+  return unscalePoints(points, cell.of, most);
 }
 
 function findGroup(course: OpenedClass, exercise: string, name: string): string {

@@ -1,7 +1,5 @@
 import type { Graded } from '../../report/graded.ts';
-import { listGroupPoints } from '../../verdict/rules/group-points.ts';
 import type { Cell, GradebookRow } from '../gradebook/gradebook.ts';
-import { roundPoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { chooseRecord, partNotes } from '../pages/feedback.ts';
 
@@ -26,20 +24,9 @@ export async function listCounted(
     const record = chooseRecord(part);
     counted.push({
       cell,
-      graded: record && countAs(cell, { exercise, record }),
+      graded: record && { exercise, record: { ...record, points: cell.points } },
       notes: partNotes(row, part),
     });
   }
   return counted;
-}
-
-/** The same verdict on the class's scale. */
-function countAs(cell: Cell, { exercise, record }: Graded): Graded {
-  const scale = (points: number) => roundPoints((points / record.maxPoints) * cell.of);
-  const groups = listGroupPoints(record, exercise.points).map(({ group, earned, worth }) => ({
-    group,
-    earned: scale(earned),
-    worth: scale(worth),
-  }));
-  return { exercise, record: { ...record, points: cell.points, maxPoints: cell.of, groups } };
 }

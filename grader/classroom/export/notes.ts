@@ -1,5 +1,6 @@
 import { CommentedFiles } from '../by-hand/commented-files.ts';
 import type { Cell, GradebookRow } from '../gradebook/gradebook.ts';
+import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { tellLateness } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
@@ -60,10 +61,11 @@ export function tellNotes(notes: Notes): string[] {
   return [...notes.lateness, ...notes.reasons, ...tellComments(notes)];
 }
 
-function tellReasons({ exercise, groups, override }: Cell): string[] {
+function tellReasons({ exercise, groups, override, of }: Cell): string[] {
   return [
     ...groups.map(
-      ({ group, points, reason }) => `${exercise}, ${group}: ${words.override(points, reason)}`,
+      ({ group, points, reason }) =>
+        `${exercise}, ${group}: ${words.override(scalePoints(points, of), reason)}`,
     ),
     ...(override ? [`${exercise}: ${words.override(override.points, override.reason)}`] : []),
   ];

@@ -9,7 +9,9 @@ import { madeRecord, madeTest } from '../../verdict/testing/made-record.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
+import { viewWork } from '../marking/marking-view.ts';
 import { writeFiles } from '../testing/made-archives.ts';
+import { sumPoints } from './points.ts';
 
 const points = { A: 20, B: 30, C: 50 };
 const steps = { First: ['A', 'B'], Second: ['C'] };
@@ -96,9 +98,57 @@ it('lateness is taken off the steps, and the exports add up', async () => {
 it('the feedback says why a step gives nothing, until points by hand make it whole', async () => {
   await grade({ count: 'steps' }, '+ ++- +');
   expect(await feedback()).toContain('Step 1 (First): 1 of its 4 tests does not pass.');
-  expect(await feedback()).toContain('>0 of 20');
+  expect(await feedback()).toContain('>0 of 2<');
   await course.override({ learner: 'ada', exercise, group: 'B', points: 30, reason: 'our fault' });
   expect(await cell()).toMatchObject({ points: 10 });
   expect(await feedback()).not.toContain('Step 1');
-  expect(await feedback()).toContain('>20 of 20');
+  expect(await feedback()).toContain('>2 of 2<');
+});
+
+it('all that is read has the scale of the assignment, and a group is stored on its own', async () => {
+  await grade({}, '+ ++- +');
+  await course.override({ learner: 'ada', exercise, group: 'B', points: 15, reason: 'talk' });
+  expect(await cell()).toMatchObject({ points: 8.5, groups: [{ points: 15 }] });
+  expect(await feedback()).toContain('B: set by hand to 1.5 of 3: talk.');
+  const read = (file: string) => readFileSync(join(root, 'out', file), 'utf8');
+  expect(read('feedback/ada.md')).toMatch(/9 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
+  expect(read('index.html')).toContain('B: Set by hand to 1.5: talk');
+  expect((await course.exportAs('csv', {})).data).toContain('B: Set by hand to 1.5: talk');
+  expect(await viewWork(course, 'ada', exercise)).toMatchObject({
+    groups: [{ worth: 2 }, { earned: 2, worth: 3, override: { points: 1.5 } }, { worth: 5 }],
+    history: [{ text: 'set the points for "B" to 1.5: talk' }],
+  });
+});
+
+it.each([
+  { unit: 'assignment', points: 0.37, stored: 30, total: 1.24 },
+  { unit: 'assignment', points: 0.31, stored: 25, total: 0.93 },
+  { unit: 'percent', points: 100, stored: 30, total: 1.24 },
+  { unit: 'percent', points: 50, stored: 15, total: 0.81 },
+] as const)(
+  '$points ($unit) for a group are $stored of its own',
+  async ({ stored, total, ...given }) => {
+    await grade({ count: 'steps', exercises: { [exercise]: 1.24 } }, '+ ++- +');
+    await course.override({ learner: 'ada', exercise, group: 'B', reason: 'r', ...given });
+    expect(await cell()).toMatchObject({ points: total, groups: [{ points: stored }] });
+  },
+);
+
+it('a new reason on the marking page leaves the points of a group as they were stored', async () => {
+  await grade({ exercises: { [exercise]: 0.5 } }, '+ ++- +');
+  const given = { learner: 'ada', exercise, group: 'B', reason: 'r' };
+  await course.override({ ...given, points: 7 });
+  await course.override({ ...given, points: 0.04, unit: 'assignment', reason: 'new' });
+  expect((await cell()).groups).toEqual([{ group: 'B', points: 7, reason: 'new' }]);
+});
+
+it('the feedback says why a group gives nothing although most of its tests pass', async () => {
+  await grade({}, '+ -++ +');
+  expect(await cell()).toMatchObject({ points: 7 });
+  expect(await feedback()).toContain('B&quot; gives points only when its first test passes.');
+});
+
+it('each exercise has 100 points of its own, from which the pages convert', () => {
+  for (const { id, points } of readCatalog(courseRoot))
+    expect(sumPoints(Object.values(points)), id).toBe(100);
 });

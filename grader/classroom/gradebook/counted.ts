@@ -4,6 +4,7 @@ import { countGroups } from '../../verdict/rules/count.ts';
 import { listGroupPoints } from '../../verdict/rules/group-points.ts';
 import { type Step, stepsOf } from '../../verdict/rules/steps.ts';
 import type { Cell } from './cell.ts';
+import { scalePoints } from './points.ts';
 
 type Counted = Pick<ExerciseFacts, 'steps' | 'points'>;
 
@@ -13,15 +14,22 @@ export interface HeldStep extends Step {
   readonly notPassed: number;
 }
 
-/** The record with the points that count in a cell. A group with points by hand shows what it would have without them. */
+/** The record with the points that count in a cell, on its scale. A group with points by hand shows what it would have without them. */
 export function countRecord(cell: Cell, exercise: Counted, record: ResultRecord): ResultRecord {
   const { count = 'tests', groups: byHand } = cell;
-  if (count === 'tests') return record;
-  const groups = listGroupPoints(record, exercise.points).map(({ group }, index) => {
+  const counted = listGroupPoints(record, exercise.points).map(({ group }, index) => {
     const others = byHand.filter((given) => given.group !== group);
     return countGroups(count, exercise, record, others)[index]!;
   });
-  return { ...record, groups, points: groups.reduce((sum, { earned }) => sum + earned, 0) };
+  const scale = (points: number) => scalePoints(points, cell.of);
+  const groups = counted.map(({ group, earned, worth }) => ({
+    group,
+    earned: scale(earned),
+    worth: scale(worth),
+  }));
+  const points =
+    count === 'tests' ? record.points : counted.reduce((sum, { earned }) => sum + earned, 0);
+  return { ...record, groups, points: scale(points), maxPoints: cell.of };
 }
 
 /** The steps in which tests pass, and give nothing because others do not pass. */

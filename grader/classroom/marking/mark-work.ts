@@ -128,7 +128,12 @@ async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise
       await course.store.book.byHand.mark({ ...mark, upload: mark.was }, since);
       break;
     case 'points':
-      await setPoints(course, { ...mark, group: mark.group ?? undefined, since });
+      await setPoints(course, {
+        ...mark,
+        group: mark.group ?? undefined,
+        unit: 'assignment',
+        since,
+      });
       break;
     case 'excuse':
       await excuseLearner(course, { ...mark, since });

@@ -12,7 +12,8 @@ import { findCell } from '../by-hand/find-named.ts';
 import { type HistoryEntry, readHistory } from '../by-hand/history.ts';
 import { readKnownNames } from '../export/into/known-names.ts';
 import { isDecided, takesPenalty } from '../gradebook/cell.ts';
-import type { Cell, GradebookRow } from '../gradebook/gradebook.ts';
+import type { Cell } from '../gradebook/gradebook.ts';
+import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { chooseRecord, generalNotes, partNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
@@ -115,7 +116,8 @@ const mostPhrases = 30;
 export async function viewClass(course: OpenedClass): Promise<ClassView> {
   const { byHand } = course.store.book;
   const version = await byHand.count();
-  const { rules, rows, of } = await course.gradebook();
+  const grades = await course.gradebook();
+  const { rules, rows, of } = grades;
   const comments = await CommentedFiles.read(course);
   const placed = new Map<string, number>();
   for (const { learner, cells } of rows)
@@ -125,7 +127,7 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
         (await comments.place(learner.id, cell)).length,
       );
   const known = readKnownNames(await course.store.book.fact('names'));
-  const stopped = await findStopped(course, rows);
+  const stopped = await course.listStopped(grades);
   return {
     title: rules.title,
     exercises: rules.exercises.map(({ id, title }) => ({ id, title })),
@@ -139,7 +141,11 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
         exercise: cell.exercise,
         needsMarking: needsMarking(row, cell),
         marked: cell.marked ?? false,
-        trouble: tellTrouble(cell) || (stopped.has(cell.job) ? 'no test ran' : ''),
+        trouble:
+          tellTrouble(cell) ||
+          (stopped.some((one) => one.learner === row.learner && one.exercise === cell.exercise)
+            ? 'no test ran'
+            : ''),
         points: cell.points,
         of: cell.of,
         isDecided: isDecided(cell),
@@ -204,7 +210,7 @@ export async function viewWork(
       ? groupRows({ ...part, record }).map(({ group, good, all, earned, worth }) => {
           const given = cell.groups.find((each) => each.group === group);
           const override = given
-            ? { points: given.points, reason: given.reason, isFinal: false }
+            ? { points: scalePoints(given.points, cell.of), reason: given.reason, isFinal: false }
             : null;
           return { group, good, all, earned, worth, override };
         })
@@ -231,19 +237,6 @@ async function readCode(course: OpenedClass, job: string): Promise<string[] | un
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
   }
-}
-
-/** The jobs whose file failed before any test: their zero says nothing of what the learner can do. */
-async function findStopped(
-  { store }: OpenedClass,
-  rows: readonly GradebookRow[],
-): Promise<ReadonlySet<string | null>> {
-  const cells = rows.flatMap((row) => row.cells);
-  const zeros = cells.filter(({ status, earned }) => status === 'failed' && earned === 0);
-  const stopped = new Set<string>();
-  for (const job of new Set(zeros.map((cell) => cell.job!)))
-    if ((await store.book.recordOf(job))?.problem) stopped.add(job);
-  return stopped;
 }
 
 function tellTrouble({ status, held, open }: Cell): string {

@@ -1,16 +1,16 @@
 import { type Markup, markup } from '../../report/markup.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
-import type { LostComment } from '../by-hand/commented-files.ts';
 import { isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Cell, type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { Copies } from '../similar/copies.ts';
+import { learnerLink } from './learner-link.ts';
+import { type LookFacts, needsALook } from './needs-a-look.ts';
 import { page } from './page.ts';
 import { sortScript } from './sort-script.ts';
 import { table } from './table.ts';
-import { tellUnsureGrades } from './tell-times.ts';
-import { tellCell, tellPenalty, words } from './wording.ts';
+import { tellCell, words } from './wording.ts';
 
 /** One of the gradings that took longest. */
 export interface SlowGrading {
@@ -20,44 +20,36 @@ export interface SlowGrading {
 }
 
 /** What a class's page is made from. */
-export interface ClassPageFacts {
-  readonly gradebook: Gradebook;
+export interface ClassPageFacts extends LookFacts {
   readonly exercises: readonly ExerciseSummary[];
   readonly slowest: readonly SlowGrading[];
   readonly copies?: readonly Copies[];
-  readonly lostComments?: readonly LostComment[];
-  /** Entries of which it is not clear whose they are, a line each. */
-  readonly notMatched?: readonly string[];
   /** Jobs in which nothing that is written is wrong, but not all is written. */
   readonly onlyWaiting: ReadonlySet<string>;
-  /** Learner id -> their feedback page, relative to this one. */
-  readonly links: ReadonlyMap<string, string>;
   /** When the page was made. */
   readonly madeMs: number;
 }
 
-/** A class at a glance: what needs a look, how points are spread, each exercise, each test, each learner. */
+/** A class at a glance: what needs a look, each learner, how points are spread, each exercise, each test. */
 export function classPage(facts: ClassPageFacts): string {
-  const { gradebook, exercises, slowest, madeMs } = facts;
+  const { gradebook, exercises, slowest, madeMs, copies = [] } = facts;
   const { title, count = 'tests' } = gradebook.rules;
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${tellDates(gradebook.rules, madeMs)}</p>
 ${factList(gradebook)}
-${questionList(facts)}
-<h2 id="look">Needs a look</h2>
-${tellUnsureGrades(gradebook).map((text) => markup`<p class="warn">${text}</p>`)}
-${attention(facts)}
+<nav class="quiet"><a href="#learners">Learners</a> · ${copies.length > 0 && markup`<a href="#copies">Equal files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
+${needsALook(facts)}
+<h2 id="learners">Learners</h2>
+${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${learnerTable(facts)}
 ${copyList(facts)}
 <h2 id="points">Points</h2>
-${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${histogram(gradebook)}
+${histogram(gradebook)}
 <h2 id="exercises">Exercises</h2>
 ${exerciseTable(gradebook, exercises)}
 <h2 id="tests">Tests most often failed or not written yet</h2>
 ${exercises.map(testTable)}
 <h2 id="slowest">Slowest gradings</h2>
-${slowTable(slowest)}
-<h2 id="learners">Learners</h2>
-${learnerTable(facts)}`;
+${slowTable(slowest)}`;
   return page(title, body, { script: sortScript });
 }
 
@@ -84,105 +76,11 @@ function factList({ rows, of }: Gradebook): Markup {
   return markup`<ul class="facts">${facts.map(([name, value]) => markup`<li><b>${value}</b>${name}</li>`)}</ul>`;
 }
 
-function questionList({ gradebook, notMatched = [] }: ClassPageFacts): Markup | null {
-  const questions = [
-    ...gradebook.questions,
-    ...notMatched.map((text) => ({ text: `${text}.`, remedy: words.matchEntry })),
-  ];
-  if (questions.length === 0) return null;
-  const items = questions.map(
-    ({ text, remedy }) => markup`<li><p>${text}</p><p class="quiet">${withCode(remedy)}</p></li>`,
-  );
-  return markup`<h2 id="questions">Questions for you</h2>
-<p>Some grades depend on your answers.</p>
-<ol class="questions">${items}</ol>`;
-}
-
-/** What stands between backticks is a command. */
-function withCode(text: string): Markup[] {
-  return text
-    .split('`')
-    .map((part, index) => (index % 2 === 0 ? markup`${part}` : markup`<code>${part}</code>`));
-}
-
 /** Lateness matters where it costs a grade something. */
 function isShownLate({ excused, cells }: GradebookRow): boolean {
   return (
     !excused && cells.some((cell) => cell.percentOff > 0 && takesPenalty(cell) && isDecided(cell))
   );
-}
-
-function attention({ gradebook: { rows, rules }, links, lostComments }: ClassPageFacts): Markup {
-  const lines = rows.flatMap((row) => rowRemarks(row).map((remark) => ({ row, remark })));
-  for (const { learner, exercise, text } of lostComments ?? []) {
-    const row = rows.find((one) => one.learner.id === learner)!;
-    lines.push({ row, remark: [exercise, words.lostComment(text)] });
-  }
-  const strangers = rows.some(({ learner }) => learner.inRoster)
-    ? rows.filter(({ learner }) => !learner.inRoster)
-    : [];
-  for (const row of strangers)
-    lines.push({ row, remark: ['', 'The roster does not know this entry.'] });
-  if (lines.length === 0) return markup`<p>Nothing: every submission was read and graded.</p>`;
-  const titles = new Map(rules.exercises.map(({ id, title }) => [id, title]));
-  const body = lines.map(
-    ({ row, remark: [exercise, text] }) =>
-      markup`<tr><td>${learnerLink(row, links)}</td><td>${titles.get(exercise) ?? ''}</td><td class="text">${text}</td></tr>`,
-  );
-  return table(['Learner', 'Exercise', 'What'], body);
-}
-
-/** What the teacher should know of a learner: the exercise it concerns, or none, and a sentence. */
-function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
-  const { learner, cells, excused, excuse, choice } = row;
-  const aside = cells
-    .filter((cell) => cell.aside !== null)
-    .map((cell) => [cell.exercise, `Set aside: ${cell.aside}.`] as const);
-  const overrides = cells
-    .filter((cell) => cell.override !== null)
-    .map(
-      (cell) =>
-        [
-          cell.exercise,
-          [...tellPenalty(cell), words.override(cell.override!.points, cell.override!.reason)].join(
-            ' ',
-          ),
-        ] as const,
-    );
-  const groups = cells.flatMap((cell) =>
-    cell.groups.map(
-      ({ group, points, reason }) =>
-        [cell.exercise, `${group}: ${words.override(points, reason)}`] as const,
-    ),
-  );
-  if (excused) return [['', words.isExcused(excuse ?? '')]];
-  const problem = learner.problem ? [['', `Cannot be read: ${learner.problem}.`] as const] : [];
-  const nothing = learner.entry === null ? [['', tellNothing(cells)] as const] : [];
-  const empty =
-    learner.entry !== null &&
-    !learner.problem &&
-    cells.every(({ status }) => status === 'not-submitted')
-      ? [['', 'The entry has no file of an exercise.'] as const]
-      : [];
-  return [
-    ...problem,
-    ...nothing,
-    ...empty,
-    ...learner.remarks.map((text) => ['', text] as const),
-    ...(cells.some(({ held }) => held)
-      ? [['', 'Has no grade until you have answered the question above.'] as const]
-      : []),
-    ...aside,
-    ...overrides,
-    ...groups,
-    ...(choice?.value ? [['', words.isChosen(choice.value, choice.reason)] as const] : []),
-  ];
-}
-
-function tellNothing(cells: readonly Cell[]): string {
-  return cells.some(({ open }) => open)
-    ? 'Nothing was found. It can be among the entries that the roster does not know.'
-    : 'Handed in nothing.';
 }
 
 function copyList({ copies = [], gradebook, links }: ClassPageFacts): Markup | null {
@@ -299,15 +197,6 @@ function cellMarkup({ excused }: GradebookRow, cell: Cell, onlyWaits: boolean): 
   const tone =
     cell.status === 'passed' ? 'good' : cell.status === 'failed' && !onlyWaits ? 'bad' : 'quiet';
   return markup`<td class="number" data-sort="${cell.points}" title="${said}">${!excused && isDecided(cell) && `${cell.points} `}<span class="${tone}" aria-label="${said}">${sign}</span>${(cell.override || cell.groups.length > 0) && '*'}</td>`;
-}
-
-function learnerLink(
-  { learner }: Pick<GradebookRow, 'learner'>,
-  links: ReadonlyMap<string, string>,
-): Markup {
-  const link = links.get(learner.id);
-  const name = learner.name === learner.id ? learner.id : `${learner.name} (${learner.id})`;
-  return link === undefined ? markup`${name}` : markup`<a href="${link}">${name}</a>`;
 }
 
 function hours(ms: number): string {

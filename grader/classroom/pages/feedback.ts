@@ -7,7 +7,7 @@ import type { PlacedComment } from '../by-hand/place-comments.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countRecord } from '../gradebook/counted.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { roundPoints } from '../gradebook/points.ts';
+import { ownPoints, roundPoints } from '../gradebook/points.ts';
 import { tellCount } from './tell-count.ts';
 import { tellPenalty, words } from './wording.ts';
 
@@ -74,7 +74,10 @@ export function tellLateness(row: GradebookRow): string[] {
 
 /** The exercises to tell of: of an entry that could not be read there is one thing to say, not one for each. */
 export function listParts({ row, parts }: Feedback): readonly FeedbackPart[] {
-  return isUnreadable(row) ? [] : parts;
+  if (isUnreadable(row)) return [];
+  if (!row.excused) return parts;
+  // On the assignment's scale, their points would be read as a grade.
+  return parts.map((part) => ({ ...part, cell: { ...part.cell, of: ownPoints } }));
 }
 
 /** Sentences about one exercise that stand beside its record. */
@@ -90,7 +93,7 @@ export function partNotes(row: GradebookRow, { cell, exercise, record }: Feedbac
   if (isCutForLateness(cell) && !isLateAsOne(row))
     notes.push(words.lateExercise(cell.lateMs / 3_600_000, cell.percentOff));
   for (const given of cell.groups)
-    notes.push(endSentence(words.group(given, exercise.points[given.group] ?? 0)));
+    notes.push(endSentence(words.group(given, exercise.points[given.group] ?? 0, cell.of)));
   if (cell.override)
     notes.push(endSentence(words.override(cell.override.points, cell.override.reason)));
   return [...notes, ...tellPenalty(cell)];

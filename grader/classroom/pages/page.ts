@@ -47,8 +47,9 @@ pre { background: var(--soft); border: 1px solid var(--line); border-radius: 6px
 .comment { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); gap: 0 1rem; align-items: center; } .comment p { white-space: pre-line; overflow-wrap: anywhere; } .comment mark { display: block; color: inherit; background: color-mix(in srgb, var(--warn) 25%, transparent); } h3 { font-size: 1rem; margin: 1rem 0 .25rem; }
 @media (max-width: 45rem) { .comment { grid-template-columns: minmax(0, 1fr); } }
 .questions { margin: .6rem 0; padding: .3rem 1rem .3rem 2.2rem; max-width: 50rem; border-left: 4px solid var(--warn); background: color-mix(in srgb, var(--warn) 10%, transparent); overflow-wrap: anywhere; }
+.choice { margin-left: 1rem; } .choice code { margin-right: .6rem; padding: .1rem .3rem; background: var(--soft); user-select: all; }
 .overall { padding: .5rem .9rem; border-left: 4px solid var(--bar); background: var(--soft); white-space: pre-wrap; overflow-wrap: anywhere; }
 details { margin: .5rem 0; } summary { cursor: pointer; }
 svg text { fill: var(--quiet); font: 12px system-ui, sans-serif; } svg rect { fill: var(--bar); }
-@media print { body { max-width: none; padding: 0; font-size: 11px; color: #000; background: #fff; } .scroll { overflow: visible; border: 0; } thead th { position: static; } details > * { display: block; } th button::after { content: '' !important; } h2 { break-after: avoid; } tr { break-inside: avoid; } }
+@media print { nav { display: none; } body { max-width: none; padding: 0; font-size: 11px; color: #000; background: #fff; } .scroll { overflow: visible; border: 0; } thead th { position: static; } details > * { display: block; } th button::after { content: '' !important; } h2 { break-after: avoid; } tr { break-inside: avoid; } }
 `;

@@ -1,6 +1,7 @@
 import { words as reportWords } from '../../report/wording.ts';
 import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
 import type { HeldStep } from '../gradebook/counted.ts';
+import { scalePoints } from '../gradebook/points.ts';
 
 /** Every sentence of a class's pages and feedback files. */
 export const words = {
@@ -47,12 +48,13 @@ export const words = {
   penaltyWaived:
     'This was handed in late, but nothing is taken off the points that were set by hand.',
   held: 'Your teacher must first decide which work counts. This does not lower your grade.',
-  group: ({ group, points, reason }: GroupOverride, worth: number) =>
-    `${group}: set by hand to ${points} of ${worth}${reason ? `: ${reason}` : '.'}`,
+  group: ({ group, points, reason }: GroupOverride, worth: number, of: number) =>
+    `${group}: set by hand to ${scalePoints(points, of)} of ${scalePoints(worth, of)}${reason ? `: ${reason}` : '.'}`,
   count: {
-    steps: 'A step gives points only when all its tests pass.',
+    steps: 'A step gives points only when all its tests pass. One mistake can cost several steps.',
     exercises: 'An exercise gives points only when it is passed.',
   },
+  blockedGroup: (group: string) => `"${group}" gives points only when its first test passes.`,
   heldStep: ({ number, title, tests, notPassed }: HeldStep) =>
     `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? 'does' : 'do'} not pass.`,
   matchEntry:

@@ -1,6 +1,7 @@
 import { type Markup, markup } from '../../report/markup.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { page } from '../pages/page.ts';
+import { questionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { table } from '../pages/table.ts';
 import type { Behind } from './behind.ts';
@@ -31,6 +32,7 @@ export function termPage(facts: TermPageFacts): string {
 <p class="quiet">${tellRules(term)}</p>
 ${factList(facts)}
 ${open.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${open.map((text) => markup`<li>${text}</li>`)}</ul>`}
+${term.weeks.map((week) => questionList(facts, week))}
 <h2 id="behind">Who falls behind</h2>
 ${behind.length > 0 ? table(['Learner', '#So far', 'Why'], behind.map(behindMarkup)) : markup`<p>Nobody.</p>`}
 <h2 id="weeks">Weeks</h2>
@@ -45,6 +47,12 @@ ${table(
   term.rows.map((row) => learnerMarkup(facts, row)),
 )}`;
   return page(term.rules.title, body, { script: sortScript, style });
+}
+
+function questionList({ linkTo }: TermPageFacts, week: Week): Markup | null {
+  const questions = week.grades?.questions ?? [];
+  if (questions.length === 0 || week.weight === 0) return null;
+  return markup`<h3>Questions of <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(questionItem)}</ol>`;
 }
 
 function factList({ term: { rows, weeks }, behind }: TermPageFacts): Markup {

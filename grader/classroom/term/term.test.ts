@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { tellHowToAnswer } from '../assignment/answers.ts';
 import { readKnownNames } from '../export/into/known-names.ts';
 import { type MadeLearner, madeGrades } from '../export/into/testing/made-grades.ts';
 import type { StoredLearner } from '../store/class-book.ts';
@@ -163,4 +164,16 @@ describe('exports', () => {
     expect(page).toContain('=1+&lt;img');
     expect(page).not.toContain('<img');
   });
+});
+
+it("the page shows a week's questions with each choice", () => {
+  const made = week(1, [{ id: 'ada', percent: 100 }]);
+  const remedy = tellHowToAnswer('Days', { ignore: 'no effect' });
+  const questions = [
+    { about: 'owner' as const, learners: [], exercises: [], text: 'Which?', remedy },
+  ];
+  const asked = term([{ ...made, grades: { ...made.grades!, questions } }]);
+  expect(termPage({ term: asked, behind: [], linkTo: () => '' })).toMatch(
+    /in week-1.*Which\?.*<code>--answer .*Days=ignore/,
+  );
 });

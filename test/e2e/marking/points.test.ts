@@ -116,6 +116,13 @@ describe.skipIf(!browser)('the marking page', () => {
     await shows('2 of 6 points');
   });
 
+  it('takes points for a group on the scale of the assignment', async () => {
+    await fill('aside tbody:nth-child(2) input', '1.2');
+    await page.press('Enter');
+    await shows('set by hand to 1.2 of');
+    expect((await readCell()).groups).toMatchObject([{ points: 20 }]);
+  });
+
   it('keeps a comment while the next one is begun', async () => {
     const open = (line: number) => page.read(`document.querySelectorAll('.line')[${line}].click()`);
     await open(0);
