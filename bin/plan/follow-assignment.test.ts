@@ -39,7 +39,7 @@ it('the plan writes twelve assignments, whose deadline stays at midnight in summ
   expect([first!.dueMs, second!.dueMs, first!.count]).toEqual([
     Date.parse('2027-03-21T22:59:59Z'),
     Date.parse('2027-03-28T21:59:59Z'),
-    'steps',
+    'tests',
   ]);
 });
 

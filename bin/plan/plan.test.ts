@@ -11,6 +11,7 @@ import { buildOutline } from '../content/outline.ts';
 import { listWayTexts } from '../content/way-texts.ts';
 import { listDueDays } from './due-days.ts';
 import { estimateHours, readPlan } from './plan.ts';
+import { formatAssignment } from './week-assignment.ts';
 
 const lessons = readLessons(courseRoot);
 const goals = readGoals(courseRoot);
@@ -52,6 +53,14 @@ it('the manual has the weeks and the hours of the plan', () => {
   if (process.env.RECORD === '1') writeFileSync(path, wanted);
   expect(readFileSync(path, 'utf8')).toBe(wanted);
   expect(wanted).toContain(rows[0]);
+});
+
+it.each([
+  [undefined, 'tests'],
+  ['steps', 'steps'],
+] as const)('with the count %s, an assignment counts %s', (count, written) => {
+  const text = formatAssignment(weeks[0]!, { dueDay: '2027-01-17', timeZone: 'UTC', count });
+  expect(JSON.parse(text).count).toBe(written);
 });
 
 it('free weeks move the later weeks back, also where two days name the same week', () => {

@@ -1,3 +1,4 @@
+import type { Count } from '../../grader/index.ts';
 import type { Week } from './plan.ts';
 
 /** What the teacher chooses for a week. */
@@ -7,13 +8,15 @@ export interface WeekRules {
   readonly timeZone: string;
   /** What a day of lateness costs; absent: nothing. */
   readonly percentPerDay?: number;
+  /** Absent: each test, because by steps one mistake often costs several of them. docs/term.md has the figures. */
+  readonly count?: Count | undefined;
 }
 
 const minutesPerPoint = 5;
 
 /** The text of a week's assignment.json. It has nothing secret, so learners can have it as it is. */
 export function formatAssignment(week: Week, rules: WeekRules): string {
-  const { dueDay, timeZone, percentPerDay } = rules;
+  const { dueDay, timeZone, percentPerDay, count = 'tests' } = rules;
   const points = week.items
     .filter((item) => item.kind === 'exercise')
     .map(({ id, exercise }) => [id, Math.ceil(exercise.minutes / minutesPerPoint)]);
@@ -22,7 +25,7 @@ export function formatAssignment(week: Week, rules: WeekRules): string {
     lessons: week.lessons,
     exercises: Object.fromEntries(points),
     goals: week.goals,
-    count: 'steps',
+    count,
     due: `${dueDay}T23:59:59`,
     timeZone,
     ...(percentPerDay === undefined ? {} : { late: { percentPerDay } }),

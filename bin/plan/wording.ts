@@ -22,7 +22,7 @@ export const words = {
   goals: 'Goals of this assignment (no points)',
   counts: {
     tests: 'Each test that passes gives points.',
-    steps: 'A step gives points when all its tests pass.',
+    steps: 'A step gives points when all its tests pass. One mistake can cost several steps.',
     exercises: 'An exercise gives points when all its tests pass.',
   } satisfies Record<Count, string>,
 };

@@ -88,6 +88,13 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .option('--skip <date>', 'a day of a week that is free; can be repeated', collect)
     .option('--time-zone <name>', 'such as Europe/Berlin; by default that of this computer')
     .option('--late <percent>', 'what each day of lateness costs; by default nothing', percent)
+    .addOption(
+      new Option('--count <what>', 'what earns points; by default tests').choices([
+        'tests',
+        'steps',
+        'exercises',
+      ]),
+    )
     .option('--out <dir>', 'where to write them; by default assignments')
     .option('--force', 'replace files that exist with other content')
     .addHelpText(
@@ -177,12 +184,15 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .description('set points by hand (none takes it back); survives regrading')
     .addOption(out())
     .requiredOption('--reason <text>', 'why; the learner reads it')
-    .option('--group <name>', 'only for this group of tests, in the points of the feedback page')
+    .option(
+      '--group <name>',
+      "only for this group of tests: give 50%, or points of the exercise's own 100",
+    )
     .option('--bonus', 'allow more than full points')
     .option('--no-late-penalty', 'take nothing off these points for lateness')
     .addHelpText(
       'after',
-      '\nExample:\n  npx course class override ada etcd/mvcc-store 90 --out results --reason "typo in the brief"',
+      '\nExample:\n  npx course class override ada etcd/mvcc-store 90% --out results --reason "typo in the brief"',
     )
     .action(async (learner, exercise, points, options) =>
       (await import('../commands/class/class-override.ts')).classOverride(

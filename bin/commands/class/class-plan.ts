@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readGoals } from '../../../cluster/index.ts';
-import { courseRoot } from '../../../grader/index.ts';
+import { type Count, courseRoot } from '../../../grader/index.ts';
 import { courseOutline } from '../../content/course-outline.ts';
 import { listDueDays } from '../../plan/due-days.ts';
 import { readPlan, type Week } from '../../plan/plan.ts';
@@ -16,6 +16,7 @@ interface PlanOptions {
   readonly skip?: readonly string[];
   readonly timeZone?: string;
   readonly late?: number;
+  readonly count?: Count;
   readonly out?: string;
   readonly force?: boolean;
 }
@@ -39,12 +40,12 @@ export async function classPlan({ start, ...options }: PlanOptions): Promise<voi
 }
 
 function writeAssignments(weeks: readonly Week[], start: string, options: PlanOptions): void {
-  const { out = 'assignments', skip = [], late: percentPerDay } = options;
+  const { out = 'assignments', skip = [], late: percentPerDay, count } = options;
   const timeZone = chooseTimeZone(options.timeZone);
   const days = listDueDays(start, weeks.length, skip);
   const files = weeks.map((week, index) => ({
     path: join(out, `week-${String(week.number).padStart(2, '0')}.json`),
-    text: formatAssignment(week, { dueDay: days[index]!, timeZone, percentPerDay }),
+    text: formatAssignment(week, { dueDay: days[index]!, timeZone, percentPerDay, count }),
   }));
   requireRoomForFolder(out);
   const replaced = files.filter(isDifferent).map(({ path }) => path);
