@@ -44,7 +44,7 @@ function tellCause({ problem, tests }: ResultRecord): string | null {
     const said = firstLine(message).replace(/^.*?:\d+:\d+: /, (where) =>
       kind === 'syntax' && at ? '' : where,
     );
-    return `${problems[kind] ?? 'The file cannot be run'}${place}: ${said}`;
+    return `${problems[kind] ?? 'The file cannot be run'}${place}: ${said.replace(/^your /, 'the ')}`;
   }
   if (tests.some(({ status }) => status === 'passed')) return null;
   const lacking = tests.find(({ message }) => message.startsWith('Your file exports no '));

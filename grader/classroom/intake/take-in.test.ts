@@ -116,6 +116,7 @@ describe('each kind of entry gives the same work', () => {
     ['ada.zip', (target) => writeZip(target, work)],
     ['ada.tar.gz', (target) => writeTarGz(target, work)],
     ['ada.zip', (target) => writeTarGz(target, work)],
+    ['ada.rar', (target) => writeZip(target, work)],
     ['ada.tar', (target) => writeTarGz(target, work)],
     ['ada.tgz', (target) => writeZip(target, work)],
     ['ada.tgz', (target) => writeTarGz(target, work)],

@@ -7,7 +7,7 @@ import { type EntryKind, kindOf } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
-import { packedAdvice, pathVerdict } from '../safe-path.ts';
+import { pathVerdict } from '../safe-path.ts';
 import { findPacking } from './find-packing.ts';
 import { readClone } from './read-clone.ts';
 import { listFolder, readFolder, readOne } from './read-folder.ts';
@@ -40,7 +40,6 @@ export async function readArchive(
   files: FileSink,
   timeZone: string | null,
 ): Promise<HandInTime | null> {
-  if (named === 'packed') throw new IntakeProblem(packedAdvice);
   if (named === 'unknown') throw new IntakeProblem(whyUnknown(path));
   const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
