@@ -264,6 +264,16 @@ it.each([
   expect(answered.counts[2]).toBe('c');
 });
 
+it.each([
+  [2, 'c'],
+  [1, 'asked'],
+  [0, 'asked'],
+])('a platform can say that upload %i of two counts: %s', async (number, counts) => {
+  const uploads = { 'ccruz/1/lease.ts': 'x', 'ccruz/2/lease.ts': 'c' };
+  const files = { ...two, ...uploads, 'ccruz/settings.json': `{"active_version":${number}}` };
+  expect((await takeIn(files, { 'numbers in names': 'attempts' })).counts[2]).toBe(counts);
+});
+
 it("a teacher's files are told, and are no learners", async () => {
   const { counts, notes } = await takeIn({
     ...all,

@@ -10,6 +10,8 @@ import type { Statement } from './statement.ts';
 const byHand = {
   time: 'Or write the right times into the columns "submitted" and "extension" of the roster.',
   extension: 'Or give the extension with `class extend`, and grade again.',
+  attempt:
+    'If another upload counts, or none, first say so with `class attempt` or `class override`.',
   work: 'Or put the right work into the folder, or give points with `class override`.',
 };
 
@@ -79,6 +81,11 @@ function findOtherDoubt(
   if (learner.attempts.length === 0) {
     const isTime = value.is === 'moment' && labels.submitted.test(label);
     return isTime || says === 'submitted' ? byHand.work : undefined;
+  }
+  if (value.is === 'choice') {
+    const last = learner.attempts.at(-1)!;
+    const numbers = `${last.upload} ${[...last.found.files.values()]}`.match(/\d+/g) ?? ['1'];
+    return numbers.map(Number).includes(value.number) ? undefined : byHand.attempt;
   }
   if (says === 'void') return isOwn ? undefined : byHand.work;
   const isLate = listPenalties(learner, assignment).some((percent) => percent > 0);

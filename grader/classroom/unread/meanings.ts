@@ -26,7 +26,7 @@ export function listReadings(
   const attempt = attempts.find((one) => keyOfAttempt(one) === statement.attempt);
   if (value.is === 'status' && value.says === 'excused')
     return { excused: { ...learner, person: { ...person, excused: true } } };
-  if (value.is === 'status' || !attempt || dueMs === null) return {};
+  if (value.is === 'status' || value.is === 'choice' || !attempt || dueMs === null) return {};
   const ownDue = dueFor(dueMs, person.extension, timeZone)!;
   const until = (ms: number): Arrival => {
     return { ...learner, person: { ...person, extension: { untilMs: Math.max(ms, ownDue) } } };

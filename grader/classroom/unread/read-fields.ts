@@ -104,6 +104,10 @@ function readLines(text: string): Field[] {
       [record, labels] = [[], new Set()];
     record.push(line);
     labels.add(label);
-    return { label: label.trim(), value: value.trim(), around: [[line], record] };
+    return {
+      label: label.replace(/^[\s'"-]+|[\s'"]+$/g, ''),
+      value: value.trim(),
+      around: [[line], record],
+    };
   });
 }

@@ -10,6 +10,7 @@ export const labels = {
     /grade[ds]?\b|grading|marked|bewert|releas|export|download|generated|birth|enrol|access|log ?in|cut ?off|closes?\b|opens?\b|allow|lock|runtime|execution|elapsed|limit|timeout/,
   extension: /\bdue\b|deadline|exten[ds]|until|frist|verlanger|prolong|prorrog|extra|延期|截止/,
   submitted: /submi|hand(?:ed)? ?in|upload|turn(?:ed)? ?in|abgabe|abgegeben|entreg|remis|提交/,
+  choice: /(?:active|selected|chosen|counted) (?:version|attempt)$/,
   made: /creat|modif|updat|commit|push|stamp|receiv/,
 } as const;
 
@@ -31,6 +32,8 @@ const nothing = /^(?:[0:.,\s]*|no|none|null|false|n\/?a|nein|non|[-–])$/i;
 /** Judges by the value first, because labels come in all languages. Null: it cannot change a grade. */
 export function readValue({ label, value }: Field, assignment: Assignment): Value | null {
   const [name, text] = [foldLabel(label), foldLabel(value.slice(0, 300))];
+  if (labels.choice.test(name) && /^-?\d+$/.test(value))
+    return { is: 'choice', number: Number(value) };
   if (nothing.test(value)) return null;
   const isLateness = readLateMark(label) === true || /lateness|delay|\bslip\b/.test(name);
   const isTelling = isLateness || labels.extension.test(name) || labels.submitted.test(name);

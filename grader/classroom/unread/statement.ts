@@ -4,6 +4,8 @@ export type Value =
   | { readonly is: 'moment'; readonly ms: number; readonly exact: boolean }
   | { readonly is: 'duration'; readonly ms: number }
   | { readonly is: 'mark'; readonly late: boolean }
+  /** The number of the upload that counts. */
+  | { readonly is: 'choice'; readonly number: number }
   | { readonly is: 'status'; readonly says: 'extension' | 'excused' | 'void' | 'submitted' };
 
 /** What a download says of a learner in a place that the course has no reader for. */
