@@ -266,13 +266,13 @@ export async function copyForLearners(
 /** Reads a roster for an assignment: in its time zone, and with those whom a Canvas gradebook excuses from it. Throws ClassInputError. */
 export async function readRoster(
   file: RosterFile,
-  { timeZone, title, clockZone }: Assignment,
-  _answers?: Answers,
+  { timeZone, title, clockZone, dueMs }: Assignment,
+  answers?: Answers,
 ): Promise<RosterLearner[]> {
   const { parseRoster } = await import('./classroom/assignment/roster.ts');
   const { findRosterSheet } = await import('./classroom/assignment/roster-sheet.ts');
-  const { text, path } = await findRosterSheet(file);
-  return parseRoster(text, path, timeZone, title, clockZone);
+  const { text, path, sheets, prose } = await findRosterSheet(file);
+  return parseRoster(text, path, timeZone, title, clockZone, { answers, dueMs, sheets, prose });
 }
 
 /** Graded exercises in the form that some other system reads; `root` is where the workspace lies in the repository, with `/` at its end. */

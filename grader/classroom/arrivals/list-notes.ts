@@ -3,6 +3,7 @@ import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
 import { tellUnread } from '../unread/tell-unread.ts';
 import type { Arrival, Arrivals } from './arrival.ts';
+import { tellUnusedColumns } from './ask-for-columns.ts';
 import { listDivided } from './divided-groups.ts';
 import { findFiles } from './find-file.ts';
 import { nameLearner } from './name-learner.ts';
@@ -15,6 +16,7 @@ export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] 
   return [
     ...tellUntouched(learners, exercises),
     ...tellDivided(arrivals, exercises),
+    ...tellUnusedColumns(arrivals, assignment),
     ...tellRecoded(arrivals),
     ...tellTimes(arrivals, assignment),
     ...tellUnread(arrivals, exercises),

@@ -8,7 +8,8 @@ import { askForZones } from '../unread/ask-for-zones.ts';
 import { askBesideZeros } from '../unread/beside-zero.ts';
 import { askForPartners } from '../unread/partners.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
-import { listDivided } from './divided-groups.ts';
+import { askForColumns } from './ask-for-columns.ts';
+import { askForGroups } from './ask-for-groups.ts';
 import { findFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
@@ -25,6 +26,7 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
   );
   return [
     ...ofGroups,
+    ...askForColumns(arrivals, assignment),
     ...askForOwners(arrivals, exercises),
     ...(assignment.attempts === 'last'
       ? others.flatMap((one) => askForAttempt(one, exercises))
@@ -34,22 +36,6 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
     ...askForZones(arrivals, assignment),
     ...askForPartners(arrivals, exercises),
     ...askBesideZeros(arrivals, exercises),
-  ];
-}
-
-function askForGroups({ learners, groups }: Arrivals, exercises: readonly string[]): Question[] {
-  const divided = groups ? [] : listDivided(learners, exercises);
-  if (divided.length === 0) return [];
-  const members = learners.filter(({ person }) => divided.includes(person.group));
-  return [
-    {
-      about: 'groups',
-      learners: members.map(({ person }) => person.id),
-      exercises,
-      text: `Are the groups of the roster teams that share one grade? Members of ${nameSome(divided.map((group) => `"${group}"`))} handed in different work.`,
-      remedy:
-        'If the groups are teams, run `class grade` again with `--groups teams`. If each learner works alone, as in a tutorial, use `--groups sections`. The class remembers your answer.',
-    },
   ];
 }
 

@@ -162,10 +162,21 @@ describe('of several uploads', () => {
 describe('the groups of a roster', () => {
   const roster = ['id,Group', 'ada,A', 'ben,A', 'cem,A'];
 
-  it('share one work without a question', async () => {
+  it('share one work, but who has only that of others waits', async () => {
     await put(['ada/a.zip', 'ours', 17], ['ben/a.zip', 'ours', 19]);
     await enroll(roster);
+    expect(await listCounting()).toEqual(['ours', 'ours', 'asked']);
+    await enroll(roster, 'teams');
     expect([await listCounting(), await listAsked()]).toEqual([['ours', 'ours', 'ours'], []]);
+  });
+
+  it.each([
+    ['the entries bear their names', ['Red', 'Blue']],
+    ['three of them have each handed in once', ['ada', 'cem', 'eva']],
+  ])('are teams without a question if %s', async (_, entries) => {
+    await put(...entries.map((name): Upload => [`${name}/a.zip`, name, 17]));
+    await enroll('id,group ada,Red ben,Red cem,Blue dan,Blue eva,Tan fay,Tan'.split(' '));
+    expect([(await listCounting())[1], await listAsked()]).toEqual([entries[0], []]);
   });
 
   it.each([

@@ -53,7 +53,10 @@ export async function readArrivals(
 ): Promise<Arrivals> {
   const { dir, roster, groups, answers = new Answers() } = input;
   const { labels, passedOver, ignored } = await labelAll({ ...input, answers }, assignment.title);
-  const people = groups === 'sections' ? roster?.map((one) => ({ ...one, group: '' })) : roster;
+  const people =
+    groups === 'sections'
+      ? roster?.map((one) => (one.team === 'by-answer' ? one : { ...one, group: '' }))
+      : roster;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const read = new Map<FoundAttempt, Uploads>();
   const handIns: HandIn[] = [];

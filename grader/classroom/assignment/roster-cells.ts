@@ -1,4 +1,5 @@
 import { ClassInputError } from './class-input-error.ts';
+import { suggests } from './column-hints.ts';
 import type { Extension } from './roster.ts';
 import { parseWhen } from './when.ts';
 
@@ -60,11 +61,38 @@ export function readExtension(
   where: string,
   timeZone: string | null,
 ): Extension | null {
-  if (text === '') return null;
-  const [, count, unit] = /^(\d+(?:[.,]\d+)?)\s*(h|hours?|d|days?)$/i.exec(text) ?? [];
-  if (count === undefined) return { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
+  if (isNothing(text)) return null;
+  return readDuration(text) ?? { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
+}
+
+/** `48h`, `2 Tage`, `49:10:00`, and a bare number if its unit is given; null for other texts. */
+export function readDuration(text: string, bare?: 'days' | 'hours'): Extension | null {
+  const [, hours, minutes, seconds] = /^(\d+):(\d\d):(\d\d)$/.exec(text) ?? [];
+  if (hours) return { hours: Number(hours) + Number(minutes) / 60 + Number(seconds) / 3600 };
+  const [, count, word = ''] = /^\+?(\d+(?:[.,]\d+)?)\s*(\p{L}*)$/u.exec(text) ?? [];
+  const isUnit = (unit: 'days' | 'hours') => word.toLowerCase() === unit[0] || suggests(word, unit);
+  const unit = word === '' ? bare : (['days', 'hours'] as const).find(isUnit);
+  if (count === undefined || unit === undefined) return null;
   const number = Number(count.replace(',', '.'));
-  return /^d/i.test(unit!) ? { days: number } : { hours: number };
+  return unit === 'days' ? { days: number } : { hours: number };
+}
+
+/** Whether a cell is empty or says so: `-`, `n/a`, `no`, `0`. */
+export function isNothing(text: string): boolean {
+  return (
+    no.test(text) ||
+    /^(?:[-–—_./?]+|0[0.,:]*|#?n\/?a|none|null|nan|keine?|нет|无|否|なし|없음)$/i.test(text)
+  );
+}
+
+/** Whether a cell says that a learner is in no group. One letter can be a group's name. */
+export function isNoGroup(text: string): boolean {
+  return (
+    (isNothing(text) && !/^\p{sc=Latin}$/u.test(text)) ||
+    /^[([]?(?:(?:no|not|keine?|ohne|sans|aucune?|sin|sem|nessun|geen|ingen|без|нет)\b\D*(?:gr[ou]+p|groep|team|[eé]quip|assigned)\D*|none|unassigned|ungrouped|individual|alone|solo|tb[ad]|einzeln?|allein|未分组)[)\]]?$/i.test(
+      text,
+    )
+  );
 }
 
 const yes = /^(?:x|y|yes|true|1|ex|excused|ja|j|oui|o|si|sí|s|sim|wahr|vrai|verdadero|vero|✓|✔)$/i;

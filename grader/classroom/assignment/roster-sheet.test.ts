@@ -14,15 +14,19 @@ function cellXml(cell: Cell, place: string): string {
   return `<c r="${place}" s="1"><v>${cell.days}</v></c>`;
 }
 
-function sheetXml(rows: Rows): string {
+function sheetXml(rows: Rows, merged: readonly string[]): string {
   const lines = rows.map((row, at) => {
     const cells = row.map((cell, column) => cellXml(cell, `${'ABCDE'[column]}${at + 1}`));
     return `<row r="${at + 1}">${cells.join('')}</row>`;
   });
-  return `<worksheet><sheetData>${lines.join('')}</sheetData></worksheet>`;
+  const ranges = merged.map((range) => `<mergeCell ref="${range}"/>`).join('');
+  return `<worksheet><sheetData>${lines.join('')}</sheetData><mergeCells>${ranges}</mergeCells></worksheet>`;
 }
 
-function workbook(sheets: Readonly<Record<string, Rows>>): Promise<Buffer> {
+function workbook(
+  sheets: Readonly<Record<string, Rows>>,
+  merged: readonly string[] = [],
+): Promise<Buffer> {
   const zip = new ZipFile();
   const add = (path: string, xml: string) => zip.addBuffer(Buffer.from(xml), `xl/${path}`);
   const names = Object.keys(sheets);
@@ -36,7 +40,7 @@ function workbook(sheets: Readonly<Record<string, Rows>>): Promise<Buffer> {
     'styles.xml',
     '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',
   );
-  for (const [at, name] of names.entries()) add(`s${at}.xml`, sheetXml(sheets[name]!));
+  for (const [at, name] of names.entries()) add(`s${at}.xml`, sheetXml(sheets[name]!, merged));
   zip.end();
   return buffer(zip.outputStream);
 }
@@ -45,8 +49,12 @@ async function read(
   bytes: Uint8Array | Promise<Uint8Array>,
   sheet?: string,
 ): Promise<RosterLearner[]> {
-  const { text, path } = await findRosterSheet({ bytes: await bytes, path: 'r.xlsx', sheet });
-  return parseRoster(text, path, 'Europe/Berlin');
+  const { text, path, sheets } = await findRosterSheet({
+    bytes: await bytes,
+    path: 'r.xlsx',
+    sheet,
+  });
+  return parseRoster(text, path, 'Europe/Berlin', undefined, null, { sheets });
 }
 
 describe('a workbook', () => {
@@ -86,6 +94,40 @@ describe('a workbook', () => {
     expect(await read(two, 'B')).toMatchObject([{ id: 'ben' }]);
     await expect(read(two)).rejects.toThrow('several sheets: "A", "B"');
     await expect(read(two, 'C')).rejects.toThrow('has no sheet "C"');
+  });
+
+  it('gives a merged cell to each of its rows, also in a header of two rows', async () => {
+    const A = [
+      [],
+      ['group', 'id', 'Name'],
+      ['', '', 'Last', 'First'],
+      ['Red', 1, 'Lee', 'Ann'],
+      ['', 2, 'Ott', 'Ben'],
+      ['', 3, 'Doe', 'Cy'],
+    ];
+    expect(await read(workbook({ A }, ['A2:A3', 'B2:B3', 'C2:D2', 'A4:A5']))).toMatchObject([
+      { name: 'Ann Lee', group: 'Red' },
+      { name: 'Ben Ott', group: 'Red' },
+      { name: 'Cy Doe', group: '' },
+    ]);
+  });
+
+  it('keeps what another sheet says of a learner, so that the course can ask', async () => {
+    const A = [
+      ['id', 'name'],
+      ['ann', 'Ann Lee'],
+      ['ben', 'Ben Ott'],
+    ];
+    const learners = await read(
+      workbook({
+        A,
+        More: [
+          ['Name', 'Days'],
+          ['Ott, Ben', 2],
+        ],
+      }),
+    );
+    expect(learners.map(({ unread }) => unread)).toEqual([undefined, { 'More: Days': '2' }]);
   });
 
   it('that is cut off is refused', async () => {

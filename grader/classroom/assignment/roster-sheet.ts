@@ -1,7 +1,9 @@
 import { countColumnNames, findColumn, identities } from '../tables/column-kinds.ts';
+import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { ClassInputError } from './class-input-error.ts';
+import type { Asides } from './roster-asides.ts';
 
 /** A roster as the teacher named it: a text file, or a workbook and perhaps one of its sheets. */
 export interface RosterFile {
@@ -10,9 +12,16 @@ export interface RosterFile {
   readonly sheet?: string;
 }
 
+/** The table of a roster's file, and what stands beside it. Throws ClassInputError. */
+export async function findRosterSheet(file: RosterFile): Promise<Sheet & Asides> {
+  const sheets = await readSheets(file.bytes, file.path);
+  const chosen = chooseSheet(sheets, file);
+  const { table, prose } = unwrapMarkdown(chosen.text);
+  return { ...chosen, text: table, prose, sheets: sheets.filter((one) => one !== chosen) };
+}
+
 /** The sheet that was named, or else the only one that lists learners. Throws ClassInputError rather than guess. */
-export async function findRosterSheet({ bytes, path, sheet }: RosterFile): Promise<Sheet> {
-  const sheets = await readSheets(bytes, path);
+function chooseSheet(sheets: readonly Sheet[], { path, sheet }: RosterFile): Sheet {
   if (sheet !== undefined) return findNamed(sheets, sheet, path);
   if (sheets.length === 1) return sheets[0]!;
   const lists = sheets.filter(listsLearners);

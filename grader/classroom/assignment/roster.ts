@@ -1,24 +1,24 @@
 import { distance } from 'fastest-levenshtein';
 import { isCanvasRemark, isTestStudent, scoreColumns } from '../tables/canvas-gradebook.ts';
-import {
-  type ColumnKind,
-  countColumnNames,
-  findColumn,
-  identities,
-  kindOfColumn,
-} from '../tables/column-kinds.ts';
-import { readTable, type Table, type TableRow } from '../tables/table.ts';
-import { type Account, listAccounts } from './account.ts';
+import { type ColumnKind, findColumn, identities, kindOfColumn } from '../tables/column-kinds.ts';
+import type { TableRow } from '../tables/table.ts';
+import type { Account } from './account.ts';
+import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { readWorksheetTimes, type WorksheetTimes } from './moodle-worksheet.ts';
+import { settleColumn } from './column-meanings.ts';
+import { type WorksheetRow, worksheetReader } from './moodle-worksheet.ts';
+import { type Asides, addAsides, proseColumn } from './roster-asides.ts';
 import {
   isAboutColumns,
+  isNothing,
   isSum,
   readExcused,
   readExtension,
   readId,
   readIdentifier,
 } from './roster-cells.ts';
+import { isPersonal, type RosterTable, readRosterTable } from './roster-header.ts';
+import { groupReader, nameColumns, RosterRow } from './roster-row.ts';
 import { parseWhen } from './when.ts';
 
 /** One learner as the roster knows them. */
@@ -28,6 +28,8 @@ export interface RosterLearner {
   readonly email: string;
   /** Learners with the same group hand in together; empty: alone. */
   readonly group: string;
+  /** What says that the group is a team: the name of its column, or the teacher's answer about a column. */
+  readonly team?: 'by-header' | 'by-answer';
   /** Later due time: so many hours more, or a moment of their own (ms). Null: none. */
   readonly extension: Extension | null;
   /** When they handed in, ms, where the school's own system knows better than the files; null: as the files say. */
@@ -42,6 +44,8 @@ export interface RosterLearner {
   readonly logins?: readonly string[];
   /** What platforms call them, where the roster says which one does. */
   readonly accounts?: readonly Account[];
+  /** Their cells that were not used and are not known to be harmless, by column. */
+  readonly unread?: Readonly<Record<string, string>>;
 }
 
 /** A day is one of the calendar: it can have 23 or 25 hours. */
@@ -50,7 +54,7 @@ export type Extension =
   | { readonly days: number }
   | { readonly untilMs: number };
 
-/** Columns that change grades: a misspelled one must not be overlooked. */
+/** A misspelled one of these is refused, because cells do not show that they are an entry or an excuse. */
 const columns = [
   'id',
   'name',
@@ -63,6 +67,12 @@ const columns = [
   'section',
 ];
 
+/** What else a roster is read with. */
+interface RosterSetting extends Asides {
+  readonly answers?: Answers;
+  readonly dueMs?: number | null;
+}
+
 /**
  * Reads a roster, or a school system's gradebook as one; there, `title` finds those whom Canvas excuses from the assignment.
  * Times without an offset are read in `timeZone`, and those that Moodle wrote in `clockZone`, where its clocks are. Throws
@@ -74,17 +84,21 @@ export function parseRoster(
   timeZone: string | null = null,
   title?: string,
   clockZone: string | null = timeZone,
+  { answers = new Answers(), dueMs = null, sheets, prose = [] }: RosterSetting = {},
 ): RosterLearner[] {
   const bytes = typeof text === 'string' ? Buffer.from(text) : text;
-  const table = readTable(bytes, path, countColumnNames);
-  refuseMisspelled(table);
+  const table = readRosterTable(bytes, path);
+  refuseMisspelled(table, answers);
   const rows = listLearnerRows(table);
   const identity = chooseIdentity(table, rows);
   if (rows.length === 0)
     throw new ClassInputError(`${path} has a header, but no learners.`, 'Export it again.');
   const scores = title === undefined ? [] : scoreColumns(table.header, title);
   const seen = new Map<string, number>();
-  return rows.map(({ line, cells }) => {
+  const readWorksheet = worksheetReader({ ...table, rows }, clockZone, dueMs);
+  const header = nameColumns(table.header, rows, answers);
+  const groupOf = groupReader(header, rows);
+  const learners = rows.map(({ line, cells }) => {
     const where = `${path}, line ${line}`;
     const id = readIdentifier(readId(cells[identity]!, where));
     if (id === '') throw new ClassInputError(`${where}: the id is empty.`, 'Give one.');
@@ -95,18 +109,26 @@ export function parseRoster(
       );
     seen.set(id, line);
     const excused = scores.some((index) => /^ex$/i.test(cells[index]!));
-    const row = new RosterRow(table.header, cells, where);
-    return describeLearner(id, row, { excused, timeZone, clockZone });
+    const row = new RosterRow(header, cells, where);
+    const moodle = readWorksheet(cells);
+    return { ...describeLearner(id, row, { excused, timeZone, moodle }), ...groupOf(cells) };
   });
+  const all = addAsides(learners, table.header, { sheets, prose: [...table.above, ...prose] });
+  const unread = [
+    ...header.filter(({ isUsed }) => !isUsed).map(({ name }) => name),
+    ...all.flatMap((learner) => Object.keys(learner.unread ?? {})),
+    proseColumn,
+  ];
+  const facts = { path, answers, dueMs, timeZone };
+  return [...new Set(unread)].reduce((so, column) => settleColumn(so, column, facts), all);
 }
 
 /** Without the rows that gradebooks and printed lists add: remarks, sums, and the header again. */
-function listLearnerRows({ header, rows }: Table): TableRow[] {
-  const kinds: readonly unknown[] = [...identities, 'name', 'firstName', 'lastName'];
-  const personal = header.flatMap((name, at) => (kinds.includes(kindOfColumn(name)) ? [at] : []));
+function listLearnerRows({ header, rows }: RosterTable): TableRow[] {
+  const personal = header.flatMap((name, at) => (isPersonal(name) ? [at] : []));
   return rows.filter(
     ({ cells }, index) =>
-      !(isCanvasRemark(cells) || isTestStudent(cells)) &&
+      !(isCanvasRemark(cells) || isTestStudent(personal.map((at) => cells[at]!))) &&
       !isAboutColumns(
         cells,
         personal.map((at) => cells[at]!),
@@ -116,46 +138,20 @@ function listLearnerRows({ header, rows }: Table): TableRow[] {
   );
 }
 
-/** A row of a roster by what its columns hold. */
-class RosterRow {
-  constructor(
-    private readonly header: readonly string[],
-    private readonly cells: readonly string[],
-    readonly where: string,
-  ) {}
-
-  /** The texts of all columns of a kind, without empty ones. */
-  all(kind: ColumnKind): string[] {
-    return this.cells.filter((cell, index) => cell && kindOfColumn(this.header[index]!) === kind);
-  }
-
-  one(kind: ColumnKind): string {
-    return this.all(kind)[0] ?? '';
-  }
-
-  accounts(): Account[] {
-    return listAccounts(this.header, this.cells);
-  }
-
-  worksheetTimes(clockZone: string | null): WorksheetTimes {
-    return readWorksheetTimes(this.header, this.cells, clockZone);
-  }
-}
-
 /** What a row does not say itself. */
 interface RowFacts {
   readonly excused: boolean;
   readonly timeZone: string | null;
-  readonly clockZone: string | null;
+  readonly moodle: WorksheetRow;
 }
 
 function describeLearner(
   id: string,
   row: RosterRow,
-  { excused, timeZone, clockZone }: RowFacts,
-): RosterLearner {
+  { excused, timeZone, moodle }: RowFacts,
+): Omit<RosterLearner, 'group'> {
   const { where } = row;
-  const moodle = row.worksheetTimes(clockZone);
+  const unread = row.unread(moodle);
   const submitted = row.one('submitted');
   const accounts = row.accounts();
   const logins = identities.flatMap((kind) => row.all(kind).map((text) => readId(text, where)));
@@ -163,16 +159,16 @@ function describeLearner(
     id,
     name: nameOf(row).replace(/\s+/g, ' ') || id,
     email: row.one('email'),
-    group: row.one('group'),
     extension: readExtension(row.one('extension'), where, timeZone) ?? moodle.extension,
-    submittedMs: submitted
-      ? parseWhen(submitted, `${where}: submitted`, timeZone)
-      : moodle.submittedMs,
+    submittedMs: isNothing(submitted)
+      ? moodle.submittedMs
+      : parseWhen(submitted, `${where}: submitted`, timeZone),
     entry: row.one('entry') || id,
     excused: excused || readExcused(row.one('excused'), where),
     section: row.one('section'),
     logins: [...new Set([id, ...logins.map(readIdentifier)])],
     ...(accounts.length > 0 && { accounts }),
+    ...(unread.length > 0 && { unread: Object.fromEntries(unread) }),
   };
 }
 
@@ -184,7 +180,7 @@ function nameOf(row: RosterRow): string {
 }
 
 /** The column that tells learners apart: "id", or else the first that no row leaves empty. */
-function chooseIdentity({ header, path }: Table, rows: readonly TableRow[]): number {
+function chooseIdentity({ header, path }: RosterTable, rows: readonly TableRow[]): number {
   const found = identities.map((kind) => findColumn(header, kind)).filter((index) => index >= 0);
   if (found.length === 0)
     throw new ClassInputError(
@@ -196,10 +192,10 @@ function chooseIdentity({ header, path }: Table, rows: readonly TableRow[]): num
 }
 
 /** An overlooked "extention" would cost a learner points. */
-function refuseMisspelled({ header, path }: Table): void {
+function refuseMisspelled({ header, path }: RosterTable, answers: Answers): void {
   const known = new Set(header.map(kindOfColumn));
   for (const name of header) {
-    if (kindOfColumn(name)) continue;
+    if (kindOfColumn(name) || answers.textFor(name)) continue;
     const meant = columns.find(
       (column) =>
         column.length > 4 &&

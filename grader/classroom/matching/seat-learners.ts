@@ -11,6 +11,8 @@ export interface Seat {
   readonly person: RosterLearner;
   readonly inRoster: boolean;
   readonly handIns: readonly HandIn[];
+  /** Those that name the learner or their group, and not only another member. */
+  readonly own?: readonly HandIn[];
   /** How each of these was recognised, a line for people. */
   readonly why: readonly string[];
   /** Entries that could be theirs, each with the reason for the doubt. */
@@ -39,6 +41,7 @@ export function seatLearners(
       person,
       inRoster: true,
       handIns: [...new Set(mine.map(({ handIn }) => handIn))],
+      own: own.get(person)!.map(({ handIn }) => handIn),
       why: [...new Set(mine.map(({ handIn, match }) => `${handIn.names[0]}: ${match!.why}`))],
       perhaps:
         mine.length > 0

@@ -1,5 +1,6 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { decodeFile, isXlsx } from './encoding.ts';
+import { fillMergedRows, listMergedRows } from './merged-cells.ts';
 
 /** A table as CSV text, and how messages name it. */
 export interface Sheet {
@@ -19,10 +20,16 @@ export async function readSheets(bytes: Uint8Array, path: string): Promise<Sheet
       'Open it in your spreadsheet program, and save it again as .xlsx or as "CSV UTF-8".',
     );
   });
-  return sheets.map(({ sheet, data }) => ({
+  const merged = listMergedRows(bytes);
+  return sheets.map(({ sheet, data }, at) => ({
     name: sheet,
     path: `${path}, sheet "${sheet}"`,
-    text: data.map((row) => row.map((cell) => quote(cellText(cell))).join(',')).join('\n'),
+    text: fillMergedRows(
+      data.map((row) => row.map(cellText)),
+      merged[at] ?? [],
+    )
+      .map((row) => row.map(quote).join(','))
+      .join('\n'),
   }));
 }
 

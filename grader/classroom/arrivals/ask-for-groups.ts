@@ -1,0 +1,67 @@
+import { suggests } from '../assignment/column-hints.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { nameSome } from '../pages/name-some.ts';
+import type { Arrival, Arrivals } from './arrival.ts';
+import { listDivided } from './divided-groups.ts';
+import { nameLearner } from './name-learner.ts';
+
+/** More learners than this hardly write one solution. */
+export const largestTeam = 6;
+
+/** Asks whether the groups are teams: where members' work differs, and where a learner has points only through the group. */
+export function askForGroups(
+  { learners, groups }: Arrivals,
+  exercises: readonly string[],
+): Question[] {
+  if (groups) return [];
+  const unsure = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
+  const divided = listDivided(unsure, exercises);
+  const members = unsure.filter(({ person }) => divided.includes(person.group));
+  const sharing = listSharing(unsure).filter((one) => !members.includes(one));
+  if (members.length + sharing.length === 0) return [];
+  const names = sharing.map((one) => `${nameLearner(one)} in "${one.person.group}"`);
+  const sentences = [
+    'Are the groups of the roster teams that share one grade?',
+    members.length > 0 &&
+      `Members of ${nameSome(divided.map((group) => `"${group}"`))} handed in different work.`,
+    sharing.length > 0 &&
+      `These would get points only for another member's work: ${nameSome(names)}.`,
+  ];
+  return [
+    {
+      about: 'groups',
+      learners: [...members, ...sharing].map(({ person }) => person.id),
+      exercises,
+      text: sentences.filter(Boolean).join(' '),
+      remedy:
+        'If the groups are teams, run `class grade` again with `--groups teams`. If each learner works alone, as in a tutorial, use `--groups sections`. The class remembers your answer.',
+    },
+  ];
+}
+
+/**
+ * Those who have only another member's work, unless it is plain that they are a team, so that a class of teams needs no answer.
+ * It is plain if the column or the group is called a team, or if three small groups have each handed in once and none more often,
+ * which tutorials do not do. An entry that names the group or the learner is their own. Equal files prove nothing: they can be copies.
+ */
+function listSharing(learners: readonly Arrival[]): Arrival[] {
+  const groups = [...new Set(learners.map(({ person }) => person.group))]
+    .map((group) => learners.filter(({ person }) => person.group === group))
+    .filter((members) => members.length > 1 && members[0]!.attempts.length > 0);
+  const small = groups.filter((members) => members.length <= largestTeam);
+  const handInOnce =
+    small.length >= 3 &&
+    groups.every(
+      (members) => members.filter(hasOwnWork).length === 1 || members[0]!.handIns.length === 1,
+    );
+  const isTeam = ({ person: { group, team } }: Arrival) =>
+    group !== '0' && (handInOnce || team !== undefined || suggests(group, 'team'));
+  return groups
+    .filter((members) => !(small.includes(members) && isTeam(members[0]!)))
+    .flatMap((members) => members.filter((one) => !hasOwnWork(one)));
+}
+
+function hasOwnWork({ attempts, own = [] }: Arrival): boolean {
+  const paths = own.flatMap((handIn) => handIn.attempts.map(({ path }) => path));
+  return attempts.some(({ path }) => paths.includes(path));
+}
