@@ -17,7 +17,9 @@ export function askForGroups(
   const unsure = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
   const divided = listDivided(unsure, exercises);
   const members = unsure.filter(({ person }) => divided.includes(person.group));
-  const sharing = listSharing(unsure).filter((one) => !members.includes(one));
+  const alone = learners.filter(({ inRoster, person }) => inRoster && !person.group);
+  const areMostAlone = alone.length > unsure.length;
+  const sharing = listSharing(unsure, areMostAlone).filter((one) => !members.includes(one));
   if (members.length + sharing.length === 0) return [];
   const names = sharing.map((one) => `${nameLearner(one)} in "${one.person.group}"`);
   const sentences = [
@@ -41,10 +43,11 @@ export function askForGroups(
 
 /**
  * Those who have only another member's work, unless it is plain that they are a team, so that a class of teams needs no answer.
- * It is plain if the column or the group is called a team, or if three small groups have each handed in once and none more often,
- * which tutorials do not do. An entry that names the group or the learner is their own. Equal files prove nothing: they can be copies.
+ * It is plain if the column or the group is called a team, if most learners are in no group, or if three small groups have each
+ * handed in once and none more often: tutorials are not like that. An entry that names the group or the learner is their own.
+ * Equal files prove nothing, because they can be copies.
  */
-function listSharing(learners: readonly Arrival[]): Arrival[] {
+function listSharing(learners: readonly Arrival[], areMostAlone: boolean): Arrival[] {
   const groups = [...new Set(learners.map(({ person }) => person.group))]
     .map((group) => learners.filter(({ person }) => person.group === group))
     .filter((members) => members.length > 1 && members[0]!.attempts.length > 0);
@@ -55,7 +58,7 @@ function listSharing(learners: readonly Arrival[]): Arrival[] {
       (members) => members.filter(hasOwnWork).length === 1 || members[0]!.handIns.length === 1,
     );
   const isTeam = ({ person: { group, team } }: Arrival) =>
-    group !== '0' && (handInOnce || team !== undefined || suggests(group, 'team'));
+    group !== '0' && (handInOnce || areMostAlone || team !== undefined || suggests(group, 'team'));
   return groups
     .filter((members) => !(small.includes(members) && isTeam(members[0]!)))
     .flatMap((members) => members.filter((one) => !hasOwnWork(one)));

@@ -170,6 +170,12 @@ describe('the groups of a roster', () => {
     expect([await listCounting(), await listAsked()]).toEqual([['ours', 'ours', 'ours'], []]);
   });
 
+  it('are teams without a question if most learners are in none', async () => {
+    await put(['ada/a.zip', 'ours', 17]);
+    await enroll('id,group ada,A ben,A cem, dan, eva,'.split(' '));
+    expect([(await listCounting())[1], await listAsked()]).toEqual(['ours', []]);
+  });
+
   it.each([
     ['the entries bear their names', ['Red', 'Blue']],
     ['three of them have each handed in once', ['ada', 'cem', 'eva']],

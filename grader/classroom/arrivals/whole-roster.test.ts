@@ -95,6 +95,7 @@ const telling: [name: string, cells: string, asked: string, answer: string, tota
     'excused:ohjaaja',
     '10 - 8 10',
   ],
+  ['Course', 'CS 2|dropped|CS 1|CS 3', '10 ? 8 10', 'excused:dropped', '10 - 8 10'],
   ['Active', '1|0|1|1', '10 ? 8 10', 'excused:0', '10 - 8 10'],
   [
     'Note',
@@ -177,6 +178,11 @@ describe('a column that the course does not know', () => {
     );
   });
 
+  it('is left out by an answer for all, unless it is plain', async () => {
+    const text = rosterWith(['Extension (days)', '||1|'], ['Role', '|staff||']);
+    expect((await grade(text, { '*': 'ignore' })).totals).toBe('10 0 9 10');
+  });
+
   it('is read after an answer, even if it looks harmless', async () => {
     const { totals } = await grade(rosterWith(['Credit', '||1|']), { credit: 'days' });
     expect(totals).toBe('10 0 9 10');
@@ -212,6 +218,7 @@ it.each<[string, ...Column[]]>([
   ['10 0 ? 10', ['extension', '||1h|'], ['extension', '||3d|']],
   ['? 0 8 10', ['excused', 'no|||'], ['entschuldigt', 'ja|||']],
   ['10 0 ? 10', ['extension', '||2019-11-23 12:00|']],
+  ['9 0 8 10', ['submitted', '2020-11-20 20:00 EST|||']],
   ['9 0 8 10', ['submitted', '2020-11-20 20:00:00 -0800|-||']],
 ])('the totals are %s with %j', async (totals, ...columns) => {
   expect((await grade(rosterWith(...columns))).totals).toBe(totals);
@@ -258,6 +265,7 @@ it.each([
     '10 0 ? 10',
     moodle('', '', '21').replace('21 November 2020, 11:59 PM', ''),
   ],
+  ['a row of dashes', usual, `${rosterWith()}\n-,-`],
   ['a fence', usual, `Here it is:\n\`\`\`csv\n${rosterWith()}\n\`\`\`\nAnything else?`],
   [
     'a Markdown table',

@@ -195,6 +195,7 @@ describe('a roster', () => {
     ['a misspelled column', 'id,extention\nada,72h\n', /"extention".* Did you mean "extension"/],
     ['a shortened id', 'id;name\n1,20E+05;Ada\n', /line 2: the id "1,20E\+05".*digits are lost/],
     ['an unclear excuse', 'id,excused\nada,perhaps\n', /line 2: excused is "perhaps"/],
+    ['a zone that can be two', 'id,submitted\nada,2026-12-01 08:00 CST\n', /-06:00 or \+08:00/],
     ['no learners', 'id,name\n', /no learners/],
     ['no id column', 'name\nada\n', /no column "id", only name/],
     ['an empty id', 'id,name\n,ada\n', /line 2: the id is empty/],

@@ -81,11 +81,10 @@ export function settleColumn(
   facts: ColumnFacts,
 ): RosterLearner[] {
   const { answers, path } = facts;
-  const [, values] = /^excused:(.*)$/s.exec(answers.textFor(column) ?? '') ?? [];
-  const meaning =
-    values === undefined
-      ? (answers.to(column, choices) ?? plainMeaning(column, learners))
-      : 'ignore';
+  const answer = answers.textFor(column);
+  const [, values] = /^excused:(.*)$/s.exec(answer ?? '') ?? [];
+  const plain = answer === undefined ? plainMeaning(column, learners) : undefined;
+  const meaning = values === undefined ? (plain ?? answers.to(column, choices)) : 'ignore';
   if (meaning === undefined) return learners;
   const texts = learners.map(({ unread }) => unread?.[column] ?? '');
   const excused = values === undefined ? [] : findValues(texts, values, column);

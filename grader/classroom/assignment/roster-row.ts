@@ -89,7 +89,8 @@ export class RosterRow {
         const text = this.cells[at]!;
         if (isAnswered) return [[name, text]];
         if (lacksDeadline(at)) return [[name, 'no deadline']];
-        if (text === '' || isUsed || isHarmless(title) || isSettled(at)) return [];
+        if (text === '' || isUsed || isSettled(at)) return [];
+        if (isHarmless(title) && !suggests(text, 'noGrade')) return [];
         if (kind === 'grade') return /\p{L}{3}/u.test(text) ? [[name, text]] : [];
         return kind && kind !== 'group' && text === this.one(kind) ? [] : [[name, text]];
       },

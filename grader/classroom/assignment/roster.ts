@@ -134,6 +134,7 @@ function listLearnerRows({ header, rows }: RosterTable): TableRow[] {
         personal.map((at) => cells[at]!),
       ) &&
       !cells.every((cell, at) => cell === header[at]) &&
+      !cells.every((cell) => /^[-–—]*$/.test(cell)) &&
       !(index === rows.length - 1 && isSum(cells)),
   );
 }

@@ -1,6 +1,7 @@
 import { ClassInputError } from './class-input-error.ts';
 import { momentOf, ownZone } from './time-zone.ts';
 import { readWrittenDate } from './written-date.ts';
+import { zones } from './zone-letters.ts';
 
 const local = /^\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2}(?::\d{2}(?:\.\d+)?)?$/;
 /** After a time of day: `Z`, `+01:00`, ` -0800`, `+01`, ` UTC`, ` GMT+8`. */
@@ -19,6 +20,14 @@ export function parseWhen(text: string, what: string, timeZone: string | null = 
       example,
     );
   const ms = requireMoment(wallMs ?? Number.NaN, text, what);
+  const meant = zones[/ ([A-Z]{3,4})$/.exec(text)?.[1] ?? '']?.split(' ') ?? [];
+  const isOwn = (one: string) => zone !== null && momentOf(ms, zone) === momentOf(ms, one);
+  if (meant.length === 1) return momentOf(ms, meant[0]!);
+  if (meant.length > 1 && !meant.some(isOwn))
+    throw new ClassInputError(
+      `${what} is ${JSON.stringify(text)}, whose time zone can be ${meant.join(' or ')}.`,
+      example,
+    );
   if (zone !== null) return momentOf(ms, zone);
   throw new ClassInputError(
     `${what} is ${JSON.stringify(text)}, which does not say in which time zone.`,

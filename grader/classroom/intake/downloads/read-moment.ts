@@ -1,48 +1,9 @@
 import type { Answers } from '../../assignment/answers.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isTimeZone, momentOf, offsetOf, ownZone } from '../../assignment/time-zone.ts';
+import { zones } from '../../assignment/zone-letters.ts';
 
 const hour = 3_600_000;
-
-/** The offsets of the zones that platforms write as letters. Some letters have several meanings; the most common is first. */
-const zones: Readonly<Record<string, string>> = {
-  UTC: '+00:00',
-  GMT: '+00:00',
-  Z: '+00:00',
-  WET: '+00:00',
-  WEST: '+01:00',
-  BST: '+01:00 +06:00',
-  CET: '+01:00',
-  MEZ: '+01:00',
-  CEST: '+02:00',
-  MESZ: '+02:00',
-  EET: '+02:00',
-  SAST: '+02:00',
-  EEST: '+03:00',
-  MSK: '+03:00',
-  AST: '-04:00 +03:00',
-  IST: '+05:30 +02:00 +01:00',
-  EST: '-05:00',
-  EDT: '-04:00',
-  CST: '-06:00 +08:00',
-  CDT: '-05:00',
-  MST: '-07:00',
-  MDT: '-06:00',
-  PST: '-08:00 +08:00',
-  PDT: '-07:00',
-  AKST: '-09:00',
-  AKDT: '-08:00',
-  HST: '-10:00',
-  SGT: '+08:00',
-  HKT: '+08:00',
-  AWST: '+08:00',
-  JST: '+09:00',
-  KST: '+09:00',
-  AEST: '+10:00',
-  AEDT: '+11:00',
-  NZST: '+12:00',
-  NZDT: '+13:00',
-};
 
 /** What tells in which zone a time is. */
 export interface ZoneClues {
