@@ -1,6 +1,7 @@
 import type { Arrival, Arrivals } from '../arrivals/arrival.ts';
 import { settleTimes } from '../arrivals/settle-times.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { suggests } from '../assignment/column-hints.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
 import { listReadings, type Meaning, meanings, readAsAnswered } from './meanings.ts';
@@ -68,7 +69,7 @@ function listTelling(
 
 /** A list can excuse somebody from another week, so it tells something only beside a zero, or in so many words. */
 function isExcusable({ text, isOwn }: Statement, { attempts }: Arrival): boolean {
-  return attempts.length === 0 || (!isOwn && text.length > 2);
+  return attempts.length === 0 || (!isOwn && suggests(text, 'excused'));
 }
 
 /** What to do by hand where a statement cannot be applied, but puts the grade in doubt. */
@@ -79,7 +80,7 @@ function findOtherDoubt(
 ): string | undefined {
   const says = value.is === 'status' ? value.says : '';
   if (learner.attempts.length === 0) {
-    const isTime = value.is === 'moment' && labels.submitted.test(label);
+    const isTime = value.is === 'moment' && suggests(label, 'submitted');
     return isTime || says === 'submitted' ? byHand.work : undefined;
   }
   if (value.is === 'choice') {

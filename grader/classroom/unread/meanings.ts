@@ -1,6 +1,7 @@
 import type { Arrival, Arrivals, ReadAttempt } from '../arrivals/arrival.ts';
 import { keyOfAttempt } from '../arrivals/name-learner.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { suggests } from '../assignment/column-hints.ts';
 import { dueFor } from '../assignment/late.ts';
 import { labels } from './read-value.ts';
 import type { Statement } from './statement.ts';
@@ -43,7 +44,7 @@ export function listReadings(
   };
   if (value.is === 'mark') return { late: change({ late: value.late }) };
   const isDue = labels.extension.test(label);
-  const isMade = !isDue && (labels.submitted.test(label) || labels.made.test(label));
+  const isMade = !isDue && (suggests(label, 'submitted') || labels.made.test(label));
   if (value.is === 'duration')
     return {
       ...(!isDue && { late: at(dueMs + value.ms) }),

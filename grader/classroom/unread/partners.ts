@@ -1,4 +1,5 @@
 import type { Arrival, Arrivals } from '../arrivals/arrival.ts';
+import { largestTeam } from '../arrivals/ask-for-groups.ts';
 import { nameLearner } from '../arrivals/name-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { SideFile } from '../intake/side-file.ts';
@@ -15,9 +16,6 @@ const choices = {
   partner: 'they worked together, and both get the points',
   ignore: 'each learner gets points only for their own hand-in',
 } as const;
-
-/** Above this, names that stand together are a list and no team. */
-const largestTeam = 6;
 
 /** Searches signatures, comments in the code, and side files. `commentsOf` gives those that the learner wrote. */
 export function findPartners(

@@ -1,5 +1,6 @@
 import { readLateMark } from '../arrivals/late-mark.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { suggests } from '../assignment/column-hints.ts';
 import { findDuration, findMoment } from './find-time.ts';
 import type { Field } from './read-fields.ts';
 import type { Value } from './statement.ts';
@@ -9,14 +10,12 @@ export const labels = {
   harmless:
     /grade[ds]?\b|grading|marked|bewert|releas|export|download|generated|birth|enrol|access|log ?in|cut ?off|closes?\b|opens?\b|allow|lock|runtime|execution|elapsed|limit|timeout/,
   extension: /\bdue\b|deadline|exten[ds]|until|frist|verlanger|prolong|prorrog|extra|延期|截止/,
-  submitted: /submi|hand(?:ed)? ?in|upload|turn(?:ed)? ?in|abgabe|abgegeben|entreg|remis|提交/,
   choice: /(?:active|selected|chosen|counted) (?:version|attempt)$/,
   made: /creat|modif|updat|commit|push|stamp|receiv/,
 } as const;
 
 const statuses = {
   extension: /(?<!file |name )\bextension\b|extended (?:to|until)|verlanger|prolong|prorrog|延期/,
-  excused: /^ex$|\b(?:excused|exempt(?:ed)?|withdrawn|dropped|entschuldigt|dispense|abgemeldet)\b/,
   void: /^(?:draft|cancell?ed|retracted|invalid|rejected|deleted|entwurf|brouillon|borrador)\b/,
   submitted: /^(?:submitted|turned in|handed in|abgegeben|zur bewertung abgegeben|已提交)/,
 } as const;
@@ -35,8 +34,9 @@ export function readValue({ label, value }: Field, assignment: Assignment): Valu
   if (labels.choice.test(name) && /^-?\d+$/.test(value))
     return { is: 'choice', number: Number(value) };
   if (nothing.test(value)) return null;
-  const isLateness = readLateMark(label) === true || /lateness|delay|\bslip\b/.test(name);
-  const isTelling = isLateness || labels.extension.test(name) || labels.submitted.test(name);
+  const isLateness =
+    readLateMark(label) === true || suggests(label, 'late') || /delay|\bslip\b/.test(name);
+  const isTelling = isLateness || labels.extension.test(name) || suggests(label, 'submitted');
   if (!isTelling && labels.harmless.test(name)) return null;
   const moment = findMoment(value.slice(0, 300), assignment);
   if (moment) return /\blate due\b|\(grade\)/.test(name) ? null : moment;
@@ -48,7 +48,13 @@ export function readValue({ label, value }: Field, assignment: Assignment): Valu
   );
   if (ms !== null) return { is: 'duration', ms };
   if (isLateness || mark !== undefined) return { is: 'mark', late: mark ?? true };
-  if (/^(?:true|yes|x|1)$/i.test(value) && statuses.excused.test(name))
+  if (/^(?:true|yes|x|1)$/i.test(value) && suggests(label, 'excused'))
+    return { is: 'status', says: 'excused' };
+  if (
+    value.length < 40 &&
+    (text === 'ex' || suggests(value, 'excused', 'noGrade')) &&
+    !statuses.void.test(text)
+  )
     return { is: 'status', says: 'excused' };
   if (statuses.extension.test(name) && !/^\.?[a-z]{1,4}$/.test(value.replace(/true|yes/, '1')))
     return { is: 'status', says: 'extension' };
