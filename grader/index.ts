@@ -3,8 +3,6 @@ import type { Exercise } from '../exercises/catalog.ts';
 import type { CheckOptions, Finding } from './author/check.ts';
 import type { OpenSurvivor } from './author/mutate-accepted.ts';
 import type { Score } from './author/score.ts';
-import type { Preview } from './classroom/arrivals/preview.ts';
-import type { ArrivalsInput } from './classroom/arrivals/read-arrivals.ts';
 import type { Answers } from './classroom/assignment/answers.ts';
 import type { Assignment } from './classroom/assignment/assignment.ts';
 import type { RosterLearner } from './classroom/assignment/roster.ts';
@@ -12,6 +10,7 @@ import type { RosterFile } from './classroom/assignment/roster-sheet.ts';
 import type { CourseClass } from './classroom/class.ts';
 import type { Exported } from './classroom/export/exported.ts';
 import type { MarkingServer } from './classroom/marking/marking-server.ts';
+import type { Run, RunRequest } from './classroom/set-up/run.ts';
 import type { StoreOptions } from './classroom/store/open-store.ts';
 import type { ClassDatabase } from './classroom/store/postgres/class-database.ts';
 import type { ConnectionSettings } from './classroom/store/postgres/connection.ts';
@@ -37,6 +36,7 @@ export { archiveFormats, type ExportFormat, exportFormats } from './classroom/ex
 export type { GradeChange } from './classroom/gradebook/changes.ts';
 export type { Gradebook } from './classroom/gradebook/gradebook.ts';
 export { scalePoints } from './classroom/gradebook/points.ts';
+export { readGivenBytes } from './classroom/set-up/files.ts';
 export type { ClassProgress } from './classroom/store/job-queue.ts';
 export type { ClassStatus } from './classroom/store/postgres/class-status.ts';
 export { decodeFile, isXlsx } from './classroom/tables/encoding.ts';
@@ -99,6 +99,8 @@ export type {
   Graded,
   Grader,
   RosterLearner,
+  Run,
+  RunRequest,
   SandboxDemand,
   SimulationRequest,
   Simulator,
@@ -200,14 +202,6 @@ export async function beginClass(
   return (await import('./classroom/class.ts')).CourseClass.begin(out, catalog, options);
 }
 
-/** Says who would be graded with what, and why; nothing is graded. */
-export async function previewClass(
-  input: Omit<ArrivalsInput, 'trees'>,
-  assignment: Assignment,
-): Promise<Preview> {
-  return (await import('./classroom/arrivals/preview.ts')).previewClass(input, assignment);
-}
-
 /** Opens a class that was graded before. Throws ClassInputError where there is none. */
 export async function openClass(
   out: string,
@@ -217,9 +211,9 @@ export async function openClass(
   return (await import('./classroom/class.ts')).CourseClass.open(out, catalog, options);
 }
 
-/** What the teacher has said of the groups of the class in a folder; undefined also where there is no class. */
-export async function recallGroups(out: string, catalog: readonly Exercise[]) {
-  return (await import('./classroom/class.ts')).CourseClass.recallGroups(out, catalog);
+/** What a run of `class grade` works with: what it was told, and else what the class remembers. Throws ClassInputError. */
+export async function prepareRun(request: RunRequest, catalog: readonly Exercise[]): Promise<Run> {
+  return (await import('./classroom/set-up/run.ts')).Run.prepare(request, catalog, readRoster);
 }
 
 /** One gradebook of several classes' output folders. Throws ClassInputError. */
@@ -284,5 +278,4 @@ export async function reportAs(
   return (await import('./report/report-as.ts')).reportAs(reporter, graded, root);
 }
 export { sourceFindings } from './author/source-links.ts';
-export { Answers } from './classroom/assignment/answers.ts';
 export { handInNote, longestSignature, writeSignature } from './classroom/intake/signature.ts';

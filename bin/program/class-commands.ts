@@ -23,11 +23,12 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .helpGroup(groups.school)
     .description('for teachers: grade a whole class');
   course
-    .command('grade <dir>')
+    .command('grade [submissions]')
     .helpGroup(classGroups.grade)
-    .description('grade every entry of a folder; after a stop, it continues from there')
+    .description('grade a download or a folder; the class remembers its set-up for the next run')
     .addOption(out())
     .option('--roster <file>', 'the learners, as CSV or .xlsx: id, name, email, group, extension')
+    .option('--no-roster', 'grade without the roster that the class remembers')
     .option('--sheet <name>', 'the sheet of the roster, if several sheets list learners')
     .option('--assignment <json>', 'what counts and how; by default assignment.json in the folder')
     .addOption(
@@ -41,15 +42,24 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
       'answer a question about a column or a kind of file; the class remembers it',
       answer,
     )
+    .option('--forget <subject>', 'take an answer back', collect)
     .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
     .addOption(database('keep the class in PostgreSQL, so that other computers can take part'))
-    .option('--preview', 'grade again, but only say whose grade would change; nothing counts yet')
-    .option('--replace', 'do not ask if the output folder has the grades of another assignment')
+    .addOption(
+      new Option(
+        '--preview',
+        'grade again, but only say whose grade would change; nothing counts yet',
+      ).conflicts('dryRun'),
+    )
+    .option(
+      '--replace',
+      'replace the grades of another assignment, or work that a new download lacks',
+    )
     .option('--dry-run', 'say who would be graded with what, and why; grade nothing')
     .addOption(sandbox())
     .addHelpText(
       'after',
-      '\nExample:\n  npx course class grade submissions --out results --roster roster.csv',
+      '\nExamples:\n  npx course class grade download.zip --out results --roster roster.csv\n  npx course class grade --out results',
     )
     .action(async (dir, options) =>
       endWith(await (await import('../commands/class/class-grade.ts')).classGrade(dir, options)),
@@ -212,6 +222,16 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
     .action(async (learner, options) =>
       (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
+    );
+  course
+    .command('extend <learner> <time>')
+    .helpGroup(classGroups.byHand)
+    .description('give more time: 48h, 2d or a date (none takes it back); survives regrading')
+    .addOption(out())
+    .option('--reason <text>', 'why; only you read it', '')
+    .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
+    .action(async (learner, time, options) =>
+      (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
     );
   course
     .command('attempt <learner> <number>')

@@ -13,17 +13,19 @@ import type { RosterLearner } from './assignment/roster.ts';
 import { type ChosenAttempt, chooseAttempt } from './by-hand/choose-attempt.ts';
 import { commentLine, type GivenComment } from './by-hand/comment-line.ts';
 import { commentOverall, type GivenOverallComment } from './by-hand/comment-overall.ts';
-import { type Excusal, excuseLearner } from './by-hand/excuse-learner.ts';
+import { type Excusal, excuseLearner, listExcused } from './by-hand/excuse-learner.ts';
+import { extendLearner, type GivenExtension, tellDeadline } from './by-hand/extend-learner.ts';
 import { findRow } from './by-hand/find-named.ts';
 import { type HistoryEntry, readHistory } from './by-hand/history.ts';
 import { type GivenPoints, setPoints } from './by-hand/set-points.ts';
 import type { ClassPages } from './class-pages.ts';
-import { type Enrolled, enroll } from './enroll.ts';
+import { type Enrolled, enroll, type Found } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { Exported } from './export/exported.ts';
 import type { ExportFormat } from './export/formats.ts';
 import { writeKnownNames } from './export/into/known-names.ts';
 import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';
+import { listExtensions } from './gradebook/extensions.ts';
 import type { Gradebook, GradingRules } from './gradebook/gradebook.ts';
 import type { JobFacts } from './gradebook/job-change.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
@@ -31,14 +33,20 @@ import { followProgress } from './grading/follow-progress.ts';
 import { gradeJobs } from './grading/grade-jobs.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { packTree } from './intake/pack-tree.ts';
-import { foldId } from './matching/fold.ts';
 import { OpenedClass } from './opened-class.ts';
+import { followMove, type Recalled, type SetUp } from './set-up/set-up.ts';
 import { takeFingerprints } from './similar/copies.ts';
 import type { Compare } from './similar/likeness.ts';
 import type { Similarities } from './similar/similar.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
-import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
+import {
+  hasClass,
+  openStore,
+  openStoreCopy,
+  openStoreInPlace,
+  type StoreOptions,
+} from './store/open-store.ts';
 import type { ClassDemand } from './workers/refusal.ts';
 
 /** How a class is graded. */
@@ -47,6 +55,14 @@ export interface GradeClassOptions {
   readonly sandbox: SandboxDemand;
   readonly progress?: (progress: ClassProgress) => void;
   readonly signal?: AbortSignal;
+}
+
+/** What a run of `class grade` adds to enrolling. */
+export interface EnrollOptions {
+  /** The class remembers it. */
+  readonly setUp?: SetUp;
+  /** Sees what was read, and throws to refuse it. */
+  readonly check?: (found: Found) => Promise<void>;
 }
 
 /** A class that can be graded, changed by hand and shown. */
@@ -80,17 +96,36 @@ export class CourseClass extends OpenedClass {
     options?: StoreOptions,
   ): Promise<CourseClass> {
     requireClass(out);
-    return CourseClass.begin(out, catalog, options);
+    const course = await CourseClass.begin(out, catalog, options);
+    if (course.known) return course;
+    // Its first run was refused.
+    await course.close();
+    throw noClass(out);
   }
 
-  /** What the teacher has said of the groups of the class in a folder; undefined also where there is no class. */
-  static async recallGroups(
+  /** What the class in a folder knows for its next run; null where none was graded. */
+  static async recall(
     out: string,
     catalog: readonly Exercise[],
-  ): Promise<GroupMeaning | undefined> {
-    if (!hasClass(out)) return undefined;
-    const course = await CourseClass.begin(out, catalog);
-    return course.groupMeaning().finally(() => course.close());
+    options?: StoreOptions,
+  ): Promise<Recalled | null> {
+    if (!hasClass(out)) return null;
+    const course = await CourseClass.read(out, await openStoreInPlace(out, options), catalog);
+    try {
+      const { book } = course.store;
+      const setUp = await book.fact('set-up');
+      return (
+        course.known && {
+          setUp: setUp === null ? null : followMove(JSON.parse(setUp), out),
+          rules: course.known,
+          hasRoster: (await book.learners()).some(({ inRoster }) => inRoster),
+          groups: await course.groupMeaning(),
+          extensions: listExtensions(await book.byHand.extensions()),
+        }
+      );
+    } finally {
+      await course.close();
+    }
   }
 
   private static async read(
@@ -104,7 +139,7 @@ export class CourseClass extends OpenedClass {
 
   /**
    * Takes in what learners handed in; nothing is graded yet. `known` are paths in the folder that are no learner's. The class
-   * remembers what `groups` says.
+   * remembers what `groups` says. Input that is refused changes nothing.
    */
   async enroll(
     dir: string,
@@ -113,31 +148,29 @@ export class CourseClass extends OpenedClass {
     known: readonly string[] = [],
     groups?: GroupMeaning,
     answers?: Answers,
+    { setUp, check }: EnrollOptions = {},
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { book } = this.store;
-    await this.rememberGrades();
-    this.known = rulesOf(assignment);
-    await book.setFact('rules', JSON.stringify(this.known));
-    await book.setFact('names', writeKnownNames(roster ?? []));
-    if (groups) await book.setFact('groups', groups);
     this.clearUnfinished();
-    const { catalog, trees } = this;
-    const input = {
-      dir,
-      known,
-      roster,
-      answers,
-      groups: await this.groupMeaning(),
-      assignment,
-      catalog,
-      trees,
-      timeZone: assignment.clockZone,
+    const accept = async (found: Found) => {
+      await check?.(found);
+      const excused = listExcused(assignment, found.learners, roster);
+      await this.rememberGrades();
+      this.known = rulesOf({ ...assignment, excused });
+      await book.setFact('rules', JSON.stringify(this.known));
+      await book.setFact('names', writeKnownNames(roster ?? []));
+      if (groups) await book.setFact('groups', groups);
+      if (setUp) await book.setFact('set-up', JSON.stringify(setUp));
     };
-    const enrolled = await enroll(this.store, input);
+    const { catalog, trees } = this;
+    const enrolled = await enroll(this.store, {
+      ...{ dir, known, roster, answers, assignment, catalog, trees, accept },
+      groups: groups ?? (await this.groupMeaning()),
+      timeZone: assignment.clockZone,
+    });
     await this.shareSubmissions();
     await takeFingerprints(this);
-    if (assignment.excused.length > 0) await this.requireLearners(assignment.excused);
     return enrolled;
   }
 
@@ -190,6 +223,12 @@ export class CourseClass extends OpenedClass {
   /** Excuses a learner, or takes that back; gives their id. Throws ClassInputError for an unknown name. */
   excuse(given: Excusal): Promise<string> {
     return excuseLearner(this, given);
+  }
+
+  /** Gives a learner more time, or takes that back; gives their id and deadline. Throws ClassInputError. */
+  async extend(given: GivenExtension): Promise<{ id: string; deadline: string | null }> {
+    const id = await extendLearner(this, given);
+    return { id, deadline: tellDeadline(await findRow(this, id), this.rules()) };
   }
 
   /** Says which attempt of a learner counts; gives their id. Throws ClassInputError for one that is not there. */
@@ -249,17 +288,6 @@ export class CourseClass extends OpenedClass {
     return listChanges(before, now, (job) => facts.get(job)!);
   }
 
-  /** Throws ClassInputError for somebody whom the class does not have. */
-  private async requireLearners(excused: readonly string[]): Promise<void> {
-    const ids = new Set((await this.store.book.learners()).map(({ id }) => foldId(id)));
-    for (const learner of excused)
-      if (!ids.has(foldId(learner)))
-        throw new ClassInputError(
-          `The assignment excuses "${learner}", but the class has no such learner.`,
-          'Write the id as the roster does, then run the same command again.',
-        );
-  }
-
   /**
    * Kept until a run is finished: one that was stopped in the middle is compared with the grades before it began. Before the
    * first run there are none, which is kept as null.
@@ -295,8 +323,11 @@ export class CourseClass extends OpenedClass {
 }
 
 function requireClass(out: string): void {
-  if (hasClass(out)) return;
-  throw new ClassInputError(
+  if (!hasClass(out)) throw noClass(out);
+}
+
+function noClass(out: string): ClassInputError {
+  return new ClassInputError(
     `${out} has no class yet.`,
     `Grade one first: npx course class grade DIR --out ${out}`,
   );

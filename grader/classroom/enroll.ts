@@ -13,6 +13,7 @@ import { tellAttempt, tellInstead } from './arrivals/tell-attempt.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { followNames } from './follow-names.ts';
 import { numberOf } from './gradebook/attempts.ts';
+import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
 import { askAgain } from './gradebook/questions.ts';
 import type { TakenIn } from './intake/take-in.ts';
 import type { ClassBook, StoredLearner, StoredWork } from './store/class-book.ts';
@@ -22,6 +23,15 @@ import type { NewJob } from './store/job-queue.ts';
 /** Where a class's work comes from, and what counts. */
 export interface ClassInput extends ArrivalsInput {
   readonly assignment: Assignment;
+  /** Called when all is read and nothing is stored yet. It can refuse by throwing. */
+  readonly accept?: (found: Found) => Promise<void>;
+}
+
+/** What a run has read. */
+export interface Found {
+  readonly learners: readonly StoredLearner[];
+  readonly works: readonly StoredWork[];
+  readonly findings: Findings;
 }
 
 /** What enrolling found that the teacher should hear of. */
@@ -51,12 +61,14 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
       }
     }
   }
+  const extensions = listExtensions(await store.book.byHand.extensions());
+  const findings = listFindings(extendArrivals(arrivals, extensions), assignment);
+  await input.accept?.({ learners, works, findings });
   await store.queue.put([...jobs.values()]);
   await store.book.enroll(learners, works);
   await store.book.setFact('unsure times', JSON.stringify(listUnsureTimes(arrivals, assignment)));
   await store.book.setFact('entries', JSON.stringify(arrivals.learners.map(listEntries)));
   await followNames(arrivals.learners, store.book.byHand);
-  const findings = listFindings(arrivals, assignment);
   await keepQuestions(store.book, findings);
   await store.book.setFact('notes', JSON.stringify(findings.notes));
   return { learners: learners.length, ...findings };

@@ -9,7 +9,11 @@ const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
  * them. With one from Brightspace, ids had a `#` before them. What a teacher had decided for a learner follows.
  */
 export async function followNames(arrivals: readonly Arrival[], byHand: ByHand): Promise<void> {
-  const made = [...(await byHand.overrides()), ...(await byHand.decisions())];
+  const made = [
+    ...(await byHand.overrides()),
+    ...(await byHand.decisions()),
+    ...(await byHand.extensions()),
+  ];
   const decided = new Set(made.map(({ learner }) => learner));
   const present = new Set(arrivals.map(({ person }) => person.id));
   for (const { person, attempts } of arrivals) {

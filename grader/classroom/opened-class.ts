@@ -7,6 +7,7 @@ import { type Countable, countShare } from '../verdict/rules/count.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { addMarking } from './by-hand/add-marking.ts';
 import { shareByTests } from './gradebook/cell.ts';
+import { listExtensions } from './gradebook/extensions.ts';
 import { type Gradebook, type GradingRules, gradebook } from './gradebook/gradebook.ts';
 import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
@@ -45,6 +46,7 @@ export class OpenedClass {
       learners: await book.learners(),
       jobs: await book.jobs(),
       decisions: await book.byHand.decisions(),
+      extensions: listExtensions(await book.byHand.extensions()),
       shareOf: (id, job, byHand) => {
         const record = (job?.done && records.get(job.id)) || null;
         const isPlain = byHand.length === 0 && (count === 'tests' || !record);

@@ -1,29 +1,23 @@
-import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { countNoun } from '../../../exercises/words.ts';
 import {
-  Answers,
+  type Assignment,
   beginClass,
   type CourseClass,
   courseRoot,
   type Gradebook,
-  previewClass,
+  makeVisible,
+  prepareRun,
   proveCompiler,
-  readAssignment,
-  readRoster,
-  recallGroups,
+  type Run,
+  type RunRequest,
   tryClass,
 } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import {
-  readGivenBytes,
-  readGivenFile,
-  requireFolder,
-  requireRoomForFolder,
-} from './class-files.ts';
+import { requireRoomForFolder } from './class-files.ts';
 import { classProgress } from './class-progress.ts';
 import { confirmReplace } from './confirm-replace.ts';
 import { demandBox } from './demand-box.ts';
@@ -35,19 +29,9 @@ import { tellPreview } from './tell-preview.ts';
 import { tellStopped } from './tell-stopped.ts';
 
 /** What `course class grade` was told. */
-export interface ClassGradeOptions {
-  readonly out: string;
-  readonly roster?: string;
-  readonly sheet?: string;
-  readonly assignment?: string;
-  readonly groups?: 'teams' | 'sections';
-  readonly answer?: Readonly<Record<string, string>>;
+export interface ClassGradeOptions extends RunRequest {
   readonly jobs?: number;
   readonly sandbox: 'required' | 'auto';
-  readonly dryRun?: boolean;
-  readonly preview?: boolean;
-  readonly replace?: boolean;
-  readonly database?: string;
 }
 
 /**
@@ -57,79 +41,52 @@ export interface ClassGradeOptions {
  * A regrade counts at once, because the same command also goes on where one was stopped: it cannot know which is meant. So each
  * run ends with the grades that changed, and `preview` tells them before anything counts.
  */
-export async function classGrade(dir: string, options: ClassGradeOptions): Promise<ExitCode> {
+export async function classGrade(
+  submissions: string | undefined,
+  options: ClassGradeOptions,
+): Promise<ExitCode> {
   const catalog = readCatalog(courseRoot);
-  const folder = requireFolder(resolve(dir));
-  if (!options.dryRun) {
-    requireRoomForFolder(resolve(options.out));
+  const out = resolve(options.out);
+  if (!options.dryRun) requireRoomForFolder(out);
+  const run = await prepareRun({ ...options, out, submissions, tell: tellLine }, catalog);
+  try {
+    printText(`${makeVisible(run.tell())}\n`);
+    if (options.dryRun) return tellPreview(await run.preview());
     // Else each learner's grading would fail for the same reason.
     await proveCompiler();
     await demandBox(options.sandbox);
-  }
-  const assignment = await readAssignment(assignmentFile(folder, options), catalog);
-  const answers = new Answers(options.answer);
-  const roster = options.roster
-    ? await readRoster(
-        {
-          bytes: readGivenBytes(options.roster, 'roster'),
-          path: options.roster,
-          sheet: options.sheet,
-        },
-        assignment,
-        answers,
-      )
-    : null;
-  const { out, roster: rosterFile = out, assignment: assignmentPath = out } = options;
-  const known = [out, rosterFile, assignmentPath].map((path) => resolve(path));
-  if (options.dryRun)
-    return tellPreview(
-      await previewClass(
-        {
-          dir: folder,
-          known,
-          roster,
-          answers,
-          catalog,
-          timeZone: assignment.clockZone,
-          groups: options.groups ?? (await recallGroups(resolve(out), catalog)),
-        },
-        assignment,
-      ),
-    );
-  const { preview = false } = options;
-  const course = await (preview ? tryClass : beginClass)(resolve(out), catalog, {
-    database: options.database,
-    title: assignment.title,
-    tell: tellLine,
-  });
-  try {
-    if (!preview && !options.replace) await confirmReplace(course, assignment);
-    const pages = preview ? null : await course.followPages();
-    const enrolled = await course.enroll(
-      folder,
-      assignment,
-      roster,
-      known,
-      options.groups,
-      answers,
-    );
-    printText(
-      `${countNoun(enrolled.learners, 'learner')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
-    );
-    const finished = await gradeSubmissions(course, assignment, options);
-    const grades = await course.gradebook();
-    printText(`${summary(grades)}\n`);
-    if (pages) printText(`The class's page: ${await pages.update()}\n`);
-    if (finished) await tellChanges(course, preview);
-    await tellStopped(course, grades);
-    const unsettled = tellFindings(
-      { ...enrolled, questions: grades.questions },
-      listSettled(grades),
-    );
-    return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
+    const course = await (options.preview ? tryClass : beginClass)(out, catalog, {
+      database: options.database,
+      title: run.assignment.title,
+      tell: tellLine,
+    });
+    return await gradeClass(course, run, options).finally(() => course.close());
   } finally {
-    await course.close();
+    run.close();
   }
+}
+
+async function gradeClass(
+  course: CourseClass,
+  run: Run,
+  options: ClassGradeOptions,
+): Promise<ExitCode> {
+  const { assignment } = run;
+  const { preview = false } = options;
+  if (!preview && !options.replace) await confirmReplace(course, assignment);
+  const pages = preview ? null : await course.followPages();
+  const enrolled = await run.enroll(course);
+  printText(
+    `${countNoun(enrolled.learners, 'learner')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
+  );
+  const finished = await gradeSubmissions(course, assignment, options);
+  const grades = await course.gradebook();
+  printText(`${summary(grades)}\n`);
+  if (pages) printText(`The class's page: ${await pages.update()}\n`);
+  if (finished) await tellChanges(course, preview);
+  await tellStopped(course, grades);
+  const unsettled = tellFindings({ ...enrolled, questions: grades.questions }, listSettled(grades));
+  return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
 }
 
 /** Learners who have a grade, or who need none. */
@@ -143,16 +100,10 @@ function hasUngraded({ rows }: Gradebook): boolean {
   return rows.some(({ undecided }) => undecided > 0);
 }
 
-function assignmentFile(folder: string, { assignment }: ClassGradeOptions) {
-  if (assignment) return readGivenFile(assignment, 'assignment');
-  const beside = join(folder, 'assignment.json');
-  return existsSync(beside) ? readGivenFile(beside, 'assignment') : null;
-}
-
 /** True when all was graded; false when Ctrl+C came first. */
 async function gradeSubmissions(
   course: CourseClass,
-  assignment: Awaited<ReturnType<typeof readAssignment>>,
+  assignment: Assignment,
   { jobs, sandbox }: ClassGradeOptions,
 ): Promise<boolean> {
   await tellHowToHelp(course);

@@ -25,6 +25,11 @@ export async function classOverride(
       `The points are ${JSON.stringify(points)}.`,
       'Give a number from 0 up, a percentage such as 50%, or none to take an earlier override back.',
     );
+  if (number === null && (bonus || latePenalty === false))
+    throw new ClassInputError(
+      `${bonus ? '--bonus' : '--no-late-penalty'} has no effect with none, which takes points by hand back.`,
+      'Leave it out, or give a number of points.',
+    );
   const { total, percentOff, of } = await changeClass(out, async (course) => {
     const id = await course.override({
       learner,

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type Clocks, tellMoment } from '../assignment/tell-moment.ts';
+import { type Extensions, extendArrivals } from '../gradebook/extensions.ts';
 import type { Arrival, ReadAttempt } from './arrival.ts';
 import { findFiles } from './find-file.ts';
 import { type Findings, listFindings } from './findings.ts';
@@ -21,13 +22,14 @@ export interface Preview extends Findings {
 export async function previewClass(
   input: Omit<ArrivalsInput, 'trees'>,
   assignment: Assignment,
+  extensions?: Extensions,
 ): Promise<Preview> {
   const trees = mkdtempSync(join(tmpdir(), 'course-preview-'));
   try {
     const arrivals = settleTimes(await readArrivals({ ...input, trees }, assignment), assignment);
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
     return {
-      ...listFindings(arrivals, assignment),
+      ...listFindings(extendArrivals(arrivals, extensions), assignment),
       learners: arrivals.learners.map((learner) => describeLearner(learner, exercises, assignment)),
       passedOver: arrivals.passedOver,
     };

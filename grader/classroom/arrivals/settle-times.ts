@@ -67,7 +67,11 @@ export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment):
       .filter((learner) => learner.attempts.some((attempt) => isUnsure(attempt, learner)))
       .map(({ person }) => person.id);
   return {
-    unknown: idsOf(({ time, late }) => time === null && late === undefined),
+    unknown: idsOf(
+      (attempt, { person }) =>
+        attempt.time === null &&
+        (attempt.late === undefined || (isOnlyMarked(attempt) && person.extension !== null)),
+    ),
     byFiles: idsOf(
       (attempt, { person }) =>
         isByFiles(attempt) && costsPoints(attempt.time!.ms, person, assignment),
@@ -78,8 +82,12 @@ export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment):
         (time?.source === 'archive' || time?.source === 'commit') &&
         !costsPoints(time.ms, person, assignment),
     ),
-    marked: idsOf(({ time, late, lateBy }) => time === null && late === true && !lateBy),
+    marked: idsOf((attempt, { person }) => isOnlyMarked(attempt) && person.extension === null),
   };
+}
+
+function isOnlyMarked({ time, late, lateBy }: ReadAttempt): boolean {
+  return time === null && late === true && !lateBy;
 }
 
 function isByFiles({ time }: ReadAttempt): boolean {

@@ -1,4 +1,5 @@
 import { quoteWord } from '../../../exercises/quote-word.ts';
+import { askMeant } from './checked-json.ts';
 import { ClassInputError } from './class-input-error.ts';
 
 /** What a teacher can answer, each with what it then means: `{ ignore: 'it changes no grade' }`. */
@@ -9,7 +10,7 @@ export type Choices<Meaning extends string = string> = Readonly<Record<Meaning, 
  * file, the letters of a time zone. One answer holds for the whole class.
  */
 export class Answers {
-  readonly #asked = new Set<string>();
+  readonly #asked = new Map<string, string>();
 
   constructor(readonly given: Readonly<Record<string, string>> = {}) {}
 
@@ -26,7 +27,7 @@ export class Answers {
   /** An answer in free words, such as a time zone. */
   textFor(subject: string): string | undefined {
     const key = Object.keys(this.given).findLast((one) => fold(one) === fold(subject));
-    this.#asked.add(fold(subject));
+    this.#asked.set(fold(subject), subject);
     return key === undefined ? undefined : this.given[key];
   }
 
@@ -39,6 +40,35 @@ export class Answers {
   #forAll(): 'ignore' | undefined {
     return this.given['*'] === 'ignore' ? 'ignore' : undefined;
   }
+
+  /** These answers without some, and with newer ones. Throws ClassInputError for one to forget that is not there. */
+  change(newer: Readonly<Record<string, string>>, forgotten: readonly string[]): Answers {
+    const subjects = Object.keys(this.given);
+    const unknown = forgotten.find((subject) => !subjects.map(fold).includes(fold(subject)));
+    if (unknown !== undefined)
+      throw new ClassInputError(
+        `The class remembers no answer for "${unknown}".`,
+        subjects.length > 0 ? `It has answers for ${quoteAll(subjects)}.` : 'Leave out --forget.',
+      );
+    const gone = new Set([...forgotten, ...Object.keys(newer)].map(fold));
+    const kept = Object.entries(this.given).filter(([subject]) => !gone.has(fold(subject)));
+    return new Answers({ ...Object.fromEntries(kept), ...newer });
+  }
+
+  /** Once all input is read: throws ClassInputError for an answer that has no effect, unless it was given `before`. */
+  refuseUnasked(before: Answers): void {
+    const unasked = Object.keys(this.given).find(
+      (subject) => !this.wasAskedFor(subject) && before.textFor(subject) !== this.given[subject],
+    );
+    if (unasked === undefined) return;
+    const asked = [...this.#asked.values()];
+    throw new ClassInputError(
+      `The answer for "${unasked}" has no effect, because the course has no question about it.`,
+      asked.length > 0
+        ? `${askMeant(unasked, asked)}You can answer for ${quoteAll(asked)}.`
+        : 'Leave out this --answer.',
+    );
+  }
 }
 
 /** The remedy of a question: what to add to the command, a line for each choice. */
@@ -49,6 +79,10 @@ export function tellHowToAnswer(subject: string, choices: Choices): string {
   return ['Run `class grade` again with one of these. The class remembers it.', ...lines].join(
     '\n',
   );
+}
+
+function quoteAll(subjects: readonly string[]): string {
+  return subjects.map((subject) => `"${subject}"`).join(', ');
 }
 
 function fold(subject: string): string {

@@ -51,7 +51,7 @@ const AssignmentSchema = v.strictObject({
   count: v.optional(v.picklist(counts), 'tests'),
   /** How much it counts in a term, beside the other assignments. */
   weight: v.optional(amount, 1),
-  /** Ids of learners who get no grade for it. */
+  /** Ids, names or e-mail addresses of learners who get no grade for it. */
   excused: v.optional(v.array(v.string()), []),
   /** Folder with answer keys of the school's own, laid out as grader/answer-keys; those that it lacks are the course's. */
   answerKeys: v.optional(v.string()),

@@ -1,3 +1,6 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { chooseLearner, type LearnerNames } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findRow } from './find-named.ts';
 
@@ -21,4 +24,21 @@ export async function excuseLearner(
     given.since,
   );
   return learner;
+}
+
+/** The ids of those whom an assignment excuses. Throws ClassInputError for a name that fits nobody, or several. */
+export function listExcused(
+  { excused }: Assignment,
+  learners: readonly LearnerNames[],
+  roster: readonly LearnerNames[] | null,
+): string[] {
+  const listed = new Map(roster?.map((one) => [one.id, one]));
+  return excused.map((typed) => {
+    try {
+      return chooseLearner(learners, (one) => listed.get(one.id) ?? one, typed).id;
+    } catch (error) {
+      const { message, fix } = error as ClassInputError;
+      throw new ClassInputError(`The assignment excuses "${typed}". ${message}`, fix);
+    }
+  });
 }

@@ -2,7 +2,7 @@ import { tellMoment } from '../assignment/tell-moment.ts';
 import type { GradingRules } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Decision, Override } from '../store/by-hand.ts';
+import type { Decision, ExtensionByHand, Override } from '../store/by-hand.ts';
 
 /** A change of a grade by hand, in words for the teacher. */
 export interface HistoryEntry {
@@ -18,12 +18,16 @@ export interface HistoryEntry {
 /** The page keeps a reason while it is typed: what follows within this time, and changes only the reason, is the same change. */
 const typingMs = 60_000;
 
-type Change = Override | Decision;
+type Change = Override | Decision | ExtensionByHand;
 
 /** Who changed which grade by hand, and when; oldest first. With `learner`, an id, only theirs. */
 export async function readHistory(course: OpenedClass, learner?: string): Promise<HistoryEntry[]> {
   const { byHand } = course.store.book;
-  const changes = [...(await byHand.overrides()), ...(await byHand.decisions())]
+  const changes = [
+    ...(await byHand.overrides()),
+    ...(await byHand.decisions()),
+    ...(await byHand.extensions()),
+  ]
     .filter((change) => learner === undefined || change.learner === learner)
     .map((change) => scaleChange(change, course.rules()))
     .sort((one, other) => one.atMs - other.atMs);
@@ -33,10 +37,11 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
     .map((change) => {
       const was = before.get(nameTarget(change));
       before.set(nameTarget(change), change);
-      const what = 'about' in change ? tellDecision(change) : tellOverride(change, was as Override);
+      const what =
+        'exercise' in change ? tellOverride(change, was as Override) : tellDecision(change);
       return {
         learner: change.learner,
-        exercise: 'about' in change ? null : change.exercise,
+        exercise: 'exercise' in change ? change.exercise : null,
         when: tellMoment(change.atMs, course.rules()),
         author: change.author ?? 'name not recorded',
         text: change.reason ? `${what}: ${change.reason}` : what,
@@ -52,7 +57,8 @@ function scaleChange(change: Change, { exercises }: GradingRules): Change {
 }
 
 function nameTarget(change: Change): string {
-  const part = 'about' in change ? [change.about] : [change.exercise, change.group];
+  const part =
+    'exercise' in change ? [change.exercise, change.group] : ['about' in change && change.about];
   return JSON.stringify([change.learner, ...part]);
 }
 
@@ -70,7 +76,12 @@ function tellOverride({ group, points, beforeLateness }: Override, was?: Overrid
   return `set ${what} ${from === null || from === points ? '' : `from ${from} `}to ${points}${final}`;
 }
 
-function tellDecision({ about, value }: Decision): string {
+function tellDecision(change: Decision | ExtensionByHand): string {
+  if ('extension' in change) {
+    if (change.extension === null) return 'took back the extension';
+    return `gave an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;
+  }
+  const { about, value } = change;
   if (about === 'excused') return value ? 'excused the learner' : 'gave a grade again';
   return value === null ? 'left the attempt to the assignment' : `chose attempt ${value}`;
 }

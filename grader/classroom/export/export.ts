@@ -1,5 +1,6 @@
 import { type JunitSection, junitXml } from '../../report/junit.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { findRow } from '../by-hand/find-named.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -7,7 +8,6 @@ import { feedbackMarkdown } from '../pages/feedback.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { words } from '../pages/wording.ts';
 import { gatherFeedback } from '../report.ts';
-import { nameFinder } from '../tables/name-finder.ts';
 import { sendBack } from './back/send-back.ts';
 import { type Exported, exportedWithout } from './exported.ts';
 import { archiveFormats, type ExportFormat } from './formats.ts';
@@ -146,16 +146,7 @@ async function chooseRows(
   { rows }: Gradebook,
   { learner }: ExportOptions,
 ): Promise<readonly GradebookRow[]> {
-  if (learner === undefined) return rows;
-  const namesOf = readKnownNames(await course.store.book.fact('names'));
-  const found = nameFinder(rows, (row) => namesOf(row.learner).logins)(learner);
-  if (found.length === 1) return found;
-  throw new ClassInputError(
-    found.length === 0
-      ? `The class has no learner "${learner}".`
-      : `"${learner}" can be ${found.map((row) => row.learner.id).join(' or ')}.`,
-    'Use the id that the gradebook shows.',
-  );
+  return learner === undefined ? rows : [await findRow(course, learner, rows)];
 }
 
 async function oneRow(

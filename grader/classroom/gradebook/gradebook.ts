@@ -5,6 +5,7 @@ import type { Decision, Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/class-book.ts';
 import type { AttemptRule } from './attempts.ts';
 import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';
+import { type Extensions, withExtension } from './extensions.ts';
 import { sumPoints } from './points.ts';
 import {
   type AskedQuestion,
@@ -25,6 +26,8 @@ export interface GradebookRow {
   readonly excuse?: string;
   /** The attempt that the teacher chose by command, and why. */
   readonly choice?: Pick<Decision, 'value' | 'reason'> | null;
+  /** The extension by hand, as the teacher wrote it. The learner has it in place of the roster's. */
+  readonly extended?: string;
   /** The teacher's comment on the whole work, which the learner reads. It can have several lines. */
   readonly comment?: string;
   /** True: a person has marked each exercise that was handed in, as it counts now. */
@@ -96,6 +99,7 @@ export interface GradebookFacts {
   /** Oldest first, as the decisions are. */
   readonly overrides: readonly Override[];
   readonly decisions?: readonly Decision[];
+  readonly extensions?: Extensions;
   readonly questions?: readonly AskedQuestion[];
   readonly unsureTimes?: UnsureTimes;
   /** Needed where steps or exercises count, or a group has points by hand. */
@@ -113,7 +117,8 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
   );
   const hasUnmatched = hasUnmatchedWork(facts.learners);
   const asked = withoutChosen(facts.questions ?? [], facts.decisions ?? []);
-  const rows = facts.learners.map((learner) => {
+  const rows = facts.learners.map((stored) => {
+    const learner = withExtension(stored, facts.extensions);
     const { id } = learner;
     const made = rules.exercises.map((column) =>
       makeCell(rules, column, {
@@ -132,12 +137,28 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
     const decided = decisions.get(`${id}\nexcused`);
     const excused = Boolean(decided?.value ?? isExcused(learner, rules));
     const choice = decisions.get(`${id}\nattempt`) ?? null;
-    return { ...makeRow(rules, learner, cells, excused), excuse: decided?.reason ?? '', choice };
+    const extended = facts.extensions?.get(id)?.text;
+    const byHand = { excuse: decided?.reason ?? '', choice, ...(extended && { extended }) };
+    return { ...makeRow(rules, learner, cells, excused), ...byHand };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
-  const { unsureTimes } = facts;
+  const unsureTimes = facts.unsureTimes && followExtensions(facts.unsureTimes, rows);
   const questions = asked.filter((question) => isOpen(question, rows));
   return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
+}
+
+/** A learner whom an extension by hand has made punctual is no longer told of as late. */
+function followExtensions(times: UnsureTimes, rows: readonly GradebookRow[]): UnsureTimes {
+  const inTime = rows.filter(({ extended, percentOff }) => extended && percentOff === 0);
+  if (inTime.length === 0) return times;
+  const isInTime = (id: string) => inTime.some(({ learner }) => learner.id === id);
+  const { unknown, byFiles, byLearner = [], marked = [] } = times;
+  return {
+    unknown: [...new Set([...unknown, ...marked.filter(isInTime)])],
+    byFiles: byFiles.filter((id) => !isInTime(id)),
+    byLearner: [...new Set([...byLearner, ...byFiles.filter(isInTime)])],
+    marked: marked.filter((id) => !isInTime(id)),
+  };
 }
 
 /** Whether there is work of somebody whom the roster does not know. It can be that of a learner from whom nothing was found. */

@@ -3,6 +3,7 @@ import { chooseAttempt } from '../by-hand/choose-attempt.ts';
 import { commentLine } from '../by-hand/comment-line.ts';
 import { commentOverall } from '../by-hand/comment-overall.ts';
 import { excuseLearner } from '../by-hand/excuse-learner.ts';
+import { extendLearner } from '../by-hand/extend-learner.ts';
 import { setPoints } from '../by-hand/set-points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { DecidedMeanwhile } from '../store/by-hand.ts';
@@ -50,6 +51,12 @@ export const markSchema = v.variant('do', [
     excused: v.boolean(),
     reason: text,
     was: v.boolean(),
+  }),
+  v.strictObject({
+    do: v.literal('extend'),
+    ...work,
+    text: v.nullable(text),
+    was: v.nullable(v.string()),
   }),
   v.strictObject({
     do: v.literal('attempt'),
@@ -100,6 +107,8 @@ function readValue(view: WorkView, mark: Mark): Mark['was'] {
       return findGiven(view, mark.group)?.points ?? null;
     case 'excuse':
       return view.excused;
+    case 'extend':
+      return view.extended;
     case 'attempt':
       return view.chosen;
   }
@@ -137,6 +146,9 @@ async function carryOut(course: OpenedClass, mark: Mark, since: number): Promise
       break;
     case 'excuse':
       await excuseLearner(course, { ...mark, since });
+      break;
+    case 'extend':
+      await extendLearner(course, { ...mark, reason: '', since });
       break;
     case 'attempt':
       await chooseAttempt(course, { ...mark, since });

@@ -7,6 +7,7 @@ import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { nameUpload, needsMarking } from '../by-hand/add-marking.ts';
 import { listAttempts } from '../by-hand/choose-attempt.ts';
 import { CommentedFiles } from '../by-hand/commented-files.ts';
+import { tellDeadline } from '../by-hand/extend-learner.ts';
 import { linesOf } from '../by-hand/find-line.ts';
 import { findCell } from '../by-hand/find-named.ts';
 import { type HistoryEntry, readHistory } from '../by-hand/history.ts';
@@ -87,6 +88,10 @@ export interface WorkView {
   /** Points for the whole by hand. */
   readonly override: GivenByHand | null;
   readonly excused: boolean;
+  /** The learner's own, in words; null where the assignment has none. */
+  readonly deadline: string | null;
+  /** The extension by hand, as it was written. */
+  readonly extended: string | null;
   readonly attempt: number | null;
   /** Numbers of the learner's attempts. */
   readonly attempts: readonly number[];
@@ -199,6 +204,8 @@ export async function viewWork(
       isFinal: !takesPenalty(cell),
     },
     excused: row.excused,
+    deadline: tellDeadline(row, course.rules()),
+    extended: row.extended ?? null,
     attempt: cell.attempt,
     attempts: await listAttempts(course, row.learner.id),
     chosen: row.choice?.value ?? null,

@@ -1,8 +1,16 @@
+import type { Extension } from '../assignment/roster.ts';
 import { nameAuthor } from './author.ts';
 import type { Database, Row } from './database.ts';
 
 /** The tables of what teachers decide. Each has the columns `learner`, `at_ms` and `author`. */
-export const byHandTables = ['overrides', 'decisions', 'comments', 'overall_comments', 'marks'];
+export const byHandTables = [
+  'overrides',
+  'decisions',
+  'comments',
+  'overall_comments',
+  'marks',
+  'extensions',
+];
 
 /** When something was decided, and by whom. Older versions recorded no name. */
 interface Signed {
@@ -31,6 +39,15 @@ export interface Decision extends Signed {
   /** `excused`: 1 or 0. `attempt`: the number of the one that counts. Null leaves it to roster and assignment again. */
   readonly about: 'excused' | 'attempt';
   readonly value: number | null;
+  readonly reason: string;
+}
+
+/** More time that a teacher gave a learner; the last one counts. Null leaves it to the roster again. */
+export interface ExtensionByHand extends Signed {
+  readonly learner: string;
+  readonly extension: Extension | null;
+  /** As the teacher wrote it. */
+  readonly text: string | null;
   readonly reason: string;
 }
 
@@ -113,6 +130,24 @@ export class ByHand {
       'select learner, about, value, reason, at_ms as "atMs", author from decisions order by rowid',
     );
     return rows as unknown as Decision[];
+  }
+
+  async extend(
+    { learner, extension, text, reason }: Omit<ExtensionByHand, keyof Signed>,
+    since?: number,
+  ): Promise<void> {
+    const row = { learner, extension: extension && JSON.stringify(extension), text, reason };
+    await this.#write('extensions', row, since);
+  }
+
+  /** All extensions ever given, oldest first. */
+  async extensions(): Promise<ExtensionByHand[]> {
+    const rows = await this.database.all(
+      'select learner, extension, text, reason, at_ms as "atMs", author from extensions order by rowid',
+    );
+    return rows.map(
+      (row) => ({ ...row, extension: JSON.parse(String(row.extension)) }) as ExtensionByHand,
+    );
   }
 
   async comment(

@@ -69,6 +69,8 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
         CourseClass.open(out, catalog),
       ]);
       expect(await readGrades(course)).toMatchObject(decemberGrades);
+      await other.extend({ learner: 'bob', text: '2d', reason: '' });
+      expect((await other.gradebook()).rows[1]).toMatchObject({ total: 10, extended: '2d' });
       await other.commentOverall({ learner: 'ada', text: 'Good' });
       await other.excuse({ learner: 'ada', excused: true, reason: '' });
       expect((await other.gradebook()).rows[0]).toMatchObject({ comment: 'Good', excused: true });

@@ -57,6 +57,11 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
   });
 }
 
+/** Opens the store of a class where it is: one that is in a file does not move. */
+export function openStoreInPlace(out: string, options: StoreOptions = {}): Promise<ClassStore> {
+  return openStore(out, readPlace(out) ? options : {});
+}
+
 /** Opens a copy of a class's store: nothing that happens in it counts. */
 export async function openStoreCopy(out: string, options: StoreOptions = {}): Promise<ClassStore> {
   const place = readPlace(out);

@@ -93,4 +93,10 @@ create table marks (
   marked integer not null, at_ms real not null, author text
 ) strict;
 `,
+  `
+create table extensions (
+  learner text not null, extension text, text text,
+  reason text not null, at_ms real not null, author text
+) strict;
+`,
 ];

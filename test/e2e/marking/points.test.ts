@@ -116,6 +116,22 @@ describe.skipIf(!browser)('the marking page', () => {
     await shows('2 of 6 points');
   });
 
+  it('gives an extension, and takes it back', async () => {
+    const extension = '.extension input';
+    await fill(extension, 'soon');
+    await page.press('Enter');
+    await shows('The extension is "soon". Write it like 48h');
+    await fill(extension, '2d');
+    await page.press('Enter');
+    await shows('Due 22 Nov 2020, 23:59');
+    await shows('gave an extension of 2d');
+    expect((await readCell(0)).percentOff).toBe(0);
+    await fill(extension, 'none');
+    await page.press('Enter');
+    await shows('took back the extension');
+    expect((await readCell(0)).percentOff).toBe(20);
+  });
+
   it('takes points for a group on the scale of the assignment', async () => {
     await fill('aside tbody:nth-child(2) input', '1.2');
     await page.press('Enter');

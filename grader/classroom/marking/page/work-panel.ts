@@ -1,6 +1,7 @@
 import type { WorkView } from '../marking-view.ts';
 import { CommentBox } from './comment-box.ts';
 import { make, makeButton } from './dom.ts';
+import { ExtensionField } from './extension-field.ts';
 import { PointsRow, type RowView } from './points-row.ts';
 import type { Decide } from './server.ts';
 
@@ -9,6 +10,7 @@ export class WorkPanel {
   readonly element: HTMLElement;
   readonly overall: CommentBox;
   readonly #rows: readonly PointsRow[];
+  readonly #extension: ExtensionField;
   readonly #head = make('div');
   readonly #notes = make('div');
   readonly #choices = make('div');
@@ -23,6 +25,7 @@ export class WorkPanel {
       if (answer instanceof Error) return answer;
       return answer.kept ? undefined : answer.work.overall;
     });
+    this.#extension = new ExtensionField(drawHeading('Extension', 'for all exercises'), decide);
     this.element = make(
       'div',
       {},
@@ -31,6 +34,7 @@ export class WorkPanel {
       drawHeading('Overall comment', 'for all exercises; the learner reads it'),
       this.overall.field,
       this.overall.warning,
+      this.#extension.element,
       ...drawFailures(work),
       this.#notes,
       this.#choices,
@@ -39,8 +43,8 @@ export class WorkPanel {
   }
 
   /** All fields that can hold something which is not kept yet. */
-  get drafts(): (PointsRow | CommentBox)[] {
-    return [...this.#rows, this.overall];
+  get drafts(): (PointsRow | CommentBox | ExtensionField)[] {
+    return [...this.#rows, this.overall, this.#extension];
   }
 
   /** Shows what is kept now, without touching what is being written. */
@@ -54,6 +58,7 @@ export class WorkPanel {
     );
     for (const [index, row] of listRows(work).entries()) this.#rows[index]?.take(row);
     this.overall.take(work.overall);
+    this.#extension.take(work);
     // Drawn again only when they change: a button that is replaced under the mouse loses its click.
     const choices = `${work.chosen} ${work.excused}`;
     if (choices !== this.#choicesShown)

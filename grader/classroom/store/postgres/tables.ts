@@ -106,6 +106,13 @@ create table marks (
   rowid bigserial
 );
 `,
+  `
+create table extensions (
+  learner text not null, extension text, text text,
+  reason text not null, at_ms double precision not null, author text,
+  rowid bigserial
+);
+`,
 ];
 
 /** A class of a higher number was made by a newer course. */

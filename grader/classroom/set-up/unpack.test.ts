@@ -1,0 +1,58 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { writeTarGz, writeZip } from '../testing/made-archives.ts';
+import { unpack } from './unpack.ts';
+
+let root: string;
+const at = (path: string) => join(root, path);
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'unpack '));
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+it.each(['a.zip', 'a.tar.gz'])('keeps the names, hidden files and times of %s', async (name) => {
+  const files = { 'Jürgen/a.ts': 'a', 'Jürgen/.git/HEAD': 'ref' };
+  const time = new Date('2020-11-20T09:00:00Z');
+  if (name === 'a.zip') await writeZip(at(name), files, {}, time);
+  else await writeTarGz(at(name), files, [], time);
+  await unpack(at(name), at('to'));
+  expect(readFileSync(at('to/Jürgen/.git/HEAD'), 'utf8')).toBe('ref');
+  for (const path of ['to/Jürgen', 'to/Jürgen/a.ts'])
+    expect(statSync(at(path)).mtime).toEqual(time);
+});
+
+it.runIf(process.platform === 'linux')('keeps the bytes of a name that is not UTF-8', async () => {
+  await writeZip(at('a.zip'), { 'JXrgen-Y-a.ts': 'a' });
+  const packed = readFileSync(at('a.zip'), 'latin1').replaceAll('JXrgen-Y-', 'J\x81rgen-Y\\');
+  writeFileSync(at('a.zip'), packed, 'latin1');
+  await unpack(at('a.zip'), at('to'));
+  expect(readdirSync(at('to'), 'latin1')).toEqual(['J\x81rgen-Y']);
+});
+
+it('makes no link', async () => {
+  await writeTarGz(at('a.tgz'), {}, [{ name: 'ada', type: 'symlink', linkname: root }]);
+  await unpack(at('a.tgz'), at('to'));
+  const made = readdirSync(at('to'), { withFileTypes: true });
+  expect(made.map((one) => [one.name, one.isFile()])).toEqual([['ada.lnk', true]]);
+});
+
+it.each([
+  ['leads out of it', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', '../b.ts': 'b' })],
+  ['has "./a.ts" twice', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', './a.ts': 'b' })],
+  ['is cut off, damaged', async () => writeFileSync(at('a.tgz'), 'Rar!')],
+  ['is empty', () => writeTarGz(at('a.tgz'), {})],
+])('leaves nothing of an archive that %s', async (cause, write) => {
+  await write();
+  await expect(unpack(at('a.tgz'), at('to'))).rejects.toThrow(cause);
+  expect(readdirSync(root)).toEqual(['a.tgz']);
+});
+
+it('refuses a small archive that says it holds gigabytes', async () => {
+  await writeZip(at('a.zip'), { 'a.ts': 'a' });
+  const packed = readFileSync(at('a.zip'));
+  packed.writeUInt32LE(2 ** 31, packed.indexOf('PK\x01\x02') + 24);
+  writeFileSync(at('a.zip'), packed);
+  await expect(unpack(at('a.zip'), at('to'))).rejects.toThrow('more than 256 MiB');
+});
