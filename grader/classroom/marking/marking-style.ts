@@ -31,7 +31,7 @@ ol.code { list-style: none; margin: 0; padding: .4rem 0; font: .8rem/1.55 ui-mon
 aside h2 { margin: .2rem 0 0; font-size: 1.3rem; } aside h3 { margin: 1.1rem 0 .3rem; font-size: .9rem; } aside h3 small { font-weight: 400; } aside pre { margin: .3rem 0; padding: .5rem .6rem; font-size: .75rem; white-space: pre-wrap; } aside ol { margin: 0; padding: 0; list-style: none; } aside li { margin: .4rem 0; } aside li small { display: block; }
 aside .cause { font-size: .8rem; border: 0; border-left: 4px solid var(--warn); border-radius: 0; background: color-mix(in srgb, var(--warn) 14%, transparent); }
 aside td { white-space: normal; padding: .3rem .4rem .3rem 0; border-bottom: 0; vertical-align: middle; } aside td + td { width: 1%; white-space: nowrap; text-align: right; color: var(--quiet); } aside td:last-child { padding-right: 0; color: inherit; } aside tbody { border-bottom: 1px solid var(--line); }
-.extension { display: flex; flex-wrap: wrap; gap: .3rem .7rem; align-items: center; } .extension input { width: 12.5rem; }
-aside input[inputmode] { width: 4rem; text-align: right; } .wide { width: 100%; } aside .reason td { padding-top: 0; } aside .reason label { display: block; margin-top: .3rem; }
+.extension { display: flex; flex-wrap: wrap; gap: .3rem .7rem; align-items: center; } .extension input { width: 9rem; }
+aside input[inputmode] { width: 4rem; text-align: right; } .wide { width: 100%; } aside .reason td { padding-top: 0; } aside .reason label:not([hidden]) { display: block; margin-top: .3rem; }
 aside tbody + tbody:not(:has(:is(input[inputmode], .wide):not(:placeholder-shown), .warn:not(:empty))) .reason { display: none; }
 `;

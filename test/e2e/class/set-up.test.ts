@@ -124,7 +124,7 @@ describe('a graded week', () => {
     expect((await run('history', 'Ada Abel')).out).toMatch(
       /extension of 1d: ill.*extension until 2020-11-22.*took back the extension/s,
     );
-    for (const wrong of ['soon', '2020-11-01', '99999999999d'])
+    for (const wrong of ['soon', '2020-11-01', '2021-02-31', '99999999999d'])
       expect(await run('extend', 'ada', wrong)).toMatchObject({
         code: 2,
         err: expect.stringContaining(wrong),

@@ -125,6 +125,7 @@ describe.skipIf(!browser)('the marking page', () => {
     await page.press('Enter');
     await shows('Due 22 Nov 2020, 23:59');
     await shows('gave an extension of 2d');
+    expect(await page.read('document.body.innerText')).not.toContain('Do not take off');
     expect((await readCell(0)).percentOff).toBe(0);
     await fill(extension, 'none');
     await page.press('Enter');

@@ -7,7 +7,7 @@ import type { Decide } from './server.ts';
 export class ExtensionField implements Draft {
   readonly element: HTMLElement;
   readonly #field = make('input', {
-    placeholder: '48h, 2d or 2026-12-04',
+    placeholder: '48h, 2d or a date',
     aria: { label: 'Extension' },
   });
   readonly #deadline = make('span', { className: 'quiet' });

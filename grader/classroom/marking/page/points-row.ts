@@ -24,6 +24,8 @@ export class PointsRow {
     className: 'wide',
   });
   readonly #waived = make('input', { type: 'checkbox' });
+  readonly #penalty = make('span');
+  readonly #late = make('label', {}, this.#waived, this.#penalty);
   readonly #computed = make('td');
   readonly #warning = make('p', { className: 'warn', aria: { live: 'polite' } });
   readonly #decide: Decide;
@@ -41,9 +43,7 @@ export class PointsRow {
     const name = view.group ?? 'Whole exercise';
     this.#points.ariaLabel = `Points by hand for ${name}`;
     this.#reason.ariaLabel = `Reason for points by hand for ${name}`;
-    const late =
-      view.percentOff > 0 &&
-      make('label', {}, this.#waived, ` Do not take off ${view.percentOff} % for lateness`);
+    this.#showPenalty(view);
     this.element = make(
       'tbody',
       {},
@@ -57,7 +57,7 @@ export class PointsRow {
       make(
         'tr',
         { className: 'reason' },
-        make('td', { colSpan: 3 }, this.#reason, late, this.#warning),
+        make('td', { colSpan: 3 }, this.#reason, this.#late, this.#warning),
       ),
     );
     for (const field of [this.#points, this.#reason, this.#waived])
@@ -88,6 +88,7 @@ export class PointsRow {
 
   /** Shows what is kept now. A row that is being changed keeps what its marker saw, so that they replace nothing unseen. */
   take(view: RowView): void {
+    this.#showPenalty(view);
     if (this.isChanged || this.#sending) return;
     this.#view = view;
     if (this.isChanged) this.#fill();
@@ -178,6 +179,12 @@ export class PointsRow {
     const reason = this.#reason.value.trim();
     if (points === null) return reason === '' ? describe(null) : `no points: ${reason}`;
     return describe({ points, reason, isFinal: this.#waived.checked });
+  }
+
+  /** An extension or another attempt changes it. */
+  #showPenalty({ percentOff }: RowView): void {
+    this.#late.hidden = percentOff === 0;
+    this.#penalty.textContent = ` Do not take off ${percentOff} % for lateness`;
   }
 
   #fill(): void {

@@ -34,8 +34,8 @@ export class WorkPanel {
       drawHeading('Overall comment', 'for all exercises; the learner reads it'),
       this.overall.field,
       this.overall.warning,
-      this.#extension.element,
       ...drawFailures(work),
+      this.#extension.element,
       this.#notes,
       this.#choices,
     );
