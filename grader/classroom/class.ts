@@ -25,7 +25,6 @@ import type { Exported } from './export/exported.ts';
 import type { ExportFormat } from './export/formats.ts';
 import { writeKnownNames } from './export/into/known-names.ts';
 import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';
-import { listExtensions } from './gradebook/extensions.ts';
 import type { Gradebook, GradingRules } from './gradebook/gradebook.ts';
 import type { JobFacts } from './gradebook/job-change.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
@@ -34,19 +33,13 @@ import { gradeJobs } from './grading/grade-jobs.ts';
 import { isOwnerAlive } from './grading/owner.ts';
 import { packTree } from './intake/pack-tree.ts';
 import { OpenedClass } from './opened-class.ts';
-import { followMove, type Recalled, type SetUp } from './set-up/set-up.ts';
+import type { SetUp } from './set-up/set-up.ts';
 import { takeFingerprints } from './similar/copies.ts';
 import type { Compare } from './similar/likeness.ts';
 import type { Similarities } from './similar/similar.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ClassProgress } from './store/job-queue.ts';
-import {
-  hasClass,
-  openStore,
-  openStoreCopy,
-  openStoreInPlace,
-  type StoreOptions,
-} from './store/open-store.ts';
+import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
 import type { ClassDemand } from './workers/refusal.ts';
 
 /** How a class is graded. */
@@ -101,31 +94,6 @@ export class CourseClass extends OpenedClass {
     // Its first run was refused.
     await course.close();
     throw noClass(out);
-  }
-
-  /** What the class in a folder knows for its next run; null where none was graded. */
-  static async recall(
-    out: string,
-    catalog: readonly Exercise[],
-    options?: StoreOptions,
-  ): Promise<Recalled | null> {
-    if (!hasClass(out)) return null;
-    const course = await CourseClass.read(out, await openStoreInPlace(out, options), catalog);
-    try {
-      const { book } = course.store;
-      const setUp = await book.fact('set-up');
-      return (
-        course.known && {
-          setUp: setUp === null ? null : followMove(JSON.parse(setUp), out),
-          rules: course.known,
-          hasRoster: (await book.learners()).some(({ inRoster }) => inRoster),
-          groups: await course.groupMeaning(),
-          extensions: listExtensions(await book.byHand.extensions()),
-        }
-      );
-    } finally {
-      await course.close();
-    }
   }
 
   private static async read(

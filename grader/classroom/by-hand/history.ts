@@ -51,7 +51,7 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
 
 /** Points for a group are told as the pages show them. */
 function scaleChange(change: Change, { exercises }: GradingRules): Change {
-  if ('about' in change || !change.group || change.points === null) return change;
+  if (!('exercise' in change) || !change.group || change.points === null) return change;
   const column = exercises.find(({ id }) => id === change.exercise);
   return column ? { ...change, points: scalePoints(change.points, column.points) } : change;
 }

@@ -11,7 +11,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isAnother } from '../assignment/is-another.ts';
 import type { RosterLearner } from '../assignment/roster.ts';
 import type { RosterFile } from '../assignment/roster-sheet.ts';
-import { CourseClass } from '../class.ts';
+import type { CourseClass } from '../class.ts';
 import type { Enrolled, Found } from '../enroll.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import { decodeFile } from '../tables/encoding.ts';
@@ -26,7 +26,7 @@ import {
 } from './files.ts';
 import { findDownload } from './find-download.ts';
 import { checkGroups, refuseLostWork, requireOldFiles } from './refusals.ts';
-import type { Recalled, SetUp } from './set-up.ts';
+import { type Recalled, recall, type SetUp } from './set-up.ts';
 import {
   downloadFolder,
   findKept,
@@ -75,7 +75,7 @@ export class Run {
     catalog: readonly Exercise[],
     readRoster: ReadRoster,
   ): Promise<Run> {
-    const recalled = await CourseClass.recall(request.out, catalog, request);
+    const recalled = await recall(request.out, request);
     const run = new Run(request, catalog, recalled);
     try {
       await run.#read(readRoster);

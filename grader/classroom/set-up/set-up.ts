@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { GroupMeaning } from '../arrivals/arrival.ts';
-import type { Extensions } from '../gradebook/extensions.ts';
+import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/gradebook.ts';
+import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
 
 /** A file that a class was graded with, and a copy for the day when it is gone. */
 export interface KeptFile {
@@ -34,8 +35,28 @@ export interface Recalled {
   readonly extensions: Extensions;
 }
 
+/** What the class in a folder knows for its next run; null where none was graded. */
+export async function recall(out: string, options: StoreOptions): Promise<Recalled | null> {
+  if (!hasClass(out)) return null;
+  const store = await openStoreInPlace(out, options);
+  try {
+    const { book } = store;
+    const [rules, setUp] = [await book.fact('rules'), await book.fact('set-up')];
+    if (rules === null) return null;
+    return {
+      setUp: setUp === null ? null : followMove(JSON.parse(setUp), out),
+      rules: JSON.parse(rules),
+      hasRoster: (await book.learners()).some(({ inRoster }) => inRoster),
+      groups: ((await book.fact('groups')) as GroupMeaning | null) ?? undefined,
+      extensions: listExtensions(await book.byHand.extensions()),
+    };
+  } finally {
+    await store.close();
+  }
+}
+
 /** The set-up of a class that is in `out` now. Files that were moved or copied together with it are found in their new place. */
-export function followMove(setUp: SetUp, out: string): SetUp {
+function followMove(setUp: SetUp, out: string): SetUp {
   const follow = (path: string) => {
     const moved = resolve(out, relative(setUp.out, path));
     return existsSync(moved) ? moved : path;
