@@ -1,5 +1,5 @@
+import { distance } from 'fastest-levenshtein';
 import { quoteWord } from '../../../exercises/quote-word.ts';
-import { askMeant } from './checked-json.ts';
 import { ClassInputError } from './class-input-error.ts';
 
 /** What a teacher can answer, each with what it then means: `{ ignore: 'it changes no grade' }`. */
@@ -61,11 +61,12 @@ export class Answers {
       (subject) => !this.wasAskedFor(subject) && before.textFor(subject) !== this.given[subject],
     );
     if (unasked === undefined) return;
-    const asked = [...this.#asked.values()];
+    const away = (subject: string) => distance(fold(subject), fold(unasked));
+    const asked = [...this.#asked.values()].sort((one, other) => away(one) - away(other));
     throw new ClassInputError(
       `The answer for "${unasked}" has no effect, because the course has no question about it.`,
       asked.length > 0
-        ? `${askMeant(unasked, asked)}You can answer for ${quoteAll(asked)}.`
+        ? `Write the subject as the question shows it. The nearest: ${quoteAll(asked.slice(0, 3))}.`
         : 'Leave out this --answer.',
     );
   }

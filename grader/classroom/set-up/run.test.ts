@@ -48,7 +48,7 @@ it('an answer counts until a later one comes, or it is taken back', async () => 
   await enroll({ answer: { status: 'excused' } });
   await expect(enroll({ answer: { Status: 'maybe' } })).rejects.toThrow('is no answer');
   await expect(enroll({ answer: { Staus: 'ignore' } })).rejects.toMatchObject({
-    fix: expect.stringContaining('Did you mean "Status"?'),
+    fix: expect.stringContaining('The nearest: "Status"'),
   });
   expect((await enroll({})).status).toBe('excused');
   await enroll({ forget: ['STATUS'] });
