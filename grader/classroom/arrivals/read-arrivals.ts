@@ -115,7 +115,7 @@ async function labelAll(
   for (const place of await findEntries(top, known, findLearner)) {
     const isWork = (entry: ClassEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
-      if (!place.doubtful.includes(entry) && !isTeachers(entry.name)) return true;
+      if (!place.doubtful.includes(entry) && !isTeachers(entry.name, roster !== null)) return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
     };
     const all = [...place.entries, ...place.doubtful];

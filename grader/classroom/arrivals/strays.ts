@@ -9,9 +9,9 @@ import type { Seat } from '../matching/seat-learners.ts';
 const teachers =
   /^_?(?:(?:sample|model|reference|muster)[ _-]?)?(?:solutions?|references?|l(?:ö|oe)sung(?:en)?|templates?|starter(?:[ _-]?code)?|stubs?|skeleton|handouts?|tests?|scripts?|reports?|summary|manifest|logs?|meta(?:data)?|instructions|rubric)(?:\.\w+)?$/i;
 
-/** Whether the name of an entry says that no learner has handed it in. */
-export function isTeachers(name: string): boolean {
-  return teachers.test(name);
+/** Whether the name of an entry says that no learner has handed it in. Without a roster, a teacher can be trying out a `reference`. */
+export function isTeachers(name: string, hasRoster: boolean): boolean {
+  return teachers.test(name) && (hasRoster || /^solutions$|\.(?:txt|md|log|html|pdf)$/i.test(name));
 }
 
 /** Whether the teacher has said that an entry, or a kind of file, holds no work. */

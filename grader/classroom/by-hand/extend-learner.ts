@@ -58,8 +58,6 @@ function parseExtension(text: string, rules: GradingRules): Extension {
 /** A day alone lasts until its end. */
 function tryExtension(text: string, { timeZone, clockZone }: GradingRules): Extension | null {
   const [day] = /^\d{4}-\d{2}-\d{2}/.exec(text) ?? [];
-  // JavaScript takes 31 February for a day in March.
-  if (day && !new Date(day).toJSON()?.startsWith(day)) return null;
   const whole = text === day ? `${text} 23:59:59` : text;
   try {
     return readExtension(whole, '', timeZone ?? clockZone ?? null);
