@@ -2,5 +2,6 @@
 
 export * from '../words.ts';
 export * from './canvas.ts';
+export type * from './cluster-picture.ts';
 export * from './picture.ts';
 export * from './simulation.ts';
