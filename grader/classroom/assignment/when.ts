@@ -63,11 +63,12 @@ function splitWhen(text: string): { wallMs: ReturnType<typeof readWrittenDate>; 
   // Seconds since 1970.
   if (/^1\d{9}$/.test(text)) return { wallMs: Number(text) * 1000, zone: '+00:00' };
   const plain = text.replace(offset, '');
+  const day = plain.slice(0, 10);
   // Date.parse would take 31 February for a day in March.
-  const wallMs =
-    local.test(plain) && readWrittenDate(`${plain.slice(0, 10)} 0:00`) !== null
-      ? Date.parse(`${plain.replace(' ', 'T')}Z`)
-      : readWrittenDate(plain);
+  if (local.test(plain) && !new Date(day).toJSON()?.startsWith(day)) return { wallMs: null };
+  const wallMs = local.test(plain)
+    ? Date.parse(`${plain.replace(' ', 'T')}Z`)
+    : readWrittenDate(plain);
   if (plain === text) return { wallMs };
   const [, sign = '+', hours = '0', minutes = '00'] = offset.exec(text)!;
   return { wallMs, zone: `${sign}${hours.padStart(2, '0')}:${minutes}` };
