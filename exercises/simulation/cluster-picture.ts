@@ -41,6 +41,8 @@ export interface NodePicture {
   /** How full it is, where that matters. More than the capacity is an overload. */
   readonly load?: { readonly used: number; readonly capacity: number; readonly unit: string };
   readonly note?: string;
+  /** The note tells something that must not be. */
+  readonly isWrong?: boolean;
 }
 
 export interface PodPicture extends Marked {

@@ -3,5 +3,8 @@
 export * from '../words.ts';
 export * from './canvas.ts';
 export type * from './cluster-picture.ts';
+export * from './describe-cluster.ts';
+export * from './draw-cluster.ts';
 export * from './picture.ts';
 export * from './simulation.ts';
+export * from './tell-cluster.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { signs } from './signs.ts';
 
 /** Letters, figures, punctuation, frames and bars, arrows, carets: everybody reads these, or they belong to a drawing. */
-const plain = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲■]/gu;
+const plain = /[\p{L}\p{N}\p{P}\s\u2500-\u2502\u2504-\u257f←→↑↓$+×<=>^`|~▏▲■◌█░]/gu;
 
 it('every sign on the screens stands in the help, in words', () => {
   const tui = join(import.meta.dirname, '..');

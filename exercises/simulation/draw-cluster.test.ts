@@ -1,0 +1,163 @@
+import type { Node, Pod } from 'course/kit';
+import { expect, it } from 'vitest';
+import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
+import { describeCluster } from './describe-cluster.ts';
+import { type DrawOptions, drawCluster } from './draw-cluster.ts';
+import { tellCluster } from './tell-cluster.ts';
+
+function draw(picture: ClusterPicture, options: Partial<DrawOptions> = {}): string[] {
+  const lines = drawCluster(picture, { columns: 76, rows: 15, ...options });
+  return lines.map((line) => line.map(({ text }) => text).join(''));
+}
+
+function pods(count: number, more: Partial<PodPicture> = {}): PodPicture[] {
+  return Array.from({ length: count }, (_, at) => ({
+    name: `web-7d4b9c-${at}`,
+    state: 'running',
+    ...more,
+  }));
+}
+
+const busy: ClusterPicture = {
+  parts: [
+    {
+      name: 'etcd',
+      items: [{ text: 'a' }, { text: 'b', state: 'new' }, { text: 'c', state: 'missing' }],
+    },
+    { name: 'scheduler', mine: true },
+  ],
+  nodes: [
+    {
+      name: 'node-1',
+      isReady: true,
+      load: { used: 5, capacity: 4, unit: 'CPUs' },
+      pods: [
+        { name: 'db', state: 'running' },
+        { name: 'web', state: 'starting', mine: true },
+      ],
+    },
+    { name: 'node-2', isReady: false, load: { used: 1, capacity: 4, unit: 'CPUs' }, pods: [] },
+  ],
+  waiting: [{ name: 'big', state: 'waiting', note: '8 CPUs' }],
+  call: { from: 'scheduler', to: 'web', label: 'bind web' },
+};
+
+it('draws parts, nodes, what waits, the call and a legend of the signs in use', () => {
+  expect(draw(busy, { travel: 0.5 })).toMatchInlineSnapshot(`
+    [
+      "    etcd         a  +b  ✗ c (missing)",
+      "●── [scheduler]  “bind web”",
+      "╰─▶ node-1       ██████████▶▶ 5/4 CPUs  ■ db  [◐ web]    overloaded",
+      "    node-2       ██░░░░░░░░ 1/4 CPUs                     not ready",
+      "    waiting      ○ big (8 CPUs)",
+      "",
+      "    ■ Pod runs   ◐ starts   ○ waits   + new   [ ] your code",
+    ]
+  `);
+});
+
+it('tells the same in sentences', () => {
+  expect(tellCluster(busy)).toMatchInlineSnapshot(`
+    [
+      "etcd: has a, b (new) and c (missing).",
+      "scheduler is your code.",
+      "node-1 (5 of 4 CPUs, overloaded) has 2 Pods: db runs and web starts (by your code).",
+      "node-2 (not ready, 1 of 4 CPUs) has no Pods.",
+      "1 Pod has no node: big waits (8 CPUs).",
+      "From scheduler to web: bind web.",
+    ]
+  `);
+});
+
+it('shows names, then short names, then boxes, then a count', () => {
+  const rows = [2, 5, 20, 200].map(
+    (count) =>
+      draw({ parts: [], nodes: [{ name: 'n', isReady: true, pods: pods(count) }], waiting: [] })[0],
+  );
+  expect(rows).toMatchInlineSnapshot(`
+    [
+      " n        ■ web-7d4b9c-0  ■ web-7d4b9c-1",
+      " n        ■ web…0  ■ web…1  ■ web…2  ■ web…3  ■ web…4",
+      " n        ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■",
+      " n        ■ ×200",
+    ]
+  `);
+});
+
+it('shows an unfair share of requests as bars', () => {
+  const nodes = [28, 2, 0].map((requests, at) => ({
+    name: `node-${at}`,
+    isReady: true,
+    pods: pods(1, { requests }),
+  }));
+  const call = { from: 'you', to: 'node-0', label: 'GET /' };
+  expect(draw({ parts: [], nodes, waiting: [], call })).toMatchInlineSnapshot(`
+    [
+      "╭─▶ node-0   ■ web-7d4b9c-0 ━━━━━━━━━━━━━━━━ 28",
+      "│   node-1   ■ web-7d4b9c-0 ━━ 2",
+      "│   node-2   ■ web-7d4b9c-0 0",
+      "│",
+      "╰── you → node-0  “GET /”",
+      "    ■ Pod runs   ━ requests",
+    ]
+  `);
+});
+
+it('keeps a missing item in sight when others must go', () => {
+  const items = [
+    { text: 'lost', state: 'missing' as const },
+    ...pods(30).map(({ name }) => ({ text: name })),
+  ];
+  expect(draw({ parts: [{ name: 'cache', items }], nodes: [], waiting: [] })[0]).toMatch(
+    /✗ lost \(missing\) .*web-7d4b9c-29 {2}… 28 more$/,
+  );
+});
+
+it('keeps each row in its place when nothing waits or travels', () => {
+  const { call: _, ...quiet } = { ...busy, waiting: [] };
+  const placesOf = (lines: string[]) => [lines.length, lines[3]!.indexOf('node-2')];
+  expect(placesOf(draw(quiet))).toEqual(placesOf(draw(busy)));
+});
+
+it('is never larger than it is told', () => {
+  for (const columns of [1, 12, 30, 58])
+    for (const rows of [0, 1, 2, 3, 4, 5, 6]) {
+      const lines = draw(busy, { columns, rows, travel: 1 });
+      expect(lines.length).toBeLessThanOrEqual(rows);
+      expect(lines.filter((line) => line.length > columns)).toEqual([]);
+    }
+});
+
+it('describes real objects, with what sidecars and overhead request', () => {
+  const ready = [{ type: 'Ready', status: 'True' }];
+  const node: Node = {
+    metadata: { name: 'n' },
+    status: { conditions: ready, allocatable: { cpu: '2' } },
+  };
+  const container = { name: 'c', resources: { requests: { cpu: '500m' } } };
+  const pod = (name: string, spec: object, status: object = {}): Pod => ({
+    metadata: { name },
+    spec: { containers: [container], ...spec },
+    status,
+  });
+  const sidecar = {
+    initContainers: [{ ...container, restartPolicy: 'Always' }],
+    overhead: { cpu: '1' },
+  };
+  const crashed = { restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } } };
+  const all = [
+    pod('a', { nodeName: 'n', ...sidecar }, { conditions: ready }),
+    pod('b', { nodeName: 'n' }, { containerStatuses: [crashed] }),
+    pod('c', { nodeName: 'n' }, { phase: 'Succeeded' }),
+    pod('d', {}),
+  ];
+  const isMine = ({ metadata }: Pod) => metadata?.name === 'd';
+  expect(
+    tellCluster(describeCluster([node], all, { showsCpu: true, isMine })),
+  ).toMatchInlineSnapshot(`
+    [
+      "n (2.5 of 2 CPUs, overloaded) has 3 Pods: a runs (2 CPUs), b fails (0.5 CPUs, 3 restarts) and c ends (0.5 CPUs).",
+      "1 Pod has no node: d waits (0.5 CPUs, by your code).",
+    ]
+  `);
+});
