@@ -4,7 +4,7 @@ import { sandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { followParts } from '../supervisor/saves/follow-parts.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { rest } from './back-off.ts';
+import { backOffMs, rest } from './back-off.ts';
 import { BoxedScheduler } from './boxed-scheduler.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { NoConsentError, schedulerName } from './fence.ts';
@@ -50,7 +50,7 @@ export async function join(request: JoinRequest): Promise<JoinProblem | undefine
     connection = readKubeconfig(request.kubeconfig, request.context);
     request.signal.addEventListener('abort', connection.close);
     const client = new FencedClient(connection, request.namespace);
-    const problem = await tryAccess(client, connection.server);
+    const problem = await tryAccess(client, connection.server, request.signal);
     if (request.signal.aborted) return undefined;
     if (problem) return problem;
     request.print(says.joined(connection.server, request.namespace));
@@ -65,14 +65,23 @@ export async function join(request: JoinRequest): Promise<JoinProblem | undefine
   }
 }
 
-/** A server that is away at the start is most probably the wrong one, so it is not waited for. */
-async function tryAccess(client: FencedClient, server: string): Promise<JoinProblem | undefined> {
+/** A server that is away at the start is most probably the wrong one, so it is not waited for. A busy one is. */
+async function tryAccess(
+  client: FencedClient,
+  server: string,
+  signal: AbortSignal,
+  tries = 1,
+): Promise<JoinProblem | undefined> {
   try {
     for (const resource of ['nodes', 'pods'])
       await client.call({ verb: 'list', resource, query: { limit: 1 } });
     return undefined;
   } catch (error) {
     if (error instanceof NoConsentError) throw error;
+    if (error instanceof ApiError && error.code === 429 && tries < 5 && !signal.aborted) {
+      await rest(backOffMs(tries), signal);
+      return tryAccess(client, server, signal, tries + 1);
+    }
     const isRefused = error instanceof ApiError && [401, 403].includes(error.code);
     const fix = isRefused ? fixes.rights : fixes.server;
     return { message: says.noAccess(server, error as Error), fix };

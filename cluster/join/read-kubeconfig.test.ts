@@ -86,6 +86,11 @@ function refusalOf(file: string, context?: string): string {
 }
 
 describe('a kubeconfig that works', () => {
+  it('can trust a certificate that is no root', async () => {
+    const file = writeConfig({ 'certificate-authority-data': base64(identity.certificate) });
+    expect(await ask(open(file))).toMatchObject({ url: '/api' });
+  });
+
   it('has certificates as data, as kind writes them', async () => {
     const user = {
       'client-certificate-data': base64(admin.certificate),

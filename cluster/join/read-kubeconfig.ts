@@ -114,7 +114,8 @@ function readTls(context: Context, folder: string): https.AgentOptions {
   if (ca !== undefined)
     attempt('has a certificate-authority that is not valid', () => new X509Certificate(ca));
   const secureContext = attempt('has a client-certificate and a client-key that are no pair', () =>
-    createSecureContext({ ca, cert, key }),
+    // As for kubectl, the authority need not be a root.
+    createSecureContext({ ca, cert, key, allowPartialTrustChain: true }),
   );
   const servername = cluster['tls-server-name'];
   const rejectUnauthorized = !cluster['insecure-skip-tls-verify'];

@@ -1,0 +1,26 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { expect, it, onTestFinished } from 'vitest';
+import { join } from './join.ts';
+
+it('an apiserver that is busy at the start is asked again', async () => {
+  const codes = [429, 401];
+  const server = createServer((_, response) => response.writeHead(codes.shift()!).end());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const folder = mkdtempSync(`${tmpdir()}/join-`);
+  onTestFinished(() => {
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+  const cluster = { server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+  const kubeconfig = `${folder}/config`;
+  const contexts = [{ name: 'a', context: { cluster: 'a' } }];
+  writeFileSync(kubeconfig, JSON.stringify({ contexts, clusters: [{ name: 'a', cluster }] }));
+  const { signal } = new AbortController();
+  const nobody = { catalog: [], own: [], root: null, print: () => {}, signal };
+  const problem = await join({ kubeconfig, context: 'a', namespace: 'course', ...nobody });
+  expect(problem?.message).toContain('401');
+});
