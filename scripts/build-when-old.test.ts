@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '..');
 const course = mkdtempSync(join(tmpdir(), 'course-build-'));
@@ -23,6 +23,7 @@ appendFileSync('builds.txt', 'built ');
 await new Promise((resolve) => setTimeout(resolve, 300));
 mkdirSync('dist', { recursive: true });
 writeFileSync('dist/suite-thread.js', '');
+writeFileSync('dist/course.js', 'console.log("runs")');
 `;
 const write = (path: string, text: string) => {
   mkdirSync(dirname(join(course, path)), { recursive: true });
@@ -40,7 +41,7 @@ beforeAll(() => {
     write(path, '{}');
   write('esbuild.config.mjs', build);
   write(script, '');
-  copyFileSync(join(root, script), join(course, script));
+  for (const path of [script, 'bin/start.mjs']) copyFileSync(join(root, path), join(course, path));
   mkdirSync(join(course, 'node_modules'));
   for (const name of ['libsql', '@libsql', '@neon-rs', 'detect-libc'])
     symlinkSync(join(root, 'node_modules', name), join(course, 'node_modules', name));
@@ -64,6 +65,46 @@ it('the first `npx course` does not build again what `npm ci` has built, but `np
   await prepare('pack');
   expect(builds()).toBe(2);
   for (const made of ['builds.txt', 'dist']) rmSync(join(course, made), { recursive: true });
+});
+
+describe('in a clone that is not built, `npx course`', () => {
+  const start = () => promisify(execFile)(process.execPath, [join(course, 'bin/start.mjs')]);
+  afterEach(() => {
+    write('package.json', '{}');
+    write('esbuild.config.mjs', build);
+    for (const made of ['builds.txt', 'dist'])
+      rmSync(join(course, made), { recursive: true, force: true });
+  });
+
+  it('builds it once', async () => {
+    expect([(await start()).stdout, (await start()).stdout]).toEqual(['runs\n', 'runs\n']);
+    expect(builds()).toBe(1);
+  });
+
+  it.each([
+    ['package.json', '{ "devDependencies": { "ink": "6" } }', 'such as ink'],
+    ['esbuild.config.mjs', 'throw new Error("broken")', 'broken'],
+  ])('ends with what to type, and only `npm pack` fails: %s', async (path, text, cause) => {
+    write(path, text);
+    const prepare = (npm_command: string) => ask({ npm_lifecycle_event: 'prepare', npm_command });
+    expect((await prepare('ci')).stderr).toContain(cause);
+    expect((await prepare('exec')).stderr).toBe('');
+    await expect(prepare('pack')).rejects.toMatchObject({ code: 1 });
+    const stderr = expect.stringMatching(`${cause}.*\n.*type:  npm ci\n$`);
+    await expect(start()).rejects.toMatchObject({ code: 2, stderr });
+  });
+});
+
+it('a package whose unstable parts are used has an exact version', () => {
+  const { dependencies, devDependencies } = JSON.parse(
+    readFileSync(join(root, 'package.json'), 'utf8'),
+  );
+  for (const version of [
+    dependencies.typescript,
+    devDependencies.ink,
+    devDependencies['@vitest/expect'],
+  ])
+    expect(version).toMatch(/^\d+\.\d+\.\d+$/);
 });
 
 it('dist/ is built once for all who ask at the same time, and again after an edit of its sources', async () => {
