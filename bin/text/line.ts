@@ -7,6 +7,16 @@ export interface Span {
   readonly as?: readonly Meaning[];
   /** Where it leads, for terminals that know links. */
   readonly href?: string;
+  readonly click?: Click;
+  /** The pane that it lies in, where a screen has several. A click or the wheel gives that pane the keys. */
+  readonly pane?: string;
+}
+
+/** What a click means: first something is picked, then a key is pressed. What cannot be taken back belongs to the key. */
+export interface Click {
+  /** `what` names one of the `picks` of the screen. */
+  readonly pick?: { readonly what: string; readonly id: string };
+  readonly key?: string;
 }
 
 /** One line of the screen. */
@@ -35,6 +45,30 @@ export function lineWidth(spans: Line): number {
 /** The same line, every part meaning this as well. */
 export function meaning(spans: Line, ...as: Meaning[]): Line {
   return spans.map((part) => ({ ...part, as: [...(part.as ?? []), ...as] }));
+}
+
+/** The same line, where a click means this, except on parts that have a meaning of their own. */
+export function clickable(spans: Line, click: Click): Line {
+  return spans.map((part) => ({ click, ...part }));
+}
+
+/** The same for a line that stands for something, such as a row of a list. */
+export function pickable(spans: Line, what: string, id: string | number, key?: string): Line {
+  return clickable(spans, { pick: { what, id: String(id) }, key });
+}
+
+/** The same lines as a pane. */
+export function inPane(lines: readonly Line[], pane: string): Line[] {
+  return lines.map((spans) => spans.map((part) => ({ ...part, pane })));
+}
+
+/** The span that covers a column. */
+export function spanAt(spans: Line, column: number): Span | undefined {
+  let end = 0;
+  return spans.find(({ text }) => {
+    end += widthOf(text);
+    return column < end;
+  });
 }
 
 /** Lines moved to the right: a mark stands before the first one, blanks of its width before the others. */

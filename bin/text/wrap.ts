@@ -134,8 +134,12 @@ function joinWords(words: readonly Word[]): Line {
   for (const { pieces } of words.slice(0, end))
     for (const { from, text } of pieces) {
       const last = spans.at(-1);
-      if (last && last.from.as === from.as && last.from.href === from.href) last.text += text;
+      if (last && isAlike(last.from, from)) last.text += text;
       else spans.push({ from, text });
     }
   return spans.map(({ from, text }) => ({ ...from, text }));
+}
+
+function isAlike(one: Span, other: Span): boolean {
+  return one.as === other.as && one.href === other.href && one.click === other.click;
 }

@@ -110,7 +110,7 @@ function takeHelp(state: AppState, outcome: Outcome<HelpState>): Step {
 }
 
 /** Takes over what a key led to: the screen's new state, its words, its effects, its way. */
-function takeOutcome(state: AppState, outcome: Outcome<ScreenState>): Step {
+export function takeOutcome(state: AppState, outcome: Outcome<ScreenState>): Step {
   const { go, says = state.says, effects = [] } = outcome;
   const world = outcome.world ? { ...state.world, ...outcome.world } : state.world;
   const screens = [...state.screens.slice(0, -1), outcome.state];

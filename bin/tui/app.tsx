@@ -1,28 +1,20 @@
 import { useInput } from 'ink';
 import { useSyncExternalStore } from 'react';
-import { type Line, span } from '../text/line.ts';
-import {
-  type AppState,
-  activeScreen,
-  factsOf,
-  frontScreen,
-  messageOf,
-  modeOf,
-} from './app-state.ts';
-import { Frame, Sheet } from './components/frame.tsx';
-import { bodyTop, isTooSmall } from './components/layout.ts';
+import { drawFrame } from './app-frame.ts';
+import { type AppState, modeOf } from './app-state.ts';
 import { Lines, ThemeContext } from './components/lines.tsx';
 import { type Paper, PaperContext } from './components/paper.ts';
-import { footerLine } from './input/key-help.ts';
+import { Sheet } from './components/sheet.tsx';
+import type { Gesture } from './input/gesture.ts';
 import { keyNames } from './input/key-names.ts';
-import { screenOf } from './screens.ts';
 import type { Theme } from './theme.ts';
 
-/** What the app is drawn from: a state that tells when it changes, and takes keys. */
+/** What the app is drawn from: a state that tells when it changes, and takes keys and gestures. */
 export interface AppSource {
   subscribe(changed: () => void): () => void;
   current(): AppState;
   press(key: string): void;
+  gesture(gesture: Gesture): void;
 }
 
 export interface AppProps {
@@ -37,7 +29,7 @@ export function App({ source, theme, paper }: AppProps) {
   useInput((input, key) => {
     for (const name of keyNames(input, key)) {
       source.press(name);
-      // A pasted word must not answer the question that one of its letters has opened.
+      // Where a paste comes as keys, a word must not answer the question that one of its letters has opened.
       if (modeOf(source.current()) === 'confirm') break;
     }
   });
@@ -51,33 +43,12 @@ export function App({ source, theme, paper }: AppProps) {
 }
 
 function Picture({ state }: { readonly state: AppState }) {
-  const { world } = state;
-  const { size } = world;
-  const active = activeScreen(state);
-  const body = screenOf(active).picture.body(active, world);
-  if (isTooSmall(size))
-    return (
-      <Sheet rows={body.length}>
-        <Lines top={0} lines={body} />
-      </Sheet>
-    );
-  const front = frontScreen(state);
+  const { rows, parts } = drawFrame(state);
   return (
-    <Frame
-      size={size}
-      header={screenOf(front).picture.header(front, world)}
-      status={statusLine(state)}
-      footer={footerLine(modeOf(state), factsOf(state), size.columns - 2, world.noShell)}
-    >
-      <Lines top={bodyTop} lines={body} />
-    </Frame>
+    <Sheet rows={rows}>
+      {parts.map(({ top, lines }) => (
+        <Lines key={top} top={top} lines={lines} />
+      ))}
+    </Sheet>
   );
-}
-
-/** What was just said, or what the screen has to say. */
-function statusLine(state: AppState): Line {
-  const says = messageOf(state);
-  if (says) return [span(says, 'warning')];
-  const front = frontScreen(state);
-  return screenOf(front).picture.status?.(front, state.world) ?? [];
 }

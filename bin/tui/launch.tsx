@@ -27,6 +27,7 @@ export async function openCourse(ports: Ports): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
   const spoken = env.ACCESSIBLE === '1' || env.INK_SCREEN_READER === 'true';
   const still = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
+  const mouse = !spoken && env.COURSE_MOUSE !== '0';
   const theme = themeFor(env);
   const ending = new Ending();
   const crash = (error: Error) => {
@@ -34,7 +35,7 @@ export async function openCourse(ports: Ports): Promise<ExitSummary> {
     ending.reach({ crash: error });
   };
   const lastWill = spoken || isWindows ? null : new LastWill(process.stdout.fd);
-  const stage = new Stage({ stdin, stdout, theme, spoken, lastWill }, crash);
+  const stage = new Stage({ stdin, stdout, theme, spoken, mouse, lastWill }, crash);
   const session: Session = new Session(
     ports,
     {
@@ -42,7 +43,7 @@ export async function openCourse(ports: Ports): Promise<ExitSummary> {
       suspend: () => stage.suspend(session),
       quit: () => ending.reach('quit'),
     },
-    { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, still },
+    { size: stage.size(), ticks: theme.name === 'plain' || spoken, spoken, still, mouse },
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));
   const stopListening = listen(stage, session, (reason) => ending.reach(reason), crash);

@@ -17,6 +17,7 @@ export function openTerminal(openFile: (path: string) => void): Terminal {
     fontFamily: readStyle('--mono'),
     fontSize: 13.5,
     scrollback: 0,
+    macOptionClickForcesSelection: true,
     theme: readTheme(),
     linkHandler: { activate, allowNonHttpProtocols: true },
   });

@@ -1,6 +1,6 @@
 import type { Token } from 'marked';
 import { unescapeEntities } from '../../content/markdown/prose.ts';
-import type { Line, Span } from '../line.ts';
+import { type Line, pickable, type Span } from '../line.ts';
 import type { Meaning } from '../meaning.ts';
 
 /** The text of a paragraph, a heading or a cell, as spans. */
@@ -23,7 +23,11 @@ function spansOf(token: Token, as: readonly Meaning[], href?: string): Line {
     case 'codespan':
       return [piece(token.text, [...as, 'code'], href)];
     case 'term':
-      return [piece(token.text, [...as, 'term'], href)];
+      return pickable(
+        [piece(token.text, [...as, 'term'], href)],
+        'term',
+        token.text.replace(/\s+/g, ' '),
+      );
     case 'br':
       return [piece('\n', as, href)];
     // The mark of a list's item tells whether its box is checked.

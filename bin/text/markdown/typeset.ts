@@ -1,6 +1,15 @@
 import { storyId } from '../../../cluster/index.ts';
 import { fillLine } from '../fill.ts';
-import { indentLines, type Line, line, lineWidth, meaning, separatePieces, span } from '../line.ts';
+import {
+  indentLines,
+  type Line,
+  line,
+  lineWidth,
+  meaning,
+  pickable,
+  separatePieces,
+  span,
+} from '../line.ts';
 import type { Block, Item, Tone } from './block.ts';
 import { narrowSetting, type Setting, signsOf } from './setting.ts';
 import { typesetCode } from './typeset-code.ts';
@@ -124,7 +133,8 @@ function typesetSimulation(id: string, title: string, setting: Setting): Line[] 
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');
   const inner = fillLine([span('▶ ', 'accent'), ...text, ...how], width - 4);
-  return [rule('╭', '╮'), [span('│ ', 'border'), ...inner, span(' │', 'border')], rule('╰', '╯')];
+  const middle = [span('│ ', 'border'), ...inner, span(' │', 'border')];
+  return [rule('╭', '╮'), middle, rule('╰', '╯')].map((row) => pickable(row, 'simulation', id));
 }
 
 /** What plays it in a shell. */

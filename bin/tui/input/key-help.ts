@@ -1,4 +1,4 @@
-import { type Line, lineWidth, span } from '../../text/line.ts';
+import { clickable, type Line, lineWidth, span } from '../../text/line.ts';
 import { keyTables } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Footer, Key, KeyTable } from './key.ts';
@@ -80,15 +80,20 @@ function showKey(binding: AnyKey, facts: object, noShell?: string): Shown[] {
   const named = twin ? [twin, binding] : [binding];
   if (named.every((key) => blockReason(key, facts, noShell))) return [];
   const said = typeof footer === 'function' ? footer(facts) : footer;
-  const keys = named.map((key) => keyLabel(key.keys[0]!)).join('');
+  const keys = namesOf(binding).map(keyLabel).join('');
   return said ? [{ binding, footer: { ...said, keys } }] : [];
 }
 
+/** The keys that the footer names for a binding. */
+function namesOf({ twin, keys }: AnyKey): string[] {
+  return twin ? [twin.keys[0]!, keys[0]!] : [keys[0]!];
+}
+
 function footerOf(shown: readonly Shown[]): Line {
-  return shown.flatMap(({ footer }, index) => [
+  return shown.flatMap(({ binding, footer }, index) => [
     span(index > 0 ? '  ' : ''),
-    span(footer.keys, 'key'),
-    span(` ${footer.word}`, 'muted'),
+    ...namesOf(binding).flatMap((key) => clickable([span(keyLabel(key), 'key')], { key })),
+    ...clickable([span(` ${footer.word}`, 'muted')], { key: binding.keys[0] }),
   ]);
 }
 

@@ -32,7 +32,13 @@ export function refusalOf<State extends ScreenState>(
     : `${keyLabel(name)} does nothing here; ? shows the keys.`;
 }
 
-function tableOf<State extends ScreenState>(state: State): KeyTable<State, object> {
+/** Is the key in the table that is in use? */
+export function hasKey(state: ScreenState, name: string): boolean {
+  return findKey(tableOf(state), name) !== undefined;
+}
+
+/** The table of keys that is in use. */
+export function tableOf<State extends ScreenState>(state: State): KeyTable<State, object> {
   const screen = screenOf(state);
   return screen.modes[screen.mode(state)]!;
 }

@@ -24,6 +24,8 @@ export interface Screen<
   /** What its keys look at. */
   readonly facts: (state: State, world: World) => Facts;
   readonly picture: Picture<State>;
+  /** Without it, the footer takes clicks, and the wheel presses ↑ and ↓. */
+  readonly mouse?: Mouse<State>;
   /** What it does with news from outside. */
   readonly hear?: News<State>;
   /** Tells whether news is about this one; without it, all news is. */
@@ -45,6 +47,18 @@ export interface Picture<State> {
   /** The line above the footer, when there is nothing else to say. */
   readonly status?: (state: State, world: World) => Line;
   readonly body: (state: State, world: World) => readonly Line[];
+}
+
+/** What a screen does with the marks that its lines carry (`pickable` and `inPane` in `text/line.ts`). */
+export interface Mouse<State> {
+  /** What a click picks, by the `what` of its mark. */
+  readonly picks?: Readonly<
+    Record<string, (state: State, world: World, id: string) => Outcome<State>>
+  >;
+  /** Gives the keys to the pane under the pointer. */
+  readonly focus?: (state: State, pane: string) => State;
+  /** Scrolls where ↑ and ↓ would do something else; `lines` is negative upwards. */
+  readonly scroll?: (state: State, world: World, lines: number) => Outcome<State>;
 }
 
 /** The screen after an event from outside, by the name of the action. */

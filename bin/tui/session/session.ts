@@ -1,3 +1,4 @@
+import { takeGesture } from '../app-gestures.ts';
 import {
   type AppState,
   firstState,
@@ -6,6 +7,7 @@ import {
   type Step,
   tickClock,
 } from '../app-state.ts';
+import type { Gesture } from '../input/gesture.ts';
 import type { Ports } from '../ports.ts';
 import type { Action } from './action.ts';
 import { answer, type Helpers } from './answer.ts';
@@ -84,6 +86,10 @@ export class Session {
 
   press(key: string): void {
     if (!this.stopped) this.take(pressKey(this.current(), key));
+  }
+
+  gesture(gesture: Gesture): void {
+    if (!this.stopped) this.take(takeGesture(this.current(), gesture));
   }
 
   /** Something came from outside. */

@@ -11,6 +11,8 @@ export interface SessionSettings {
   readonly spoken: boolean;
   /** Nothing moves by itself. */
   readonly still: boolean;
+  /** Does the terminal report the mouse? */
+  readonly mouse?: boolean;
 }
 
 /** The world as it is at the start. */

@@ -80,6 +80,8 @@ export interface World {
   readonly spoken: boolean;
   /** Nothing moves by itself: a simulation is stepped, never run. */
   readonly still: boolean;
+  /** Does the terminal report the mouse? */
+  readonly mouse?: boolean;
   readonly definition: (term: string) => string | undefined;
   /** Exercises whose parts a simulation is played with, its own first. */
   readonly partsOf: (simulation: string) => readonly string[];

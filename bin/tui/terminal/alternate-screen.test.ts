@@ -3,7 +3,7 @@ import { AlternateScreen } from './alternate-screen.ts';
 
 it('the cursor and the first screen come back once, however often the end is reached', () => {
   const written: string[] = [];
-  const screen = new AlternateScreen((text) => written.push(text));
+  const screen = new AlternateScreen((text) => written.push(text), true);
   screen.enter();
   screen.enter();
   screen.leave();
@@ -17,7 +17,7 @@ it('the cursor and the first screen come back once, however often the end is rea
 it('a process that dies gives the terminal back', () => {
   const written: string[] = [];
   const before = process.listenerCount('exit');
-  const screen = new AlternateScreen((text) => written.push(text));
+  const screen = new AlternateScreen((text) => written.push(text), true);
   screen.enter();
   expect(process.listenerCount('exit')).toBe(before + 1);
   const leave = process.listeners('exit').at(-1) as (code: number) => void;

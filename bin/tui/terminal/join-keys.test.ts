@@ -9,7 +9,10 @@ beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   keyboard = new PassThrough({ encoding: 'utf8' });
   heard = [];
-  const stdin = joinKeys(keyboard as unknown as NodeJS.ReadStream);
+  const stdin = joinKeys(keyboard as unknown as NodeJS.ReadStream, {
+    press: () => {},
+    gesture: () => {},
+  });
   stdin.on('readable', () => {
     for (let key = stdin.read(); key !== null; key = stdin.read()) heard.push(String(key));
   });

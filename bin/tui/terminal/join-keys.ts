@@ -1,34 +1,93 @@
-/** How long the rest of a key can take. Esc alone waits as long, which nobody notices. */
-const patienceMs = 40;
+// biome-ignore-all lint/suspicious/noControlCharactersInRegex: Esc is what is looked for
+import type { AppSource } from '../app.tsx';
+import { Mouse } from './mouse.ts';
 
-/** The beginning of an arrow or the like: Esc, then perhaps `[` or `O`, then perhaps numbers. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: Esc is what is looked for
-const unfinished = /\u001b(?:\[[\d;<]*|O)?$/;
+const esc = '\u001b';
+const pasteBegin = `${esc}[200~`;
+const pasteEnd = `${esc}[201~`;
+
+/** The beginning of a key or a report, and how long its rest can take. Esc alone waits as long, which nobody notices. */
+const beginnings: readonly (readonly [pattern: RegExp, patienceMs: number])[] = [
+  [/^\u001bO?$/, 40],
+  [/^\u001b\[(?:<?[\d;-]*|M[^\u001b]{0,2})$/, 2000],
+];
+
+/** What a terminal sends that is no key: the mouse in its new and its old form, the focus, and pieces of these. */
+const report =
+  /^\u001b\[(?:<(\d+);(-?\d+);(-?\d+)([Mm])|M([^\u001b]{3})|([IO])|<[\d;-]*[Mm]?|M[^\u001b]*|201~)/;
 
 /**
  * The keyboard, read key by key. Over ssh and in tmux an arrow can come in pieces, and its first one is Esc, which would leave the
  * screen. So the beginning of a key is held back until its rest is there, or does not come.
+ * What is no key never reaches Ink, which would read it as letters: it goes to `source`, in its turn between the keys.
  */
-export function joinKeys(stdin: NodeJS.ReadStream): NodeJS.ReadStream {
+export function joinKeys(
+  stdin: NodeJS.ReadStream,
+  source: Pick<AppSource, 'press' | 'gesture'>,
+): NodeJS.ReadStream {
+  const mouse = new Mouse();
   let held = '';
   let isOverdue = false;
+  let wasEscLast = false;
   let timer: NodeJS.Timeout | undefined;
 
   function read(): string | null {
-    const piece = stdin.read() as string | null;
-    if (piece === null) return isOverdue ? takeHeld() : null;
-    const text = takeHeld() + piece;
-    held = unfinished.exec(text)?.[0] ?? '';
-    if (held) timer = setTimeout(giveUp, patienceMs);
-    return text.slice(0, text.length - held.length) || read();
+    clearTimeout(timer);
+    for (let piece = stdin.read(); piece !== null; piece = stdin.read()) hold(String(piece));
+    while (held) {
+      const patienceMs = isOverdue ? undefined : findPatience(held);
+      if (patienceMs !== undefined) {
+        timer = setTimeout(giveUp, patienceMs);
+        timer.unref?.();
+        break;
+      }
+      if (!takePaste() && !takeReport() && !takeEsc()) return take(keysLength(held));
+    }
+    return null;
   }
 
-  function takeHeld(): string {
-    clearTimeout(timer);
-    const taken = held;
-    held = '';
+  /** The Esc of a very late report has counted as a key, but its rest must not. */
+  function hold(piece: string): void {
+    held += wasEscLast && /^\[(<|200~)/.test(piece) ? esc + piece : piece;
+    wasEscLast = false;
     isOverdue = false;
+  }
+
+  function take(length: number): string {
+    const taken = held.slice(0, length);
+    held = held.slice(length);
+    wasEscLast = taken === esc && held === '';
     return taken;
+  }
+
+  function takePaste(): boolean {
+    if (!held.startsWith(pasteBegin)) return false;
+    const [pasted] = held.split(pasteEnd, 1);
+    source.gesture({ type: 'paste', text: take(pasted!.length).slice(pasteBegin.length) });
+    return true;
+  }
+
+  function takeReport(): boolean {
+    const [whole, code, column, row, end, old, focus] = report.exec(held) ?? [];
+    if (!whole) return false;
+    take(whole.length);
+    if (focus) mouse.noteFocus(focus === 'I');
+    if (code) point([code, column, row].map(Number), end === 'm');
+    if (old) point(Array.from(old, (sign) => sign.charCodeAt(0) - 32));
+    return true;
+  }
+
+  function point([code, column, row]: readonly number[], isRelease = false): void {
+    const gesture = mouse.read(code!, { column: column! - 1, row: row! - 1 }, isRelease);
+    if (gesture) source.gesture(gesture);
+  }
+
+  /** Ink would take an Esc right before another sequence for its Alt. */
+  function takeEsc(): boolean {
+    if (!held.startsWith(esc + esc)) return false;
+    take(1);
+    source.press('esc');
+    return true;
   }
 
   function giveUp(): void {
@@ -43,4 +102,16 @@ export function joinKeys(stdin: NodeJS.ReadStream): NodeJS.ReadStream {
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });
+}
+
+/** A paste whose end never comes must not keep the keyboard for ever. */
+function findPatience(text: string): number | undefined {
+  if (text.startsWith(pasteBegin)) return text.includes(pasteEnd) ? undefined : 5000;
+  return beginnings.find(([pattern]) => pattern.test(text))?.[1];
+}
+
+/** Keys reach up to the next Esc. */
+function keysLength(text: string): number {
+  const next = text.indexOf(esc, 1);
+  return next < 0 ? text.length : next;
 }

@@ -1,12 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { stopReports } from './alternate-screen.ts';
 
 /**
  * Gives the terminal back when this process is killed and can do nothing any more: a shell waits at a pipe, and finds
  * it closed without a word. Most shells then make keys work again by themselves, and are given the time for it; where
  * Ctrl+C is still no signal, nobody did. A process in the background may change the terminal only with TTOU ignored.
+ * Reports stop at once, because the shell's next prompt may ask for pastes itself.
  */
 const waiting = `trap '' TTOU
 read -r word && exit
+printf %s "$2"
 sleep 0.1
 exec 3>&1
 case $(stty -a <&3) in *-isig*) stty brkint icrnl ixon echo icanon iexten isig <&3 ;; esac
@@ -24,7 +27,7 @@ export class LastWill {
 
   make(): void {
     if (this.waiter) return;
-    const waiter = spawn('sh', ['-c', waiting, 'sh', words], {
+    const waiter = spawn('sh', ['-c', waiting, 'sh', words, stopReports], {
       stdio: ['pipe', this.terminal, 'ignore'],
     });
     // Without a shell there is no last will, and the course works all the same.

@@ -25,6 +25,7 @@ beforeEach(() => {
       stdout: screen(),
       theme: themeFor({ NO_COLOR: '1' }),
       spoken: false,
+      mouse: true,
       lastWill: null,
     },
     (error) => errors.push(error),
@@ -101,6 +102,7 @@ it('a mistake of ours while drawing is told, not shown', async () => {
     subscribe: () => () => {},
     current: () => nothing,
     press: () => {},
+    gesture: () => {},
   };
   stage.open(broken);
   await new Promise((resolve) => setImmediate(resolve));

@@ -18,6 +18,7 @@ export interface StageFacts {
   readonly theme: Theme;
   /** A screen reader reads: no second screen, and only what is new is written. */
   readonly spoken: boolean;
+  readonly mouse: boolean;
   /** Gives the terminal back when this process cannot; null where nothing has to be given back. */
   readonly lastWill: LastWill | null;
 }
@@ -35,7 +36,7 @@ export class Stage {
     private readonly failed: (error: Error) => void,
   ) {
     const write = (text: string) => void facts.stdout.write(text);
-    this.screen = new AlternateScreen(write);
+    this.screen = new AlternateScreen(write, facts.mouse);
     this.paper = facts.spoken ? new SpokenWriter(write) : new FrameWriter(write);
   }
 
@@ -50,7 +51,7 @@ export class Stage {
     if (!spoken) this.screen.enter();
     this.paper.forget();
     this.instance = render(<App source={source} theme={theme} paper={this.paper} />, {
-      stdin: joinKeys(stdin),
+      stdin: joinKeys(stdin, source),
       stdout: blankPaper(stdout),
       // Without delay: what is to be seen is written when React is done with it.
       debug: true,

@@ -10,7 +10,12 @@ import { makeKeepingPaper, waitForDrawing } from './keeping-paper.ts';
 export function startDrawing(first: AppState) {
   const store = new Store(first);
   const paper = makeKeepingPaper(first.world.size);
-  const source = { subscribe: store.subscribe, current: store.current, press: () => {} };
+  const source = {
+    subscribe: store.subscribe,
+    current: store.current,
+    press: () => {},
+    gesture: () => {},
+  };
   const { unmount } = render(<App source={source} theme={themeFor({})} paper={paper} />, {
     stdin: fakeKeyboard().stdin,
     stdout: paper.stdout,

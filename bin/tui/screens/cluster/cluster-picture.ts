@@ -1,5 +1,13 @@
 import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { indentLines, type Line, lineWidth, meaning, span } from '../../../text/line.ts';
+import {
+  indentLines,
+  inPane,
+  type Line,
+  lineWidth,
+  meaning,
+  pickable,
+  span,
+} from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
@@ -57,7 +65,7 @@ function drawBody(state: ClusterState, world: World): Line[] {
   );
   const draw = (pane: Pane, width: number) => {
     const rows = layout.rows[pane];
-    return rows ? drawPane(state, pane, width, rows, layout.beside, world) : [];
+    return rows ? inPane(drawPane(state, pane, width, rows, layout.beside, world), pane) : [];
   };
   if (!layout.beside)
     return [
@@ -157,7 +165,11 @@ function paneLines(
   return rows.slice(top, top + height).map((row, index) => {
     const isSelected = state.pane === pane && top + index === at;
     const line = [span(isSelected ? '▸ ' : '  ', 'accent'), ...row.draw(columns - 2)];
-    return isSelected ? meaning(fillLine(line, columns), 'selected') : line;
+    return pickable(
+      isSelected ? meaning(fillLine(line, columns), 'selected') : line,
+      'row',
+      row.key,
+    );
   });
 }
 

@@ -2,7 +2,7 @@ import type { Screen } from '../screen.ts';
 import { type ClusterFacts, clusterFacts } from './cluster-facts.ts';
 import { clusterKeys, noClusterKeys } from './cluster-keys.ts';
 import { clusterPicture, isStill } from './cluster-picture.ts';
-import { type ClusterState, showView } from './cluster-state.ts';
+import { type ClusterState, type Pane, selectRow, showView } from './cluster-state.ts';
 
 /** The learner's running cluster: what is in it, who asks for what, and whose code that was. */
 export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-cluster'> = {
@@ -27,4 +27,8 @@ export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-c
   },
   inFront: ({ goal }) => ({ live: true, goal }),
   picture: clusterPicture,
+  mouse: {
+    focus: (state, pane) => ({ ...state, pane: pane as Pane }),
+    picks: { row: (state, _, key) => ({ state: selectRow(state, key) }) },
+  },
 };

@@ -103,10 +103,15 @@ function move(
   const at = selectedAt(state, rows);
   const wanted = to === 'top' ? 0 : to === 'bottom' ? last : at + stepsBy(to, height);
   const next = Math.max(0, Math.min(wanted, last));
-  const after = { ...state, note: null };
-  if (state.pane === 'log' && next === last) return updateCluster(after, { type: 'go-on' });
-  const selected = { ...state.selected, [state.pane]: rows[next] };
-  return { ...after, selected, paused: state.paused || state.pane === 'log' };
+  if (state.pane === 'log' && next === last)
+    return updateCluster({ ...state, note: null }, { type: 'go-on' });
+  return selectRow(state, rows[next]);
+}
+
+/** Selects a row of the pane that has the keys. */
+export function selectRow(state: ClusterState, key: string | undefined): ClusterState {
+  const selected = { ...state.selected, [state.pane]: key };
+  return { ...state, note: null, selected, paused: state.paused || state.pane === 'log' };
 }
 
 function withoutLog({ selected: { log: _, ...others } }: ClusterState): ClusterState['selected'] {

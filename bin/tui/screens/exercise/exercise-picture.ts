@@ -7,7 +7,16 @@ import {
 } from '../../../plan/assignment-standing.ts';
 import { words as assignmentWords } from '../../../plan/wording.ts';
 import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { indentLines, type Line, meaning, type Span, span } from '../../../text/line.ts';
+import {
+  clickable,
+  indentLines,
+  inPane,
+  type Line,
+  meaning,
+  pickable,
+  type Span,
+  span,
+} from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
@@ -74,7 +83,7 @@ function drawStatus(state: ExerciseState, world: World): Line {
     const isAssigned = assignedWay(world.outline).some(({ id }) => id === state.id);
     if (isAssigned && isReadyToHandIn(world.outline, world.progress))
       return [span(assignmentWords.handIn, 'pass')];
-    return next ? [span(words.next(titleOf(next)), 'muted')] : [];
+    return next ? clickable([span(words.next(titleOf(next)), 'muted')], { key: ']' }) : [];
   }
   return state.sheet ? [] : howToEdit(state, world);
 }
@@ -104,8 +113,8 @@ function drawBody(state: ExerciseState, world: World): Line[] {
   const pages = exercisePages(state, world);
   const sheet = state.sheet ? sheetPanel(state, state.sheet, pages, world) : [];
   if (sheet.length >= layout.height || (state.sheet && world.spoken)) return sheet;
-  const brief = () => briefPanel(state, pages, world);
-  const verdict = () => verdictPanel(state, pages, world);
+  const brief = () => inPane(briefPanel(state, pages, world), 'brief');
+  const verdict = () => inPane(verdictPanel(state, pages, world), 'verdict');
   const under = layout.both
     ? setSideBySide(brief(), fillBlock([], 1, layout.height), verdict())
     : state.pane === 'brief'
@@ -149,12 +158,16 @@ function tabs(state: ExerciseState, title: 'Brief' | 'Verdict', world: World): L
   if (exerciseLayout(world).both)
     return [span(title, 'strong'), ...(title === 'Verdict' ? badge(state, title, world) : [])];
   const tab = (name: 'Brief' | 'Verdict') =>
-    name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted');
+    pickable(
+      [name === title ? span(`[${name}]`, 'strong') : span(` ${name} `, 'muted')],
+      'tab',
+      name.toLowerCase(),
+    );
   const grading = title === 'Brief' && state.grading === 'slow';
   return [
-    tab('Brief'),
+    ...tab('Brief'),
     span(' '),
-    tab('Verdict'),
+    ...tab('Verdict'),
     ...(grading ? [span(` ${words.grading}`, 'accent')] : badge(state, title, world)),
   ];
 }
@@ -218,8 +231,10 @@ function foldLines(
     const first = at === selected?.start;
     const inside = selected && at >= selected.start && at < selected.end && row.length > 0;
     if (spoken) return spokenRow(row, first);
-    const line = [span(inside ? '┃ ' : '  ', 'focus'), ...row];
-    return first ? meaning(fillLine(line, width), 'selected') : line;
+    const filled = fillLine([span(inside ? '┃ ' : '  ', 'focus'), ...row], width);
+    const line = first ? meaning(filled, 'selected') : filled;
+    const fold = page.folds.find(({ start, end }) => start <= at && at < end);
+    return fold ? pickable(line, 'remark', fold.id, at === fold.start ? 'enter' : undefined) : line;
   });
 }
 

@@ -4,6 +4,7 @@ import type { Screen } from '../screen.ts';
 import { searchBrief, showSoughtWords } from './brief-reading.ts';
 import { type ExerciseFacts, exerciseFacts } from './exercise-facts.ts';
 import { confirmKeys, exerciseKeys, sheetKeys } from './exercise-keys.ts';
+import { exerciseMouse } from './exercise-mouse.ts';
 import { exerciseNews } from './exercise-news.ts';
 import { exercisePicture } from './exercise-picture.ts';
 import { createExerciseState, type ExerciseState } from './exercise-state.ts';
@@ -39,4 +40,5 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseFacts, ExerciseMode> 
     watched: id,
   }),
   picture: exercisePicture,
+  mouse: exerciseMouse,
 };

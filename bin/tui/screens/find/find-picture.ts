@@ -1,6 +1,6 @@
 import { countNoun } from '../../../../exercises/words.ts';
 import { cutAtWord, cutLine, fillBlock, fillLine } from '../../../text/fill.ts';
-import { indentLines, type Line, meaning, type Span, span } from '../../../text/line.ts';
+import { indentLines, type Line, meaning, pickable, type Span, span } from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { signOf } from '../../components/signs.ts';
@@ -31,7 +31,12 @@ function drawBody(state: FindState, world: World): Line[] {
   const words = wordsOf(state.query);
   const seen = results.slice(state.top, state.top + rows);
   const lines = seen.map((found, index) =>
-    resultLine(found, state.top + index === state.selected, words, world, width - 2),
+    pickable(
+      resultLine(found, state.top + index === state.selected, words, world, width - 2),
+      'row',
+      state.top + index,
+      'enter',
+    ),
   );
   const chosen = results[state.selected];
   return [

@@ -17,6 +17,7 @@ export const findScreen: Screen<FindState, FindFacts> = {
   mode: () => 'find',
   facts: findFacts,
   picture: findPicture,
+  mouse: { picks: { row: (state, _, at) => ({ state: { ...state, selected: Number(at) } }) } },
 };
 
 function findFacts(state: FindState, world: World): FindFacts {

@@ -1,5 +1,5 @@
 import { fillBlock, fillLine, spreadLine } from '../../../text/fill.ts';
-import { indentLines, type Line, meaning, span } from '../../../text/line.ts';
+import { indentLines, type Line, meaning, pickable, span } from '../../../text/line.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { signOf } from '../../components/signs.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
@@ -37,6 +37,7 @@ export const goalListScreen: Screen<GoalListState, MoveFacts> = {
   },
   mode: () => 'goals',
   facts: ({ at }, { goals }) => ({ atTop: at === 0, atEnd: at === goals.length - 1 }),
+  mouse: { picks: { row: (state, _, at) => ({ state: { ...state, at: Number(at) } }) } },
   picture: {
     header: (_, world) => [[span('Goals', 'title')], [span(reachedCount(world), 'muted')]],
     status: () => [span(words.about, 'muted')],
@@ -62,7 +63,9 @@ function drawList({ at }: GoalListState, world: World): Line[] {
   const top = Math.max(0, Math.min(at - Math.floor(height / 2), goals.length - height));
   const rows = goals
     .slice(top, top + height)
-    .map((goal, index) => goalLine(goal, top + index === at, world));
+    .map((goal, index) =>
+      pickable(goalLine(goal, top + index === at, world), 'row', top + index, 'enter'),
+    );
   return fillBlock([[], ...indentLines(rows, ' ')], size.columns, bodyRows(size));
 }
 

@@ -4,6 +4,7 @@ import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import { signs } from '../../components/signs.ts';
+import { howToSelect } from '../../input/gesture.ts';
 import type { Key, KeyTable } from '../../input/key.ts';
 import { blockReason, keysLabel } from '../../input/key-help.ts';
 import { screenOf } from '../../screens.ts';
@@ -15,6 +16,12 @@ import type { ScreenState } from '../screen-state.ts';
 type AnyKey = Key<ScreenState, object>;
 
 const keyColumn = 22;
+
+const mouseRows = [
+  ['Click', 'A tab, a row, an answer, a term, or a key in the last line'],
+  ['Wheel', 'Scroll what is under the pointer'],
+  ['Drag', howToSelect],
+] as const;
 
 /** The keys of the screen below: what works now, what does not and why, how to move; then all signs. */
 export const helpPage = rememberLast((below: ScreenState, world: World): Page => {
@@ -34,6 +41,10 @@ export const helpPage = rememberLast((below: ScreenState, world: World): Page =>
     ),
     block('Only in the installed course', elsewhere.flatMap(draw)),
     block('To move', keys.filter(isMove).flatMap(draw)),
+    block(
+      'Mouse',
+      world.mouse ? mouseRows.flatMap(([name, does]) => row(span(name, 'key'), does, width)) : [],
+    ),
     block(
       'Signs',
       signs.flatMap(({ sign, look, says }) => row(span(sign, look), says, width)),

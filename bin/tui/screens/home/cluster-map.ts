@@ -1,6 +1,6 @@
 import { Canvas } from '#simulation';
 import { fillLine } from '../../../text/fill.ts';
-import { type Line, span } from '../../../text/line.ts';
+import { type Line, pickable, span } from '../../../text/line.ts';
 import type { Meaning } from '../../../text/meaning.ts';
 import { signOf } from '../../components/signs.ts';
 import type {
@@ -65,12 +65,29 @@ const drawBigMap = rememberLast(
       drawCount(canvas, column + width - 2, row + 1, exercises, world);
       drawSteps(canvas, column + 2, row + 2, exercises, world);
     }
-    return canvas.lines().map((row) => {
+    return canvas.lines().map((row, at) => {
       const spans = row.map(({ text, tone }) => (tone === 'plain' ? span(text) : span(text, tone)));
-      return fillLine(spans, bigMap.columns);
+      return markParts(fillLine(spans, bigMap.columns), at);
     });
   },
 );
+
+/** A row of the map, in which a click into the box of a part picks it. Each sign takes one column. */
+function markParts(spans: Line, at: number): Line {
+  const boxes = Object.entries(places).filter(([, [, row]]) => row <= at && at < row + 3);
+  const edges = boxes.flatMap(([, [left, , width]]) => [left, left + width]);
+  let end = 0;
+  return spans.flatMap((part) => {
+    const start = end;
+    end += part.text.length;
+    const cuts = [start, ...edges.filter((edge) => start < edge && edge < end), end];
+    return cuts.slice(0, -1).flatMap((from, index) => {
+      const piece = [{ ...part, text: part.text.slice(from - start, cuts[index + 1]! - start) }];
+      const box = boxes.find(([, [left, , width]]) => left <= from && from < left + width);
+      return box ? pickable(piece, 'part', box[0]) : piece;
+    });
+  });
+}
 
 /** Every line of the drawing means: is a client of. */
 function drawWires(canvas: Canvas<Meaning>): void {

@@ -1,6 +1,6 @@
 import { scoreText } from '../../../plan/assignment-standing.ts';
 import { cutLine, fillLine, spreadLine } from '../../../text/fill.ts';
-import { type Line, lineWidth, meaning, span } from '../../../text/line.ts';
+import { type Line, lineWidth, meaning, pickable, span } from '../../../text/line.ts';
 import { heartSign, signOf } from '../../components/signs.ts';
 import { componentOf, minutesOf, standingText, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
@@ -78,7 +78,9 @@ export function listLines(state: HomeState, world: World, width: number): Line[]
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
       sectionLine(section, rows),
-      ...section.entries.map((entry) => entryLine(entry, rows)),
+      ...section.entries.map((entry) =>
+        pickable(entryLine(entry, rows), 'row', `${entry.kind} ${entry.id}`, 'enter'),
+      ),
     ])
     .slice(state.top, state.top + listHeight(world));
 }

@@ -5,6 +5,7 @@ import { nextItem, type World } from '../../session/world.ts';
 import type { InFront, Screen } from '../screen.ts';
 import { type HomeFacts, homeKeys } from './home-keys.ts';
 import { homeList } from './home-list.ts';
+import { homeMouse } from './home-mouse.ts';
 import { homePicture } from './home-picture.ts';
 import { isAllShown } from './home-sections.ts';
 import { type HomeState, homeEdges, matchesOf } from './home-state.ts';
@@ -25,6 +26,7 @@ export const homeScreen: Screen<HomeState, HomeFacts, 'home' | 'search'> = {
   },
   inFront,
   picture: homePicture,
+  mouse: homeMouse,
 };
 
 function homeFacts(state: HomeState, world: World): HomeFacts {

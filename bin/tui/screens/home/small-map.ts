@@ -1,4 +1,4 @@
-import { type Line, type Span, span } from '../../../text/line.ts';
+import { type Line, pickable, type Span, span } from '../../../text/line.ts';
 import type { Meaning } from '../../../text/meaning.ts';
 import { signOf } from '../../components/signs.ts';
 import type { OutlineItem } from '../../ports.ts';
@@ -13,7 +13,7 @@ export function drawSmallMap(world: World, selected: string | null): Line[] {
   if (world.spoken)
     return [...Object.keys(partNames).flatMap((id) => spokenPart(id, world)), scoreLine(world)];
   const narrow = world.size.columns < 76;
-  const part = (id: string) => smallPart(id, world, selected, narrow);
+  const part = (id: string) => pickable(smallPart(id, world, selected, narrow), 'part', id);
   const [client, first, last] = narrow
     ? [' ', '    ├── ', '    ╰── ']
     : [' kubectl ── ', '              ├── ', '              ╰── '];

@@ -1,5 +1,5 @@
 import { moreTitle } from '../../../content/lesson.ts';
-import { line, span } from '../../../text/line.ts';
+import { clickable, line, span } from '../../../text/line.ts';
 import type { Block } from '../../../text/markdown/block.ts';
 import { inlineMarkdown } from '../../../text/markdown/parse.ts';
 import type { Lesson } from '../../ports.ts';
@@ -23,7 +23,9 @@ export function foldedMore(topics: readonly string[]): Block[] {
     span('m', 'key'),
     span(' shows it.'),
   ];
-  return topics.length === 0 ? [] : [moreHeading, { kind: 'paragraph', text }];
+  return topics.length === 0
+    ? []
+    : [moreHeading, { kind: 'paragraph', text: clickable(text, { key: 'm' }) }];
 }
 
 /** What can be looked up below every lesson: what changed since, and the sources. */
@@ -70,7 +72,7 @@ export function exercisePointer(lesson: Lesson, world: Pick<World, 'outline'>): 
     span('x', 'key'),
     span('.'),
   ];
-  return [{ kind: 'rule' }, { kind: 'paragraph', text }];
+  return [{ kind: 'rule' }, { kind: 'paragraph', text: clickable(text, { key: 'x' }) }];
 }
 
 function section(title: string): Block {

@@ -1,6 +1,6 @@
 import { scoreText } from '../../../plan/assignment-standing.ts';
 import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { type Line, lineWidth, span } from '../../../text/line.ts';
+import { clickable, inPane, type Line, lineWidth, pickable, span } from '../../../text/line.ts';
 import { panel, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {
@@ -57,7 +57,7 @@ function drawStatus(state: LessonState, world: World): Line {
 /** What comes behind this lesson, for a reader who has come to its end. */
 function nextStep(state: LessonState, world: World): Line {
   const next = neighborOf(world, { kind: 'lesson', id: state.id }, 1);
-  return next ? [span(`Next: ${titleOf(next)}, with ]`, 'muted')] : [];
+  return next ? clickable([span(`Next: ${titleOf(next)}, with ]`, 'muted')], { key: ']' }) : [];
 }
 
 function drawBody(state: LessonState, world: World): Line[] {
@@ -70,10 +70,11 @@ function drawBody(state: LessonState, world: World): Line[] {
   const { outlineWidth, height } = layout;
   const outline = outlineWidth > 0 ? outlineLines(state, page, top, world, outlineWidth) : [];
   const margin = fillBlock([], layout.margin, height + 1);
-  return setSideBySide(
+  const lines = setSideBySide(
     margin,
     margin.map((_, row) => setBeside(text[row] ?? [], outline[row] ?? [], layout)),
   );
+  return inPane(lines, 'text');
 }
 
 /** A row of the text with one of the outline; a wide command covers the outline. */
@@ -98,7 +99,7 @@ function withTerms(
   const lines = termLines(termsInView(page, state, world), textWidth - 4);
   const box = panel({
     spoken: world.spoken,
-    title: [span('Terms in view', 'strong')],
+    title: [span(state.terms === true ? 'Terms in view' : 'Glossary', 'strong')],
     lines,
     width: textWidth,
     height: Math.min(lines.length + 2, height),
@@ -122,11 +123,15 @@ function outlineLines(
     [span('In this lesson', 'muted')],
     [],
     ...page.sections.map((section, index) =>
-      fillLine(
-        index === here
-          ? [span('▸ ', 'accent'), span(section.title, 'strong')]
-          : [span('  '), span(section.title, 'muted')],
-        width,
+      pickable(
+        fillLine(
+          index === here
+            ? [span('▸ ', 'accent'), span(section.title, 'strong')]
+            : [span('  '), span(section.title, 'muted')],
+          width,
+        ),
+        'section',
+        section.start,
       ),
     ),
     ...quizLines(state),

@@ -4,6 +4,7 @@ import { seekWords } from '../../text/page-search.ts';
 import type { Screen } from '../screen.ts';
 import { type LessonFacts, lessonFacts } from './lesson-facts.ts';
 import { lessonKeys, termsKeys } from './lesson-keys.ts';
+import { lessonMouse } from './lesson-mouse.ts';
 import { lessonPage } from './lesson-page.ts';
 import { lessonPicture } from './lesson-picture.ts';
 import { createLessonState, type LessonState } from './lesson-state.ts';
@@ -36,6 +37,7 @@ export const lessonScreen: Screen<LessonState, LessonFacts, LessonMode> = {
   },
   inFront: ({ kind, id }) => ({ item: { kind, id }, place: { screen: kind, id } }),
   picture: lessonPicture,
+  mouse: lessonMouse,
 };
 
 /** A lesson that was opened for some words shows them, once it is read. */

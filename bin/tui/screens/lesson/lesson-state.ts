@@ -19,8 +19,8 @@ export interface LessonState extends Reading {
   /** Words to open the text at, until it is read. */
   readonly seek: string | null;
   readonly quiz: QuizState;
-  /** Are the terms in view explained? */
-  readonly terms: boolean;
+  /** Are the terms in view explained? After a click on one, it is that term. */
+  readonly terms: boolean | string;
   /** Is what stands under "More" unfolded? */
   readonly more: boolean;
 }

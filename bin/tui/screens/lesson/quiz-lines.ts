@@ -1,4 +1,4 @@
-import { indentLines, type Line, type Span, span } from '../../../text/line.ts';
+import { indentLines, type Line, pickable, type Span, span } from '../../../text/line.ts';
 import { inlineMarkdown } from '../../../text/markdown/parse.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import type { Question } from '../../ports.ts';
@@ -25,15 +25,16 @@ export function drawQuestion(
     ),
     [],
     ...question.choices.flatMap((_, choice) =>
-      choiceLines(question, choice, quiz, active && quiz.choice === choice, width - 2),
+      choiceLines(question, index, choice, quiz, active && quiz.choice === choice, width - 2),
     ),
     ...verdictLines(question, quiz, active),
   ];
-  return lines.map((text) => [bar, ...text]);
+  return lines.map((text) => pickable([bar, ...text], 'question', index));
 }
 
 function choiceLines(
   question: Question,
+  index: number,
   choice: number,
   quiz: QuizState,
   selected: boolean,
@@ -43,7 +44,7 @@ function choiceLines(
   const lines = indentLines(wrapLine(inlineMarkdown(text), width - 6), [
     markOf(question, choice, quiz, selected),
     span(`${choice + 1}. `, 'muted'),
-  ]);
+  ]).map((row) => pickable(row, 'question', index, String(choice + 1)));
   if (!isExplained(question, choice, answerTo(question, quiz))) return lines;
   return [...lines, ...whyLines(why, width)];
 }

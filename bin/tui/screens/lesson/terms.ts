@@ -10,9 +10,12 @@ export interface Term {
   readonly definition: string;
 }
 
-/** The terms that stand in the visible part of a lesson, each once, as far as the glossary knows them. */
+/** The terms that stand in the visible part of a lesson, each once, as far as the glossary knows them; or the one that was clicked. */
 export function termsInView(page: Page, state: LessonState, world: World): Term[] {
-  const words = visibleLines(page, topOf(state.position, page)).flatMap(termsOf);
+  const words =
+    typeof state.terms === 'string'
+      ? [state.terms]
+      : visibleLines(page, topOf(state.position, page)).flatMap(termsOf);
   return [...new Set(words)].flatMap((word) => {
     const definition = world.definition(word);
     return definition ? [{ word, definition }] : [];

@@ -1,5 +1,5 @@
 import { fillLine } from '../../../text/fill.ts';
-import { indentLines, type Line, meaning, span } from '../../../text/line.ts';
+import { indentLines, type Line, meaning, pickable, span } from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { isAtEnd, momentNow, type SimulationState, selectedChoice } from './simulation-state.ts';
 import { words } from './wording.ts';
@@ -110,7 +110,12 @@ export function choiceLines(
       ...(why ? [span('  not now', 'muted')] : []),
       ...moreSign(index, seen.length, top > 0, top + rows < choices.length),
     ];
-    return mine ? meaning(fillLine(line, columns), 'selected') : line;
+    return pickable(
+      mine ? meaning(fillLine(line, columns), 'selected') : line,
+      'choice',
+      top + index - at,
+      'enter',
+    );
   });
 }
 

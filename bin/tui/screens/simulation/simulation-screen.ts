@@ -2,6 +2,7 @@ import type { Screen } from '../screen.ts';
 import { tickSimulation } from './play-on.ts';
 import { type SimulationFacts, simulationFacts } from './simulation-facts.ts';
 import { simulationKeys } from './simulation-keys.ts';
+import { simulationMouse } from './simulation-mouse.ts';
 import { simulationNews } from './simulation-news.ts';
 import { simulationPicture } from './simulation-picture.ts';
 import type { SimulationState } from './simulation-state.ts';
@@ -21,4 +22,5 @@ export const simulationScreen: Screen<SimulationState, SimulationFacts> = {
   hear: simulationNews,
   inFront: () => ({ playing: true }),
   picture: simulationPicture,
+  mouse: simulationMouse,
 };

@@ -52,7 +52,7 @@ export type SimulationAction =
   | { readonly type: 'go-to'; readonly at: number }
   | { readonly type: 'run' | 'pause' }
   | { readonly type: 'change-pace'; readonly by: 1 | -1 }
-  | { readonly type: 'select'; readonly by: 1 | -1 };
+  | { readonly type: 'select'; readonly by: number };
 
 /** Milliseconds from step to step, from slow to fast. */
 export const paces = [2000, 1000, 400, 150] as const;
@@ -179,7 +179,7 @@ function playAnew(state: SimulationState, seed: number, own: readonly string[]):
   };
 }
 
-function selectChoice(state: SimulationState, by: 1 | -1): SimulationState {
+function selectChoice(state: SimulationState, by: number): SimulationState {
   const choices = momentNow(state)?.choices ?? [];
   const selectedId = selectedChoice(state)?.id;
   const now = choices.findIndex(({ id }) => id === selectedId);

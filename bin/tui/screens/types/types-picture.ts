@@ -1,7 +1,7 @@
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
 import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { type Line, meaning, span } from '../../../text/line.ts';
+import { type Line, meaning, pickable, span } from '../../../text/line.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
@@ -45,9 +45,14 @@ function drawList(state: TypesState, view: ListView, world: World): Line[] {
   const width = size.columns - panelBorder.columns;
   const top = view.selected - (view.selected % rows);
   const lines = summaryLines(types.slice(top, top + rows), width - 2).map((row, index) =>
-    top + index === view.selected
-      ? meaning(fillLine([span('▸ ', 'accent'), ...row], width), 'selected')
-      : [span('  '), ...row],
+    pickable(
+      top + index === view.selected
+        ? meaning(fillLine([span('▸ ', 'accent'), ...row], width), 'selected')
+        : [span('  '), ...row],
+      'row',
+      top + index,
+      'enter',
+    ),
   );
   return [
     ...fillBlock([queryLine(view)], size.columns, 1),

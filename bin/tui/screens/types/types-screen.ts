@@ -84,6 +84,13 @@ export const typesScreen: Screen<TypesState, TypesFacts> = {
   mode: ({ view }) => `types-${view.shows}`,
   facts: typesFacts,
   picture: typesPicture,
+  mouse: {
+    picks: {
+      row: (state, _, at) => ({
+        state: { ...state, view: { ...(state.view as ListView), selected: Number(at) } },
+      }),
+    },
+  },
 };
 
 function typesFacts(state: TypesState, world: World): TypesFacts {

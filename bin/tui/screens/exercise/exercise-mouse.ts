@@ -1,0 +1,36 @@
+import type { Outcome } from '../../session/outcome.ts';
+import type { World } from '../../session/world.ts';
+import { clampTop, positionAt, topOf } from '../../text/page.ts';
+import type { Mouse } from '../screen.ts';
+import { exercisePages } from './exercise-pages.ts';
+import type { ExerciseState } from './exercise-state.ts';
+
+/** What the mouse does in an exercise. A click on what is seen beside a sheet closes the sheet. */
+export const exerciseMouse: Mouse<ExerciseState> = {
+  focus: (state, pane) => (state.sheet ? state : showPane(state, pane)),
+  picks: {
+    tab: (state, _, pane) => ({ state: showPane(state, pane) }),
+    remark: (state, _, selected) => ({
+      state: { ...showPane(state, 'verdict'), folds: { ...state.folds, selected } },
+    }),
+  },
+  scroll,
+};
+
+function showPane(state: ExerciseState, pane: string): ExerciseState {
+  return { ...state, pane: pane === 'brief' ? 'brief' : 'verdict', sheet: null, unseen: false };
+}
+
+/** The verdict scrolls by lines, where its keys go from remark to remark. */
+function scroll(state: ExerciseState, world: World, lines: number): Outcome<ExerciseState> {
+  const { brief, verdict, sheet } = exercisePages(state, world);
+  const { folds, reading, sheetTop } = state;
+  if (state.sheet) return { state: { ...state, sheetTop: clampTop(sheetTop + lines, sheet) } };
+  if (state.pane === 'verdict')
+    return { state: { ...state, folds: { ...folds, top: clampTop(folds.top + lines, verdict) } } };
+  const position = positionAt(topOf(reading.position, brief) + lines, brief);
+  return {
+    state: { ...state, reading: { ...reading, position } },
+    effects: [{ effect: 'keep-brief', exercise: state.id, position }],
+  };
+}
