@@ -51,8 +51,10 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): S
   const act = gesture.focuses ? say('The window has the focus now. Click again.') : press(key);
   if (isInFooter) return key ? act(state) : stay(state);
   if (!isReachable(state) || !(key || pick || pane)) return stay(state);
-  const endSearch = modeOf(state) === 'search' ? press('enter') : say(null);
-  return chain(state, [endSearch, focus(pane), choose(pick), key ? act : stay]);
+  const ready = modeOf(state) === 'search' ? press('enter')(state) : say(null)(state);
+  // An empty search takes with it what only a search shows.
+  if (findSpan(ready.state, gesture.at)?.click?.pick?.id !== pick?.id) return ready;
+  return chain(state, [() => ready, focus(pane), choose(pick), key ? act : stay]);
 }
 
 /** Below the help or a question, a screen takes no clicks. */

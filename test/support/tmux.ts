@@ -15,7 +15,7 @@ export interface Terminal {
   /** Process ids of what the terminal's shell runs now. */
   children(): number[];
   /** Is the second screen shown, and is the cursor seen? */
-  modes(): { readonly secondScreen: boolean; readonly cursor: boolean };
+  modes(): { readonly secondScreen: boolean; readonly cursor: boolean; readonly mouse: boolean };
   /** The terminal is closed, and with it what runs in it. */
   close(): void;
 }
@@ -99,6 +99,7 @@ function startSession(server: readonly string[], options: readonly string[]): Te
     modes: () => ({
       secondScreen: askTmux('#{alternate_on}') === '1',
       cursor: askTmux('#{cursor_flag}') === '1',
+      mouse: askTmux('#{mouse_any_flag}#{mouse_sgr_flag}') !== '00',
     }),
     close: () => void spawnSync('tmux', [...server, 'kill-server'], { stdio: 'ignore' }),
   };

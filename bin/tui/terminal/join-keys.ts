@@ -8,8 +8,8 @@ const pasteEnd = `${esc}[201~`;
 
 /** The beginning of a key or a report, and how long its rest can take. Esc alone waits as long, which nobody notices. */
 const beginnings: readonly (readonly [pattern: RegExp, patienceMs: number])[] = [
-  [/^\u001bO?$/, 40],
-  [/^\u001b\[(?:<?[\d;-]*|M[^\u001b]{0,2})$/, 2000],
+  [/^\u001b{1,2}O?$/, 40],
+  [/^\u001b{1,2}\[(?:<?[\d;-]*|M[^\u001b]{0,2})$/, 2000],
 ];
 
 /** What a terminal sends that is no key: the mouse in its new and its old form, the focus, and pieces of these. */
@@ -82,9 +82,9 @@ export function joinKeys(
     if (gesture) source.gesture(gesture);
   }
 
-  /** Ink would take an Esc right before another sequence for its Alt. */
+  /** An Esc right before a report is a key. Ink would wait, and join it to the next key. */
   function takeEsc(): boolean {
-    if (!held.startsWith(esc + esc)) return false;
+    if (!/^\u001b\u001b\[(?:[<MIO]|200~)/.test(held)) return false;
     take(1);
     source.press('esc');
     return true;
@@ -110,8 +110,8 @@ function findPatience(text: string): number | undefined {
   return beginnings.find(([pattern]) => pattern.test(text))?.[1];
 }
 
-/** Keys reach up to the next Esc. */
+/** Keys reach up to the next Esc; two at the beginning are Alt with an arrow. */
 function keysLength(text: string): number {
-  const next = text.indexOf(esc, 1);
+  const next = text.indexOf(esc, text.startsWith(esc + esc) ? 2 : 1);
   return next < 0 ? text.length : next;
 }

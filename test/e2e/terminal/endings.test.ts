@@ -79,7 +79,9 @@ const readProgress = () =>
 /** The shell has its own screen and a cursor, and shows what is typed. */
 async function expectUsableShell(word: string, ended = true): Promise<void> {
   if (ended) await expect.poll(() => terminal.children()).toEqual([]);
-  await expect.poll(() => terminal.modes()).toEqual({ secondScreen: false, cursor: true });
+  await expect
+    .poll(() => terminal.modes())
+    .toEqual({ secondScreen: false, cursor: true, mouse: false });
   terminal.send(`echo ${word}`, 'Enter');
   await terminal.waitFor(new RegExp(`echo ${word}\\n[\\s\\S]*${word}\\n`));
 }
@@ -126,7 +128,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     await terminal.waitFor(bodyOf(place));
     terminal.send('Escape');
     await terminal.waitFor(/0 of \d+ built/);
-    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false });
+    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
   });
 
   it('after a crash inside a screen, which says where the log is', async () => {
@@ -193,11 +195,31 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     await terminal.waitFor('Verdict');
     terminal.send('e');
     await terminal.waitFor(/EDITING .*etcd\/mvcc-store\.ts/);
-    expect(terminal.modes()).toEqual({ secondScreen: false, cursor: true });
+    expect(terminal.modes()).toEqual({ secondScreen: false, cursor: true, mouse: false });
     terminal.send('written', 'Enter');
     const back = await terminal.waitFor('Verdict');
     expect(back).not.toContain('EDITING');
     terminal.send('q');
     await expectUsableShell('after');
+  });
+});
+
+describe.runIf(hasTmux())('the mouse', () => {
+  it('opens a row and scrolls, and a paste is no key', async () => {
+    await terminal.waitFor('shell>');
+    terminal.send(launch, 'Enter');
+    const home = await terminal.waitFor(/0 of \d+ built[\s\S]*q quit/);
+    const row = home.split('\n').findIndex((text) => /▸ . lesson/.test(text)) + 1;
+    terminal.send('-l', `\u001b[<0;20;${row}M\u001b[<0;20;${row}m`);
+    await terminal.waitFor('Three copies, day and night');
+    terminal.send('-l', '\u001b[<65;20;9M'.repeat(8));
+    await terminal.waitFor(/^(?![\s\S]*Three copies, day and night)/);
+    terminal.send('-l', '\u001b[200~quit\u001b[201~');
+    await terminal.waitFor('The paste was ignored');
+  });
+
+  it('stays with the terminal if COURSE_MOUSE is 0', async () => {
+    await openLesson(`COURSE_MOUSE=0 ${launch}`);
+    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: false });
   });
 });

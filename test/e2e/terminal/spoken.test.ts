@@ -31,7 +31,7 @@ describe.runIf(hasTmux())('with a screen reader', () => {
     const heard = await terminal.waitFor('Selected: exercise, open: Is there room');
     expect(heard.match(/0 of \d+ built {2}/g)).toHaveLength(1);
     expect(heard.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
-    expect(terminal.modes().secondScreen).toBe(false);
+    expect(terminal.modes()).toMatchObject({ secondScreen: false, mouse: false });
     expect(heard).not.toMatch(/[│╭╰┃▸]/);
     terminal.send('q');
     await terminal.waitFor('ended with 0');

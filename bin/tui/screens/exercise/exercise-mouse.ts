@@ -5,11 +5,12 @@ import type { Mouse } from '../screen.ts';
 import { exercisePages } from './exercise-pages.ts';
 import type { ExerciseState } from './exercise-state.ts';
 
-/** What the mouse does in an exercise. A click on what is seen beside a sheet closes the sheet. */
+/** What the mouse does in an exercise. A click on a tab or a remark closes a sheet. */
 export const exerciseMouse: Mouse<ExerciseState> = {
   focus: (state, pane) => (state.sheet ? state : showPane(state, pane)),
   picks: {
     tab: (state, _, pane) => ({ state: showPane(state, pane) }),
+    term: (state, _, term) => ({ state: { ...state, sheet: { kind: 'term', term }, sheetTop: 0 } }),
     remark: (state, _, selected) => ({
       state: { ...showPane(state, 'verdict'), folds: { ...state.folds, selected } },
     }),
@@ -26,8 +27,10 @@ function scroll(state: ExerciseState, world: World, lines: number): Outcome<Exer
   const { brief, verdict, sheet } = exercisePages(state, world);
   const { folds, reading, sheetTop } = state;
   if (state.sheet) return { state: { ...state, sheetTop: clampTop(sheetTop + lines, sheet) } };
-  if (state.pane === 'verdict')
-    return { state: { ...state, folds: { ...folds, top: clampTop(folds.top + lines, verdict) } } };
+  if (state.pane === 'verdict') {
+    const top = clampTop(clampTop(folds.top, verdict) + lines, verdict);
+    return { state: { ...state, folds: { ...folds, top } } };
+  }
   const position = positionAt(topOf(reading.position, brief) + lines, brief);
   return {
     state: { ...state, reading: { ...reading, position } },

@@ -120,8 +120,8 @@ const layOutSheet = rememberLast((sheet: Sheet | null, text: ExerciseText | null
   const layout = exerciseLayout(world);
   const blocks = sheet ? sheetBlocks(sheet, text, inner(layout.sheet), world) : [];
   const page = pageOf(blocks, layout.height - 2);
-  if (sheet?.kind !== 'hints' || world.spoken) return page;
-  // What a hint is about stays in sight above it.
+  if ((sheet?.kind !== 'hints' && sheet?.kind !== 'term') || world.spoken) return page;
+  // What a hint or a term is about stays in sight above it.
   const most = Math.floor(layout.height * 0.6) - 2;
   return { ...page, height: Math.min(page.lines.length, most) };
 });

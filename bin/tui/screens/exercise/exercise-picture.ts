@@ -293,6 +293,8 @@ function sheetTitle(sheet: Sheet, { text }: ExerciseState): string {
   switch (sheet.kind) {
     case 'hints':
       return `Hints on “${sheet.group}”, ${sheet.rungs} of ${rungsOf(text, sheet.group).length}`;
+    case 'term':
+      return sheet.term;
     case 'diff':
       return sheet.against === 'stub' ? 'Your changes' : 'From the solution to your file';
     case 'solution':

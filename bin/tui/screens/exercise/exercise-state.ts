@@ -74,6 +74,7 @@ export type Sheet =
       readonly against: 'stub' | 'reference';
       readonly lines: readonly DiffLine[];
     }
+  | { readonly kind: 'term'; readonly term: string }
   | { readonly kind: 'solution'; readonly text: string }
   | ({ readonly kind: 'trace' } & TestTrace);
 

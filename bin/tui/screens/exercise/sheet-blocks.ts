@@ -9,7 +9,7 @@ import type { World } from '../../session/world.ts';
 import type { Sheet } from './exercise-state.ts';
 import { words } from './wording.ts';
 
-/** What a sheet shows: the hints taken so far, the changes, the solution, or a failing test replayed. */
+/** What a sheet shows: the hints taken so far, a term, the changes, the solution, or a failing test replayed. */
 export function sheetBlocks(
   sheet: Sheet,
   text: ExerciseText | null,
@@ -19,6 +19,8 @@ export function sheetBlocks(
   switch (sheet.kind) {
     case 'hints':
       return hintBlocks(sheet, text, width, world);
+    case 'term':
+      return [wrapLine([span(explainTerm(sheet.term, world))], width)];
     case 'diff':
       return [diffLines(sheet)];
     case 'solution':
@@ -26,6 +28,10 @@ export function sheetBlocks(
     case 'trace':
       return traceBlocks(sheet, width);
   }
+}
+
+function explainTerm(term: string, { definition }: World): string {
+  return definition(term) ?? 'The glossary does not explain it.';
 }
 
 /** The rungs of a group's ladder; none when the group has none. */

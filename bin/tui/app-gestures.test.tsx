@@ -1,0 +1,166 @@
+import { afterEach, expect, it } from 'vitest';
+import { widthOf } from '../text/width.ts';
+import { frontScreen } from './app-state.ts';
+import { fixtureCluster } from './fixture/cluster.ts';
+import { begunProgress } from './fixture/ports.ts';
+import { failedRecord } from './fixture/records.ts';
+import type { Cell } from './input/gesture.ts';
+import { large, type Play, play, small } from './testing/play.tsx';
+
+let stage: Play;
+afterEach(() => stage.end());
+
+function openHome(size = small) {
+  stage = play({ progress: begunProgress, cluster: fixtureCluster() }, size);
+}
+
+function openLesson(size = small) {
+  const place = { screen: 'lesson', id: 'etcd/revisions' } as const;
+  stage = play({ progress: { ...begunProgress, place } }, size);
+}
+
+function openExercise(size = small) {
+  const place = { screen: 'exercise', id: 'etcd/mvcc-store' } as const;
+  stage = play({ progress: { ...begunProgress, exercises: {}, place } }, size);
+  stage.ports.save();
+  stage.ports.verdict(failedRecord);
+}
+
+const front = () => frontScreen(stage.session.current());
+
+/** Where these words stand in the picture, the lowest place. */
+async function find(words: string): Promise<Cell> {
+  const picture = await stage.picture();
+  expect(picture).toContain(words);
+  const rows = picture.split('\n');
+  const row = rows.findLastIndex((text) => text.includes(words));
+  return { row, column: widthOf(rows[row]!.slice(0, rows[row]!.indexOf(words))) };
+}
+
+async function click(words: string, how: { focuses?: true; repeats?: true } = {}) {
+  stage.session.gesture({ type: 'click', at: await find(words), ...how });
+  return stage.picture();
+}
+
+function turnWheel(by: 1 | -1, column = 10) {
+  stage.session.gesture({ type: 'wheel', at: { column, row: 8 }, by });
+  return stage.picture();
+}
+
+it('a row of the map opens, and a key in the footer leads back', async () => {
+  openHome();
+  await click('Revisions');
+  expect(front()).toMatchObject({ kind: 'lesson', id: 'etcd/revisions' });
+  await click('Esc back');
+  expect(front().kind).toBe('home');
+});
+
+it.each([small, large])('a part of the map is selected, at $columns columns', async (size) => {
+  openHome(size);
+  expect(await click(size === small ? 'kube-proxy✓' : 'kube-proxy ✓')).toMatch(/▸ ?kube-proxy/);
+});
+
+it('each of two arrows in the footer is its own key, also in quick succession', async () => {
+  openHome();
+  expect(await click('↑')).toMatch(/▸ . exercise +MVCC store/);
+  expect(await click('↓', { repeats: true })).toMatch(/▸ . lesson +Watching/);
+});
+
+it('the click that gives the focus only selects', async () => {
+  openHome();
+  expect(await click('Revisions', { focuses: true })).toMatch(/▸ . lesson +Revisions/);
+});
+
+it('neither the click that gives the focus nor half of a double click takes a hint', async () => {
+  openExercise();
+  expect(await click('h hint', { focuses: true })).not.toContain('Hints on');
+  await click('h hint');
+  await click('h next hint', { repeats: true });
+  expect(front()).toMatchObject({ sheet: { kind: 'hints', rungs: 1 } });
+});
+
+it('a tab comes to the front, and a remark folds', async () => {
+  openExercise();
+  stage.press('tab');
+  expect(await click('Brief')).toContain('[Brief]');
+  expect(await click('Verdict')).toContain('[Verdict]');
+  expect(await click('▾ ✗')).not.toContain('expected');
+});
+
+it('below a question nothing takes a click', async () => {
+  openExercise();
+  stage.press('tab', 'R');
+  expect(await click('▾ ✗')).toContain('expected');
+  expect(front()).toMatchObject({ confirming: true });
+});
+
+it('the wheel scrolls the pane under the pointer by three lines', async () => {
+  openExercise({ columns: 120, rows: 16 });
+  await turnWheel(1, 10);
+  expect(await stage.picture()).toMatch(/Brief ─+ ▲ 3 lines above/);
+  stage.press('tab', 'g', 'tab');
+  expect(await turnWheel(1, 100)).toMatch(/Verdict.*▲ 3 lines above/);
+});
+
+it('the wheel scrolls the help, and says nothing at its beginning', async () => {
+  openHome();
+  stage.press('?');
+  expect(await turnWheel(-1)).not.toContain('This is the beginning');
+  expect(await turnWheel(1)).toContain('▲ 3 lines above');
+});
+
+it('a choice answers its question, and the wheel leaves a question that is out of view', async () => {
+  openLesson();
+  stage.press('tab', 'esc');
+  expect(await click('A write is an event', { focuses: true })).not.toContain('✓ Right.');
+  expect(await click('A write is an event')).toContain('✓ Right.');
+  for (let notch = 0; notch < 10; notch++) await turnWheel(-1);
+  expect(front()).toMatchObject({ quiz: { at: null } });
+});
+
+it('a term is explained until the next click', async () => {
+  openLesson();
+  expect(await click('revision: one counter')).toContain('The number of a change.');
+  expect(await click('The problem')).not.toContain('The number of a change.');
+});
+
+it('a simulation opens, and a choice is taken', async () => {
+  openLesson(large);
+  stage.press('/', ...'plays it', 'enter');
+  await click('▶ Simulation');
+  expect(await click('put a')).toContain('You put a.');
+});
+
+it('a row of the live screen is selected, in a pane that had no keys', async () => {
+  openHome(large);
+  stage.press('K');
+  await stage.picture();
+  await click('node-2');
+  expect(await stage.picture()).toMatch(/▸ .*node-2/);
+});
+
+it('a paste goes into an open field as one line, and a result opens', async () => {
+  openHome();
+  stage.press('f');
+  stage.session.gesture({ type: 'paste', text: ' revision\n' });
+  expect(front()).toMatchObject({ kind: 'find', query: 'revision' });
+  await click('MVCC store');
+  expect(front()).toMatchObject({ kind: 'exercise', id: 'etcd/mvcc-store' });
+});
+
+it('a click ends a search that is being typed, and types nothing', async () => {
+  openHome();
+  stage.press('/', ...'revis');
+  await click('○ lesson    Watching');
+  expect(front()).toMatchObject({ kind: 'lesson' });
+});
+
+it('a paste elsewhere and a drag only get a word', async () => {
+  openExercise();
+  const before = front();
+  stage.session.gesture({ type: 'paste', text: '// hhh' });
+  expect(await stage.picture()).toContain('The paste was ignored');
+  stage.session.gesture({ type: 'drag' });
+  expect(await stage.picture()).toContain('hold Shift');
+  expect(front()).toBe(before);
+});
