@@ -5,6 +5,7 @@ import { fixtureCluster } from './fixture/cluster.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { failedRecord } from './fixture/records.ts';
 import type { Cell } from './input/gesture.ts';
+import type { ExerciseState } from './screens/exercise/exercise-state.ts';
 import { large, type Play, play, small } from './testing/play.tsx';
 
 let stage: Play;
@@ -163,4 +164,13 @@ it('a paste elsewhere and a drag only get a word', async () => {
   stage.session.gesture({ type: 'drag' });
   expect(await stage.picture()).toContain('hold Shift');
   expect(front()).toBe(before);
+});
+
+it('a term of a brief is explained below it', async () => {
+  openExercise();
+  const text = { ...(front() as ExerciseState).text!, brief: 'Each [[revision]] counts.' };
+  const exercise = 'etcd/mvcc-store';
+  stage.session.tell({ type: 'exercise-read', exercise, text, record: null, canUndo: false });
+  await click('Brief');
+  expect(await click('revision counts')).toMatch(/Each revision[\s\S]*The number of a change/);
 });
