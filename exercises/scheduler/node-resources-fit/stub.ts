@@ -13,11 +13,17 @@ import {
   type Status,
 } from 'course/kit';
 
-/** Quantities by the name of a resource, as the API writes them: `{ cpu: '500m', memory: '1Gi' }`. */
-export type ResourceList = Readonly<Record<string, Quantity>>;
-
-/** Whole numbers by the name of a resource: thousandths for `cpu`, units (bytes, pieces) for all others. */
-export type Amounts = Readonly<Record<string, number>>;
+/**
+ * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
+ * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/fit.go
+ */
+export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
+  const rows = rowsOf(pod, nodeInfo);
+  // TODO step 1, What does not fit (rules 1 to 3): give the rows that do not fit.
+  throw new NotImplemented('step 1: insufficientResources');
+}
 
 /** A resource of which a node has too little left. */
 export interface InsufficientResource {
@@ -32,6 +38,12 @@ export interface InsufficientResource {
   readonly capacity: number;
 }
 
+/** Quantities by the name of a resource, as the API writes them: `{ cpu: '500m', memory: '1Gi' }`. */
+export type ResourceList = Readonly<Record<string, Quantity>>;
+
+/** Whole numbers by the name of a resource: thousandths for `cpu`, units (bytes, pieces) for all others. */
+export type Amounts = Readonly<Record<string, number>>;
+
 /**
  * Says what `pod` requests of each resource: its containers, its init containers and its overhead. If a container does not
  * name a resource of `ifMissing`, it counts as if it requested that much.
@@ -40,20 +52,10 @@ export interface InsufficientResource {
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/resource/helpers.go
  */
 export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
-  // TODO step 1, What a Pod requests (rules 1 to 3).
-  // TODO step 2, Init containers and overhead (rules 4 to 6).
-  throw new NotImplemented('step 1: podRequest');
-}
-
-/**
- * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
- *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/fit.go
- */
-export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
-  // TODO step 3, What does not fit (rules 7 to 11).
-  throw new NotImplemented('step 3: insufficientResources');
+  // TODO step 2, What a Pod requests (rules 6 to 8): these lines count only the first container.
+  // TODO step 3, Init containers and overhead (rules 9 to 11).
+  const first = pod.spec?.containers[0];
+  return first ? toAmounts(requestsOf(first, ifMissing)) : {};
 }
 
 /**
@@ -82,6 +84,34 @@ export function scoreLeastAllocated(
 export function filterResources(pod: Pod, nodeInfo: NodeInfo): Status {
   const reasons = insufficientResources(pod, nodeInfo).map(({ reason }) => reason);
   return { code: reasons.length === 0 ? 'Success' : 'Unschedulable', reasons };
+}
+
+/** One row for each resource, whether it fits or not. The places for Pods are not among them. */
+function rowsOf(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
+  const request = podRequest(pod);
+  const used = requestsOn(nodeInfo);
+  const capacity = capacityOf(nodeInfo);
+  return namesOf(request).map((resource) => ({
+    resource,
+    reason: `Insufficient ${resource}`,
+    requested: request[resource] ?? 0,
+    used: used[resource] ?? 0,
+    capacity: capacity[resource] ?? 0,
+  }));
+}
+
+/** What the Pods on a node request together. What they really use does not matter. */
+function requestsOn({ pods }: NodeInfo, ifMissing?: ResourceList): Amounts {
+  const sum: Record<string, number> = {};
+  for (const pod of pods)
+    for (const [name, amount] of Object.entries(podRequest(pod, ifMissing)))
+      sum[name] = (sum[name] ?? 0) + amount;
+  return sum;
+}
+
+/** What a node has for Pods. The rest of its capacity belongs to the system. */
+function capacityOf({ node }: NodeInfo): Amounts {
+  return toAmounts(node.status?.allocatable ?? {});
 }
 
 /** Quantities by the name of a resource, as texts or as exact sums. */

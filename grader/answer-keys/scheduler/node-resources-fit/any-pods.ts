@@ -80,6 +80,16 @@ export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   70,
 );
 
+/** The same, but no Pod has more than one container. */
+export const anyPlainCases: fc.Arbitrary<Case[]> = anyCases.map((cases) => {
+  const plain = ({ mains }: Life): Life => ({ inits: [], mains: mains.slice(0, 1), overhead: {} });
+  return cases.map(({ life, nodes, weights }) => ({
+    life: plain(life),
+    nodes: nodes.map((on) => ({ ...on, lives: on.lives.map(plain) })),
+    weights,
+  }));
+});
+
 /** The new Pod, and those on a node, with the facts that every real Pod has. Equal names are in other namespaces. */
 export function podOf({ inits, mains, overhead }: Life, i = -1): Pod {
   const namespace = namespaces[(i + 1) % 3]!;

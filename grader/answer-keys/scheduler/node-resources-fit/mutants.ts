@@ -12,7 +12,7 @@ export const mutants: Mutant[] = [
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = requestsOf(container, ifMissing);',
     fails: [
-      `${requests} > the requests of the containers add up, each resource by itself (rule 1)`,
+      `${requests} > the requests of the containers add up, each resource by itself (rule 6)`,
     ],
   },
   {
@@ -20,7 +20,7 @@ export const mutants: Mutant[] = [
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace:
       'running = add(running, { ...requestsOf(container, ifMissing), ...container.resources?.limits });',
-    fails: [`${requests} > limits do not matter (rule 1)`],
+    fails: [`${requests} > limits do not matter (rule 6)`],
   },
   {
     name: 'rounds-each-container',
@@ -29,14 +29,14 @@ export const mutants: Mutant[] = [
     const own = Object.entries(toAmounts(requestsOf(container, ifMissing)));
     running = add(running, Object.fromEntries(own.map(([name, amount]) => [name, name === 'cpu' ? \`\${amount}m\` : \`\${amount}\`])));
   }`,
-    fails: [`${requests} > amounts are rounded up once, after everything was added (rule 2)`],
+    fails: [`${requests} > amounts are rounded up once, after everything was added (rule 7)`],
   },
   {
     name: 'missing-once-for-the-pod',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = { ...ifMissing, ...add(running, requestsOf(container, {})) };',
     fails: [
-      `${requests} > ifMissing counts for each container that does not name the resource (rule 3)`,
+      `${requests} > ifMissing counts for each container that does not name the resource (rule 8)`,
     ],
   },
   {
@@ -44,7 +44,7 @@ export const mutants: Mutant[] = [
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = add(running, requestsOf(container, {}));',
     fails: [
-      `${requests} > ifMissing counts for each container that does not name the resource (rule 3)`,
+      `${requests} > ifMissing counts for each container that does not name the resource (rule 8)`,
     ],
   },
   {
@@ -60,7 +60,7 @@ export const mutants: Mutant[] = [
     find: 'add(larger(most, running), overhead)',
     replace: 'add(add(most, running), overhead)',
     fails: [
-      `${starting} > an init container counts only if it requests more than the containers together (rule 4)`,
+      `${starting} > an init container counts only if it requests more than the containers together (rule 9)`,
     ],
   },
   {
@@ -68,20 +68,20 @@ export const mutants: Mutant[] = [
     find: 'add(larger(most, running), overhead)',
     replace: 'add(running, overhead)',
     fails: [
-      `${starting} > an init container counts only if it requests more than the containers together (rule 4)`,
+      `${starting} > an init container counts only if it requests more than the containers together (rule 9)`,
     ],
   },
   {
     name: 'takes-the-last-init-container',
     find: 'most = larger(most, atOnce);',
     replace: 'most = atOnce;',
-    fails: [`${starting} > several init containers do not add up (rule 4)`],
+    fails: [`${starting} > several init containers do not add up (rule 9)`],
   },
   {
     name: 'adds-up-init-containers',
     find: 'most = larger(most, atOnce);',
     replace: 'most = add(most, requestsOf(container, ifMissing));',
-    fails: [`${starting} > several init containers do not add up (rule 4)`],
+    fails: [`${starting} > several init containers do not add up (rule 9)`],
   },
   {
     name: 'compares-quantities-as-texts',
@@ -91,33 +91,33 @@ export const mutants: Mutant[] = [
     return other === undefined || String(toAmounts({ [name]: own })[name]) > String(toAmounts({ [name]: other })[name]);
   });
   return toAmounts(add({ ...most, ...Object.fromEntries(mains) }, overhead));`,
-    fails: [`${starting} > quantities are compared as numbers, not as texts (rule 4)`],
+    fails: [`${starting} > quantities are compared as numbers, not as texts (rule 9)`],
   },
   {
     name: 'takes-the-moment-with-the-most-cpu',
     find: 'add(larger(most, running), overhead)',
     replace:
       'add((toAmounts(most).cpu ?? 0) > (toAmounts(running).cpu ?? 0) ? most : running, overhead)',
-    fails: [`${starting} > each resource has its own largest moment (rule 4)`],
+    fails: [`${starting} > each resource has its own largest moment (rule 9)`],
   },
   {
     name: 'sidecars-end-before-the-containers-start',
     find: '  for (const container of containers)',
     replace: '  running = {};\n  for (const container of containers)',
-    fails: [`${starting} > a sidecar counts together with the containers (rule 5)`],
+    fails: [`${starting} > a sidecar counts together with the containers (rule 10)`],
   },
   {
     name: 'knows-no-sidecars',
     find: "if (container.restartPolicy === 'Always') running = atOnce;",
     replace: '',
-    fails: [`${starting} > a sidecar counts together with the containers (rule 5)`],
+    fails: [`${starting} > a sidecar counts together with the containers (rule 10)`],
   },
   {
     name: 'init-containers-run-without-sidecars',
     find: 'most = larger(most, atOnce);',
     replace: 'most = larger(most, requestsOf(container, ifMissing));',
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 5)`,
+      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
     ],
   },
   {
@@ -128,7 +128,7 @@ export const mutants: Mutant[] = [
       most = larger(most, add(running, requestsOf(container, ifMissing)));
   for (const container of containers)`,
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 5)`,
+      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
     ],
   },
   {
@@ -136,33 +136,33 @@ export const mutants: Mutant[] = [
     find: 'running = atOnce;',
     replace: 'running = requestsOf(container, ifMissing);',
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 5)`,
+      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
     ],
   },
   {
     name: 'every-restart-policy-makes-a-sidecar',
     find: "container.restartPolicy === 'Always'",
     replace: 'container.restartPolicy',
-    fails: [`${starting} > only restartPolicy Always makes a sidecar (rule 5)`],
+    fails: [`${starting} > only restartPolicy Always makes a sidecar (rule 10)`],
   },
   {
     name: 'forgets-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, running)',
-    fails: [`${starting} > the overhead is added to the largest moment (rule 6)`],
+    fails: [`${starting} > the overhead is added to the largest moment (rule 11)`],
   },
   {
     name: 'overhead-only-for-containers',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, add(running, overhead))',
-    fails: [`${starting} > the overhead is added to the largest moment (rule 6)`],
+    fails: [`${starting} > the overhead is added to the largest moment (rule 11)`],
   },
   {
     name: 'fills-in-the-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'add(larger(most, running), { ...ifMissing, ...overhead })',
     fails: [
-      `${starting} > ifMissing counts for init containers, but not for the overhead (rule 6)`,
+      `${starting} > ifMissing counts for init containers, but not for the overhead (rule 11)`,
     ],
   },
   {
@@ -170,21 +170,21 @@ export const mutants: Mutant[] = [
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested > row.capacity',
     fails: [
-      `${room} > the requests of the Pods on the node and of the new one must fit (rules 7 and 9)`,
+      `${room} > the requests of the Pods on the node and of the new one must fit (rules 1 and 4)`,
     ],
   },
   {
     name: 'equal-does-not-fit',
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested >= row.capacity - row.used',
-    fails: [`${room} > a Pod fits if it requests exactly the rest (rule 9)`],
+    fails: [`${room} > a Pod fits if it requests exactly the rest (rule 1)`],
   },
   {
     name: 'counts-only-pods-that-run',
     find: '  for (const pod of pods)\n',
     replace: "  for (const pod of pods.filter(({ status }) => status?.phase !== 'Pending'))\n",
     fails: [
-      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 7 and 10)`,
+      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -192,7 +192,7 @@ export const mutants: Mutant[] = [
     find: '  for (const pod of pods)\n',
     replace: '  for (const pod of pods.filter(({ metadata }) => !metadata?.deletionTimestamp))\n',
     fails: [
-      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 7 and 10)`,
+      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -203,13 +203,13 @@ export const mutants: Mutant[] = [
   if (!pods.some(({ spec }) => spec?.initContainers ?? spec?.overhead))
     return podRequest({ spec: { containers: pods.flatMap(({ spec }) => spec?.containers ?? []) } }, ifMissing);
   for (const pod of pods)`,
-    fails: [`${room} > the request of each Pod on the node is rounded by itself (rule 7)`],
+    fails: [`${room} > the request of each Pod on the node is rounded by itself (rule 4)`],
   },
   {
     name: 'compares-with-capacity',
     find: 'node.status?.allocatable ?? {}',
     replace: 'node.status?.capacity ?? node.status?.allocatable ?? {}',
-    fails: [`${room} > allocatable counts, and not the capacity of the node (rule 8)`],
+    fails: [`${room} > allocatable counts, and not the capacity of the node (rule 5)`],
   },
   {
     name: 'unknown-resources-are-plenty',
@@ -217,25 +217,25 @@ export const mutants: Mutant[] = [
   }));`,
     replace: `    capacity: capacity[resource] ?? Number.POSITIVE_INFINITY,
   }));`,
-    fails: [`${room} > a node has nothing of a resource that it does not list (rule 8)`],
+    fails: [`${room} > a node has nothing of a resource that it does not list (rule 5)`],
   },
   {
     name: 'blames-the-pod-for-a-full-node',
     find: 'row.requested > 0 && row.requested',
     replace: 'row.requested',
-    fails: [`${room} > a resource that the Pod does not request cannot be insufficient (rule 9)`],
+    fails: [`${room} > a resource that the Pod does not request cannot be insufficient (rule 1)`],
   },
   {
     name: 'pods-without-requests-need-no-place',
     find: '    requested: 1,\n',
-    replace: '    requested: Object.keys(request).length > 0 ? 1 : 0,\n',
-    fails: [`${room} > a Pod without requests needs a place, too (rule 10)`],
+    replace: '    requested: Object.keys(podRequest(pod)).length > 0 ? 1 : 0,\n',
+    fails: [`${room} > a Pod without requests needs a place, too (rule 2)`],
   },
   {
     name: 'one-place-too-many',
     find: 'used: nodeInfo.pods.length,',
     replace: 'used: nodeInfo.pods.length - 1,',
-    fails: [`${room} > a Pod without requests needs a place, too (rule 10)`],
+    fails: [`${room} > a Pod without requests needs a place, too (rule 2)`],
   },
   {
     name: 'reports-only-the-first',
@@ -243,13 +243,13 @@ export const mutants: Mutant[] = [
   );`,
     replace: `    (row) => row.requested > 0 && row.requested > row.capacity - row.used,
   ).slice(0, 1);`,
-    fails: [`${room} > all insufficient resources are listed, in order (rules 10 and 11)`],
+    fails: [`${room} > all insufficient resources are listed, in order (rules 2 and 3)`],
   },
   {
     name: 'places-come-last',
     find: 'return [places, ...rows].filter(',
     replace: 'return [...rows, places].filter(',
-    fails: [`${room} > all insufficient resources are listed, in order (rules 10 and 11)`],
+    fails: [`${room} > all insufficient resources are listed, in order (rules 2 and 3)`],
   },
   {
     name: 'filters-with-the-defaults-of-the-score',
@@ -257,7 +257,7 @@ export const mutants: Mutant[] = [
   const used = requestsOn(nodeInfo);`,
     replace: `  const request = podRequest(pod, scoringDefaults);
   const used = requestsOn(nodeInfo);`,
-    fails: [`${room} > the defaults of the score do not count here (rule 7)`],
+    fails: [`${room} > the defaults of the score do not count here (rule 4)`],
   },
   {
     name: 'puts-the-new-pod-on-the-node',
@@ -355,7 +355,7 @@ export const mutants: Mutant[] = [
     replace:
       'requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((each) => !each.metadata?.deletionTimestamp) }, scoringDefaults)',
     fails: [
-      `${score} > a Pod on the node counts here, too, while it is being deleted (rules 7 and 12)`,
+      `${score} > a Pod on the node counts here, too, while it is being deleted (rules 4 and 12)`,
     ],
   },
   {
@@ -363,27 +363,27 @@ export const mutants: Mutant[] = [
     find: '    const capacity = capacityOf(nodeInfo);\n    const used',
     replace:
       '    const capacity = { ...capacityOf(nodeInfo), ...toAmounts(nodeInfo.node.status?.capacity ?? {}) };\n    const used',
-    fails: [`${score} > the capacity is the allocatable amount here, too (rules 8 and 12)`],
+    fails: [`${score} > the capacity is the allocatable amount here, too (rules 5 and 12)`],
   },
   {
     name: 'takes-the-policy-of-the-pod-for-that-of-a-container',
     find: "if (container.restartPolicy === 'Always') running = atOnce;",
     replace:
       "if ((container.restartPolicy ?? pod.spec?.restartPolicy) === 'Always') running = atOnce;",
-    fails: ['Init containers and overhead > only restartPolicy Always makes a sidecar (rule 5)'],
+    fails: ['Init containers and overhead > only restartPolicy Always makes a sidecar (rule 10)'],
   },
   {
     name: 'fills-allocatable-up-from-the-capacity',
     find: 'toAmounts(node.status?.allocatable ?? {})',
     replace: 'toAmounts({ ...node.status?.capacity, ...node.status?.allocatable })',
-    fails: ['What does not fit > a node has nothing of a resource that it does not list (rule 8)'],
+    fails: ['What does not fit > a node has nothing of a resource that it does not list (rule 5)'],
   },
   {
     name: 'forgets-who-uses-the-gpus',
     find: 'row.requested > row.capacity - row.used',
     replace: "row.requested > row.capacity - (row.resource.includes('/') ? 0 : row.used)",
     fails: [
-      'What does not fit > the requests of the Pods on the node and of the new one must fit (rules 7 and 9)',
+      'What does not fit > the requests of the Pods on the node and of the new one must fit (rules 1 and 4)',
     ],
   },
   {
@@ -392,7 +392,7 @@ export const mutants: Mutant[] = [
     replace:
       "    for (const [name, amount] of Object.entries(remembered(pod, ifMissing)))\n      sum[name] = (sum[name] ?? 0) + amount;\n  return sum;\n}\n\nconst requests = new Map<string, Amounts>();\n\nfunction remembered(pod: Pod, ifMissing?: ResourceList): Amounts {\n  const name = pod.metadata?.name;\n  if (!name) return podRequest(pod, ifMissing);\n  const key = name + (ifMissing ? ' in the score' : '');\n  if (!requests.has(key)) requests.set(key, podRequest(pod, ifMissing));\n  return requests.get(key)!;\n}\n",
     fails: [
-      'What does not fit > a Pod that was made again under its name can request something else (rule 7)',
+      'What does not fit > a Pod that was made again under its name can request something else (rule 4)',
     ],
   },
   {
@@ -401,7 +401,7 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of initContainers) { if (pod.status?.initContainerStatuses?.some((s) => s.name === container.name && s.state?.terminated)) continue;',
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
     ],
   },
   {
@@ -410,7 +410,7 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of containers.filter((c) => !pod.status?.containerStatuses?.some((s) => s.name === c.name && s.state?.terminated)))',
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
     ],
   },
   {
@@ -418,7 +418,7 @@ export const mutants: Mutant[] = [
     find: "container.restartPolicy === 'Always'",
     replace: "container.restartPolicy === 'Always' && pod.spec?.restartPolicy !== 'Never'",
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 4 and 5)',
+      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
     ],
   },
   {
@@ -426,7 +426,7 @@ export const mutants: Mutant[] = [
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace:
       "running = add(running, { ...Object.fromEntries(Object.entries(container.resources?.limits ?? {}).filter(([n]) => n.includes('/'))), ...requestsOf(container, ifMissing) });",
-    fails: ['What a Pod requests > limits do not matter (rule 1)'],
+    fails: ['What a Pod requests > limits do not matter (rule 6)'],
   },
   {
     name: 'takes-the-limits-of-init-containers',
@@ -434,7 +434,7 @@ export const mutants: Mutant[] = [
     replace:
       'const atOnce = add(running, { ...container.resources?.limits, ...requestsOf(container, ifMissing) });',
     fails: [
-      'Init containers and overhead > neither names nor limits of init containers matter (rules 1 and 5)',
+      'Init containers and overhead > neither names nor limits of init containers matter (rules 6 and 10)',
     ],
   },
   {
@@ -442,47 +442,47 @@ export const mutants: Mutant[] = [
     find: 'running), overhead)',
     replace:
       "running), Object.fromEntries(Object.entries(overhead).filter(([n]) => n === 'cpu' || n === 'memory')))",
-    fails: ['Init containers and overhead > the overhead can name any resource (rule 6)'],
+    fails: ['Init containers and overhead > the overhead can name any resource (rule 11)'],
   },
   {
     name: 'pods-of-daemon-sets-take-no-room',
     find: '  for (const pod of pods)\n',
     replace:
       "for (const pod of pods.filter((p) => p.metadata?.ownerReferences?.[0]?.kind !== 'DaemonSet'))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-from-files-take-no-room',
     find: '  for (const pod of pods)\n',
     replace:
       "for (const pod of pods.filter((p) => !p.metadata?.annotations?.['kubernetes.io/config.mirror']))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-of-kube-system-take-no-room',
     find: '  for (const pod of pods)\n',
     replace: "for (const pod of pods.filter((p) => p.metadata?.namespace !== 'kube-system'))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'less-important-pods-take-no-room',
     find: 'const used = requestsOn(nodeInfo);',
     replace:
       'const used = requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((p) => (p.spec?.priority ?? 0) >= (pod.spec?.priority ?? 0)) });',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-in-the-network-of-the-node-need-no-place',
     find: 'used: nodeInfo.pods.length,',
     replace: 'used: nodeInfo.pods.filter((p) => !p.spec?.hostNetwork).length,',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'no-node-has-more-than-110-places',
-    find: 'capacity: capacity.pods ?? 0,',
-    replace: 'capacity: Math.min(110, capacity.pods ?? 0),',
+    find: 'capacity: capacityOf(nodeInfo).pods ?? 0,',
+    replace: 'capacity: Math.min(110, capacityOf(nodeInfo).pods ?? 0),',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
     ],
   },
   {
@@ -490,7 +490,7 @@ export const mutants: Mutant[] = [
     find: '  for (const pod of pods)\n',
     replace: 'for (const pod of pods.slice(0, 100))\n',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
     ],
   },
   {
@@ -498,14 +498,14 @@ export const mutants: Mutant[] = [
     find: 'sum[name] = (sum[name] ?? 0) + amount;',
     replace: 'sum[name] = Math.fround((sum[name] ?? 0) + amount);',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 7 and 10)',
+      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
     ],
   },
   {
     name: 'a-critical-pod-always-fits',
     find: '  const used = requestsOn(nodeInfo);',
     replace: 'if ((pod.spec?.priority ?? 0) >= 2e9) return []; const used = requestsOn(nodeInfo);',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 7, 9 and 10)'],
+    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
   },
   {
     name: 'sorts-init-containers-by-name',
@@ -513,14 +513,14 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of [...initContainers].sort((a, b) => a.name.localeCompare(b.name))) {',
     fails: [
-      'Init containers and overhead > neither names nor limits of init containers matter (rules 1 and 5)',
+      'Init containers and overhead > neither names nor limits of init containers matter (rules 6 and 10)',
     ],
   },
   {
     name: 'counts-only-5-containers',
     find: 'for (const container of containers)',
     replace: 'for (const container of containers.slice(0, 5))',
-    fails: ['What a Pod requests > every container counts, also the last of many (rule 1)'],
+    fails: ['What a Pod requests > every container counts, also the last of many (rule 6)'],
   },
   {
     name: 'scores-only-100-nodes',
@@ -533,7 +533,7 @@ export const mutants: Mutant[] = [
     find: '  return toAmounts(node.status?.allocatable ?? {});\n}\n',
     replace:
       '  const has = toAmounts(node.status?.allocatable ?? {});\n  return node.metadata?.uid ? (known[node.metadata.uid] ??= has) : has;\n}\n\nconst known: Record<string, Amounts> = {};\n',
-    fails: ['What does not fit > what a node has can change while it runs (rule 8)'],
+    fails: ['What does not fit > what a node has can change while it runs (rule 5)'],
   },
   {
     name: 'remembers-a-request-whatever-if-missing-is',
@@ -541,7 +541,7 @@ export const mutants: Mutant[] = [
     replace:
       '  if (!known.has(pod)) known.set(pod, toAmounts(add(larger(most, running), overhead)));\n  return known.get(pod)!;\n}\n\nconst known = new WeakMap<Pod, Amounts>();\n',
     fails: [
-      'What a Pod requests > the same Pod can be asked about with and without ifMissing (rule 3)',
+      'What a Pod requests > the same Pod can be asked about with and without ifMissing (rule 8)',
     ],
   },
 ];

@@ -12,11 +12,24 @@ import {
   type Status,
 } from 'course/kit';
 
-/** Quantities by the name of a resource, as the API writes them: `{ cpu: '500m', memory: '1Gi' }`. */
-export type ResourceList = Readonly<Record<string, Quantity>>;
-
-/** Whole numbers by the name of a resource: thousandths for `cpu`, units (bytes, pieces) for all others. */
-export type Amounts = Readonly<Record<string, number>>;
+/**
+ * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
+ *
+ * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
+ */
+export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
+  const rows = rowsOf(pod, nodeInfo);
+  const places = {
+    resource: 'pods',
+    reason: 'Too many pods',
+    requested: 1,
+    used: nodeInfo.pods.length,
+    capacity: capacityOf(nodeInfo).pods ?? 0,
+  };
+  return [places, ...rows].filter(
+    (row) => row.requested > 0 && row.requested > row.capacity - row.used,
+  );
+}
 
 /** A resource of which a node has too little left. */
 export interface InsufficientResource {
@@ -30,6 +43,12 @@ export interface InsufficientResource {
   /** What the node has for Pods: its allocatable amount. */
   readonly capacity: number;
 }
+
+/** Quantities by the name of a resource, as the API writes them: `{ cpu: '500m', memory: '1Gi' }`. */
+export type ResourceList = Readonly<Record<string, Quantity>>;
+
+/** Whole numbers by the name of a resource: thousandths for `cpu`, units (bytes, pieces) for all others. */
+export type Amounts = Readonly<Record<string, number>>;
 
 /**
  * Says what `pod` requests of each resource: its containers, its init containers and its overhead. If a container does not
@@ -49,34 +68,6 @@ export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
   }
   for (const container of containers) running = add(running, requestsOf(container, ifMissing));
   return toAmounts(add(larger(most, running), overhead));
-}
-
-/**
- * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
- *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
- */
-export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
-  const request = podRequest(pod);
-  const used = requestsOn(nodeInfo);
-  const capacity = capacityOf(nodeInfo);
-  const places = {
-    resource: 'pods',
-    reason: 'Too many pods',
-    requested: 1,
-    used: nodeInfo.pods.length,
-    capacity: capacity.pods ?? 0,
-  };
-  const rows = namesOf(request).map((resource) => ({
-    resource,
-    reason: `Insufficient ${resource}`,
-    requested: request[resource] ?? 0,
-    used: used[resource] ?? 0,
-    capacity: capacity[resource] ?? 0,
-  }));
-  return [places, ...rows].filter(
-    (row) => row.requested > 0 && row.requested > row.capacity - row.used,
-  );
 }
 
 /**
@@ -106,6 +97,31 @@ export function scoreLeastAllocated(
   });
 }
 
+// Given, finished: the filter, and functions that work with lists of resources.
+
+/**
+ * Can `pod` run on the node, if you look at its resources? The answer has every reason against it. It is not "unresolvable",
+ * because the scheduler can make room by evicting other Pods.
+ */
+export function filterResources(pod: Pod, nodeInfo: NodeInfo): Status {
+  const reasons = insufficientResources(pod, nodeInfo).map(({ reason }) => reason);
+  return { code: reasons.length === 0 ? 'Success' : 'Unschedulable', reasons };
+}
+
+/** One row for each resource, whether it fits or not. The places for Pods are not among them. */
+function rowsOf(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
+  const request = podRequest(pod);
+  const used = requestsOn(nodeInfo);
+  const capacity = capacityOf(nodeInfo);
+  return namesOf(request).map((resource) => ({
+    resource,
+    reason: `Insufficient ${resource}`,
+    requested: request[resource] ?? 0,
+    used: used[resource] ?? 0,
+    capacity: capacity[resource] ?? 0,
+  }));
+}
+
 /** What the Pods on a node request together. What they really use does not matter. */
 function requestsOn({ pods }: NodeInfo, ifMissing?: ResourceList): Amounts {
   const sum: Record<string, number> = {};
@@ -118,17 +134,6 @@ function requestsOn({ pods }: NodeInfo, ifMissing?: ResourceList): Amounts {
 /** What a node has for Pods. The rest of its capacity belongs to the system. */
 function capacityOf({ node }: NodeInfo): Amounts {
   return toAmounts(node.status?.allocatable ?? {});
-}
-
-// Given, finished: the filter, and functions that work with lists of resources.
-
-/**
- * Can `pod` run on the node, if you look at its resources? The answer has every reason against it. It is not "unresolvable",
- * because the scheduler can make room by evicting other Pods.
- */
-export function filterResources(pod: Pod, nodeInfo: NodeInfo): Status {
-  const reasons = insufficientResources(pod, nodeInfo).map(({ reason }) => reason);
-  return { code: reasons.length === 0 ? 'Success' : 'Unschedulable', reasons };
 }
 
 /** Quantities by the name of a resource, as texts or as exact sums. */

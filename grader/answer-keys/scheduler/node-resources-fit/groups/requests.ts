@@ -21,7 +21,7 @@ function keepBeside(who: Pod): Pod {
 
 /** Checks what a Pod without init containers requests. */
 export function checkRequests(): void {
-  it('the requests of the containers add up, each resource by itself (rule 1)', () => {
+  it('the requests of the containers add up, each resource by itself (rule 6)', () => {
     expect(podRequest(pod({ cpu: '300m', memory: '1Gi' }, { cpu: '400m', memory: '1Gi' }))).toEqual(
       { cpu: 700, memory: 2 * gi },
     );
@@ -32,23 +32,23 @@ export function checkRequests(): void {
     });
   });
 
-  it('every container counts, also the last of many (rule 1)', () => {
+  it('every container counts, also the last of many (rule 6)', () => {
     const twelve = Array.from({ length: 12 }, () => ({ cpu: '1' }));
     expect(podRequest(pod(...twelve)), '12 containers').toEqual({ cpu: 12_000 });
   });
 
-  it('a Pod without requests requests nothing (rule 1)', () => {
+  it('a Pod without requests requests nothing (rule 6)', () => {
     for (const who of [{}, pod(), pod({}), { spec: { containers: [{ name: 'c' }] } }])
       expect(podRequest(who)).toEqual({});
   });
 
-  it('limits do not matter (rule 1)', () => {
+  it('limits do not matter (rule 6)', () => {
     const limits = { cpu: '2', memory: '1Gi', 'example.com/gpu': '1' };
     const resources = { requests: { cpu: '1' }, limits };
     expect(podRequest({ spec: { containers: [{ name: 'c', resources }] } })).toEqual({ cpu: 1000 });
   });
 
-  it('cpu is in thousandths, and all other resources are in whole units (rule 2)', () => {
+  it('cpu is in thousandths, and all other resources are in whole units (rule 7)', () => {
     const requests = {
       cpu: '1500m',
       memory: '1Gi',
@@ -63,7 +63,7 @@ export function checkRequests(): void {
     });
   });
 
-  it('amounts are rounded up once, after everything was added (rule 2)', () => {
+  it('amounts are rounded up once, after everything was added (rule 7)', () => {
     expect(podRequest(pod({ cpu: '100u' })), 'A tenth of a thousandth').toEqual({ cpu: 1 });
     expect(podRequest(pod({ cpu: '500u' }, { cpu: '500u' })), 'Half a thousandth twice').toEqual({
       cpu: 1,
@@ -74,7 +74,7 @@ export function checkRequests(): void {
     ).toEqual({ memory: 3 });
   });
 
-  it('ifMissing counts for each container that does not name the resource (rule 3)', () => {
+  it('ifMissing counts for each container that does not name the resource (rule 8)', () => {
     const ifMissing = { cpu: '100m', memory: '200Mi' };
     const who = pod({ cpu: '1' }, { memory: '1Gi' }, {});
     expect(podRequest(who, ifMissing)).toEqual({ cpu: 1200, memory: gi + 400 * mi });
@@ -88,7 +88,7 @@ export function checkRequests(): void {
     expect(cpu, 'cpu of a container that requests 0').toBe(0);
   });
 
-  it('the same Pod can be asked about with and without ifMissing (rule 3)', () => {
+  it('the same Pod can be asked about with and without ifMissing (rule 8)', () => {
     const web = { ...pod({ memory: '1' }), metadata: { name: 'web', uid: 'u1' } };
     attachCalls(() => [
       `const web = ${JSON.stringify(web)}`,

@@ -5,10 +5,11 @@ import {
   filterResources,
   type InsufficientResource,
   insufficientResources,
+  podRequest,
 } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import {
-  anyCases,
+  anyPlainCases,
   capacityOf,
   describeCase,
   findMost,
@@ -23,7 +24,7 @@ import { expectEach } from './expect-each.ts';
 
 /** Checks which resources of a node are too few for a Pod. */
 export function checkRoom(): void {
-  it('the requests of the Pods on the node and of the new one must fit (rules 7 and 9)', () => {
+  it('the requests of the Pods on the node and of the new one must fit (rules 1 and 4)', () => {
     const on = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
     expect(insufficientResources(pod({ cpu: '700m' }), on)).toEqual([row('cpu', 700, 3500, 4000)]);
     expect(insufficientResources(pod({ cpu: '400m' }), on)).toEqual([]);
@@ -34,7 +35,7 @@ export function checkRoom(): void {
     ).toEqual([row('example.com/gpu', 1, 1, 1)]);
   });
 
-  it('a Pod fits if it requests exactly the rest (rule 9)', () => {
+  it('a Pod fits if it requests exactly the rest (rule 1)', () => {
     const on = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
     expect(insufficientResources(pod({ cpu: '1', memory: '4Gi' }), on)).toEqual([]);
     expect(insufficientResources(pod({ cpu: '1001m' }), on), 'A thousandth too much').toEqual([
@@ -42,7 +43,36 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('a Pod on the node counts before it has started, and while it is being deleted (rules 7 and 10)', () => {
+  it('a resource that the Pod does not request cannot be insufficient (rule 1)', () => {
+    const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
+    expect(insufficientResources(pod(), full)).toEqual([]);
+    expect(insufficientResources(pod({ cpu: '0' }), full), 'A request of 0').toEqual([]);
+    expect(insufficientResources(pod({ memory: '1' }), full)).toEqual([
+      row('memory', 1, 4 * gi, gi),
+    ]);
+  });
+
+  it('a Pod without requests needs a place, too (rule 2)', () => {
+    const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
+    expect(insufficientResources(pod(), one), 'One place is free').toEqual([]);
+    expect(insufficientResources(pod(), two), 'No place is free').toEqual([places(2, 2)]);
+    expect(insufficientResources({}, { node: {}, pods: [] }), 'The node lists no places').toEqual([
+      places(0, 0),
+    ]);
+  });
+
+  it('all insufficient resources are listed, in order (rules 2 and 3)', () => {
+    const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
+    expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([
+      places(0, 0),
+      row('cpu', 1, 0, 0),
+      row('memory', 2, 0, 0),
+      row('ephemeral-storage', 3, 0, 0),
+      row('example.com/gpu', 4, 0, 0),
+    ]);
+  });
+
+  it('a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)', () => {
     const waiting: Pod = { ...pod({ cpu: '1' }), status: { phase: 'Pending' } };
     const leaving: Pod = {
       ...pod({ cpu: '2' }),
@@ -56,7 +86,7 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('the rules are the same for every kind of Pod (rules 7, 9 and 10)', () => {
+  it('the rules are the same for every kind of Pod (rules 1, 2 and 4)', () => {
     const plain = pod({ cpu: '1' });
     const fill = (who: Pod) => nodeInfo({ cpu: '1', pods: '1' }, who);
     const calls = listKindsOf(plain).flatMap(([words, who]) => [
@@ -66,7 +96,7 @@ export function checkRoom(): void {
     expectEach(insufficientResources, calls, [places(1, 1), row('cpu', 1000, 1000, 1000)]);
   });
 
-  it('a large node counts each of its Pods, to the byte (rules 7 and 10)', () => {
+  it('a large node counts each of its Pods, to the byte (rules 2 and 4)', () => {
     const many = Array.from({ length: 120 }, () => pod({ memory: '1000000001' }));
     const on = nodeInfo({ memory: '120000000120', pods: '250' }, ...many);
     attachCalls(() => [
@@ -79,7 +109,7 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('what a node has can change while it runs (rule 8)', () => {
+  it('what a node has can change while it runs (rule 5)', () => {
     const withGpus = (gpus: string): NodeInfo => {
       const { node, pods } = nodeInfo({ 'example.com/gpu': gpus });
       return { node: { metadata: { name: 'n1', uid: 'u1' }, ...node }, pods };
@@ -91,14 +121,16 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('init containers and overhead of the Pods on the node count, too (rule 7)', () => {
+  it('each Pod on the node counts with what podRequest says (rule 4)', () => {
     const first: Pod = { spec: { ...pod({ cpu: '1' }).spec!, overhead: { cpu: '250m' } } };
     const second = startingPod([container({ cpu: '2' })], { cpu: '500m' });
-    const on = nodeInfo({ cpu: '4' }, first, second);
-    expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([row('cpu', 1000, 3250, 4000)]);
+    const third = pod({ cpu: '100m' }, { cpu: '200m' });
+    const used = cpuOf(first) + cpuOf(second) + cpuOf(third);
+    const on = nodeInfo({ cpu: '4' }, first, second, third);
+    expect(insufficientResources(pod({ cpu: '4' }), on)).toEqual([row('cpu', 4000, used, 4000)]);
   });
 
-  it('a Pod that was made again under its name can request something else (rule 7)', () => {
+  it('a Pod that was made again under its name can request something else (rule 4)', () => {
     const web = (cpu: string): Pod => ({ ...pod({ cpu }), metadata: { name: 'web-0' } });
     const used = ['1', '3'].map((cpu) => {
       const on = nodeInfo({ cpu: '4' }, web(cpu));
@@ -107,18 +139,18 @@ export function checkRoom(): void {
     expect(used, '`used` before and after').toEqual([1000, 3000]);
   });
 
-  it('the request of each Pod on the node is rounded by itself (rule 7)', () => {
+  it('the request of each Pod on the node is rounded by itself (rule 4)', () => {
     const on = nodeInfo({ cpu: '2m' }, pod({ cpu: '100u' }), pod({ cpu: '100u' }));
     expect(insufficientResources(pod({ cpu: '1m' }), on)).toEqual([row('cpu', 1, 2, 2)]);
   });
 
-  it('allocatable counts, and not the capacity of the node (rule 8)', () => {
+  it('allocatable counts, and not the capacity of the node (rule 5)', () => {
     const status = { allocatable: { pods: '110', cpu: '1' }, capacity: { pods: '110', cpu: '8' } };
     const on: NodeInfo = { node: { status }, pods: [] };
     expect(insufficientResources(pod({ cpu: '2' }), on)).toEqual([row('cpu', 2000, 0, 1000)]);
   });
 
-  it('a node has nothing of a resource that it does not list (rule 8)', () => {
+  it('a node has nothing of a resource that it does not list (rule 5)', () => {
     const status = { allocatable: { pods: '110' }, capacity: { 'example.com/gpu': '1' } };
     const on: NodeInfo = { node: { status }, pods: [] };
     expect(insufficientResources(pod({ 'example.com/gpu': '1' }), on)).toEqual([
@@ -126,36 +158,18 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('a resource that the Pod does not request cannot be insufficient (rule 9)', () => {
-    const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
-    expect(insufficientResources(pod(), full)).toEqual([]);
-    expect(insufficientResources(pod({ cpu: '0' }), full), 'A request of 0').toEqual([]);
-    expect(insufficientResources(pod({ memory: '1' }), full)).toEqual([
-      row('memory', 1, 4 * gi, gi),
-    ]);
-  });
-
-  it('a Pod without requests needs a place, too (rule 10)', () => {
-    const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
-    expect(insufficientResources(pod(), one), 'One place is free').toEqual([]);
-    expect(insufficientResources(pod(), two), 'No place is free').toEqual([places(2, 2)]);
-    expect(insufficientResources({}, { node: {}, pods: [] }), 'The node lists no places').toEqual([
-      places(0, 0),
-    ]);
-  });
-
-  it('a node can have more Pods than places (rule 10)', () => {
+  it('a node can have more Pods than places (rule 2)', () => {
     const on = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
     expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([places(2, 1)]);
   });
 
-  it('a request of 0 fits, also for a resource that is not ordinary (rule 9)', () => {
+  it('a request of 0 fits, also for a resource that is not ordinary (rule 1)', () => {
     const on = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
     expect(insufficientResources(pod({ 'example.com/gpu': '0' }), on)).toEqual([]);
     expect(insufficientResources(pod(), on), 'The new Pod does not name the GPU').toEqual([]);
   });
 
-  it('each resource has its own sum, and any name (rules 7 and 11)', () => {
+  it('each resource has its own sum, and any name (rules 3 and 4)', () => {
     const [gpu, pages] = ['example.com/gpu', 'hugepages-2Mi'];
     const on = nodeInfo(
       { cpu: '4', [gpu]: '2', [pages]: '4' },
@@ -167,33 +181,23 @@ export function checkRoom(): void {
     expect(sortRows(rows), 'In any order').toEqual([row(gpu, 1, 2, 2), row(pages, 2, 3, 4)]);
   });
 
-  it('init containers and overhead of the new Pod count (rule 9)', () => {
-    const { spec } = startingPod([container({ cpu: '2' })], { cpu: '1' });
+  it('the new Pod counts with what podRequest says (rule 4)', () => {
+    const { spec } = startingPod([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
     const who: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
-    expect(insufficientResources(who, nodeInfo({ cpu: '2' }))).toEqual([row('cpu', 2250, 0, 2000)]);
+    const tooMuch = row('cpu', cpuOf(who), 0, 500);
+    expect(insufficientResources(who, nodeInfo({ cpu: '500m' }))).toEqual([tooMuch]);
   });
 
-  it('a Pod on the node that requests nothing uses nothing (rule 7)', () => {
+  it('a Pod on the node that requests nothing uses nothing (rule 4)', () => {
     const all = { cpu: '1', memory: '1Gi' };
     expect(insufficientResources(pod(all), nodeInfo(all, pod({})))).toEqual([]);
   });
 
-  it('all insufficient resources are listed, in order (rules 10 and 11)', () => {
-    const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
-    expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([
-      places(0, 0),
-      row('cpu', 1, 0, 0),
-      row('memory', 2, 0, 0),
-      row('ephemeral-storage', 3, 0, 0),
-      row('example.com/gpu', 4, 0, 0),
-    ]);
-  });
-
-  it('the defaults of the score do not count here (rule 7)', () => {
+  it('the defaults of the score do not count here (rule 4)', () => {
     expect(insufficientResources(pod({}, {}), nodeInfo({ cpu: '1m', memory: '1Mi' }))).toEqual([]);
   });
 
-  it('the filter gives all reasons (rule 11)', () => {
+  it('the filter gives all reasons (rule 3)', () => {
     const on = nodeInfo({ pods: '1', cpu: '1' }, pod({ cpu: '1' }));
     expect(filterResources(pod({ memory: '1Gi', cpu: '1m' }), on)).toEqual({
       code: 'Unschedulable',
@@ -214,7 +218,7 @@ export function checkRoom(): void {
   });
 
   it('random Pods and nodes', () => {
-    const property = fc.property(anyCases, (cases) => {
+    const property = fc.property(anyPlainCases, (cases) => {
       const answers = batch(
         insufficientResources,
         cases.map(({ life, nodes }) => [podOf(life), nodeOf(nodes[0]!)]),
@@ -234,6 +238,11 @@ export function checkRoom(): void {
     });
     fc.assert(property, { numRuns: 1 });
   });
+}
+
+/** This group is the first step, so it must pass while `podRequest` knows only one container. Later groups judge that function. */
+function cpuOf(who: Pod): number {
+  return podRequest(who).cpu ?? 0;
 }
 
 function row(

@@ -43,7 +43,7 @@ export function checkScore(): void {
     ).toEqual([57, 60]);
   });
 
-  it('a Pod on the node counts here, too, while it is being deleted (rules 7 and 12)', () => {
+  it('a Pod on the node counts here, too, while it is being deleted (rules 4 and 12)', () => {
     const leaving: Pod = {
       ...pod({ cpu: '3', memory: '0' }),
       metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' },
@@ -52,7 +52,7 @@ export function checkScore(): void {
     expect(scoreLeastAllocated(three, [on]), '40 for cpu and 75 for memory').toEqual([57]);
   });
 
-  it('every kind of Pod on the node counts here, too (rules 7 and 12)', () => {
+  it('every kind of Pod on the node counts here, too (rules 4 and 12)', () => {
     const calls = listKindsOf(pod({ cpu: '3', memory: '0' })).map(([words, who]) => {
       const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, who)];
       return [`On the node is a Pod ${words}: 40 for cpu and 75 for memory`, three, nodes] as const;
@@ -68,7 +68,7 @@ export function checkScore(): void {
     expect(scoreLeastAllocated(three, nodes)[109], 'The score of the last node').toBe(25);
   });
 
-  it('the capacity is the allocatable amount here, too (rules 8 and 12)', () => {
+  it('the capacity is the allocatable amount here, too (rules 5 and 12)', () => {
     const allocatable = { cpu: '4', memory: '10000' };
     const status = { allocatable, capacity: { cpu: '6', memory: '20000' } };
     expect(
