@@ -220,8 +220,8 @@ export interface WorkspacePort {
   fileOf(exercise: string): string;
   /** A file of the workspace, absolute; `file` is relative, with `/`. */
   pathOf(file: string): string;
-  /** The line on which the exercise's file defines what has this name; null when it does not. */
-  definitionOf(exercise: string, name: string): number | null;
+  /** The line of the step's TODO in the exercise's file, else of the definition of `name`; null when it has neither. */
+  lineToEdit(exercise: string, name: string | null, step: StepName | null): number | null;
   /** Is the exercise's file still the stub, letter for letter? */
   isUntouched(exercise: string): boolean;
   /** The learner's file against the stub, or against the reference. */
@@ -243,6 +243,12 @@ export interface WorkspacePort {
   notice(): string | null;
   /** Exercises whose stub has changed in the course since it was given. */
   outdated(): readonly string[];
+}
+
+/** A step as the TODOs of a stub name it. */
+export interface StepName {
+  readonly number: number;
+  readonly title: string;
 }
 
 /** A place in a file; both count from 1. */

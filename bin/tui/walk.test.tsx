@@ -50,7 +50,7 @@ const steps: readonly Step[] = [
     keys: ['esc'],
     happens: () => saveAndGrade(warmUp),
   },
-  { says: '] opens the first lesson', keys: [']'] },
+  { says: '] shows the map, and then opens the first lesson', keys: [']', ']'] },
   { says: 'G goes to its end: now it counts as read', keys: ['G'] },
   { says: '] goes on to the next lesson', keys: [']'] },
   { says: 't explains the words that are marked', keys: [...'jjjjjj', 't'] },

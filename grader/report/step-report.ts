@@ -57,7 +57,13 @@ function workingText(steps: readonly JudgedStep[], paint: Paint): string {
 }
 
 function stepTable(steps: readonly JudgedStep[], record: ResultRecord, paint: Paint): string {
-  const notes = findBlockingTests(record.tests).slice(0, 1).map(words.firstTestCounts);
+  // A stub can pass some tests of a later step. Before the first point, that needs no explanation.
+  const isAhead = (group: string) =>
+    record.points === 0 &&
+    steps.some(({ standing, groups }) => standing === 'later' && groups.includes(group));
+  const notes = findBlockingTests(record.tests.filter(({ group }) => !isAhead(group)))
+    .slice(0, 1)
+    .map(words.firstTestCounts);
   return [
     ...steps.map((step) => stepRow(step, record, paint)),
     ...notes.map((note) => `  ${paint('quiet', note)}`),

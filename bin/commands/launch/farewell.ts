@@ -1,4 +1,5 @@
 import { constants } from 'node:os';
+import { findCluster } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
 import { findDueEnd } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
@@ -45,6 +46,14 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
     process.stderr,
   );
   return exitCode.ourBug;
+}
+
+/** A scene starts the cluster without being asked, and it outlives the UI. Empty if it does not run, or if that cannot be found out. */
+export async function clusterFarewell(workspace: string): Promise<string> {
+  const cluster = await findCluster(workspace).catch(() => undefined);
+  return cluster
+    ? 'Your cluster still runs in the background.\nnpx course cluster down stops it.\n'
+    : '';
 }
 
 /** Breaks between words. The command moves to a row of its own before it would be broken. */

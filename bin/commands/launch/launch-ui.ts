@@ -11,7 +11,7 @@ import { clusterPort } from './cluster-port.ts';
 import { contentPort } from './content-port.ts';
 import { debuggerPort } from './debugger-port.ts';
 import { editorPort } from './editor-port.ts';
-import { farewell } from './farewell.ts';
+import { clusterFarewell, farewell } from './farewell.ts';
 import { goalPort } from './goal-port.ts';
 import { graderPort } from './grader-port.ts';
 import { LearnerDesk } from './learner-desk.ts';
@@ -54,6 +54,7 @@ export async function launchUi(flag: string | undefined): Promise<ExitCode> {
   const summary = await left;
   await grader.close();
   for (const line of await goals.close()) printText(`${line}\n`);
+  if (summary.reason === 'quit' && desk.session) printText(await clusterFarewell(desk.path));
   return farewell(summary, desk);
 }
 

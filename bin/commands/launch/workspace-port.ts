@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { builtPage, measureBuilt, savePage } from '../../built/built-page.ts';
 import { canUndo, resetExercise, undo } from '../../learner/backups/backups.ts';
 import { formatCd } from '../../learner/command-folder.ts';
-import { definitionLine } from '../../learner/definition-line.ts';
+import { lineToEdit } from '../../learner/definition-line.ts';
 import { diffWithStub, diffWithText } from '../../learner/diff.ts';
 import { isUntouched } from '../../learner/given-stub.ts';
 import { planUpdate } from '../../learner/update/update-workspace.ts';
@@ -25,8 +25,8 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
     create: () => desk.create(),
     fileOf: (id) => learnerFile(workspace(), desk.exercise(id)),
     pathOf: (file) => join(desk.path, ...file.split('/')),
-    definitionOf: (id, name) =>
-      definitionLine(readFileSync(learnerFile(workspace(), desk.exercise(id)), 'utf8'), name),
+    lineToEdit: (id, name, step) =>
+      lineToEdit(readFileSync(learnerFile(workspace(), desk.exercise(id)), 'utf8'), name, step),
     isUntouched: (id) => isUntouched(workspace(), desk.exercise(id)),
     diff: (id, against) => {
       const exercise = desk.exercise(id);

@@ -1,11 +1,12 @@
 import { storyId } from '../../../cluster/index.ts';
+import { warmUp } from '../../content/components.ts';
 import type { ItemName } from '../ports.ts';
 import { openedCluster } from '../screens/cluster/cluster-state.ts';
 import { openedFind } from '../screens/find/find-state.ts';
 import { showCompleted } from '../screens/part/completed.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
 import type { Go, Outcome } from '../session/outcome.ts';
-import { neighborOf, type World } from '../session/world.ts';
+import { hasPassed, lookUpExercise, neighborOf, type World } from '../session/world.ts';
 import { isFirst, isLast, noSimulation } from './block-reasons.ts';
 import type { Key, SharedKey } from './key.ts';
 import type { PlayFacts, StepFacts } from './key-facts.ts';
@@ -67,7 +68,7 @@ export function playKey<State>(
   };
 }
 
-/** `]` leads to the next lesson or exercise, on the short way first. Before that, it shows what a pass completed. */
+/** `]` leads to the next lesson or exercise, on the short way first. Before that, it shows what a pass completed, and after the warm-up the map. */
 export function nextStepKey<State extends ItemName>(
   leave: Leave<State> = leaveAtOnce,
 ): Key<State, StepFacts> {
@@ -77,8 +78,18 @@ export function nextStepKey<State extends ItemName>(
     footer: ({ done }) => ({ rank: done ? 1 : 8, word: 'next' }),
     blocked: isLast,
     press: (state, world) =>
-      showCompleted(state, world) ?? leave(state, goBeside(state, world, 1), world),
+      showCompleted(state, world) ??
+      showMap(state, world) ??
+      leave(state, goBeside(state, world, 1), world),
   };
+}
+
+/** The first launch opens the warm-up at once, so who only ever presses `]` would never see the map. */
+function showMap<State extends ItemName>(state: State, world: World): Outcome<State> | null {
+  const isWarmUp = lookUpExercise(world.outline, state.id)?.component === warmUp;
+  if (!isWarmUp || !hasPassed(world.progress, state.id)) return null;
+  const says = 'This is the map of your cluster. ] goes on, and Esc leads back here.';
+  return { state, go: { to: 'map', item: neighborOf(world, state, 1)! }, says };
 }
 
 /** `[` leads to the lesson or exercise before. */

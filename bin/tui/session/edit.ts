@@ -24,10 +24,10 @@ export async function edit(
 /** A place may be in another file of the learner's, which the exercise's imports. */
 function findPlace(
   exercise: string,
-  { at, name }: Extract<Effect, { effect: 'edit' }>['place'],
+  { at, name, step }: Extract<Effect, { effect: 'edit' }>['place'],
   workspace: WorkspacePort,
 ): { readonly path: string; readonly at: PlaceInFile | null } {
   if (at) return { path: workspace.pathOf(at.file), at };
-  const line = name === null ? null : workspace.definitionOf(exercise, name);
+  const line = workspace.lineToEdit(exercise, name, step ?? null);
   return { path: workspace.fileOf(exercise), at: line === null ? null : { line } };
 }

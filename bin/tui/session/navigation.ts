@@ -48,6 +48,7 @@ export function goTo(
   world: World,
 ): Way {
   if (go.to === 'back') return showFront(screens.slice(0, -1), world);
+  if (go.to === 'map') return showFront([createHomeState(go.item)], world);
   const below = closeScreens(screens, go.closes);
   if (go.to === 'screen')
     return openScreen(

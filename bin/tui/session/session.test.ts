@@ -94,13 +94,15 @@ it('the rest follows the short way, in the order of the course', () => {
   expect(front()).toBe('exercise etcd/transactions');
 });
 
-it('the first start opens the warm-up, and its pass leads to the first lesson', () => {
+it('the first start opens the warm-up, and its pass leads over the map to the first lesson', () => {
   const { press, ports, session, front } = open({ hasWorkspace: false, progress: noProgress });
   press('enter');
   expect(front()).toBe('exercise start/warm-up');
   ports.save();
   ports.verdict({ ...passedRecord, exercise: 'start/warm-up' });
   expect(session.current().world.completed).toBeNull();
+  press(']');
+  expect(front()).toBe('home');
   press(']');
   expect(front()).toBe('lesson course/the-whole-picture');
   press('esc');

@@ -40,6 +40,8 @@ describe.runIf(hasTmux()).each([
     copyFileSync(join(warmUp, 'reference.ts'), join(folder, 'my-cluster', 'start', 'warm-up.ts'));
     await screen.waitFor(/100 of 100|✓ .*passed/i);
     screen.send(']');
+    await screen.waitFor('This is the map of your cluster');
+    screen.send(']');
     await screen.waitFor('Three copies, day and night');
     screen.send('Tab');
     await screen.waitFor('Question 1 of');

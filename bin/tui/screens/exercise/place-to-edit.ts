@@ -1,22 +1,32 @@
-import type { FilePlace, TestResult } from '../../ports.ts';
+import { stepWaitedFor } from '../../../../grader/index.ts';
+import type { FilePlace, StepName, TestResult } from '../../ports.ts';
 import type { ExerciseState } from './exercise-state.ts';
+import { stepAtHand } from './step-at-hand.ts';
 import { groupFold, isSelected } from './verdict/fold-page.ts';
 
-/** Where the editor opens: a place of the workspace, or what the file calls by this name, or its beginning. */
+/** Where the editor opens: a place of the workspace, or a TODO of the step, or what the file calls by this name, or its beginning. */
 export interface PlaceToEdit {
   readonly at: FilePlace | null;
   readonly name: string | null;
+  readonly step?: StepName | undefined;
 }
 
-/** At what is selected, if it knows a place; else at what it called last, else at what stopped the grading. */
-export function placeToEdit({ record, folds }: ExerciseState): PlaceToEdit {
+/** At what is selected, if it knows a place; else at what stopped the grading, else at the work of its step. */
+export function placeToEdit(state: ExerciseState): PlaceToEdit {
+  const { record, folds, steps } = state;
   const selected = (record?.tests ?? []).filter(
     (test) =>
       test.status !== 'passed' &&
       (isSelected(test, folds) || groupFold(test.group) === folds.selected),
   );
-  const at = selected.find((test) => test.at)?.at ?? record?.problem?.at ?? null;
-  return { at, name: at ? null : findLastCall(selected[0]) };
+  const step =
+    steps.find(({ groups }) => groups.includes(selected[0]?.group ?? '')) ?? stepAtHand(state);
+  // A test can wait at the `throw` of another step, or say of a later step only that it waits.
+  const isOwn = (test: TestResult) =>
+    !step || (stepWaitedFor(test)?.startsWith(`step ${step.number}:`) ?? true);
+  const known = step?.standing === 'later' ? [] : selected;
+  const at = known.find((test) => test.at && isOwn(test))?.at ?? record?.problem?.at ?? null;
+  return { at, name: findLastCall(selected[0]), step };
 }
 
 /** `store.put("a") -> 2` is `put`. */

@@ -10,9 +10,10 @@ import { componentOf, nextItem, type World } from '../../session/world.ts';
 import { createGoalState, firstOpenAt, type GoalListState } from '../goal/goal-state.ts';
 import { showCompleted } from '../part/completed.ts';
 import { createPartState } from '../part/part-state.ts';
+import { createSceneState } from '../scene/scene-state.ts';
 import { selectedEntry } from './home-list.ts';
 import type { HomeState } from './home-state.ts';
-import { actAtHome, switchList } from './home-ways.ts';
+import { actAtHome, sceneAtHome, switchList } from './home-ways.ts';
 
 /** What the keys of home look at. */
 export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
@@ -24,6 +25,8 @@ export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
   readonly assigned?: boolean;
   /** Has the learner reached the end of a way? */
   readonly hasEnd: boolean;
+  /** Is there a scene that `w` plays? */
+  readonly hasScene?: boolean;
   /** Is a goal selected? */
   readonly atGoal: boolean;
   /** Is the first or the last part of the cluster selected? */
@@ -58,7 +61,7 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
     press: openSelected,
   },
   {
-    keys: ['c'],
+    keys: ['c', ']'],
     does: 'Go on with what is next',
     footer: { rank: 2, word: 'continue' },
     blocked: nothingNext,
@@ -67,6 +70,17 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
       if (end) return end;
       const item = nextItem(world.outline, world.progress)!;
       return { state, go: { to: 'item', item } };
+    },
+  },
+  {
+    keys: ['w'],
+    does: 'Watch the code of a passed exercise at work',
+    needsShell: true,
+    footer: ({ hasScene }) => (hasScene ? { rank: 3, word: 'watch' } : null),
+    blocked: ({ hasScene }) => !hasScene && 'Select an exercise with a ★ that you have passed.',
+    press: (state, world) => {
+      const screen = createSceneState(sceneAtHome(state, world)!.id, world);
+      return { state, go: { to: 'screen', screen } };
     },
   },
   {

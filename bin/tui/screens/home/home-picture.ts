@@ -15,6 +15,7 @@ import { type HomeLayout, homeLayout } from './home-layout.ts';
 import { homeList, listLines, selectedEntry } from './home-list.ts';
 import { isAllShown, shownWorld } from './home-sections.ts';
 import { type HomeState, matchesOf } from './home-state.ts';
+import { sceneAtHome } from './home-ways.ts';
 import { drawSmallMap } from './small-map.ts';
 
 /** How home looks. */
@@ -70,13 +71,16 @@ function bar(passed: number, exercises: number, width: number): Line {
   return [span('━'.repeat(filled), 'pass'), span('─'.repeat(width - filled), 'border')];
 }
 
-/** What the search is doing, else what is new, else an end that waits: it has no row in the list. Else the assignment. */
+/** What the search is doing, else what is new, else an end that waits: it has no row in the list. Else the assignment, else a scene. */
 function drawStatus(state: HomeState, world: World): Line {
   const { search } = state;
   if (search) return searchLine(search, matchesOf(search.query, homeList(state, world)).length);
   if (world.news.length > 0) return [span(world.news.join(' '), 'note')];
   const end = !isReadyToHandIn(world.outline, world.progress) && dueEndTitle(world);
-  return end ? [span(`Next: ${end}, with c`, 'pass')] : assignmentLine(world);
+  if (end) return [span(`Next: ${end}, with c`, 'pass')];
+  const assignment = assignmentLine(world);
+  const scene = assignment.length === 0 && sceneAtHome(state, world);
+  return scene ? [span(`A scene waits: w shows "${scene.title}" at work.`, 'accent')] : assignment;
 }
 
 /** The map of the cluster, the list, a word about the selected item. */

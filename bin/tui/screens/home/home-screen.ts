@@ -9,7 +9,7 @@ import { homeMouse } from './home-mouse.ts';
 import { homePicture } from './home-picture.ts';
 import { isAllShown } from './home-sections.ts';
 import { type HomeState, homeEdges, matchesOf } from './home-state.ts';
-import { actAtHome, showSelection } from './home-ways.ts';
+import { actAtHome, sceneAtHome, showSelection } from './home-ways.ts';
 
 /** The map of the cluster and the list of what there is to do. */
 export const homeScreen: Screen<HomeState, HomeFacts, 'home' | 'search'> = {
@@ -36,6 +36,7 @@ function homeFacts(state: HomeState, world: World): HomeFacts {
     all: isAllShown(state, world),
     assigned: world.outline.assignment?.leads,
     hasEnd: findEnd(world.outline, world.progress) !== null,
+    hasScene: sceneAtHome(state, world) !== undefined,
     atGoal: state.selected?.kind === 'goal',
     outermost: state.search === null,
     next: world.completed !== null || nextItem(world.outline, world.progress) !== undefined,

@@ -1,5 +1,6 @@
+import type { ExerciseItem } from '../../ports.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { nextItem, type World } from '../../session/world.ts';
+import { hasPassed, lookUpExercise, nextItem, type World } from '../../session/world.ts';
 import { firstOpenAt } from '../goal/goal-state.ts';
 import { homeList } from './home-list.ts';
 import { isAllShown } from './home-sections.ts';
@@ -25,6 +26,16 @@ export function showSelection(state: HomeState, world: World): HomeState {
     list.items[0]?.item,
   ].find((each) => each && isListed(each, list));
   return item ? updateHome(state, { type: 'select', item }, list) : state;
+}
+
+/** The passed exercise whose scene the map offers: the selected one, else the one that was worked on last. */
+export function sceneAtHome(
+  { selected }: HomeState,
+  { outline, progress }: World,
+): ExerciseItem['exercise'] | undefined {
+  return [selected, progress.current]
+    .map((item) => (item?.kind === 'exercise' ? lookUpExercise(outline, item.id) : undefined))
+    .find((exercise) => exercise?.hasScene && hasPassed(progress, exercise.id));
 }
 
 /** From the short way to everything, or back. The choice is kept. */
