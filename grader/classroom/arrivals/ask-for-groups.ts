@@ -45,7 +45,7 @@ export function askForGroups(
  * Those who have only another member's work, unless it is plain that they are a team, so that a class of teams needs no answer.
  * It is plain if the column or the group is called a team, if most learners are in no group, or if three small groups have each
  * handed in once and none more often: tutorials are not like that. An entry that names the group or the learner is their own.
- * Equal files prove nothing, because they can be copies.
+ * A name such as "Tutorial 2" or "Tue 10" outweighs these numbers. Equal files prove nothing, because they can be copies.
  */
 function listSharing(learners: readonly Arrival[], areMostAlone: boolean): Arrival[] {
   const groups = [...new Set(learners.map(({ person }) => person.group))]
@@ -58,7 +58,10 @@ function listSharing(learners: readonly Arrival[], areMostAlone: boolean): Arriv
       (members) => members.filter(hasOwnWork).length === 1 || members[0]!.handIns.length === 1,
     );
   const isTeam = ({ person: { group, team } }: Arrival) =>
-    group !== '0' && (handInOnce || areMostAlone || team !== undefined || suggests(group, 'team'));
+    group !== '0' &&
+    (team !== undefined ||
+      suggests(group, 'team') ||
+      (!suggests(group, 'section') && (handInOnce || areMostAlone)));
   return groups
     .filter((members) => !(small.includes(members) && isTeam(members[0]!)))
     .flatMap((members) => members.filter((one) => !hasOwnWork(one)));

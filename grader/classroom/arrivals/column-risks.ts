@@ -2,6 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { suggests } from '../assignment/column-hints.ts';
 import type { ColumnMeaning } from '../assignment/column-meanings.ts';
 import { dueFor, lateness } from '../assignment/late.ts';
+import { monthOf } from '../assignment/month-names.ts';
 import type { FindNamed } from '../assignment/named-learners.ts';
 import { isNoGroup, isNothing, readDuration } from '../assignment/roster-cells.ts';
 import { guessWhen } from '../assignment/when.ts';
@@ -57,7 +58,9 @@ function findMoreTime({ name, cells, assignment }: UnreadColumn): UnreadCell[] {
     (!/\d/.test(name) && isRare && filled.every(({ text }) => isSmall(text)));
   const isDuration = (text: string) =>
     readDuration(text, takesNumbers ? 'days' : undefined) !== null ||
-    (isRare && /^\+\d{1,3}$|^\+?\d{1,3} ?\p{L}+\.?$/u.test(text));
+    (isRare &&
+      /^\+\d{1,3}$|^\+?\d{1,3} ?\p{L}+\.?$/u.test(text) &&
+      monthOf(text.replace(/\P{L}/gu, '')) === undefined);
   return filled.filter(({ learner, text }) => isDuration(text) && isLate(learner, assignment));
 }
 

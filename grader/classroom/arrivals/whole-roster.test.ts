@@ -212,6 +212,7 @@ it.each<[string, ...Column[]]>([
   [usual, ['group', '0|0|1|0']],
   ['10 ? ? ?', ['team', '0|0|1|1']],
   ['10 ? 8 10', ['group', 'Tuesday|Tuesday|Friday|Monday']],
+  [usual, ['Language', 'English|Welsh|English|English']],
   ['10 10 8 10', ['team', 'Red|Red|Blue|']],
   ['10 10 8 10', ['group', 'Team 1|Team 1|Team 2|']],
   ['10 ? 8 10', ['group', 'A|B|C|D'], ['team', 'Red|Red||']],
@@ -361,4 +362,14 @@ it.each([
   ],
 ])('a roster like %s gives %s', async (_, totals, text) => {
   expect((await grade(text)).totals).toBe(totals);
+});
+
+it('a tutorial is no team, although most learners are in no group', async () => {
+  const text = `${rosterWith(['group', 'Tue 10|Tue 10||'])}\nuvo,Una Vo,`;
+  expect((await grade(text)).totals).toBe('10 ? 8 10 0');
+});
+
+it('a day of a month is not offered as a number of days', async () => {
+  const { totals, questions } = await grade(rosterWith(['Agreed', '||23 Nov|']));
+  expect([totals, questions[0]!.remedy.includes('=days')]).toEqual(['10 0 ? 10', false]);
 });

@@ -31,13 +31,16 @@ const hints = {
   ),
   team: wordsOf('\\p{L}*team|[eé]quip[eo]|squadra|pair|bin[oô]me|tandem|команд|チーム|队|팀'),
   group: wordsOf('\\p{L}*grup|gro[eu]p|partner|partenaire|collab|member|групп|组|グループ'),
+  section: wordsOf(
+    'tut|lab\\b|section|seminar|recitation|übung|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri)(?:day)?\\b|montag|dienstag|mittwoch|donnerstag|freitag',
+  ),
   /** Columns that platforms make for the points of an assignment, whatever it is called: Canvas, Brightspace, Blackboard, Moodle. */
   score:
     /\(\d+\)$|(?:current|final) (?:score|points|grade)$|<.*>$|\[total pts|\((?:real|percentage|letter)\)$/,
   /** What schools know of a learner, and points. */
   harmless: wordsOf(
     [
-      'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country',
+      'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country|language|sprache',
       'program|major|degree|stud(?:y|ies|ien)|school|college|facult|department|institution|campus|course|class\\b|lecture|level|year|\\p{L}*semester|term\\b|credit|专业|院系|学院|班级',
       '(?:enrol|regist)\\p{L}* (?:date|time|on|at)|date (?:of )?(?:enrol|regist)|anmeldedatum|last (?:access|login|log in|seen|activ|download)|letzter zugriff|dernier accès|último acceso',
       'score|points|pts|marks?\\b|grade\\b|total|quiz|exam|midterm|attendance|punkte|分数|成绩|end.of.line|integration|root account',

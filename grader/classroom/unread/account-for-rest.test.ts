@@ -1,6 +1,6 @@
-import { mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
@@ -13,8 +13,9 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
-import { writeFiles } from '../testing/made-archives.ts';
+import { writeFiles, writeZip } from '../testing/made-archives.ts';
 import { listPenalties } from './doubts.ts';
+import { readOwnFields } from './read-fields.ts';
 
 const catalog = readCatalog(courseRoot);
 const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
@@ -30,9 +31,10 @@ const two = { 'aabel/lease.ts': 'a', 'bberg/lease.ts': 'b' };
 const all = { ...two, 'ccruz/lease.ts': 'c' };
 
 /** What counts for Ada, Ben and Cora: `asked`, `excused`, `nothing`, or the file with its penalty. Files have a time before the deadline. */
-async function takeIn(files: Record<string, string>, given = {}, rules: object = berlin) {
+async function takeIn(files: Record<string, string>, given = {}, rules: object = berlin, zip = '') {
   const [dir, trees] = [mkdtempSync(join(root, 'in')), join(root, 'trees')];
   writeFiles(dir, files);
+  if (zip) copyFileSync(zip, join(dir, basename(zip)));
   const time = new Date('2020-12-10T12:00:00Z');
   for (const path of readdirSync(dir, { recursive: true }))
     utimesSync(join(dir, String(path)), time, time);
@@ -51,7 +53,7 @@ async function takeIn(files: Record<string, string>, given = {}, rules: object =
     if ('missing' in found) return found.missing;
     const text = [...Object.entries(files)].findLast(
       ([path]) => path.endsWith(found.file) && path.includes(last.name),
-    )![1];
+    )?.[1];
     const off = listPenalties(learner, assignment).at(-1);
     return `${text === stub ? 'stub' : String(text).at(-1)}${off ? ` -${off}` : ''}`;
   });
@@ -201,6 +203,7 @@ describe('a zero', () => {
     ['names in hand-ins', { 'aabel/partner.txt': 'ccruz' }],
     ['names in hand-ins', { 'aabel/README.md': '# Lease\n\nWritten with Cruz, Cora.' }],
     ['names in hand-ins', { 'aabel/lease.ts': '// Authors: aabel, ccruz@uni.example\na' }],
+    ['names in hand-ins', { 'aabel/Report Ada Abel, Cora Cruz.pdf': '%PDF\0' }],
     ['teams.csv: names', { 'teams.csv': 'Team,First,Second\nred,aabel,ccruz' }],
     ['teams.csv: names', { 'teams.csv': 'id,team\naabel,red\nbberg,blue\nccruz,red' }],
     [
@@ -272,6 +275,54 @@ it.each([
   const uploads = { 'ccruz/1/lease.ts': 'x', 'ccruz/2/lease.ts': 'c' };
   const files = { ...two, ...uploads, 'ccruz/settings.json': `{"active_version":${number}}` };
   expect((await takeIn(files, { 'numbers in names': 'attempts' })).counts[2]).toBe(counts);
+});
+
+it.each([
+  ['late.txt', 'ccruz', all, 'late', 'c -10'],
+  ['excused.txt', 'Cora Cruz', all, 'excused', 'excused'],
+  ['office.txt', 'Cora Cruz is in hospital', two, 'excused', 'excused'],
+])(
+  'the list %s holds the grade of the one whom it names',
+  async (name, text, work, meaning, counts) => {
+    const files = { ...work, [name]: text };
+    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await takeIn(files, { [name]: meaning })).counts).toEqual(['a', 'b', counts]);
+  },
+);
+
+it.each([
+  ['c', 'NOTES.md', '- [ ] week 2 (due 2020-12-20 23:59)'],
+  ['c', 'pod.yaml', 'creationTimestamp: "2020-12-20T10:00:00Z"'],
+  ['c', 'answers.md', '2. The update is delayed.\nRetry delay: 5 seconds'],
+  ['asked', 'README.txt', 'Submitted: 2020-12-20 10:00'],
+  ['asked', 'note.txt', 'Received 2020-12-20 10:00'],
+])("a note in a learner's own archive gives %s: %s", async (counts, name, text) => {
+  const zip = join(mkdtempSync(join(root, 'zip')), 'ccruz.zip');
+  await writeZip(zip, { 'lease.ts': 'c', [name]: text }, {}, new Date(2020, 11, 10));
+  const { asked } = await takeIn(two, {}, berlin, zip);
+  expect(asked.includes(name)).toBe(counts === 'asked');
+});
+
+it.each([
+  ['a.log', '2020-12-11T10:00:00Z started\n'.repeat(8000)],
+  ['a.csv', `a,b\n${'1,2\n'.repeat(60_000)}`],
+  ['a.json', JSON.stringify(Array(60_000).fill(1))],
+  ['a.yml', 'a: &a\n  b: *a\n  c: 1'],
+])("only so much of a learner's %s is searched", (name, text) => {
+  const fields = readOwnFields({ name, text });
+  expect(fields.length).toBe(name === 'a.yml' ? 1 : 170);
+});
+
+it('the list of extensions holds a late grade, in any words', async () => {
+  const late = { 'ccruz/at.txt': times[2]!, 'extensions.txt': 'Cora Cruz: until Friday' };
+  const { counts, asked } = await takeIn({ ...all, ...late }, { 'at.txt': 'submitted' });
+  expect([counts[2], asked]).toEqual(['asked', expect.stringContaining('class extend')]);
+});
+
+it('a list of days can be an extension', async () => {
+  const late = { 'ccruz/at.txt': times[2]!, 'more.csv': 'id,days\nccruz,1' };
+  const answers = { 'at.txt': 'submitted', 'more.csv: days': 'extension' };
+  expect((await takeIn({ ...all, ...late }, answers)).counts).toEqual(['a', 'b', 'c -10']);
 });
 
 it("a teacher's files are told, and are no learners", async () => {

@@ -4,8 +4,9 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { suggests } from '../assignment/column-hints.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
+import { names } from './list-statements.ts';
 import { listReadings, type Meaning, meanings, readAsAnswered } from './meanings.ts';
-import { labels } from './read-value.ts';
+import { foldLabel, labels, statuses } from './read-value.ts';
 import type { Statement } from './statement.ts';
 
 const byHand = {
@@ -23,6 +24,7 @@ export function askForStatements(arrivals: Arrivals, assignment: Assignment): Qu
   const doubts = arrivals.statements.flatMap((statement): Doubt[] => {
     const learner = byId.get(statement.learner)!;
     if (readAsAnswered(statement, learner, arrivals, assignment)) return [];
+    if (isOwnDate(statement, learner)) return [];
     const { subject, text, value } = statement;
     const telling = listTelling(statement, learner, arrivals, assignment);
     const otherwise = findOtherDoubt(statement, learner, assignment);
@@ -43,6 +45,19 @@ export function askForStatements(arrivals: Arrivals, assignment: Assignment): Qu
     ];
   });
   return askOnce(doubts);
+}
+
+/** What a learner has packed or committed was written before it was handed in. Its dates are those of plans, logs and examples. */
+function isOwnDate(
+  { isOwn, value, subject, label, text }: Statement,
+  { attempts }: Arrival,
+): boolean {
+  const isPacked =
+    attempts.length > 0 && attempts.every(({ kind }) => kind !== 'folder' && kind !== 'typescript');
+  const words = `${subject} ${text}`.replace(/timestamp/gi, '');
+  const isTelling =
+    suggests(words, 'submitted', 'late') || /exten/i.test(words) || labels.extension.test(label);
+  return isOwn && isPacked && value.is === 'moment' && subject !== names && !isTelling;
 }
 
 /** The meanings under which the learner's grade is another. */
@@ -68,8 +83,8 @@ function listTelling(
 }
 
 /** A list can excuse somebody from another week, so it tells something only beside a zero, or in so many words. */
-function isExcusable({ text, isOwn }: Statement, { attempts }: Arrival): boolean {
-  return attempts.length === 0 || (!isOwn && suggests(text, 'excused'));
+function isExcusable({ label, text, isOwn }: Statement, { attempts }: Arrival): boolean {
+  return attempts.length === 0 || (!isOwn && suggests(`${label} ${text}`, 'excused'));
 }
 
 /** What to do by hand where a statement cannot be applied, but puts the grade in doubt. */
@@ -90,6 +105,6 @@ function findOtherDoubt(
   }
   if (says === 'void') return isOwn ? undefined : byHand.work;
   const isLate = listPenalties(learner, assignment).some((percent) => percent > 0);
-  const isExtension = says === 'extension' || /\bextension\b/i.test(text);
+  const isExtension = says === 'extension' || statuses.extension.test(foldLabel(text));
   return isExtension && isLate ? byHand.extension : undefined;
 }

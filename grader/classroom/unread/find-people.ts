@@ -25,7 +25,9 @@ export class PeopleFinder {
     const known = this.#found.get(texts);
     if (known) return known;
     const index = this.#index;
-    const parts = texts.flatMap((text) => [text, ...text.split(/\s*[/,;:|\t]\s*/)]).map(foldId);
+    const parts = texts
+      .flatMap((text) => [text, ...text.split(/[/,;:|\t]/)])
+      .map((text) => foldId(text.trim()));
     const whole = parts.filter((part) => !isShort(part));
     const mentions = findMentions(index, splitWords(texts.join(' ').slice(0, 1000)));
     const people = [

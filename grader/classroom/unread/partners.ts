@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { Arrival, Arrivals } from '../arrivals/arrival.ts';
 import { largestTeam } from '../arrivals/ask-for-groups.ts';
 import { nameLearner } from '../arrivals/name-learner.ts';
@@ -9,7 +10,7 @@ import { kindOfColumn } from '../tables/column-kinds.ts';
 import { askOnce, type Doubt } from './doubts.ts';
 import { PeopleFinder } from './find-people.ts';
 import { kindOfName } from './kind-of-file.ts';
-import { readFields } from './read-fields.ts';
+import { keepEnds, readFields } from './read-fields.ts';
 import type { Partner } from './statement.ts';
 
 const choices = {
@@ -47,9 +48,9 @@ export function findPartners(
         ...`${work.wrapper}${[...found.files.values()].join('/')}`.split('/'),
       ]),
       ...commentsOf(learner),
-      ...sides.flatMap(({ text }) => text?.split('\n') ?? []),
+      ...sides.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
     ];
-    return lines.flatMap((line) => {
+    return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
       return pair('names in hand-ins', line, [person.id, ...find(parts)]);
     });

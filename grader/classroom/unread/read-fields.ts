@@ -1,5 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import type { SideFile } from '../intake/side-file.ts';
 import { countColumnNames } from '../tables/column-kinds.ts';
 import { readTable } from '../tables/table.ts';
 
@@ -16,10 +17,23 @@ export interface Field {
 export function readFields(name: string, text: string): Field[] {
   const fields =
     (/\.(?:[ct]sv|xlsx)$/i.test(name) && readRows(name, text)) ||
-    ((/\.ya?ml$/i.test(name) || /^\s*[[{]/.test(text)) && readTrees(text)) ||
+    ((/\.ya?ml$/i.test(name) || /^\s*[[{]/.test(text)) && readTrees(() => parseTrees(text))) ||
     (/<table/i.test(text) && readHtmlRows(text)) ||
     readLines(/<\/\w+>|\/>/.test(text) ? withoutTags(text) : text);
   return fields.filter(({ value }) => value !== '');
+}
+
+/** A learner's file can be a long log, or be made to waste time. Of a long text, the first and the last lines are searched. */
+export function keepEnds(text: string | null): string {
+  if (text === null || text.length <= 12_000) return text ?? '';
+  const [head, tail] = [text.slice(0, 10_000), text.slice(-2000)];
+  return `${head.slice(0, head.lastIndexOf('\n') + 1)}${tail.replace(/.*/, '')}`;
+}
+
+/** The same for fields. JSON is quick to read, and needs all of its text. */
+export function readOwnFields({ name, text }: SideFile): Field[] {
+  const fields = readTrees(() => [JSON.parse(text ?? '')]) ?? readFields(name, keepEnds(text));
+  return fields.filter(({ value }, at) => value !== '' && (at < 150 || at >= fields.length - 20));
 }
 
 function readRows(name: string, text: string): Field[] | null {
@@ -49,9 +63,9 @@ function fieldsOfRows(rows: readonly (readonly string[])[]): Field[] {
   );
 }
 
-function readTrees(text: string): Field[] | null {
+function readTrees(parse: () => unknown[]): Field[] | null {
   try {
-    return [...parseTrees(text)].flatMap((tree) => walkTree(tree, '', []));
+    return parse().flatMap((tree) => walkTree(tree, '', [], new Set()));
   } catch {
     return null;
   }
@@ -61,23 +75,33 @@ function parseTrees(text: string): unknown[] {
   try {
     return [JSON.parse(text)];
   } catch {
-    return [...parseAllDocuments(text, { schema: 'failsafe' })].map((document) => {
-      if (document.errors[0]) throw document.errors[0];
-      return document.toJS();
-    });
+    return [...parseAllDocuments(text, { schema: 'failsafe', uniqueKeys: false })].map(
+      (document) => {
+        if (document.errors[0]) throw document.errors[0];
+        return document.toJS();
+      },
+    );
   }
 }
 
 const isBranch = (node: unknown): node is object => typeof node === 'object' && node !== null;
 
-function walkTree(node: unknown, label: string, around: Field['around']): Field[] {
+/** With aliases, a tree of YAML can hold itself. */
+function walkTree(
+  node: unknown,
+  label: string,
+  around: Field['around'],
+  seen: Set<object>,
+): Field[] {
   if (!isBranch(node)) return [{ label, value: String(node ?? ''), around }];
-  if (Array.isArray(node)) return node.flatMap((one) => walkTree(one, label, around));
+  if (seen.has(node) || around.length > 60) return [];
+  seen.add(node);
+  if (Array.isArray(node)) return node.flatMap((one) => walkTree(one, label, around, seen));
   // Whose a record is can stand one level below: `{ "user": { "login": "ann" }, "at": ... }`.
   const own = Object.values(node).flatMap((one) => (isBranch(one) ? [] : [String(one)]));
   const below = Object.values(node).flatMap((one) => listLeaves(one, 2));
   return Object.entries(node).flatMap(([key, one]) =>
-    walkTree(one, key.replace(/^:/, ''), [[key], own, below, ...around]),
+    walkTree(one, key.replace(/^:/, ''), [[key], own, below, ...around], seen),
   );
 }
 
@@ -88,11 +112,14 @@ function listLeaves(node: unknown, depth: number): string[] {
 
 /** `<at zone="UTC">noon</at>` becomes the lines `zone: UTC` and `at: noon`. */
 function withoutTags(text: string): string {
-  return text.replace(/\s*<(\/?)([\w:?!-]+)([^<>]*)>\s*/g, (_, closes, tag, rest: string) => {
-    const attributes = [...rest.matchAll(/\s([\w:-]+)="([^"]*)"/g)];
-    const lines = attributes.map(([, name, value]) => `\n${name}: ${value}`).join('');
-    return closes || /^(?:b|i|em|strong|span|a)$/i.test(tag) ? ' ' : `${lines}\n${tag}: `;
-  });
+  return text.replace(
+    /(?:(?<!\s)\s+)?<(\/?)([\w:?!-]+)(?![\w:?!-])([^<>]*)>\s*/g,
+    (_, closes, tag, rest: string) => {
+      const attributes = [...rest.matchAll(/\s([\w:-]+)="([^"]*)"/g)];
+      const lines = attributes.map(([, name, value]) => `\n${name}: ${value}`).join('');
+      return closes || /^(?:b|i|em|strong|span|a)$/i.test(tag) ? ' ' : `${lines}\n${tag}: `;
+    },
+  );
 }
 
 /** A record ends at an empty line, and where a label comes again. */

@@ -14,8 +14,10 @@ export const labels = {
   made: /creat|modif|updat|commit|push|stamp|receiv/,
 } as const;
 
-const statuses = {
-  extension: /(?<!file |name )\bextension\b|extended (?:to|until)|verlanger|prolong|prorrog|延期/,
+/** Words that tell how it stands with a piece of work. */
+export const statuses = {
+  extension:
+    /(?<!file |name |code |lint |editor )\bextension\b|extended (?:to|until)|verlanger|prolong|prorrog|延期/,
   void: /^(?:draft|cancell?ed|retracted|invalid|rejected|deleted|entwurf|brouillon|borrador)\b/,
   submitted: /^(?:submitted|turned in|handed in|abgegeben|zur bewertung abgegeben|已提交)/,
 } as const;
@@ -35,7 +37,9 @@ export function readValue({ label, value }: Field, assignment: Assignment): Valu
     return { is: 'choice', number: Number(value) };
   if (nothing.test(value)) return null;
   const isLateness =
-    readLateMark(label) === true || suggests(label, 'late') || /delay|\bslip\b/.test(name);
+    readLateMark(label) === true ||
+    suggests(label, 'late') ||
+    (/delay|\bslip\b/.test(name) && !/^[\d.]+ ?(?:m?s|sec\w*)$/.test(text));
   const isTelling = isLateness || labels.extension.test(name) || suggests(label, 'submitted');
   if (!isTelling && labels.harmless.test(name)) return null;
   const moment = findMoment(value.slice(0, 300), assignment);
@@ -44,7 +48,7 @@ export function readValue({ label, value }: Field, assignment: Assignment): Valu
   const hasAmount = isLateness || mark || statuses.extension.test(`${name} ${text}`);
   const ms = findDuration(
     foldLabel(value.slice(0, 100)),
-    hasAmount || /extra/.test(name) ? name : null,
+    hasAmount || /extra|^(?:days|tage|jours|dias)$/.test(name) ? name : null,
   );
   if (ms !== null) return { is: 'duration', ms };
   if (isLateness || mark !== undefined) return { is: 'mark', late: mark ?? true };
