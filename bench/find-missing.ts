@@ -4,7 +4,7 @@ import { courseRoot, sandboxReport } from '../grader/index.ts';
 import { onPath } from '../grader/sandbox/host.ts';
 import type { RowGroup } from './options.ts';
 
-const boxedRows: readonly RowGroup[] = ['workspace', 'class', 'workers', 'cold', 'warm'];
+const boxedRows: readonly RowGroup[] = ['workspace', 'class', 'workers', 'cold', 'warm', 'saves'];
 
 /** What these rows need and this machine lacks, with what to do, in one line; null if all is there. */
 export async function findMissing(rows: readonly RowGroup[]): Promise<string | null> {

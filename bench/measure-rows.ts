@@ -12,6 +12,7 @@ import { writeSolutions } from './learner-files.ts';
 import { median, runToEnd, timeInTurn, timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
 import type { Row } from './row.ts';
+import { saveRows } from './save-rows.ts';
 import { terminalRows } from './terminal-rows.ts';
 import { nowWaitFor } from './waiting.ts';
 import { warmRows } from './warm-rows.ts';
@@ -37,6 +38,7 @@ const measures: Record<RowGroup, Measure> = {
   changes: () => changeRows(installed.program, folder, catalog.slice(0, 3)),
   cold: () => coldRows(withoutTypes(), folder, exercise),
   warm: () => warmRows(withoutTypes(), folder, exercise),
+  saves: () => saveRows(withoutTypes(), folder, catalog),
   list: listRows,
   terminal: () => terminalRows(installed.program, folder, exercise, idle),
   cluster: clusterRows,

@@ -9,6 +9,7 @@ export const rowGroups = {
   changes: 'a comment and a new file in classes of 120 and 1,200, beside a report of all pages',
   cold: 'one exercise, the course started anew, beside npx vitest run of its suite',
   warm: "one exercise from save to verdict, beside vitest's warm re-run",
+  saves: 'the slowest save and its first failure, beside the save of the median exercise',
   list: 'course list, beside node that does nothing',
   terminal: 'the terminal UI: its first picture, a key, doing nothing',
   cluster: 'the living cluster: its start, a Pod, lists of Pods',

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ProcessGroup } from './processor-time.ts';
 import { nowWaitFor } from './waiting.ts';
@@ -30,8 +30,7 @@ export class WatchingCommand {
 
   /** Waits for the verdict, and until all that follows it is done too, such as a new box for the next one. */
   async settle(): Promise<void> {
-    nowWaitFor(`"${this.judged}" from a command that watches a file`);
-    while (!this.output.includes(this.judged)) await once(this.child.stdout!, 'data');
+    await this.awaitVerdict();
     for (let last = -1; this.group.seconds() - last > idleSeconds; await pause(lookEveryMs))
       last = this.group.seconds();
   }
@@ -43,5 +42,21 @@ export class WatchingCommand {
     appendFileSync(file, '// saved\n');
     await this.settle();
     return this.group.seconds() - before;
+  }
+
+  /** Saves the file with this text; gives the processor time until the first verdict, which can be an early one. */
+  async hearFirstOf(file: string, text: string): Promise<number> {
+    const before = this.group.seconds();
+    this.output = '';
+    writeFileSync(file, text);
+    await this.awaitVerdict();
+    const seconds = this.group.seconds() - before;
+    await this.settle();
+    return seconds;
+  }
+
+  private async awaitVerdict(): Promise<void> {
+    nowWaitFor(`"${this.judged}" from a command that watches a file`);
+    while (!this.output.includes(this.judged)) await once(this.child.stdout!, 'data');
   }
 }
