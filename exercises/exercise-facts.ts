@@ -52,6 +52,8 @@ const ExerciseFactsSchema = v.strictObject({
    * `names` (also what each test is about; the default), `values` (all that practice at home shows).
    */
   shown: v.optional(v.record(v.string(), v.picklist(['group', 'names', 'values'])), {}),
+  /** Does a grading take a second or more? Then the first failure is shown at once, while the other tests still run. */
+  slow: v.optional(v.boolean()),
   /** Wall-clock limit of one test in milliseconds. */
   timeLimitMs: v.optional(wholeNumber, 3000),
 });

@@ -9,7 +9,7 @@ import type { LearnerSession } from '../learner-session.ts';
 import { printData, printPainted } from '../terminal.ts';
 import { afterPassText, assignmentText } from './after-pass.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
-import { applyView, recordText, timeoutText, verdictPaint } from './record-text.ts';
+import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
 
 const clearScreen = '\u001B[2J\u001B[3J\u001B[H';
 
@@ -36,14 +36,14 @@ export async function gradeOnSaves(
             assignmentText([record], session, options),
         );
   const work = {
-    grade: (signal: AbortSignal, onTimeout: (early: ResultRecord) => void) =>
-      gradeExercise(grader, session, exercise, { signal, onTimeout, seed: options.seed }),
+    grade: (signal: AbortSignal, onEarly: (early: ResultRecord) => void) =>
+      gradeExercise(grader, session, exercise, { signal, onEarly, seed: options.seed }),
     withTypeErrors: (record: ResultRecord) => withTypeErrors(record, typeCheck(session, exercise)),
   };
   const watch = watchGrading(path, work, {
     started: () => {},
-    timedOut: (early) => {
-      if (options.reporter === 'text') show(timeoutText(early, exercise, options));
+    early: (early) => {
+      if (options.reporter === 'text') show(earlyText(early, exercise, options));
     },
     graded: (record) => {
       code = record.status === 'passed' ? exitCode.done : exitCode.notPassed;

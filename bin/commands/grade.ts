@@ -18,7 +18,7 @@ import { tellLinesOnSaves } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { gradeOnSaves } from './grade-watch.ts';
 import { printReport } from './print-report.ts';
-import { applyView, recordText, timeoutText, verdictPaint } from './record-text.ts';
+import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
 
 /** Grades and prints verdicts; exit code 1 when one did not pass. */
 export async function grade(ids: readonly string[], given: GradeCommandOptions): Promise<ExitCode> {
@@ -83,10 +83,10 @@ async function gradeEach(
     processor: exercises.length > 1 ? findOwnProcessor() : undefined,
   };
   for (const exercise of exercises) {
-    const onTimeout = (early: ResultRecord) => {
-      if (asText) printText(`${timeoutText(early, exercise, options)}\n`, process.stderr);
+    const onEarly = (early: ResultRecord) => {
+      if (asText) printText(`${earlyText(early, exercise, options)}\n`, process.stderr);
     };
-    const record = await gradeExercise(grader, session, exercise, { ...how, onTimeout });
+    const record = await gradeExercise(grader, session, exercise, { ...how, onEarly });
     const print = (told: ResultRecord) =>
       printPainted(recordText(told, exercise, options, session.progress.read()));
     if (asText) print(record);

@@ -30,16 +30,22 @@ export function applyView(
   return view === 'class' ? classView(record, (group) => exercise.shown[group]) : record;
 }
 
-/** The test that has run out of time, in a few lines, while the grading goes on. */
-export function timeoutText(
+/** The test that has failed or run out of time, in a few lines, while the grading goes on. */
+export function earlyText(
   early: ResultRecord,
   exercise: Exercise,
   options: Pick<GradeCommandOptions, 'view'>,
 ): string {
   const { tests } = applyView(early, exercise, options);
-  const { group, name, at, code } = tests.find(({ status }) => status === 'timed-out')!;
+  const { group, name, status, message, at, code } =
+    tests.find((test) => test.status === 'timed-out') ??
+    tests.findLast((test) => test.status === 'failed')!;
+  const what =
+    status === 'failed'
+      ? `failed. ${message}`.trim()
+      : 'ran out of time. Look for an endless loop.';
   const lines = [
-    `The test "${group}: ${name}" ran out of time. Look for an endless loop.`,
+    `The test "${group}: ${name}" ${what}`,
     ...(at ? [`  Your code was at ${at.file}:${at.line}`] : []),
     ...(code ? [`    ${code.split('\n')[0]!.trim()}`] : []),
     'The other tests are still running.',

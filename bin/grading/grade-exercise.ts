@@ -12,7 +12,7 @@ export interface GradeOptions {
   /** See GradeRequest. */
   readonly processor?: number | undefined;
   /** See GradeRequest. */
-  readonly onTimeout?: ((early: ResultRecord) => void) | undefined;
+  readonly onEarly?: ((early: ResultRecord) => void) | undefined;
 }
 
 /** Grades the learner's file of an exercise, because the learner asked for it, and keeps the verdict in the workspace. */

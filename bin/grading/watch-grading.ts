@@ -6,8 +6,8 @@ import { type Watch, watchFile } from './watch-file.ts';
 export interface WatchListener {
   /** A grading begins. */
   started(): void;
-  /** A test has run out of time, and the grading goes on. The record is for showing only. */
-  timedOut?(early: ResultRecord): void;
+  /** A test has failed or run out of time, and the grading goes on. The record is for showing only. */
+  early?(early: ResultRecord): void;
   /** A grading of the file as it is now on disk ended. */
   graded(record: ResultRecord): void;
   /** The type checker has remarks on the verdict told last; they come a moment later. */
@@ -18,7 +18,7 @@ export interface WatchListener {
 
 /** How a watched file is judged. */
 export interface WatchedWork {
-  grade(signal: AbortSignal, onTimeout: (early: ResultRecord) => void): Promise<ResultRecord>;
+  grade(signal: AbortSignal, onEarly: (early: ResultRecord) => void): Promise<ResultRecord>;
   /** The same record with what the type checker says. */
   withTypeErrors(record: ResultRecord): Promise<ResultRecord>;
 }
@@ -36,7 +36,7 @@ export function watchGrading(path: string, work: WatchedWork, listener: WatchLis
     seen = before;
     listener.started();
     try {
-      const record = await work.grade(own.signal, (early) => listener.timedOut?.(early));
+      const record = await work.grade(own.signal, (early) => listener.early?.(early));
       if (own.signal.aborted) return;
       if (stampWithImports(path) !== before) return void gradeNow();
       listener.graded(record);

@@ -117,13 +117,13 @@ export interface ProgressPort {
   lastVerdict(exercise: string): ResultRecord | null;
 }
 
-/** Told when a test has run out of time, while the grading goes on. The record is for showing only. */
-export type OnTimeout = (early: ResultRecord) => void;
+/** Told when a test has failed or run out of time, while the grading goes on. The record is for showing only. */
+export type OnEarly = (early: ResultRecord) => void;
 
 /** What happens while an exercise is watched. */
 export interface WatchListener {
   started(): void;
-  timedOut: OnTimeout;
+  early: OnEarly;
   /** The verdict; a second time when type errors complete it. A quiet one does not come to the front. */
   graded(record: ResultRecord, isQuiet?: boolean): void;
   failed(error: Error): void;
@@ -132,7 +132,7 @@ export interface WatchListener {
 /** Grades the learner's file. */
 export interface GraderPort {
   /** Rejects with an error named GradingCancelled when the signal says so. */
-  gradeNow(exercise: string, signal: AbortSignal, onTimeout?: OnTimeout): Promise<ResultRecord>;
+  gradeNow(exercise: string, signal: AbortSignal, onEarly?: OnEarly): Promise<ResultRecord>;
   /** Grades at once and after each save, until the answer is called. */
   watch(exercise: string, listener: WatchListener): () => void;
   /** Replays a failing test, by its id; null when it does not fail any more. */

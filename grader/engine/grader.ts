@@ -42,10 +42,10 @@ export interface GradeRequest {
   /** Keeps suite and box on this processor, also for later gradings. That pays in a row of them, if nobody else has the same one. */
   readonly processor?: number | undefined;
   /**
-   * Told at once when the first test has run out of time, with a record in which the later tests have not run. It is for showing
-   * only: the grading goes on, and can give more points.
+   * Told at once when the first test has run out of time, or has failed in a `slow` exercise, with a record in which the later
+   * tests have not run. It is for showing only: the grading goes on, and can give more points.
    */
-  readonly onTimeout?: ((early: ResultRecord) => void) | undefined;
+  readonly onEarly?: ((early: ResultRecord) => void) | undefined;
   /** Stops the grading; the promise then rejects with GradingCancelled. */
   readonly signal?: AbortSignal;
 }
@@ -125,11 +125,11 @@ export class Grader {
       const { strength } = this.runner;
       return recordOf({ exercise, file, suite, seed, strength, durationMs }, outcome);
     };
-    let { onTimeout } = request;
+    let { onEarly } = request;
     const tellEarly = (outcome: GradingOutcome) => {
-      if (!signal.aborted) onTimeout?.(makeRecord(outcome));
+      if (!signal.aborted) onEarly?.(makeRecord(outcome));
       // A file can be graded again in a fresh box.
-      onTimeout = undefined;
+      onEarly = undefined;
     };
     const outcome = await this.outcome(request, { suite, seed, file, inRow, tellEarly });
     this.lastVerdict = performance.now();
@@ -148,7 +148,8 @@ export class Grader {
       const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
-      const order = { suite, entry, texts, seed, trace, untilFailed, pointsOnly, leaveBox: true };
+      const extent = { untilFailed, pointsOnly, slow: exercise.slow };
+      const order = { suite, entry, texts, seed, trace, ...extent, leaveBox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
         patience: request.patience,
@@ -156,7 +157,7 @@ export class Grader {
         processor: request.processor,
         nextBoxAtOnce: inRow && owner === undefined,
       };
-      const first = { ...options, onTimeout: (run: RawRun) => tellEarly({ run, submission }) };
+      const first = { ...options, onEarly: (run: RawRun) => tellEarly({ run, submission }) };
       let outcome = await this.runner.run(order, submission, first, signal);
       // Alone, in a fresh box, it is judged without anything that a file before it has left.
       if (outcome === 'spoiled') {

@@ -32,8 +32,8 @@ export interface RunOptions {
   readonly processor?: number | undefined;
   /** True to start the next box as soon as one is taken. */
   readonly nextBoxAtOnce: boolean;
-  /** Told how the run stands when the first test has run out of time. */
-  readonly onTimeout?: (run: RawRun) => void;
+  /** Told how the run stands; see GradeRequest. */
+  readonly onEarly?: (run: RawRun) => void;
 }
 
 /** A cancelled grading ends by itself, unless the suite is stuck. */
@@ -96,8 +96,8 @@ export class GradingRun implements ThreadHost {
         this.watch?.follow(this.box.process);
         this.keepTogether(this.options.processor);
         break;
-      case 'timed-out':
-        this.options.onTimeout?.(notice.run);
+      case 'early':
+        this.options.onEarly?.(notice.run);
         break;
       case 'done':
         this.boxLeft = notice.boxLeft;

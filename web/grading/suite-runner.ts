@@ -29,7 +29,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
   async run(
     grade: GradeOrder,
     submission: Submission,
-    { timeLimitMs, onTimeout }: RunOptions,
+    { timeLimitMs, onEarly }: RunOptions,
     signal: AbortSignal,
   ): Promise<RunOutcome> {
     const { refusal, tests } = grade.suite as SiteSuite;
@@ -37,7 +37,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
     const imports = await readImports(grade.entry, submission);
     const endless: number[] = [];
     while (!signal.aborted) {
-      const ended = await runOnce({ grade, imports, timeLimitMs, endless }, onTimeout, signal);
+      const ended = await runOnce({ grade, imports, timeLimitMs, endless }, onEarly, signal);
       if (typeof ended !== 'number') return ended;
       if (endless.includes(ended)) return { broke: 'the suite does not come to an end' };
       endless.push(ended);
@@ -49,7 +49,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
 /** Gives how it ended, or the number of the test that did not. */
 async function runOnce(
   order: Grading,
-  onTimeout: RunOptions['onTimeout'],
+  onEarly: RunOptions['onEarly'],
   signal: AbortSignal,
 ): Promise<RunOutcome | number> {
   const worker = FreshWorker.take();
@@ -58,7 +58,7 @@ async function runOnce(
   let test = 0;
   const hear = (progress: Progress) => {
     if (progress.say === 'test') test = progress.test;
-    if (progress.say === 'timed-out') onTimeout?.(progress.run);
+    if (progress.say === 'early') onEarly?.(progress.run);
   };
   const result = await worker.ask(order, { timeLimitMs: order.timeLimitMs, hear });
   signal.removeEventListener('abort', stop);

@@ -19,7 +19,7 @@ export async function grade(order: Grading): Promise<Result> {
       time.startTest();
       time.loss = endless.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
     },
-    firstTimesOut: (early) => say({ say: 'timed-out', run: tidy(early) }),
+    tellEarly: (early) => say({ say: 'early', run: tidy(early) }),
   });
   return { say: 'done', run: tidy(run) };
 }

@@ -36,7 +36,7 @@ export type Order = Grading | PlayOrder<PartOrder>;
 export type Progress =
   | { readonly say: 'alive' }
   | { readonly say: 'test'; readonly test: number }
-  | { readonly say: 'timed-out'; readonly run: RawRun };
+  | { readonly say: 'early'; readonly run: RawRun };
 
 /** Worker -> page: how an order has ended. */
 export type Result =

@@ -2,7 +2,7 @@ import { type Grader, openGrader, type ResultRecord } from '../../../grader/inde
 import { typeCheck, withTypeErrors } from '../../grading/grade-exercise.ts';
 import { traceTest } from '../../grading/trace-test.ts';
 import { learnerFile } from '../../learner/workspace.ts';
-import type { GraderPort, OnTimeout } from '../../tui/ports.ts';
+import type { GraderPort, OnEarly } from '../../tui/ports.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** A grader port that has to be closed at the end. */
@@ -17,15 +17,15 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
     opened ??= openGrader();
     return opened;
   };
-  const grade = async (id: string, signal: AbortSignal, onTimeout?: OnTimeout) =>
-    (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal, onTimeout });
+  const grade = async (id: string, signal: AbortSignal, onEarly?: OnEarly) =>
+    (await grader()).grade({ exercise: desk.exercise(id), root: desk.path, signal, onEarly });
 
   return {
-    gradeNow: async (id, signal, onTimeout) => withTypes(id, await grade(id, signal, onTimeout)),
+    gradeNow: async (id, signal, onEarly) => withTypes(id, await grade(id, signal, onEarly)),
     watch: (id, listener) => {
       const path = learnerFile(desk.sessionNow.workspace, desk.exercise(id));
       const work = {
-        grade: (signal: AbortSignal, onTimeout: OnTimeout) => grade(id, signal, onTimeout),
+        grade: (signal: AbortSignal, onEarly: OnEarly) => grade(id, signal, onEarly),
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       return startOnceLoaded(

@@ -37,7 +37,7 @@ export class Gradings {
         count += 1;
         this.tellStarted(exercise);
       },
-      timedOut: (early) => this.tellEarly(early, turns()),
+      early: (early) => this.tellEarly(early, turns()),
       graded: (record, isQuiet) =>
         this.tellVerdict(record, { turn: turns() && !isQuiet, asked: false }),
       failed: (error) => this.tellFailure(exercise, error),
@@ -50,8 +50,8 @@ export class Gradings {
     const own = new AbortController();
     this.running = own;
     this.tellStarted(exercise);
-    const onTimeout = (early: ResultRecord) => this.tellEarly(early, true);
-    this.ports.grader.gradeNow(exercise, own.signal, onTimeout).then(
+    const onEarly = (early: ResultRecord) => this.tellEarly(early, true);
+    this.ports.grader.gradeNow(exercise, own.signal, onEarly).then(
       (record) => own.signal.aborted || this.tellVerdict(record, { turn: true, asked: true }),
       (error: Error) => own.signal.aborted || this.tellFailure(exercise, error),
     );

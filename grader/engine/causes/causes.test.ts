@@ -225,7 +225,7 @@ it('the first test that runs out of time is told at once, and later tests still 
   const record = await grade(
     exercise.id,
     ["if (key === '') throw new EtcdError('EmptyKey');", "while (key === '');"],
-    { exercise, onTimeout: (told) => early.push(told) },
+    { exercise, onEarly: (told) => early.push(told) },
   );
   expect(early).toHaveLength(1);
   const [{ tests, points }] = early as [ResultRecord];
@@ -234,4 +234,19 @@ it('the first test that runs out of time is told at once, and later tests still 
   expect(new Set(tests.slice(first + 1).map(({ status }) => status))).toEqual(new Set(['not-run']));
   expect(statuses(record)[tests[first]!.id]).toBe('timed-out');
   expect(record.points).toBeGreaterThan(points);
+});
+
+it.each([
+  [true, ['failed']],
+  [false, []],
+])('with slow %s, these first failures are told at once: %j', async (slow, expected) => {
+  const exercise = { ...catalog.find(({ id }) => id === 'etcd/mvcc-store')!, slow };
+  const early: ResultRecord[] = [];
+  const record = await grade(exercise.id, ["new EtcdError('EmptyKey')", "new Error('EmptyKey')"], {
+    exercise,
+    onEarly: (told) => early.push(told),
+  });
+  const lastRun = early.map(({ tests }) => tests.findLast(({ status }) => status !== 'not-run')!);
+  expect(lastRun.map(({ status }) => status)).toEqual(expected);
+  expect(record.tests.at(-1)!.status).not.toBe('not-run');
 });

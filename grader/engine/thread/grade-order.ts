@@ -16,7 +16,7 @@ import { suiteModules } from './suite-modules.ts';
 export async function gradeOrder(
   order: GradeOrder,
   keeper: BoxKeeper,
-  listener: Pick<SuiteOrder, 'testStarts' | 'firstTimesOut'>,
+  listener: Pick<SuiteOrder, 'testStarts' | 'tellEarly'>,
 ): Promise<{ run: RawRun; boxLeft: boolean }> {
   const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = order;
   const glossary = new Glossary(order.texts, entry.code);
@@ -37,6 +37,7 @@ export async function gradeOrder(
     trace,
     untilFailed,
     pointsOnly,
+    slow: order.slow,
     only: only?.id,
     ...listener,
   });

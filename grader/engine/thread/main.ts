@@ -20,7 +20,7 @@ const say = (notice: Notice) => port.postMessage(notice);
 async function grade(order: GradeOrder): Promise<Notice> {
   const done = await gradeOrder(order, keeper, {
     testStarts: () => pulse.nextTest(),
-    firstTimesOut: (run) => say({ say: 'timed-out', run }),
+    tellEarly: (run) => say({ say: 'early', run }),
   });
   return { say: 'done', ...done };
 }

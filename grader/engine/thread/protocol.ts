@@ -19,6 +19,8 @@ export interface GradeOrder {
   readonly untilFailed: readonly string[] | undefined;
   /** See GradeRequest. */
   readonly pointsOnly?: boolean | undefined;
+  /** Tell the first failure early, and not only the first test that runs out of time. */
+  readonly slow?: boolean | undefined;
   /** Run this test alone, and of its random inputs only the one that `replay` names. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };
   /** What the box is to watch in that test. */
@@ -36,7 +38,7 @@ export interface ListOrder {
 export type Notice =
   | { readonly say: 'listed'; readonly tests: string[] }
   | { readonly say: 'box-ready' }
-  | { readonly say: 'timed-out'; readonly run: RawRun }
+  | { readonly say: 'early'; readonly run: RawRun }
   | { readonly say: 'done'; readonly run: RawRun; readonly boxLeft: boolean }
   | { readonly say: 'broke'; readonly message: string };
 

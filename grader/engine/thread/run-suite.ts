@@ -1,5 +1,6 @@
 import type { Session } from '../../boundary/session.ts';
 import type { Require } from '../../bundle/run-code.ts';
+import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import type { SuiteCode } from '../suite/suite-code.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { collectSuite, runSuiteCode } from './collect-suite.ts';
@@ -25,10 +26,12 @@ export interface SuiteOrder {
   readonly pointsOnly?: boolean | undefined;
   /** No other test is run than the one with this id. */
   readonly only?: string | undefined;
+  /** See GradeOrder. */
+  readonly slow?: boolean | undefined;
   /** Told before each test. */
   testStarts(): void;
-  /** Told how the run stands when the first test has run out of time. It goes on, because later tests can earn points. */
-  firstTimesOut?(run: RawRun): void;
+  /** Told how the run stands when the first test has run out of time, or has failed in a slow suite. It goes on, because later tests can earn points. */
+  tellEarly?(run: RawRun): void;
 }
 
 /** After so many lost boxes the rest of the tests is not run. */
@@ -45,7 +48,7 @@ export async function runSuite(order: SuiteOrder): Promise<RawRun> {
 class SuiteRun implements Listener {
   private problem: RawProblem | null = null;
   private tests: readonly Test[] = [];
-  private hasTimedOut = false;
+  private hasToldEarly = false;
   private over = false;
   private readonly told = new Map<Test, RawTest>();
   private readonly awaited: Set<string> | undefined;
@@ -132,9 +135,10 @@ class SuiteRun implements Listener {
       this.awaited?.delete(test.id);
     }
     this.over ||= this.awaited?.size === 0;
-    if (failure.status !== 'timed-out' || this.hasTimedOut) return;
-    this.hasTimedOut = true;
-    this.order.firstTimesOut?.(this.tell());
+    const isUrgent = this.order.slow ? isFailure(failure) : failure.status === 'timed-out';
+    if (!isUrgent || this.hasToldEarly) return;
+    this.hasToldEarly = true;
+    this.order.tellEarly?.(this.tell());
   }
 
   private stopWith(problem: RawProblem | null): void {
