@@ -26,8 +26,8 @@ export class ObjectLog {
     return copyObject(this.#objects.get(resource)?.get(key));
   }
 
-  list(resource: string): AnyObject[] {
-    return [...(this.#objects.get(resource)?.values() ?? [])].map(copyObject);
+  list(resource: string, matches: (object: AnyObject) => boolean = () => true): AnyObject[] {
+    return [...(this.#objects.get(resource)?.values() ?? [])].filter(matches).map(copyObject);
   }
 
   /** All changes of a resource, oldest first; shared, not to be changed. */

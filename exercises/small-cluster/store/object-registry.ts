@@ -56,7 +56,7 @@ export class ObjectRegistry implements ResourceRegistry {
 
   list(namespace = '', options: ListOptions = {}): KubernetesList<StoredObject> {
     const { log } = this.#store;
-    const items = log.list(this.#resource).filter(this.#selection(namespace, options));
+    const items = log.list(this.#resource, this.#selection(namespace, options));
     return { metadata: { resourceVersion: log.revision }, items: items as StoredObject[] };
   }
 

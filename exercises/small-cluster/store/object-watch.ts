@@ -25,10 +25,7 @@ export class ObjectWatch implements Watch {
     const fromNow = resourceVersion === '' || resourceVersion === '0';
     this.#next = fromNow ? log.changes(resource).length : this.#indexAfter(Number(resourceVersion));
     if (fromNow)
-      this.#first = log
-        .list(resource)
-        .filter(matches)
-        .map((object) => ({ type: 'ADDED', object }));
+      this.#first = log.list(resource, matches).map((object) => ({ type: 'ADDED', object }));
   }
 
   drain(): WatchEvent[] {

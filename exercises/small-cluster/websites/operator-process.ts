@@ -16,7 +16,7 @@ import { syncKey } from '../controller/sync-key.ts';
 import { childResources, type WebsiteCluster, websites } from './website-cluster.ts';
 
 /** The class of the exercise controllers/operator. */
-export type OperatorClass = new (given: OperatorDependencies) => Controller;
+export type OperatorClass<Operator = Controller> = new (given: OperatorDependencies) => Operator;
 
 /** The name of one of the operator's caches. */
 export type CacheName = keyof OperatorDependencies['informers'];
@@ -40,7 +40,7 @@ export interface Attempt {
 /** Stands between the operator and the apiserver. */
 export interface Wire {
   /** Called before each write. */
-  plan(): Mishap | undefined;
+  plan(request: ClientRequest): Mishap | undefined;
   /** Called after each write. */
   note(attempt: Attempt): void;
 }
@@ -49,15 +49,15 @@ const resources: readonly string[] = [websites, ...childResources];
 const timeout = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no answer' });
 
 /** An operator from its start to its crash, with caches and a queue of its own. */
-export class OperatorProcess {
+export class OperatorProcess<Operator extends Controller = Controller> {
+  readonly operator: Operator;
   readonly queue: SmallQueue;
   readonly caches: Readonly<Record<CacheName, SmallInformer<object>>>;
   readonly #cluster: WebsiteCluster;
   readonly #wire: Wire;
-  readonly #operator: Controller;
   #hasCrashed = false;
 
-  constructor(Operator: OperatorClass, cluster: WebsiteCluster, wire: Wire) {
+  constructor(Operator: OperatorClass<Operator>, cluster: WebsiteCluster, wire: Wire) {
     const { server, clock } = cluster;
     this.#cluster = cluster;
     this.#wire = wire;
@@ -69,7 +69,7 @@ export class OperatorProcess {
       services: fillCache(server, 'services'),
     };
     const client: Client = new RelayClient(server, (...relayed) => this.#relay(...relayed));
-    this.#operator = new Operator({
+    this.operator = new Operator({
       client: client as OperatorClient,
       informers: this.caches as unknown as OperatorDependencies['informers'],
       queue: this.queue,
@@ -89,7 +89,7 @@ export class OperatorProcess {
   /** Syncs the next key. False if no key waits. */
   work(): boolean {
     const key = this.queue.get();
-    if (key !== undefined) syncKey(this.#operator, this.queue, key);
+    if (key !== undefined) syncKey(this.operator, this.queue, key);
     return key !== undefined;
   }
 
@@ -104,7 +104,7 @@ export class OperatorProcess {
       throw refusal;
     }
     if (verb === 'get' || verb === 'list' || verb === 'watch') return carryOut();
-    const mishap = this.#wire.plan();
+    const mishap = this.#wire.plan(request);
     this.#hasCrashed = mishap === 'crash';
     try {
       return this.#write(request, carryOut, mishap);

@@ -55,6 +55,7 @@ it.each(released)('%s, released as %s, passes', async (hash, path) => {
 it.each([
   ['apiserver/rbac-authorizer', 'reference-9298a763.ts', "['*/']"],
   ['apiserver/request-info', 'a-pattern-for-the-path-9298a763.ts', 'reads no field selector'],
+  ['controllers/operator', 'reference-fab300bd.ts', 'to UDP'],
 ])('in %s, %s gets advice, and the reference gets none', async (id, name, advice) => {
   const exercise = catalog.find((each) => each.id === id)!;
   const adviceFor = async (file: string) =>

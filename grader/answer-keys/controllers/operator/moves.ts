@@ -1,5 +1,11 @@
 // What people and bad luck do to a world. A move that is impossible does nothing, so each part of a story is a story too.
-import { keyOf, type Stored, type WebsiteSpec, websiteDirectory } from 'course/kit';
+import {
+  keyOf,
+  type OperatorResource,
+  type Stored,
+  type WebsiteSpec,
+  websiteDirectory,
+} from 'course/kit';
 import {
   type CacheName,
   type ChildResource,
@@ -48,6 +54,7 @@ export function change(spec: Partial<WebsiteSpec>, site = blog): Move {
     const found = world.find(websites, site);
     if (!found) return;
     world.tell(`A user changes ${titleOf(site)} to ${tellFields(spec)}.`);
+    world.needsRepair = true;
     merge(world, websites, found, { spec });
   };
 }
@@ -78,13 +85,16 @@ export const release: Move = (world) => {
   merge(world, websites, site, { metadata: { finalizers } });
 };
 
+/** A user's change of a child. */
+export type Edit = Move & { readonly resource: ChildResource };
+
 /** Changes a child of `blog`. `how` is told after "A user". */
 function edit<R extends ChildResource>(
   resource: R,
   how: string,
   spoil: (child: ReturnType<typeof childOf<R>> & object) => void,
-): Move {
-  return (world) => {
+): Edit {
+  const move: Move = (world) => {
     const child = childOf(world, resource);
     if (!child || (child as { immutable?: boolean }).immutable) return;
     world.tell(`A user ${how} ${nameObject(child)}.`);
@@ -92,13 +102,14 @@ function edit<R extends ChildResource>(
     spoil(child);
     world.api.update(resource, child);
   };
+  return Object.assign(move, { resource });
 }
 
 function childOf<R extends ChildResource>(world: World, resource: R) {
   return world.children(resource, blog).at(0);
 }
 
-export const edits: readonly Move[] = [
+export const edits: readonly Edit[] = [
   edit('deployments', 'sets replicas to 7 in', ({ spec }) => {
     spec!.replicas = 7;
   }),
@@ -121,6 +132,30 @@ export const edits: readonly Move[] = [
     spec!.selector = { ...spec!.selector, track: 'canary' };
   }),
 ];
+
+/** Changes that are easy to overlook in a comparison. */
+export const smallEdits: readonly Edit[] = [
+  edit('services', 'changes the port of', ({ spec }) => {
+    spec!.ports![0]!.port = 8080;
+  }),
+  edit('services', 'removes the selector of', ({ spec }) => {
+    delete spec!.selector;
+  }),
+];
+
+export const moveMount = edit('deployments', 'changes the mountPath in', ({ spec }) => {
+  for (const mount of spec!.template.spec!.containers[0]!.volumeMounts ?? [])
+    mount.mountPath += '-old';
+});
+
+export const mountOther = edit('deployments', 'mounts another ConfigMap in', ({ spec }) => {
+  for (const { configMap } of spec!.template.spec!.volumes ?? [])
+    if (configMap) configMap.name = 'other';
+});
+
+export const switchToUdp = edit('services', 'sets the protocol UDP in', ({ spec }) => {
+  spec!.ports![0]!.protocol = 'UDP';
+});
 
 export function removeChild(resource: ChildResource): Move {
   return (world) => {
@@ -217,7 +252,7 @@ export const start: Move = (world) => {
 export function lag(...names: readonly CacheName[]): Move {
   return (world) => {
     world.tell(`From now on, these caches get no news: ${names.join(', ')}.`);
-    world.wasDisturbed = true;
+    world.trouble = 'a cache lags';
     for (const name of names) world.lagging.add(name);
   };
 }
@@ -232,7 +267,7 @@ export function listAgain(...names: readonly CacheName[]): Move {
   return (world) => {
     world.tell(`These caches are filled from new lists: ${names.join(', ')}.`);
     for (const name of names) {
-      world.lagging.delete(name);
+      if (world.lagging.delete(name)) world.trouble = 'a cache misses a change or a deletion';
       world.process?.caches[name].relist();
     }
   };
@@ -251,11 +286,31 @@ export const endDelays: Move = (world) => {
   world.delays.clear();
 };
 
-/** Something happens at the operator's write with this number, counted from now: a mishap, or a move just before it. */
-export function atWrite(writes: number, what: Mishap | Move): Move {
+const troubles: Readonly<Record<Mishap, string>> = {
+  refused: 'a write fails',
+  lost: 'the answer to a write is lost',
+  crash: 'the operator crashes',
+};
+
+/**
+ * Something happens at the operator's write with this number, counted from now: a mishap, or a move just before it.
+ * With a resource, only the writes to it are counted.
+ */
+export function atWrite(writes: number, what: Mishap | Move, resource?: OperatorResource): Move {
   return (world) => {
-    const strike = () => (typeof what === 'string' ? what : void what(world));
-    world.ambush = { writes, strike };
+    const strike = () => {
+      world.trouble = typeof what === 'string' ? troubles[what] : 'others write just before you';
+      return typeof what === 'string' ? what : void what(world);
+    };
+    world.ambush = { writes, resource, strike };
+  };
+}
+
+/** The same happens at each of the next writes. */
+export function atWrites(count: number, what: Mishap | Move): Move {
+  return (world) => {
+    atWrite(1, what)(world);
+    world.ambush = { ...world.ambush!, more: count - 1 };
   };
 }
 

@@ -75,6 +75,45 @@ export const mutants: Mutant[] = [
     fails: ['Changes > a child that a user has changed is repaired'],
   },
   {
+    name: 'overlooks-the-port-of-the-service',
+    find: "    return field === 'selector'",
+    replace: "    if (field === 'port') return true;\n    return field === 'selector'",
+    fails: ['Changes > a child that a user has changed is repaired'],
+  },
+  {
+    name: 'overlooks-which-configmap-is-mounted',
+    find: "    return field === 'selector'",
+    replace: "    if (field === 'volumes') return true;\n    return field === 'selector'",
+    fails: [],
+    equivalent: 'A released solution has this fault, so it gets advice and passes.',
+  },
+  {
+    name: 'overlooks-a-selector-that-is-gone',
+    find: '? deepEqual(has, value) :',
+    replace: '? !has || deepEqual(has, value) :',
+    fails: ['Changes > a child that a user has changed is repaired'],
+  },
+  {
+    name: 'serves-the-page-over-udp',
+    find: "protocol: 'TCP'",
+    replace: "protocol: 'UDP'",
+    fails: ['A Website runs > a Website gets its children and its entry in the directory'],
+  },
+  {
+    name: 'overlooks-the-protocol-of-the-port',
+    find: "protocol: 'TCP', ",
+    replace: '',
+    fails: [],
+    equivalent: 'Released solutions have this fault, so it gets advice and passes.',
+  },
+  {
+    name: 'swallows-the-error-of-one-write',
+    find: "    if (directory) client.update('configmaps', { ...directory, data });",
+    replace:
+      "    if (directory)\n      try {\n        client.update('configmaps', { ...directory, data });\n      } catch {}",
+    fails: ['A bad day > any write can fail'],
+  },
+  {
     name: 'compares-without-the-defaults',
     find: 'if (contains(found, wanted)) return found;',
     replace: 'if (deepEqual(found, { ...found, ...wanted })) return found;',

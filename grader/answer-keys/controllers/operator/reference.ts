@@ -172,7 +172,8 @@ function deploymentFor(site: Stored<Website>): Deployment {
 }
 
 function serviceFor(site: Stored<Website>): Service {
-  return { spec: { selector: labelsFor(site), ports: [{ port: 80, targetPort: 80 }] } };
+  const ports = [{ protocol: 'TCP', port: 80, targetPort: 80 } as const];
+  return { spec: { selector: labelsFor(site), ports } };
 }
 
 /** The apiserver adds defaults, so `found` can have more fields. But one more label in a selector changes what it selects. */

@@ -35,9 +35,16 @@ type Breaches = Generator<Breach>;
 /** The first of the rules up to `lastRule` that does not hold in a cluster at rest. */
 export function judgeState(world: World, lastRule: number): Breach | undefined {
   const breach = [...findBreaches(world)].find(({ rule }) => rule <= lastRule);
-  if (!breach || breach.rule > 3 || !world.needsRepair) return breach;
-  const again = `Rule ${breach.rule} must become true again after a user's change.`;
-  return { rule: 6, text: `${breach.text} ${again}` };
+  return breach && { ...breach, atRest: true };
+}
+
+/** The message for the breach of a shortest story. Such a story needs all that happens in it, so its trouble is the cause. */
+export function tellBreach({ breach, trouble, needsRepair }: World): string {
+  const { rule, text, atRest } = breach!;
+  if (atRest && trouble) return `Rule 11: ${text} Rule ${rule} must also hold if ${trouble}.`;
+  if (atRest && needsRepair && rule <= 3)
+    return `Rule 6: ${text} Rule ${rule} must become true again after a user's change.`;
+  return `Rule ${rule}: ${text}`;
 }
 
 /** What must hold at every moment. */
@@ -128,9 +135,10 @@ function* judgeService(world: World, service: Stored<Service>, own: Stored<Deplo
     const does = selects ? 'selects' : 'does not select';
     yield { rule: 2, text: `${what} ${does} the Pods of ${nameObject(deployment)}.` };
   }
-  const target = ports.find(({ port }) => port === 80)?.targetPort;
+  const { targetPort: target, protocol } = ports.find(({ port }) => port === 80) ?? {};
   const named = containerOf(own).ports?.find(({ name }) => name && name === target);
   yield* compare(2, `The target of port 80 in ${what}`, named?.containerPort ?? target, 80);
+  yield* compare(2, `The protocol of port 80 in ${what}`, protocol, 'TCP');
 }
 
 function* judgeCondition(site: Site, deployment: Stored<Deployment>): Breaches {
@@ -207,7 +215,7 @@ function* judgeChange(world: World, before: Stored, after: Stored | undefined): 
   if (site && !deepEqual(old.spec, site.spec))
     yield { rule: 9, text: `The operator has overwritten the spec of ${what}.` };
   if (!site || deepEqual(readyOf(old), readyOf(site))) return;
-  if (!world.wasDisturbed) yield* judgeTime(world, old, site);
+  if (!world.trouble) yield* judgeTime(world, old, site);
   if (!world.wasAmbushed) yield* judgeClaim(world, site);
 }
 

@@ -1,7 +1,7 @@
-import { WebsiteOperator } from '#exercise/controllers/operator';
+import type { Mishap } from '#small-cluster';
 import { attachCalls, attachTrace } from '#suite';
-import { catchUp, type Move, start } from './moves.ts';
-import { judgeState, judgeWrite } from './rules.ts';
+import { atWrite, atWrites, catchUp, type Move, start } from './moves.ts';
+import { judgeState, judgeWrite, tellBreach } from './rules.ts';
 import { World } from './world.ts';
 
 /** Moves in their order. The rules are checked after each one that leaves the operator a fair chance. */
@@ -22,16 +22,32 @@ export function check(story: Story, lastRule = allRules): World {
   if (!world.breach) return world;
   const shortest = shorten(story, world, lastRule);
   attach(shortest);
-  throw new BrokenRule(`Rule ${shortest.breach!.rule}: ${shortest.breach!.text}`);
+  throw new BrokenRule(tellBreach(shortest));
 }
 
 /** Checks the story for write 1, 2 and so on, until the operator makes no such write. */
 export function checkEachWrite(storyFor: (write: number) => Story): void {
-  for (let write = 1; write <= mostWrites; write++) if (check(storyFor(write)).ambush) return;
+  for (let write = 1; write <= mostWrites; write++) if (!check(storyFor(write)).wasAmbushed) return;
+}
+
+/**
+ * Checks that the story can bear this trouble at any write. One play with the trouble at each write shows that. Only if a rule
+ * breaks there, each write gets a play of its own, which decides and is short enough to tell.
+ */
+export function checkAnyWrite(what: Mishap | Move, storyWith: (ambush: Move) => Story): void {
+  const restarts = Array<Move>(mostWrites).fill(start);
+  const hardest = storyWith(atWrites(mostWrites, what));
+  if (holds(hardest.flatMap((move) => (move === start ? restarts : move)))) return;
+  checkEachWrite((write) => storyWith(atWrite(write, what)));
+}
+
+/** Plays a story, and tells if all rules held. The test does not fail if one breaks. */
+export function holds(story: Story): boolean {
+  return !play(story, allRules).breach;
 }
 
 function play(story: Story, lastRule: number): World {
-  const world = new World(WebsiteOperator, (...write) => {
+  const world = new World((...write) => {
     const breach = judgeWrite(...write);
     return breach && breach.rule <= lastRule ? breach : undefined;
   });
@@ -43,11 +59,23 @@ function play(story: Story, lastRule: number): World {
     move(world);
     if (world.story.length === length) continue;
     world.settle();
+    if (world.isFair && world.breach?.rule === 5) lookBehindClaim(world);
     if (world.isFair) world.breach ??= judgeState(world, lastRule);
     if (world.breach) break;
     if (world.isFair) world.needsRepair = false;
   }
   return world;
+}
+
+/** `Ready` is only too early if the children follow later. If they never do, that is the fault to tell. */
+function lookBehindClaim(world: World): void {
+  const { breach: claim, story } = world;
+  const { length } = story;
+  world.breach = undefined;
+  world.settle();
+  const lasting = world.breach ? undefined : judgeState(world, 2);
+  if (!lasting) story.length = length;
+  world.breach = lasting ?? claim;
 }
 
 /** Leaves out moves for as long as the same rule breaks. */

@@ -1,7 +1,14 @@
 // The groups in the order of the brief. Each test is some stories, and rules.ts judges them all alike.
 import { seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
-import { cacheNames, childResources, type Mishap } from '#small-cluster';
+import {
+  type ChildResource,
+  cacheNames,
+  childResources,
+  type Mishap,
+  websites,
+} from '#small-cluster';
+import { advise } from '#suite';
 import {
   addNote,
   atWrite,
@@ -17,20 +24,24 @@ import {
   lag,
   listAgain,
   type Move,
+  mountOther,
+  moveMount,
   otherBlog,
   release,
   remove,
   removeChild,
   removeDirectory,
+  smallEdits,
   spoilEntry,
   start,
   stayQuiet,
   stop,
   strangersLeave,
+  switchToUdp,
   takeName,
   touchAll,
 } from './moves.ts';
-import { check, checkEachWrite } from './story.ts';
+import { check, checkAnyWrite, checkEachWrite, holds } from './story.ts';
 
 const newImage = change({ image: 'nginx:1.28' });
 const newSpec = change({ html: '<h1>Sale</h1>', replicas: 3 });
@@ -89,7 +100,16 @@ describe('Changes', () => {
   });
 
   it('a child that a user has changed is repaired', () => {
-    check([create(), ...edits]);
+    check([create(), ...edits, ...smallEdits]);
+    // Released solutions do not repair these, so they get advice and pass.
+    if (!holds([create(), switchToUdp]))
+      advise(
+        "If a user sets the protocol of the Service's port to UDP, your operator leaves it, and no browser gets the page. Write protocol: 'TCP' yourself, and compare it too (rule 6).",
+      );
+    else if (!holds([create(), mountOther, moveMount]))
+      advise(
+        'If a user changes what the Deployment mounts, or where, your operator does not bring the page back. Compare volumes and volumeMounts too (rule 6).',
+      );
   });
 
   it('a child that a user has deleted comes back', () => {
@@ -151,7 +171,7 @@ describe('A bad day', () => {
   /** The mishap hits each write of a Website's life. */
   function checkLife(what: Mishap | Move, ...first: Move[]): void {
     const life = [create(), start, newSpec, start, remove(), start];
-    checkEachWrite((write) => [...first, atWrite(write, what), ...life]);
+    checkAnyWrite(what, (ambush) => [...first, ambush, ...life]);
   }
 
   it('the operator can crash after any write', () => {
@@ -164,7 +184,7 @@ describe('A bad day', () => {
 
   it('the answer to any write can be lost', () => {
     checkLife('lost');
-    checkEachWrite((write) => [lag(...childResources), atWrite(write, 'lost'), create()]);
+    checkAnyWrite('lost', (ambush) => [lag(...childResources), ambush, create()]);
   });
 
   it('any write can meet a conflict', () => {
@@ -173,7 +193,7 @@ describe('A bad day', () => {
 
   it('a user can change the Website before any write', () => {
     checkEachWrite((write) => [atWrite(write, newSpec), create()]);
-    checkEachWrite((write) => [atWrite(write, hold), create(), remove(), release]);
+    checkEachWrite((write) => [atWrite(write, hold, websites), create(), remove(), release]);
   });
 
   it('a user can delete the Website before any write', () => {
@@ -208,9 +228,13 @@ describe('A bad day', () => {
   });
 
   it("a stranger's object can take the place of a child before any write", () => {
+    const checkWritesTo = (resource: ChildResource, cause: Move) =>
+      checkEachWrite((write) => [create(), atWrite(write, takeName(resource), resource), cause]);
     for (const resource of childResources)
-      for (const cause of [newSpec, newImage, ...edits, remove()])
-        checkEachWrite((write) => [create(), atWrite(write, takeName(resource)), cause]);
+      for (const cause of [newSpec, remove()]) checkWritesTo(resource, cause);
+    checkWritesTo('deployments', newImage);
+    for (const edit of edits)
+      check([create(), atWrite(1, takeName(edit.resource), edit.resource), edit]);
   });
 
   it('a cache can miss a deletion', () => {

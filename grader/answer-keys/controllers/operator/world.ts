@@ -1,26 +1,32 @@
-import type { Stored } from 'course/kit';
+import type { OperatorResource, Stored } from 'course/kit';
 import * as patches from '#reference/apiserver/patch';
 import {
   type Attempt,
   type CacheName,
   type Mishap,
   nameObject,
-  type OperatorClass,
   OperatorProcess,
   tellAttempt,
   WebsiteCluster,
 } from '#small-cluster';
+import { NearOperator } from './near-operator.ts';
 
 /** A rule of the brief that does not hold. */
 export interface Breach {
   readonly rule: number;
   readonly text: string;
+  /** Set if the cluster came to rest like this. */
+  readonly atRest?: true;
 }
 
 /** What waits for a write of the operator. */
 export interface Ambush {
   /** Counts down with each write. */
   writes: number;
+  /** So many writes after this one are hit too. Only a second try after a refusal gets through. */
+  readonly more?: number;
+  /** If given, only the writes to this resource count. */
+  readonly resource?: OperatorResource | undefined;
   readonly strike: () => Mishap | undefined;
 }
 
@@ -46,30 +52,25 @@ export class World extends WebsiteCluster {
   /** The first rule that was broken on the way. */
   breach: Breach | undefined;
   ambush: Ambush | undefined;
-  /** From the first lag or ambush on, the operator cannot always know the newest state. */
-  wasDisturbed = false;
+  /** The last lag or ambush, as it is told after "if". From the first one on, the operator cannot always know the newest state. */
+  trouble: string | undefined;
   /** From the first ambush on, even what the operator has just read can be old. */
   wasAmbushed = false;
-  /** A user has changed or deleted a child or the directory since all rules last held. */
+  /** A user has changed a Website, or changed or deleted a child or the directory since all rules last held. */
   needsRepair = false;
   /** From the first deletion on, two Websites can have had the same name. */
   hasDeleted = false;
   writes = 0;
-  readonly #Operator: OperatorClass;
   readonly #judgeWrite: (world: World, attempt: Attempt) => Breach | undefined;
-  #process: OperatorProcess | undefined;
+  #process: OperatorProcess<NearOperator> | undefined;
 
-  constructor(
-    Operator: OperatorClass,
-    judgeWrite: (world: World, attempt: Attempt) => Breach | undefined,
-  ) {
+  constructor(judgeWrite: (world: World, attempt: Attempt) => Breach | undefined) {
     super(patches);
-    this.#Operator = Operator;
     this.#judgeWrite = judgeWrite;
   }
 
   /** Absent while the operator is down. */
-  get process(): OperatorProcess | undefined {
+  get process(): OperatorProcess<NearOperator> | undefined {
     return this.#process?.hasCrashed ? undefined : this.#process;
   }
 
@@ -79,8 +80,8 @@ export class World extends WebsiteCluster {
   }
 
   start(): void {
-    this.#process = new OperatorProcess(this.#Operator, this, {
-      plan: () => this.#springAmbush(),
+    this.#process = new OperatorProcess(NearOperator, this, {
+      plan: ({ resource }) => this.#springAmbush(resource),
       note: (attempt) => this.#note(attempt),
     });
   }
@@ -113,6 +114,7 @@ export class World extends WebsiteCluster {
   #workNow(budget: { syncs: number }): void {
     while (budget.syncs > 0 && !this.breach) {
       this.process?.hear(this.lagging);
+      this.process?.operator.hear();
       const hasWorked = this.process?.work();
       if (hasWorked) budget.syncs -= 1;
       if (hasWorked && budget.syncs % 8 !== 0) continue;
@@ -136,17 +138,18 @@ export class World extends WebsiteCluster {
     return this.strangers.has(metadata.uid);
   }
 
-  #springAmbush(): Mishap | undefined {
+  #springAmbush(resource: string): Mishap | undefined {
     const { ambush } = this;
-    if (!ambush || --ambush.writes > 0) return undefined;
-    this.ambush = undefined;
-    this.wasDisturbed = true;
+    if (!ambush || (ambush.resource ?? resource) !== resource || --ambush.writes > 0)
+      return undefined;
+    this.ambush = ambush.more ? { ...ambush, writes: 1, more: ambush.more - 1 } : undefined;
     this.wasAmbushed = true;
     return ambush.strike();
   }
 
   #note(attempt: Attempt): void {
     this.writes += 1;
+    if (attempt.refusal && this.ambush?.more) this.ambush.writes = 2;
     this.tell(`  ${tellAttempt(attempt)}`);
     this.breach ??= this.#judgeWrite(this, attempt);
   }
