@@ -35,8 +35,10 @@ export function simulationText(
 ): string {
   const { title, about, simulation, own, seed } = facts;
   const parts = own.length > 0 ? `your ${ownText(own)}` : 'the reference';
+  // A story ends in the same way with each seed, so the usual one is not worth a word.
+  const chance = seed === 1 && played[0]?.moment.chapter !== undefined ? '' : `, seed ${seed}`;
   const lines: Line[] = [
-    ...wrapLine(line(`${title}: ${simulation} with ${parts}, seed ${seed}`), looks.width),
+    ...wrapLine(line(`${title}: ${simulation} with ${parts}${chance}`), looks.width),
     [],
     ...wrapLine(line(about), looks.width),
     [],

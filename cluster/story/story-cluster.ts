@@ -2,7 +2,6 @@ import { type Client, type ManualClock, manualClock, type Random, seededRandom }
 import { bindRole, Cluster, type ClusterParts, groupSubject, type Told } from '#cluster';
 import type { Write } from '#small-cluster';
 import { Machine } from './machine.ts';
-import type { Heard } from './messages.ts';
 
 /** News is late once in so many times. */
 const lateness = 4;
@@ -23,7 +22,6 @@ export class StoryCluster {
   readonly machines: readonly Machine[];
   readonly #cluster: Cluster;
   readonly #timing: Random;
-  readonly #heard: Heard[] = [];
 
   constructor(parts: ClusterParts, seed: number) {
     const { clock } = this;
@@ -38,10 +36,7 @@ export class StoryCluster {
       newUid: () => `uid-${++uids}`,
       // Nobody has built them, so there is nothing to tell of them.
       supplied: false,
-      messagesTo: (part) => ({
-        late: () => this.#timing.intn(lateness) === 0,
-        arrived: (revision) => void this.#heard.push({ part, revision }),
-      }),
+      messagesTo: () => ({ late: () => this.#timing.intn(lateness) === 0 }),
     });
     this.you = this.clientOf('you');
     this.machines = [1, 2].map((number) => new Machine(number, this.#cluster, parts, clock));
@@ -68,11 +63,6 @@ export class StoryCluster {
 
   tell(writes: readonly Write[]): Told[] {
     return this.#cluster.tell(writes);
-  }
-
-  /** Watch events that have arrived since the last call. */
-  takeHeard(): Heard[] {
-    return this.#heard.splice(0);
   }
 }
 

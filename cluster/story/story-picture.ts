@@ -1,62 +1,99 @@
-import { Canvas, type Line, pictureSize, type Tone } from '#simulation';
+import {
+  apiResources,
+  type Deployment,
+  type KubernetesObject,
+  type Node,
+  type Pod,
+} from 'course/kit';
+import {
+  type CallPicture,
+  type ClusterPicture,
+  countNoun,
+  describeCluster,
+  type PartPicture,
+} from '#simulation';
+import { imageOf, shortNameOf, type Write } from '#small-cluster';
 import { programOf } from './program-of.ts';
 
-/** An arrow between a part and the apiserver. */
-export interface Arrow {
-  readonly part: string;
-  /** `request`: the part asks the apiserver to write. `watch`: the apiserver tells the part of a write. */
-  readonly kind: 'request' | 'watch';
-  readonly revision: number;
-  /** In few words. */
-  readonly label: string;
-}
-
-/** What stands below the arrows. */
-export interface Footing {
-  readonly scene: string;
-  /** Since the beginning, `01:30`. */
-  readonly time: string;
-}
-
-/** Names and places of the columns. Everybody talks to the apiserver and to nobody else. */
-const columns = {
-  you: 8,
-  apiserver: 16,
-  controllers: 28,
-  scheduler: 39,
-  'node-1': 48,
-  'node-2': 55,
+const roles = {
+  apiserver: 'keeps all data',
+  controllers: 'create what is missing',
+  scheduler: 'chooses a node for each Pod',
 };
-type Column = keyof typeof columns;
-const labelAt = 58;
-const rows = pictureSize.rows - 2;
 
-/** The last arrows, the newest at the bottom. */
-export function storyPicture(arrows: readonly Arrow[], { scene, time }: Footing): Line[] {
-  const canvas = new Canvas();
-  for (const [name, at] of Object.entries(columns))
-    canvas.put(at - Math.floor(name.length / 2), 0, name, 'strong');
-  const shown = arrows.slice(-(rows - 1));
-  for (let row = 1; row < rows; row++)
-    for (const at of Object.values(columns)) canvas.put(at, row, '│', 'dim');
-  for (const [index, arrow] of shown.entries())
-    drawArrow(canvas, index + 1, arrow, index === shown.length - 1 ? 'accent' : 'plain');
-  canvas.put(1, pictureSize.rows - 1, `${time}  ${scene}`, 'dim');
-  return canvas.lines();
+/** What a label's verb means; `%` stands for the objects. */
+const phrases: Readonly<Record<string, string>> = {
+  status: 'report on %',
+  updateStatus: 'report on %',
+  update: 'change %',
+  bind: 'assign %',
+};
+
+/** A request to the apiserver. `label` is a verb and a resource, such as `create pods`. */
+export function requestOf(by: string, label: string, count: number): CallPicture {
+  const [verb = '', resource] = label.split(' ');
+  const kind =
+    Object.values(apiResources).find((each) => each.resource === resource)?.kind ?? 'object';
+  const objects =
+    count > 1 ? countNoun(count, kind) : `${/^[AEIOUo]/.test(kind) ? 'an' : 'a'} ${kind}`;
+  const words = (phrases[verb] ?? `${verb} %`).replace('%', objects);
+  return { from: programOf(by), to: 'apiserver', label: words };
 }
 
-function drawArrow(canvas: Canvas, row: number, arrow: Arrow, tone: Tone): void {
-  const { apiserver } = columns;
-  const part = columns[columnOf(arrow.part)];
-  const [left, right] = [Math.min(apiserver, part), Math.max(apiserver, part)];
-  const pointsLeft = (arrow.kind === 'request') === apiserver < part;
-  const shaft = (arrow.kind === 'request' ? '─' : '┄').repeat(right - left - 2);
-  canvas.put(left + 1, row, pointsLeft ? `◀${shaft}` : `${shaft}▶`, tone);
-  canvas.put(0, row, `@${arrow.revision}`, 'dim');
-  canvas.put(labelAt, row, arrow.label, tone);
-}
+/** The cluster as far as the story has told it. A round makes many writes at once, and the picture must not run ahead of the words. */
+export class StoryPicture {
+  /** By resource, then by key. */
+  readonly #objects = new Map<string, Map<string, KubernetesObject>>();
+  #coming: Write[] = [];
 
-function columnOf(part: string): Column {
-  const program = programOf(part);
-  return program in columns ? (program as Column) : 'apiserver';
+  /** These writes have happened, and are not shown yet. */
+  expect(writes: readonly Write[]): void {
+    this.#coming.push(...writes);
+  }
+
+  /** Shows the writes up to this revision, or all. */
+  catchUp(revision = Number.POSITIVE_INFINITY): void {
+    for (const { resource, key, after } of this.#coming.filter(
+      (each) => each.revision <= revision,
+    )) {
+      const objects = this.#objects.get(resource) ?? new Map();
+      this.#objects.set(resource, objects);
+      if (after) objects.set(key, after);
+      else objects.delete(key);
+    }
+    this.#coming = this.#coming.filter((each) => each.revision > revision);
+  }
+
+  describe(call: CallPicture | undefined): ClusterPicture {
+    const nameOf = ({ metadata }: Node) => metadata?.name ?? '';
+    const nodes = this.#all<Node>('nodes').sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+    // Pods have the names that the sentences give them.
+    const pods = this.#all<Pod>('pods').map((pod) => ({
+      ...pod,
+      metadata: { ...pod.metadata, name: shortNameOf(pod) },
+    }));
+    return describeCluster(nodes, pods, {
+      showsCpu: 'briefly',
+      parts: this.#parts(call?.from),
+      ...(call && { call }),
+    });
+  }
+
+  /** A program's role gives way to what it says. */
+  #parts(speaker: string | undefined): PartPicture[] {
+    const [deployment] = this.#all<Deployment>('deployments');
+    const wish =
+      deployment &&
+      `want ${countNoun(deployment.spec?.replicas ?? 0, 'Pod')} of ${imageOf(deployment)}`;
+    return [
+      { name: 'you', ...(wish && { items: [{ text: wish }] }) },
+      ...Object.entries(roles).map(([name, note]) =>
+        name === speaker ? { name } : { name, note },
+      ),
+    ];
+  }
+
+  #all<T>(resource: string): T[] {
+    return [...(this.#objects.get(resource)?.values() ?? [])] as T[];
+  }
 }

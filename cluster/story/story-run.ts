@@ -1,32 +1,38 @@
 import { ApiError } from 'course/kit';
 import { type ClusterParts, type PartName, Standstill } from '#cluster';
-import type { Choice, Frame, SimulationRun } from '#simulation';
+import {
+  type CallPicture,
+  type Choice,
+  type ClusterPicture,
+  type Frame,
+  type SimulationRun,
+  showCluster,
+} from '#simulation';
 import type { Write } from '#small-cluster';
-import { Messages } from './messages.ts';
+import { deploy } from './scenes/deploy.ts';
 import { outcome } from './scenes/outcome.ts';
 import type { Scene } from './scenes/scene.ts';
 import { scenes } from './scenes/scenes.ts';
 import { StoryCluster } from './story-cluster.ts';
-import { type Arrow, storyPicture } from './story-picture.ts';
+import { requestOf, StoryPicture } from './story-picture.ts';
 import { afterWait } from './telling/elapsed.ts';
+import { firstNews } from './telling/first-news.ts';
 
 /** What one step shows. */
 interface Moment {
   readonly sentences: readonly string[];
-  readonly arrows: readonly Arrow[];
+  readonly cluster: ClusterPicture;
   readonly part?: PartName;
   readonly scene: string;
-  /** Milliseconds since the beginning. */
-  readonly at: number;
 }
 
 /** Plays the scenes one after the other. A step is the next thing worth telling. */
 export class StoryRun implements SimulationRun {
   readonly #cluster: StoryCluster;
-  readonly #messages: Messages;
-  readonly #start: number;
+  readonly #picture = new StoryPicture();
   readonly #ahead: Moment[] = [];
-  readonly #arrows: Arrow[] = [];
+  /** Programs of which it was told how they learn of their work. */
+  readonly #introduced = new Set<string>();
   readonly #left = [...scenes];
   #scene: Scene | undefined;
   #sceneBegunAt = 0;
@@ -38,19 +44,19 @@ export class StoryRun implements SimulationRun {
 
   constructor(parts: ClusterParts, seed: number) {
     this.#cluster = new StoryCluster(parts, seed);
-    this.#messages = new Messages();
-    this.#start = this.#cluster.clock.now();
-    this.#now = this.#moment([
-      'The apiserver, the controllers and the scheduler are running, and etcd is empty. There are two machines, but the cluster does not know them yet.',
-    ]);
+    while (this.#over === undefined && (this.#scene ?? this.#left[0])?.isPrelude) this.#goOn();
+    if (this.#over === undefined) {
+      this.#ahead.length = 0;
+      this.#ahead.push(
+        this.#moment(['The cluster has two nodes, node-1 and node-2, and no Pods yet.']),
+      );
+    }
+    this.#now = this.#ahead.shift()!;
   }
 
   step(): void {
     while (this.#ahead.length === 0 && this.#over === undefined) this.#goOn();
-    const next = this.#ahead.shift();
-    if (!next) return;
-    this.#now = next;
-    this.#arrows.push(...next.arrows);
+    this.#now = this.#ahead.shift() ?? this.#now;
   }
 
   /** The story is told, not played with. */
@@ -61,9 +67,8 @@ export class StoryRun implements SimulationRun {
   choose(): void {}
 
   frame(): Frame {
-    const { sentences, part, scene: chapter, at } = this.#now;
-    const picture = storyPicture(this.#arrows, { scene: chapter, time: clockText(at) });
-    const frame = { sentences, chapter, picture, ...(part && { part }) };
+    const { sentences, part, scene: chapter, cluster } = this.#now;
+    const frame = { sentences, chapter, ...showCluster(cluster), ...(part && { part }) };
     if (this.#over === undefined || this.#ahead.length > 0) return frame;
     return { ...frame, over: this.#over, ...(this.#broken && { broken: true }) };
   }
@@ -103,8 +108,12 @@ export class StoryRun implements SimulationRun {
     }
     this.#sceneBegunAt = this.#cluster.clock.now();
     const said = this.#scene.begin(this.#cluster);
-    const arrows = this.#messages.requestsOf(this.#cluster.takeWrites());
-    this.#ahead.push({ ...this.#moment(said), arrows });
+    const writes = this.#cluster.takeWrites();
+    this.#picture.expect(writes);
+    this.#picture.catchUp();
+    const last = writes.at(-1);
+    const call = last && requestOf(last.by, `${last.verb} ${last.resource}`, 1);
+    this.#ahead.push(this.#moment(said, call));
   }
 
   #endScene(scene: Scene): void {
@@ -120,20 +129,30 @@ export class StoryRun implements SimulationRun {
   }
 
   #tell(writes: readonly Write[]): void {
-    this.#messages.hear(this.#cluster.takeHeard());
-    for (const told of this.#cluster.tell(writes)) {
-      const { part } = told;
-      const sentence = afterWait(this.#cluster.clock.now() - this.#toldAt, told.sentence);
-      this.#ahead.push({ ...this.#moment([sentence]), part, arrows: this.#messages.of(told) });
+    this.#picture.expect(writes);
+    for (const { by, part, label, revision, revisions, sentence } of this.#cluster.tell(writes)) {
+      const call = requestOf(by, label, revisions.length);
+      this.#introduce(call.from, part);
+      this.#picture.catchUp(revision);
+      const said = afterWait(this.#cluster.clock.now() - this.#toldAt, sentence);
+      this.#ahead.push({ ...this.#moment([said], call), part });
     }
+    this.#picture.catchUp();
   }
 
-  #moment(sentences: readonly string[]): Moment {
-    const now = this.#cluster.clock.now();
-    this.#toldAt = now;
+  /** In the first scene that is told, where nobody knows yet that programs watch. */
+  #introduce(program: string, part: PartName): void {
+    if (this.#scene !== deploy || this.#introduced.has(program)) return;
+    this.#introduced.add(program);
+    const { sentence, call } = firstNews(program);
+    this.#ahead.push({ ...this.#moment([sentence], call), part });
+  }
+
+  #moment(sentences: readonly string[], call?: CallPicture): Moment {
+    this.#toldAt = this.#cluster.clock.now();
     const between = this.#left.length > 0 ? 'The beginning' : 'The end';
     const scene = this.#scene?.title ?? between;
-    return { sentences, arrows: [], scene, at: now - this.#start };
+    return { sentences, cluster: this.#picture.describe(call), scene };
   }
 }
 
@@ -149,12 +168,4 @@ function whatIsMissing(scene: Scene, cluster: StoryCluster): string | undefined 
 
 function refusalText({ message }: ApiError): string {
   return `the apiserver answers "${message}"`;
-}
-
-/** `01:30` */
-function clockText(ms: number): string {
-  const seconds = Math.floor(ms / 1000);
-  return [Math.floor(seconds / 60), seconds % 60]
-    .map((part) => String(part).padStart(2, '0'))
-    .join(':');
 }

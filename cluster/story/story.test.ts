@@ -41,6 +41,18 @@ describe('the story of a cluster', () => {
     );
   });
 
+  it('asks for Pods in its first step, and shows them on nodes a few steps later', async () => {
+    const moments = await (await stage.open(story)).begin(1, steps(6));
+    const pictures = moments.map(({ cluster }) => cluster!);
+    expect(pictures[1]!.call).toEqual({
+      from: 'you',
+      to: 'apiserver',
+      label: 'create a Deployment',
+    });
+    expect(pictures.map(({ waiting }) => waiting.length)).toEqual([0, 0, 0, 0, 3, 3, 0]);
+    expect(pictures[6]!.nodes.flatMap(({ pods }) => pods)).toHaveLength(3);
+  });
+
   for (const [count, tier] of [
     [2, {}],
     [50, { ...nightly, timeout: 1_200_000 }],

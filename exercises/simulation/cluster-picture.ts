@@ -10,6 +10,8 @@ export interface ClusterPicture {
   readonly waiting: readonly PodPicture[];
   /** What is on its way. */
   readonly call?: CallPicture;
+  /** The nodes' notes say it all: Pods need no names, and signs no legend. */
+  readonly isBrief?: boolean;
 }
 
 /** What the learner's file has decided, or is. */

@@ -4,8 +4,8 @@ import type { ClusterPicture, NodePicture, PodPicture } from './cluster-picture.
 
 /** What a picture shows beside the nodes and the states of their Pods. */
 export interface DescribeOptions extends Partial<Pick<ClusterPicture, 'parts' | 'call'>> {
-  /** Each node shows how many of its CPUs are requested, and each Pod how many it requests. */
-  readonly showsCpu?: boolean;
+  /** Each node shows how many of its CPUs are requested, and each Pod how many it requests; `briefly`, only each Pod that waits. */
+  readonly showsCpu?: boolean | 'briefly';
   /** Has the learner's file decided about this Pod? */
   readonly isMine?: (pod: Pod) => boolean;
   /** How many requests the Pod has answered. */
@@ -52,7 +52,8 @@ function describeNode(
 function describePod(pod: Pod, isNodeReady: boolean, options: DescribeOptions): PodPicture {
   const requests = options.requestsOf?.(pod);
   const restarts = sum((pod.status?.containerStatuses ?? []).map((each) => each.restartCount));
-  const cpus = options.showsCpu ? milliCpuOf(pod) / 1000 : 0;
+  const showsCpu = options.showsCpu === 'briefly' ? !pod.spec?.nodeName : options.showsCpu;
+  const cpus = showsCpu ? milliCpuOf(pod) / 1000 : 0;
   const note = [cpus > 0 && countNoun(cpus, 'CPU'), restarts > 0 && countNoun(restarts, 'restart')]
     .filter(Boolean)
     .join(', ');
@@ -75,7 +76,15 @@ function stateOf(pod: Pod, isNodeReady: boolean): PodPicture['state'] {
     ({ state }) =>
       state?.terminated?.exitCode || /BackOff|Err|Invalid/.test(state?.waiting?.reason ?? ''),
   );
-  return isTroubled ? 'failing' : 'starting';
+  return isTroubled || wasReady(pod) ? 'failing' : 'starting';
+}
+
+/** It has stopped being ready since its containers started. */
+function wasReady({ status }: Pod): boolean {
+  const { conditions = [], containerStatuses = [] } = status ?? {};
+  const since = conditions.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '';
+  const starts = containerStatuses.map(({ state }) => state?.running?.startedAt ?? since);
+  return starts.length > 0 && starts.every((start) => start < since);
 }
 
 function hasEnded({ status }: Pod): boolean {

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { type DrawOptions, drawCluster } from './draw-cluster.ts';
+import { markCall } from './show-cluster.ts';
 import { tellCluster } from './tell-cluster.ts';
 
 function draw(picture: ClusterPicture, options: Partial<DrawOptions> = {}): string[] {
@@ -117,6 +118,13 @@ it('keeps each row in its place when nothing waits or travels', () => {
   const { call: _, ...quiet } = { ...busy, waiting: [] };
   const placesOf = (lines: string[]) => [lines.length, lines[3]!.indexOf('node-2')];
   expect(placesOf(draw(quiet))).toEqual(placesOf(draw(busy)));
+});
+
+it('marks a call and the Pod that it decides about, but no news from the apiserver', () => {
+  const call = { from: 'scheduler', to: 'big', label: 'wait' };
+  expect(draw(markCall({ ...busy, call })).join()).toMatch(/\[“wait”\].*\[○ big\]/);
+  const news = { ...busy, call: { ...call, from: 'apiserver' } };
+  expect(markCall(news)).toEqual(news);
 });
 
 it('is never larger than it is told', () => {

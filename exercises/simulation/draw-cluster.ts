@@ -12,8 +12,6 @@ export interface DrawOptions {
   readonly rows: number;
   /** How far the call has come, from 0 to 1. Without it, the call has no dot. */
   readonly travel?: number;
-  /** Pods are only boxes, and there is no legend: for a picture whose notes say it all. */
-  readonly isBrief?: boolean;
 }
 
 /** A part, a node, or what waits. A call reaches it by one of its `names`. */
@@ -31,13 +29,15 @@ const mostNameColumns = 20;
  * Each row keeps its place while the parts and the nodes stay the same.
  */
 export function drawCluster(picture: ClusterPicture, options: DrawOptions): Line[] {
-  const { columns, rows: height, travel, isBrief = false } = options;
-  const { parts, call } = picture;
+  const { columns, rows: height, travel } = options;
+  const { parts, call, isBrief = false } = picture;
   const margin = parts.length > 0 || call ? railColumns : 1;
   const rows = fold(rowsOf(picture, columns - margin, isBrief), height);
   const lines = rows.map(({ line }) => line);
   const free = Math.min(rows.length, height - 1);
-  if (!isBrief) lines[free + 1] = legendOf(picture, columns - margin);
+  // Where rows are short, the empty one is given up before the legend.
+  const legendAt = Math.min(free + 1, height - 1);
+  if (!isBrief && legendAt >= rows.length) lines[legendAt] = legendOf(picture, columns - margin);
   const canvas = new Canvas(columns, height);
   if (call) {
     // Who has no row, such as `you`, speaks from the empty one.
@@ -45,7 +45,7 @@ export function drawCluster(picture: ClusterPicture, options: DrawOptions): Line
       const at = rows.findIndex(({ names }) => names.includes(name));
       return at < 0 ? free : at;
     }) as [number, number];
-    const [at, line] = placeLabel(call, rows, [from, to], columns - margin);
+    const [at, line] = placeLabel(call, rows, [from, to], parts.length, columns - margin);
     lines[Math.min(at, free)] = line;
     drawRail(canvas, from, to, travel);
   }
@@ -98,6 +98,7 @@ function placeLabel(
   { from, to, label, mine }: CallPicture,
   rows: readonly Row[],
   ends: readonly number[],
+  partCount: number,
   columns: number,
 ): [row: number, line: Line] {
   const said = marked([span(`“${label}”`, 'accent')], mine);
@@ -106,7 +107,9 @@ function placeLabel(
       const { line } = rows[at]!;
       const isBare = /^\S+ *$/.test(line.map(({ text }) => text).join(''));
       const whole = [...line, span(isBare ? '' : '  '), ...said];
-      if (widthOf(whole) <= columns) return [at, whole];
+      // Behind a part's own words, it would seem to be one of them.
+      const isClear = at === ends[0] || isBare || at >= partCount;
+      if (isClear && widthOf(whole) <= columns) return [at, whole];
     }
   return [rows.length, spaced([[span(`${from} → ${to}`, 'strong')], said], 2)];
 }

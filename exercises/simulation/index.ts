@@ -6,5 +6,6 @@ export type * from './cluster-picture.ts';
 export * from './describe-cluster.ts';
 export * from './draw-cluster.ts';
 export * from './picture.ts';
+export * from './show-cluster.ts';
 export * from './simulation.ts';
 export * from './tell-cluster.ts';

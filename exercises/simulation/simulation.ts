@@ -1,3 +1,5 @@
+import type { ClusterPicture } from './cluster-picture.ts';
+
 /**
  * A world in which a part of the cluster lives, to be watched and interfered with. It runs on the exercise's own interface:
  * `Part` is the module of the reference or of the learner's passing file.
@@ -52,6 +54,8 @@ export interface Frame {
   readonly part?: string;
   /** At most `pictureSize`. It shows nothing that sentences did not tell at some time. */
   readonly picture: readonly Line[];
+  /** What `picture` shows, where that is the cluster: `showCluster` gives both. Who plays may draw it in their own way. */
+  readonly cluster?: ClusterPicture;
   /** Why nothing more happens; absent while the world can go on. */
   readonly over?: string;
   /** True when it is over because the parts did not bring the world to where they should. */

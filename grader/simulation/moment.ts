@@ -1,5 +1,6 @@
 import {
   type Choice,
+  type ClusterPicture,
   type Line,
   pictureSize,
   type SimulationRun,
@@ -18,6 +19,8 @@ export interface Moment {
   /** The id of the exercise whose part did it, where that is known. */
   readonly part?: string;
   readonly picture: readonly Line[];
+  /** What the picture shows, where that is the cluster. */
+  readonly cluster?: ClusterPicture;
   /** Why nothing more happens; null while the world can go on. */
   readonly over: string | null;
   readonly choices: readonly Choice[];
@@ -29,12 +32,13 @@ const cap = { sentence: 600, sentences: 60, choices: 60 } as const;
 
 /** The present moment of a run. */
 export function momentOf(run: SimulationRun): Moment {
-  const { sentences, chapter, part, picture, over, broken = false } = run.frame();
+  const { sentences, chapter, part, picture, cluster, over, broken = false } = run.frame();
   return {
     sentences: sentences.slice(0, cap.sentences).map(sentence),
     ...(chapter !== undefined && { chapter: sentence(chapter) }),
     ...(part !== undefined && { part: sentence(part) }),
     picture: picture.slice(0, pictureSize.rows).map(fitLine),
+    ...(cluster && { cluster: cleanTexts(cluster) }),
     over: over === undefined ? null : sentence(over),
     choices: run.choices().slice(0, cap.choices).map(showChoice),
     failed: broken,
@@ -59,6 +63,7 @@ export function endOf(before: Moment | undefined, why: readonly string[]): Momen
   return {
     ...(before?.chapter !== undefined && { chapter: before.chapter }),
     picture: before?.picture ?? [],
+    ...(before?.cluster && { cluster: before.cluster }),
     choices: [],
     sentences,
     over: sentences[0]!,
@@ -79,6 +84,12 @@ function showChoice({ id, label, why }: Choice): Choice {
 /** A text that came from a part may hold anything. */
 function sentence(text: string): string {
   return makeVisible(String(text), cap.sentence).replace(/\s+/g, ' ').trim();
+}
+
+function cleanTexts(cluster: ClusterPicture): ClusterPicture {
+  const clean = (_: string, value: unknown) =>
+    typeof value === 'string' ? sentence(value) : value;
+  return JSON.parse(JSON.stringify(cluster, clean));
 }
 
 function fitLine(line: Line): Line {

@@ -137,7 +137,7 @@ describe('the Raft simulation', () => {
 
 describe('the scheduler’s simulation', () => {
   const cordonAll = ['cordon-a', 'cordon-b', 'cordon-c', 'cordon-d'];
-  const resources = () => stage.open('scheduler/node-resources-fit');
+  const resources = () => stage.open('scheduler/taints-tolerations');
 
   it('a Pod that all nodes refuse goes aside, and comes back when its refusal may be gone', async () => {
     const told = await play(await resources(), 1, ...cordonAll, /waits aside/);
@@ -153,6 +153,19 @@ describe('the scheduler’s simulation', () => {
     expect(told).toContainEqual(expect.stringMatching(/room \d+ times 2, together/));
     const less = await stage.simulator.give([{ do: 'choose', id: 'less-room' }]);
     expect(sentencesOf(less)).toEqual(['The points of room now count 1 time.']);
+  });
+});
+
+describe('the simulation of requests', () => {
+  it('a Pod waits until room is free, and nothing is told that comes later in the course', async () => {
+    const played = await stage.open('scheduler/node-resources-fit');
+    const moments = await played.begin(1, steps(40));
+    const told = sentencesOf(moments).join(' ');
+    const [, pod] = /Pod (\w) must wait/.exec(told)!;
+    expect(told).toMatch(new RegExp(`Pod ${pod} must wait.*free again.*Pod ${pod} goes to`));
+    expect(JSON.stringify(moments)).not.toMatch(/taint|affinity|cordon|zone/i);
+    const loads = moments.flatMap(({ cluster }) => cluster!.nodes.map(({ load }) => load!));
+    expect(loads.filter(({ used, capacity }) => used > capacity)).toEqual([]);
   });
 });
 

@@ -22,12 +22,10 @@ type SharedInformer = InstanceType<
 export interface Messages {
   /** Whether an informer hears nothing this time. */
   readonly late: () => boolean;
-  /** A watch event with this revision has arrived. */
-  readonly arrived: (revision: number) => void;
 }
 
-/** Everything arrives at once, and nobody keeps count. */
-const prompt: Messages = { late: () => false, arrived: () => {} };
+/** Everything arrives at once. */
+const prompt: Messages = { late: () => false };
 
 /** The informers of one component. */
 export class Caches {
@@ -168,8 +166,7 @@ class NotedWatch implements Watch {
   drain(): WatchEvent[] {
     return this.#watch.drain().map((event) => {
       if (event.type === 'BOOKMARK' || event.type === 'ERROR') return event;
-      const { messages, known, resource } = this.#given;
-      messages.arrived(Number(event.object.metadata.resourceVersion));
+      const { known, resource } = this.#given;
       if (event.type !== 'DELETED')
         return { ...event, object: known.share(resource, event.object) };
       known.forget(resource, event.object);

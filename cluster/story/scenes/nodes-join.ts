@@ -9,7 +9,10 @@ export const nodesJoin: Scene = {
   },
   missing({ you }) {
     const ready = you.list('nodes').items.filter((node) => readiness(node) === 'True');
-    return ready.length < 2 ? `${ready.length} of 2 nodes are ready` : undefined;
+    if (ready.length < 2) return `${ready.length} of 2 nodes are ready`;
+    const tainted = ready.find(({ spec }) => spec?.taints?.length);
+    return tainted && `${tainted.metadata.name} is ready, but still has taints`;
   },
+  isPrelude: true,
   patience: 60,
 };

@@ -11,6 +11,8 @@ export interface Scene {
   wrong?(cluster: StoryCluster): string | undefined;
   /** What is to be said of the outcome. */
   end?(cluster: StoryCluster): string[];
+  /** It only prepares the next scene, so it is told only if it goes wrong. */
+  readonly isPrelude?: true;
   /** How long the cluster may take, in seconds on its clock. */
   readonly patience: number;
   /** How fast time passes while no part writes anything, in seconds a round; 1 when absent. */

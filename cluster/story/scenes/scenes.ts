@@ -2,7 +2,7 @@ import { backup } from './backup.ts';
 import { crash } from './crash.ts';
 import { deletedOwner } from './deleted-owner.ts';
 import { demandingPods } from './demanding-pods.ts';
-import { deploy } from './deploy.ts';
+import { deploy, expose } from './deploy.ts';
 import { disks } from './disks.ts';
 import { everyNode } from './every-node.ts';
 import { enough, fullHouse } from './full-house.ts';
@@ -20,6 +20,7 @@ import { whoMayNot } from './who-may-not.ts';
 export const scenes: readonly Scene[] = [
   nodesJoin,
   deploy,
+  expose,
   whoMayNot,
   hanging,
   recovered,

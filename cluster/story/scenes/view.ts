@@ -32,6 +32,11 @@ export function readyPods(cluster: StoryCluster): Stored<Pod>[] {
 
 /** What is missing until the Deployment has what its spec says and nothing else, and connections reach exactly that. */
 export function whatTheDeploymentLacks(cluster: StoryCluster): string | undefined {
+  return whatPodsLack(cluster) ?? whatConnectionsMiss(cluster, readyPods(cluster));
+}
+
+/** What is missing until the Deployment has what its spec says and nothing else. */
+export function whatPodsLack(cluster: StoryCluster): string | undefined {
   const deployment = cluster.you.get('deployments', namespace, web);
   const { replicas: wanted = 0 } = deployment.spec!;
   const image = imageOf(deployment);
@@ -42,7 +47,7 @@ export function whatTheDeploymentLacks(cluster: StoryCluster): string | undefine
     return `the Deployment wants ${wanted} ready Pods of ${image} and has ${right.length}, among ${all} in all`;
   if (deployment.status?.availableReplicas !== wanted)
     return `the status of the Deployment tells of ${deployment.status?.availableReplicas ?? 0} available Pods, not of ${wanted}`;
-  return whatConnectionsMiss(cluster, ready);
+  return undefined;
 }
 
 /** What is missing until connections to the Service reach each of these Pods with equal chances, and nothing else. */

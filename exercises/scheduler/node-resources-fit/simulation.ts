@@ -1,24 +1,10 @@
 import type { Simulation } from '#simulation';
-import { ClusterWorld } from './simulation/cluster-world.ts';
-import type { AffinityPart, ResourcesPart, TaintsPart } from './simulation/plugins.ts';
+import { type ResourcesPart, RoomWorld } from './simulation/room-world.ts';
 
-/** The other rules. */
-interface OtherParts {
-  readonly 'scheduler/node-affinity': AffinityPart;
-  readonly 'scheduler/taints-tolerations': TaintsPart;
-}
-
-/** A queue of Pods, four nodes in two zones, and four plugins that say no or give points. */
-export const simulation: Simulation<ResourcesPart, OtherParts> = {
-  title: 'Filter and score',
+/** Three nodes that fill up, and a scheduler that looks only at requests. */
+export const simulation: Simulation<ResourcesPart> = {
+  title: 'A node with room',
   about:
-    'In each step, the scheduler looks for a node for the next Pod. Which nodes are refused, and why? Which node gets the most points? Taint, cordon and label nodes, or change requests and weights. In the picture, ! is a taint that keeps Pods away (NoSchedule), and ~ is a taint that only costs points (PreferNoSchedule).',
-  uses: ['scheduler/node-affinity', 'scheduler/taints-tolerations'],
-  begin: (resources, seed, others) =>
-    new ClusterWorld(
-      resources,
-      others['scheduler/node-affinity'],
-      others['scheduler/taints-tolerations'],
-      seed,
-    ),
+    'In each step, the scheduler looks for a node for the next Pod. It refuses the nodes without room, and gives points to the others. Go on until a Pod must wait, and then help it.',
+  begin: (part, seed) => new RoomWorld(part, seed),
 };

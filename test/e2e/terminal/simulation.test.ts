@@ -31,12 +31,12 @@ describe.runIf(hasTmux())('a simulation in a real terminal', () => {
     screen.send('p');
     await screen.waitFor('with your own');
     screen.send('Space', 'Space');
-    await screen.waitFor(/moment 2 /);
+    await screen.waitFor(/moment 2\b/);
     screen.send('Left', 'Enter', 'Enter');
     await screen.waitFor('You cut watcher 1 off');
     expect(screen.screen()).not.toContain('What you can do');
     screen.send('r');
-    const fourOrLater = /moment ([4-9]|\d{2,}) /;
+    const fourOrLater = /moment ([4-9]|\d{2,})\b/;
     await screen.waitFor(fourOrLater);
     screen.send('r', 'Escape');
     await screen.waitFor('Brief');

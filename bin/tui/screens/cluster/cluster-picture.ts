@@ -1,3 +1,4 @@
+import { drawCluster, tellCluster } from '../../../../exercises/simulation/index.ts';
 import { fillBlock, fillLine } from '../../../text/fill.ts';
 import {
   indentLines,
@@ -8,6 +9,7 @@ import {
   pickable,
   span,
 } from '../../../text/line.ts';
+import { pictureLines } from '../../../text/picture-lines.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
@@ -16,6 +18,7 @@ import type { World } from '../../session/world.ts';
 import type { Picture } from '../screen.ts';
 import { clusterLayout, rightColumns } from './cluster-layout.ts';
 import { type ClusterState, type Pane, selectedAt } from './cluster-state.ts';
+import { livePicture, programs } from './live-picture.ts';
 import { keysOf, rowsOf, selectedRow } from './pane-rows.ts';
 import { commandLines, emptyPane, paneNote, paneTitle } from './pane-texts.ts';
 import { words } from './wording.ts';
@@ -67,17 +70,59 @@ function drawBody(state: ClusterState, world: World): Line[] {
     const rows = layout.rows[pane];
     return rows ? inPane(drawPane(state, pane, width, rows, layout.beside, world), pane) : [];
   };
+  if (!layout.beside && layout.picture > 0 && hasPods(state))
+    return [
+      ruleLine(words.titles.picture, paneNote(state, 'objects'), columns, false),
+      ...fillBlock(
+        indentLines(drawLive(state, columns - 2, layout.picture), ' '),
+        columns,
+        layout.picture,
+      ),
+      ...draw('log', columns),
+      ...about,
+    ];
   if (!layout.beside)
     return [
       ...(['objects', 'machines', 'parts', 'log'] as const).flatMap((pane) => draw(pane, columns)),
       ...about,
     ];
   const left = columns - rightColumns - 1;
+  const picture = panel({
+    spoken: false,
+    title: [span(words.titles.picture, 'strong')],
+    lines: drawLive(state, left - panelBorder.columns, layout.picture),
+    width: left,
+    height: layout.picture + panelBorder.rows,
+  });
   const [first, second] = [
-    [...draw('objects', left), ...draw('log', left)],
+    [...picture, ...draw('objects', left), ...draw('log', left)],
     [...draw('machines', rightColumns), ...draw('parts', rightColumns)],
   ];
   return [...setSideBySide(first, fillBlock([], 1, first.length), second), ...about];
+}
+
+/** Without Pods, their pane says how to get some. Other resources are only listed. */
+function hasPods(state: ClusterState): boolean {
+  return state.resource === 'pods' && rowsOf(state, 'objects').length > 0;
+}
+
+/** Where rows are short, the nodes come first: the log tells the calls, too. */
+function drawLive(state: ClusterState, columns: number, rows: number): Line[] {
+  if (!state.view) return [];
+  const whole = livePicture(state.view, state);
+  const { nodes, waiting } = whole;
+  const fits = programs.length + nodes.length + 2 <= rows;
+  const shown = fits ? whole : { parts: [], nodes, waiting };
+  return pictureLines({ picture: drawCluster(shown, { columns, rows }) });
+}
+
+/** Which Pods are on which node, for people who listen. */
+function tellLive(state: ClusterState, columns: number): Line[] {
+  if (!state.view || state.pane !== 'machines') return [];
+  const { nodes, waiting } = livePicture(state.view, state);
+  return tellCluster({ parts: [], nodes, waiting }).flatMap((text) =>
+    wrapLine([span(text)], columns),
+  );
 }
 
 /** There is none yet. */
@@ -181,5 +226,6 @@ function speakPane(state: ClusterState, height: number, world: World): Line[] {
     [span(paneTitle(state, pane)), span(`  ${paneNote(state, pane)}`)],
     ...paneLines(state, pane, columns - 2, height, world),
     ...aboutLines(state, columns),
+    ...tellLive(state, columns),
   ];
 }

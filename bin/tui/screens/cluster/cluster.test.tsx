@@ -142,6 +142,15 @@ it('whoever looks back sees the log stand still, until its end is reached', asyn
   expect(await stage.picture()).toContain('reports on Deployment web');
 });
 
+it('the arrow of the picture is the request that is selected', async () => {
+  const cluster = fixtureCluster();
+  await openCluster({ cluster });
+  pass(cluster);
+  expect(await stage.picture()).toContain('╰── controllers  “report on Deployment web”');
+  stage.press('k', 'k', 'k', 'k');
+  expect(await stage.picture()).toContain('╰── [scheduler]  [“give Pod web…m4qzt a node”]');
+});
+
 it('m shows only the learner and their code, a shows reads, heartbeats and events', async () => {
   const cluster = fixtureCluster();
   await openCluster({ cluster }, large);

@@ -1,5 +1,6 @@
 import type { Line } from '../../../text/line.ts';
 import type { FilePlace, Interference } from '../../ports.ts';
+import type { AnsweredRequest } from './log/read-request.ts';
 
 /** A line of a pane, and what can be done with it. */
 export interface Row {
@@ -8,6 +9,8 @@ export interface Row {
   readonly draw: (columns: number) => Line;
   /** What a beginner wants to know about it. */
   readonly about: () => string;
+  /** The request that it tells. */
+  readonly request?: AnsweredRequest;
   /** The exercise whose code it is. */
   readonly exercise?: string | undefined;
   /** Where the learner's code went wrong. */

@@ -12,6 +12,7 @@ export const words = {
   paused: 'Paused. p shows what happens now.',
   still: 'The picture is paused. p shows what is new.',
   titles: {
+    picture: 'The cluster',
     log: 'Requests to the apiserver',
     machines: 'Nodes, and the members of etcd',
     parts: 'Whose code runs',

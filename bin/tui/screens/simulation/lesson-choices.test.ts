@@ -10,7 +10,8 @@ const catalog = readCatalog(courseRoot);
 const asked: readonly [simulation: string, ...labels: string[]][] = [
   ['etcd/mvcc-store', 'cut watcher 2 off', 'compact at 6, the newest'],
   ['etcd/raft-log-replication', 'stop node 3', 'cut node 3 off from all others'],
-  ['scheduler/node-resources-fit', 'delete db-3 on b', 'double the request of web-6'],
+  ['scheduler/node-resources-fit', 'delete Pod a on node-1', 'halve the request of Pod d'],
+  ['scheduler/taints-tolerations', 'delete db-3 on b', 'double the request of web-6'],
   ['proxy/service-proxy', 'open 30 such connections', 'stop kube-proxy', 'take a away'],
   ['kubelet/compute-pod-actions', 'let app hang', 'kill the sandbox'],
   ['controllers/statefulset', 'cut the node of db-1 off', 'want one Pod fewer'],

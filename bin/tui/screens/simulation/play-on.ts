@@ -6,6 +6,7 @@ import {
   endOf,
   holdChoice,
   isAtEnd,
+  momentNow,
   paces,
   type SimulationAction,
   type SimulationState,
@@ -23,6 +24,25 @@ export function stepOn(state: SimulationState): Played {
   const end = endOf(state);
   if (end !== null) return { state: updateSimulation(state, { type: 'pause' }), says: end };
   return isBehind(state) ? { state } : give(state, { do: 'step' });
+}
+
+/** In a picture of the cluster, the call of a step by hand is seen on its way. */
+export function stepByHand(state: SimulationState, isStill: boolean): Played {
+  const after = stepOn(state);
+  if (isStill || state.running || after.says || !momentNow(state)?.cluster) return after;
+  const effects: Effect[] = [...(after.effects ?? []), { effect: 'run-simulation', everyMs: 50 }];
+  return { state: { ...after.state, travel: 0 }, effects };
+}
+
+/** The dot goes on, or has arrived. */
+function moveDot(state: SimulationState): Played {
+  const { travel = 1, trouble } = state;
+  if (travel >= 1 || trouble !== null) return { state: withoutDot(state), effects: [stopClock] };
+  return { state: countPending(state) > 0 ? state : { ...state, travel: travel + 1 / 8 } };
+}
+
+function withoutDot(state: SimulationState): SimulationState {
+  return state.travel === undefined ? state : { ...state, travel: undefined };
 }
 
 /** Keys pressed faster than the part answers are kept, but not without end. */
@@ -61,12 +81,15 @@ export function runOrPause(state: SimulationState): Played {
 }
 
 function startClock(state: SimulationState): Played {
-  return { state, effects: [{ effect: 'run-simulation', everyMs: paces[state.pace]! }] };
+  return {
+    state: withoutDot(state),
+    effects: [{ effect: 'run-simulation', everyMs: paces[state.pace]! }],
+  };
 }
 
 /** A step that comes by itself while it runs. */
 export function tickSimulation(state: SimulationState): Played {
-  if (!state.running) return { state, effects: [stopClock] };
+  if (!state.running) return moveDot(state);
   const after = countPending(state) > 0 ? { state } : stepOn(state);
   return after.state.running ? after : { ...after, effects: [...(after.effects ?? []), stopClock] };
 }
@@ -79,13 +102,13 @@ export function changePace(state: SimulationState, by: 1 | -1): Played {
 
 /** Looking back stops the run: otherwise it would run away under the reader. */
 export function pauseRun(state: SimulationState, then?: SimulationAction): Played {
-  const still = updateSimulation(state, { type: 'pause' });
+  const still = updateSimulation(withoutDot(state), { type: 'pause' });
   return { state: then ? updateSimulation(still, then) : still, effects: [stopClock] };
 }
 
 /** Begins another run. */
 export function beginRun(state: SimulationState, seed: number, own: readonly string[]): Played {
-  const after = updateSimulation(state, { type: 'play-anew', seed, own });
+  const after = updateSimulation(withoutDot(state), { type: 'play-anew', seed, own });
   const { id, run, inputs } = after;
   const effects: Effect[] = [{ effect: 'play', simulation: id, own, seed, run, inputs }];
   return { state: after, effects: after.running ? effects : [stopClock, ...effects] };

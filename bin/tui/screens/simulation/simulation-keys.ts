@@ -4,7 +4,7 @@ import type { Key, Reason } from '../../input/key.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
 import { nextOwn } from './own-sets.ts';
-import { beginRun, changePace, doChoice, pauseRun, runOrPause, stepOn } from './play-on.ts';
+import { beginRun, changePace, doChoice, pauseRun, runOrPause, stepByHand } from './play-on.ts';
 import { areChoicesSeen, type SimulationFacts } from './simulation-facts.ts';
 import { type SimulationState, selectedChoice, updateSimulation } from './simulation-state.ts';
 
@@ -23,7 +23,7 @@ export const simulationKeys: readonly SimulationKey[] = [
     does: 'One step on',
     footer: { rank: 1, word: 'step' },
     blocked: isOver,
-    press: (state) => stepOn(hideChoices(state)),
+    press: (state, { still, spoken }) => stepByHand(hideChoices(state), still || spoken),
   },
   {
     keys: ['left', 'h'],
@@ -77,7 +77,7 @@ export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['n'],
     does: 'Begin again with another seed, so other things happen',
-    footer: { rank: 4, word: 'new seed' },
+    footer: ({ choices }) => (choices > 0 ? { rank: 4, word: 'new run' } : null),
     blocked: notReady,
     press: (state) => beginRun(state, state.seed + 1, state.own),
   },

@@ -1,12 +1,18 @@
+import { tellCluster } from '../../../../exercises/simulation/index.ts';
 import { fillLine } from '../../../text/fill.ts';
 import { indentLines, type Line, meaning, pickable, span } from '../../../text/line.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { isAtEnd, momentNow, type SimulationState, selectedChoice } from './simulation-state.ts';
 import { words } from './wording.ts';
 
-/** Rows of the tallest picture so far. */
+/** Rows of the tallest picture so far. That of a cluster has room for what waits and for its legend from the beginning. */
 export function tallestPicture({ moments }: SimulationState): number {
-  return Math.max(0, ...moments.map(({ picture }) => picture.length));
+  const rows = moments.map(({ picture, cluster }) =>
+    cluster
+      ? cluster.parts.length + cluster.nodes.length + (cluster.isBrief ? 1 : 3)
+      : picture.length,
+  );
+  return Math.max(0, ...rows);
 }
 
 /** What happened, the present moment last and whole if it fits; what was before it stands above, quieter. */
@@ -46,9 +52,17 @@ function presentLines(state: SimulationState, columns: number, numbered: boolean
   return [
     ...intro,
     ...momentLines(state, state.at, columns, numbered),
+    ...(numbered ? toldNodes(state).flatMap((text) => wrapLine([span(text)], columns)) : []),
     ...(over != null ? wrapLine([span(words.over, 'warning')], columns) : []),
     ...(isAtEnd(state) ? [] : wrapLine([span(words.rewound, 'note')], columns)),
   ];
+}
+
+/** Where the Pods are now. The sentences have told the rest of the picture. */
+function toldNodes(state: SimulationState): string[] {
+  const cluster = momentNow(state)?.cluster;
+  if (!cluster || cluster.isBrief) return [];
+  return tellCluster({ parts: [], nodes: cluster.nodes, waiting: cluster.waiting });
 }
 
 /** The sentences of one moment behind its number; a reader hears each sentence with a number of its own. */

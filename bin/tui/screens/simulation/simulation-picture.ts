@@ -1,12 +1,14 @@
+import { drawCluster, markCall } from '../../../../exercises/simulation/index.ts';
 import { cutLine, fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, lineWidth, span } from '../../../text/line.ts';
 import { pictureLines } from '../../../text/picture-lines.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
+import type { SimulationMoment } from '../../ports.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 import type { Picture } from '../screen.ts';
-import { type SimulationLayout, simulationLayout } from './simulation-layout.ts';
+import { pictureColumns, type SimulationLayout, simulationLayout } from './simulation-layout.ts';
 import { choiceLines, logLines, tallestPicture } from './simulation-lines.ts';
 import {
   countPending,
@@ -35,7 +37,8 @@ function drawHeader(state: SimulationState, world: World): readonly [Line, Line]
     [span(title, 'title'), span(`  with ${parts}`, 'muted')],
     [
       span(words.moment(state.at, Math.max(state.at, state.moments.length - 1)), 'muted'),
-      span(`  ${words.seed(state.seed)}`, 'muted'),
+      // Only who has asked for another run needs to tell runs apart.
+      span(state.seed === 1 ? '' : `  ${words.seed(state.seed)}`, 'muted'),
     ],
   ];
 }
@@ -57,10 +60,24 @@ function drawBody(state: SimulationState, world: World): Line[] {
     choosing: state.choosing,
     told: state.moments.every(({ choices }) => choices.length === 0),
   });
-  const picture = pictureLines(now);
+  const picture = drawMoment(now, state, Math.min(pictureColumns, world.size.columns - 2), layout);
   if (layout.beside) return drawSideBySide(state, picture, layout, world);
   const below = drawStacked(state, picture, layout, world);
   return state.choosing ? [...below, ...choicesPanel(state, layout, world)] : below;
+}
+
+/** The cluster is drawn for the room that there is, with a mark on what the learner's file did. */
+function drawMoment(
+  moment: SimulationMoment,
+  { own, travel }: SimulationState,
+  columns: number,
+  { picture: rows }: SimulationLayout,
+): Line[] {
+  const { cluster, part = '' } = moment;
+  if (!cluster) return pictureLines(moment);
+  const shown = own.includes(part) ? markCall(cluster) : cluster;
+  const dot = travel === undefined ? {} : { travel };
+  return pictureLines({ picture: drawCluster(shown, { columns, rows, ...dot }) });
 }
 
 function notReady({ trouble, own }: SimulationState, world: World): Line[] {
@@ -81,7 +98,7 @@ function drawSideBySide(
   const { spoken } = world;
   const drawn = panel({
     spoken,
-    title: [span(state.about?.title ?? '', 'strong')],
+    title: [span(momentNow(state)?.chapter ?? state.about?.title ?? '', 'strong')],
     lines: picture,
     width,
     height: layout.picture + panelBorder.rows,
@@ -113,6 +130,7 @@ function drawStacked(
   if (world.spoken) return logLines(state, layout.log.columns, layout.log.rows, true);
   const log = logLines(state, layout.log.columns, layout.log.rows, false);
   const room = columns - 2;
+  const chapter = momentNow(state)?.chapter ?? '';
   const narrow = picture.some((line) => lineWidth(line) > room);
   return [
     ...fillBlock(
@@ -123,7 +141,7 @@ function drawStacked(
       columns,
       layout.picture,
     ),
-    ...(layout.picture > 0 ? [ruleLine(columns, narrow ? words.tooNarrow : '')] : []),
+    ...(layout.picture > 0 ? [ruleLine(columns, narrow ? words.tooNarrow : chapter)] : []),
     ...fillBlock(indentLines(log, ' '), columns, layout.log.rows),
   ];
 }

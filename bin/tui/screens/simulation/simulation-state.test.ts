@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { SimulationMoment } from '../../ports.ts';
 import { tellScreen } from '../../session/apply-action.ts';
 import type { World } from '../../session/world.ts';
-import { doChoice } from './play-on.ts';
+import { doChoice, stepByHand, tickSimulation } from './play-on.ts';
 import {
   countPending,
   createSimulationState,
@@ -163,4 +163,18 @@ describe('a simulation', () => {
       0,
     );
   });
+});
+
+it('after a step by hand, the dot of a call travels once, unless nothing may move', () => {
+  const drawn = { ...moment('A Pod comes.'), cluster: { parts: [], nodes: [], waiting: [] } };
+  const begun = then(createSimulationState('a/b'), begin(drawn));
+  expect(stepByHand(begun, true).state.travel).toBeUndefined();
+  const asked = stepByHand(begun, false).state;
+  expect(tickSimulation(asked).state.travel, 'It waits for the answer').toBe(0);
+  let played = tickSimulation(then(asked, hear('simulation-gone-on', [drawn])));
+  const way: number[] = [];
+  for (; played.state.travel !== undefined; played = tickSimulation(played.state))
+    way.push(played.state.travel * 8);
+  expect(way).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+  expect(played.effects).toEqual([{ effect: 'run-simulation', everyMs: null }]);
 });

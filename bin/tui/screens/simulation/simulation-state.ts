@@ -21,6 +21,8 @@ export interface SimulationState extends KeptRun {
   readonly parts: readonly string[];
   /** What the player says of it; null until it is ready. */
   readonly about: SimulationAbout | null;
+  /** How far the call of a picture of the cluster has come, while it is on its way. */
+  readonly travel?: number | undefined;
   /** The beginning, then the moment after each input. */
   readonly moments: readonly SimulationMoment[];
   /** Counts the runs: an answer to an earlier one comes too late. */

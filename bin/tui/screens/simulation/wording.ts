@@ -21,7 +21,7 @@ export const words = {
   rewound: 'You see an earlier moment. Space goes on. What you do here changes the rest.',
   running: 'running; r pauses',
   longEnough: 'This run is long enough.',
-  over: 'Nothing more happens. ← looks back, n begins again with another seed.',
+  over: 'Nothing more happens. ← looks back, n begins another run.',
   pace: (ms: number) => `One step every ${ms < 1000 ? `${ms} ms` : `${ms / 1000} s`}.`,
   nothingToDo: 'There is nothing to do at this moment.',
   notPossible: (label: string, why: string) => `Not now: ${label}. ${why}`,

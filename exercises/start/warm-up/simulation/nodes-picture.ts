@@ -1,41 +1,36 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { Canvas, countNoun, type Line } from '#simulation';
+import { type ClusterPicture, countNoun, type NodePicture, type PodPicture } from '#simulation';
 
 /** A node with more Pods is overloaded. */
 const comfortablePods = 5;
-const podColumn = 10;
-/** With more Pods on one node, the texts move to the right. */
-const leastRoom = 6;
 
-/** Each node with a box for each of its Pods, and below them the Pods that wait. */
-export function nodesPicture(nodes: readonly NodeLoad[], waiting: number): Line[] {
-  const canvas = new Canvas();
-  const widest = Math.max(leastRoom, waiting, ...nodes.map(({ pods }) => pods));
-  const textColumn = podColumn + 2 * widest + 3;
-  for (const [row, node] of nodes.entries()) {
-    const tone = node.ready ? 'good' : 'bad';
-    canvas.put(1, row, node.name, 'strong');
-    canvas.put(podColumn, row, boxes(node.ready ? '■' : '✗', node.pods), tone);
-    canvas.put(textColumn, row, stateOf(node), node.ready && !isOverloaded(node) ? 'plain' : 'bad');
-  }
-  if (waiting > 0) {
-    canvas.put(1, nodes.length, 'waiting', 'strong');
-    canvas.put(podColumn, nodes.length, boxes('○', waiting), 'warn');
-    canvas.put(textColumn, nodes.length, countNoun(waiting, 'Pod'));
-  }
-  return canvas.lines();
+/** Each node with its Pods, and the Pods that wait. `podsOn` gives the names of a node's Pods. */
+export function nodesPicture(
+  nodes: readonly NodeLoad[],
+  podsOn: (node: NodeLoad) => string[],
+  waiting: readonly string[],
+): ClusterPicture {
+  return {
+    isBrief: true,
+    parts: [],
+    nodes: nodes.map((node) => describeNode(node, podsOn(node))),
+    waiting: describePods(waiting, 'waiting'),
+  };
 }
 
 export function isOverloaded({ pods, ready }: NodeLoad): boolean {
   return ready && pods > comfortablePods;
 }
 
-function stateOf(node: NodeLoad): string {
+function describeNode(node: NodeLoad, names: readonly string[]): NodePicture {
+  const { name, ready: isReady } = node;
+  const drawn = { name, isReady, pods: describePods(names, isReady ? 'running' : 'failing') };
   const pods = countNoun(node.pods, 'Pod');
-  if (!node.ready) return node.pods === 0 ? 'not ready' : `not ready, ${pods} cannot run`;
-  return isOverloaded(node) ? `${pods}, overloaded` : pods;
+  if (!isReady) return node.pods === 0 ? drawn : { ...drawn, note: `${pods} cannot run` };
+  if (isOverloaded(node)) return { ...drawn, note: `${pods}, overloaded`, isWrong: true };
+  return { ...drawn, note: pods };
 }
 
-function boxes(box: string, count: number): string {
-  return Array(count).fill(box).join(' ');
+function describePods(names: readonly string[], state: PodPicture['state']): PodPicture[] {
+  return names.map((name) => ({ name, state }));
 }

@@ -1,6 +1,13 @@
 import { type Random, seededRandom } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { type Choice, countNoun, type Frame, listNames, type SimulationRun } from '#simulation';
+import {
+  type Choice,
+  countNoun,
+  type Frame,
+  listNames,
+  type SimulationRun,
+  showCluster,
+} from '#simulation';
 import { isOverloaded, nodesPicture } from './nodes-picture.ts';
 import { type ChooseNode, explainChoice, placePods } from './place-pods.ts';
 import { SmallNodes } from './small-nodes.ts';
@@ -63,7 +70,8 @@ export class SchedulerWorld implements SimulationRun {
 
   frame(): Frame {
     const { nodes, waiting } = this.#cluster;
-    return { sentences: this.#said, picture: nodesPicture(nodes, waiting.length) };
+    const podsOn = (node: NodeLoad) => this.#cluster.podsOn([node]);
+    return { sentences: this.#said, ...showCluster(nodesPicture(nodes, podsOn, waiting)) };
   }
 
   #placePods(): string[] {

@@ -50,7 +50,13 @@ function isShown(happening: ClusterHappening, { onlyMine, all }: Filter): boolea
 function rowOf(happening: ClusterHappening, key: string): Row {
   const draw = (columns: number) => drawHappening(happening, columns);
   if (happening.kind === 'request')
-    return { key, draw, about: () => explainRequest(happening), exercise: happening.part };
+    return {
+      key,
+      draw,
+      about: () => explainRequest(happening),
+      exercise: happening.part,
+      request: happening,
+    };
   if (happening.kind === 'event') {
     const { object, reason, message } = happening;
     return { key, draw, about: () => `Event of ${object}. ${reason}: ${message}` };

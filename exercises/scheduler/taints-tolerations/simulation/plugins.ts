@@ -1,6 +1,6 @@
 import type { Node, NodeInfo, Pod, Status } from 'course/kit';
 
-/** What the simulation needs of this exercise's file. */
+/** What the simulation needs of scheduler/node-resources-fit. */
 export interface ResourcesPart {
   podRequest(pod: Pod): Readonly<Record<string, number>>;
   filterResources(pod: Pod, nodeInfo: NodeInfo): Status;
@@ -13,7 +13,7 @@ export interface AffinityPart {
   scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[];
 }
 
-/** What it needs of scheduler/taints-tolerations. */
+/** What it needs of this exercise's file. */
 export interface TaintsPart {
   filterTaints(pod: Pod, node: Node): Status;
   filterUnschedulable(pod: Pod, node: Node): Status;
