@@ -9,10 +9,13 @@ type Told = Pick<TestResult, 'did' | 'received' | 'differences'> & { readonly me
 /** So many rows of a long call tell which one it is. */
 const telling = 3;
 
-/** Rows that must be seen of what a test did. */
-export function countNeededRows(did: readonly string[], width: number): number {
-  const { failed } = splitCalls(did);
-  return Math.min(telling, rowsOfCalls(failed, width).length);
+/** Rows of the call that failed: all of them, and those that must be seen. */
+export function countFailedRows(
+  did: readonly string[],
+  width: number,
+): { all: number; needed: number } {
+  const all = rowsOfCalls(splitCalls(did).failed, width).length;
+  return { all, needed: Math.min(telling, all) };
 }
 
 /**

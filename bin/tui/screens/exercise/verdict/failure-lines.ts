@@ -4,7 +4,7 @@ import { wrapLine } from '../../../../text/wrap.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
 import { fileAddress } from '../file-address.ts';
 import { words } from '../wording.ts';
-import { callRows, countNeededRows } from './call-rows.ts';
+import { callRows, countFailedRows } from './call-rows.ts';
 import {
   cutRows,
   labelLines,
@@ -53,16 +53,23 @@ export function failureLines(
   room: number,
 ): Line[] {
   const width = setting.width - margin.length - labelWidth;
-  const needed = countNeededRows(test.did, width);
+  const { all, needed } = countFailedRows(test.did, width);
   const values = fitValues(test, width);
-  const layouts = allShares.map((shares) =>
-    layOutGist(test, parts, values(shares.values), setting, shares),
-  );
   const fits = (...rows: Line[][]) => rows.flat().length + needed <= room;
-  const { gist, remark } =
-    layouts.slice(0, -1).find(({ gist, remark }) => fits(gist, remark)) ??
-    layouts.find(({ gist }) => fits(gist)) ??
-    layouts.at(-1)!;
+  const choose = (mostPlaces: number) => {
+    const layouts = allShares.map((shares) =>
+      layOutGist(test, parts, values(shares.values, mostPlaces), setting, shares),
+    );
+    return (
+      layouts.slice(0, -1).find(({ gist, remark }) => fits(gist, remark)) ??
+      layouts.find(({ gist }) => fits(gist)) ??
+      layouts.at(-1)!
+    );
+  };
+  const roomy = choose(Infinity);
+  // The input of the call says more than a second difference does.
+  const hidesInput = all > needed && roomy.gist.length + all > room;
+  const { gist, remark } = hidesInput ? choose(1) : roomy;
   const inputs = [
     remark,
     labelLines('input', parts.input ? wrapValueText(parts.input, width) : []),

@@ -19,20 +19,20 @@ const mostPlaces = 3;
 /** A row for each value. */
 export const leastValueRows = 2;
 
-/** Gives values in about `most` rows. They are compared and wrapped once, however often this is asked. */
-type Fit = (most: number) => Line[];
+/** Gives values in about `most` rows, with `mostTold` places at most. They are compared and wrapped once, however often this is asked. */
+type Fit = (most: number, mostTold?: number) => Line[];
 
 /** Where what came is not what was expected; both as a whole where that says it best. */
 export function fitValues(test: TestResult, width: number): Fit {
   const differences = joinAlike((test.differences ?? []).map(namePlace));
   if (differences.length === 0) return fitWhole(test, width);
   const places = differences.slice(0, mostPlaces).map((each) => fitPlace(each, width));
-  return (most) => {
+  return (most, mostTold = mostPlaces) => {
     const tell = (count: number) =>
       places
         .slice(0, count)
         .flatMap((place, i) => place(most, i === count - 1 ? differences.length - count : 0));
-    let count = places.length;
+    let count = Math.min(places.length, mostTold);
     while (count > 1 && tell(count).length > most) count--;
     return tell(count);
   };

@@ -96,6 +96,18 @@ it.each<[string, Partial<TestResult>]>([
     expect(screen(height, changes).join('\n')).toMatch(/expected.*received.*store\.delete/s);
 });
 
+it('further differences give way to the input of the call', () => {
+  const differences = ['allowed', 'direction', 'isolatedBy'].map((at, i) => ({
+    at,
+    expected: `${i}`,
+    received: null,
+  }));
+  const input = Array.from({ length: 7 }, (_, i) => `  policy${i}: {}`);
+  const changes = { differences, did: [['decide(policies)', ...input].join('\n')] };
+  expect(screen(18, changes).join('\n')).toMatch(/differs {3}allowed.*2 more.*policy6/s);
+  expect(screen(40, changes).join('\n')).toMatch(/isolatedBy.*policy6/s);
+});
+
 it('long values that are cut begin where they differ', () => {
   const list = (last: string) => `[${[...many('a'), last].join(', ')}]`;
   const text = screen(18, { expected: list('"x"'), received: list('"y"') }).join('\n');
