@@ -9,7 +9,6 @@ export interface RandomPod {
   readonly cost?: string;
   readonly restarts: readonly number[];
   readonly created: string;
-  readonly uid: string;
 }
 
 /** Times no two of which are about as old: whichever order follows, it is one. */
@@ -25,7 +24,6 @@ export const randomPod: fc.Arbitrary<RandomPod> = fc
     cost: fc.constantFrom(undefined, undefined, undefined, '-1', '1'),
     restarts: fc.constantFrom([], [0], [1], [0, 2]),
     created: time,
-    uid: fc.constant('u'),
   })
   .map(({ node, ready, cost, ...rest }) => ({
     ...rest,

@@ -77,8 +77,8 @@ function readyCondition(since: string | boolean) {
   };
 }
 
-function containerStatus(restartCount: number) {
-  return { name: 'c', image: 'i', imageID: 'i', ready: true, restartCount };
+function containerStatus(restartCount: number, i: number) {
+  return { name: `c${i || ''}`, image: 'i', imageID: 'i', ready: true, restartCount };
 }
 
 /** A reference to a controller. */

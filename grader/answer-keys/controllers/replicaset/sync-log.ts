@@ -9,10 +9,24 @@ export class SyncLog {
   private isSyncing = false;
 
   /** One text for each sync, and for each call between them. */
-  texts(): string[] {
+  texts(decided: readonly string[] = []): string[] {
     const earlier = this.calls.length - most;
-    const last = this.calls.slice(-most).map((lines) => lines.join('\n'));
+    const last = this.withDecided(decided)
+      .slice(-most)
+      .map((lines) => lines.join('\n'));
     return earlier > 0 ? [`... ${earlier} earlier calls ...`, ...last] : last;
+  }
+
+  /** Each call, for a trace. The constructor is given, so its calls are not among them. */
+  lines(decided: readonly string[] = []): string[] {
+    return this.withDecided(decided).flat();
+  }
+
+  private withDecided(decided: readonly string[]): string[][] {
+    const [first = [], ...later] = this.calls;
+    const listed = first.findIndex((line) => line.startsWith('  pods.list('));
+    if (listed < 0) return this.calls;
+    return [first.toSpliced(listed + 1, 0, ...decided.map((line) => `  ${line}`)), ...later];
   }
 
   /** Does the work of a sync. What is called meanwhile is told below it. */

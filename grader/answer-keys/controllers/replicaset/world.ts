@@ -11,7 +11,7 @@ import {
   type SyncResult,
 } from 'course/kit';
 import { expect } from 'vitest';
-import { attachCalls, FakeCluster, type PlannedFailure } from '#suite';
+import { attachCalls, attachTrace, FakeCluster, type PlannedFailure } from '#suite';
 import { PodKeys } from './pod-keys.ts';
 import { sceneOf, told } from './scene.ts';
 import { SyncLog } from './sync-log.ts';
@@ -57,7 +57,7 @@ export class World {
   private readonly begins: string;
 
   /** Places the objects, lets the caches see them, then starts the controller. */
-  constructor(make: Make, beginning: Beginning) {
+  constructor(make: Make, beginning: Beginning, attaches = true) {
     const { replicaSets, pods, burstReplicas = 500, hears } = beginning;
     const { cluster, queue, expectations } = this;
     this.begins = sceneOf(beginning);
@@ -70,7 +70,7 @@ export class World {
       pods: cluster.informer('pods'),
     };
     cluster.deliver();
-    attachCalls(() => this.log.texts());
+    if (attaches) this.attach();
     const controller = new make({
       client: this.log.client(this.client()),
       replicaSets: hears ? informers.replicaSets : silent(informers.replicaSets),
@@ -82,6 +82,18 @@ export class World {
       burstReplicas,
     });
     this.controller = { sync: (key) => this.log.sync(key, () => controller.sync(key)) };
+  }
+
+  /** Has a failure and its trace tell the calls. `decided` gives lines that belong behind the first list of Pods. */
+  attach(decided?: () => readonly string[]): void {
+    attachCalls(() => this.log.texts(decided?.()));
+    attachTrace(() => this.log.lines(decided?.()));
+  }
+
+  /** Expects so many Pods in the status of web. */
+  expectCounted(count: number): void {
+    const note = 'The number of Pods that web counts as its own';
+    this.expect(this.status()?.replicas, note).toBe(count);
   }
 
   /** How the test began and what others did since, for the message of a failure. */

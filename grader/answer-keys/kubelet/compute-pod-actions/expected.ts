@@ -33,11 +33,33 @@ export function expectActions(cases: readonly Case[]): void {
     }
     try {
       const actions = one.value as PodActions;
-      expect(comparable(actions, expected), told(scene)).toEqual(comparable(expected, actions));
+      const rule = findBrokenRule(scene, actions, expected);
+      const remark = rule ? `Rule ${rule}: ${told(scene)}` : told(scene);
+      expect(comparable(actions, expected), remark).toEqual(comparable(expected, actions));
     } catch (failure) {
       if (isProbed(scene)) computePodActions(...argumentsOf(scene));
       else attachCalls(() => [call]);
       throw failure;
     }
   }
+}
+
+const ruleOfReason: Readonly<Record<string, number>> = {
+  SpecChanged: 6,
+  LivenessProbe: 7,
+  StartupProbe: 7,
+};
+
+/** The rule that a wrong answer breaks, where the answer shows it. The cases of one test can be about several rules. */
+function findBrokenRule(
+  { init = {} }: Scene,
+  actions: Expected,
+  expected: Expected,
+): number | undefined {
+  if (expected.killPod && actions.killPod) {
+    if (!expected.createSandbox !== !actions.createSandbox) return 10;
+    if (expected.createSandbox) return actions.attempt === (expected.attempt ?? 0) ? 9 : 8;
+  }
+  if (Object.keys(init).length > 0 || expected.killPod || actions.killPod) return undefined;
+  return expected.kill?.length ? undefined : ruleOfReason[actions.kill?.[0]?.reason ?? ''];
 }

@@ -94,11 +94,12 @@ function listed(known: Runs): readonly Run[] {
 }
 
 function containerOf(name: string, known: Runs, init: boolean): Container {
-  const probed = listed(known).some((run) => /start/.test(run));
+  const isSidecar = init && name.startsWith('side');
+  const probed = (!init || isSidecar) && listed(known).some((run) => /start/.test(run));
   return {
     name,
     image: `${name}:2`,
-    ...(init && name.startsWith('side') && { restartPolicy: 'Always' }),
+    ...(isSidecar && { restartPolicy: 'Always' }),
     ...(probed && { startupProbe: {} }),
   };
 }

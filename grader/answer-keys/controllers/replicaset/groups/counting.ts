@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isActive } from '#exercise/controllers/replicaset';
 import { callAll } from '#suite';
 import { mine, other, own, owner, pod, secondsAgo, web } from '../objects.ts';
-import { world } from './graded-world.ts';
+import { claimingWorld as world } from './graded-world.ts';
 
 /** Which Pods count, and to whom they belong. */
 export function testCounting(): void {
@@ -35,14 +35,14 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b'), stranger] });
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual([]);
-      w.expect(w.status()?.replicas).toBe(2);
+      w.expectCounted(2);
     });
 
     it('its own Pods count also while it is being deleted (rule 3)', () => {
       const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
       const w = world({ replicaSets: [web(1, { metadata })], pods: [own('a')] });
       w.sync();
-      w.expect(w.status()?.replicas, 'The number of Pods in its status').toBe(1);
+      w.expectCounted(1);
     });
 
     it('the selector decides, not the labels of the template (rule 3)', () => {
@@ -50,7 +50,7 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(1, { spec: { template } })], pods: [own('a')] });
       w.sync();
       w.expect(w.writes(), 'The template has the label tier=new, too').toEqual([]);
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expectCounted(1);
     });
 
     it('all of the selector decides, also matchExpressions (rules 3 and 4)', () => {
@@ -68,7 +68,7 @@ export function testCounting(): void {
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
       w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expectCounted(1);
     });
 
     it('an orphan that matches is adopted and counts at once (rule 4)', () => {
@@ -78,7 +78,7 @@ export function testCounting(): void {
       w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
       const [, b] = w.pods();
       expect(b?.metadata.ownerReferences).toEqual([mine]);
-      w.expect(w.status()?.replicas).toBe(2);
+      w.expectCounted(2);
     });
 
     it('a Pod that has not started is claimed like any other (rules 3 and 4)', () => {
@@ -95,7 +95,7 @@ export function testCounting(): void {
         b: 'u-web',
         c: undefined,
       });
-      w.expect(w.status()?.replicas).toBe(2);
+      w.expectCounted(2);
     });
 
     it('a Pod that another one controls is left alone, matching or not (rule 2)', () => {
@@ -103,7 +103,7 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(1)], pods: [own('a'), ...theirs] });
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual([]);
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expectCounted(1);
     });
 
     it('the uid says who controls it, not the name (rule 2)', () => {
@@ -111,7 +111,7 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(1)], pods: [own('a'), former] });
       w.sync();
       w.expect(w.writes(), 'b belongs to a former ReplicaSet of the same name').toEqual([]);
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expectCounted(1);
     });
 
     it('the first of several owners need not be the controller (rules 2 and 4)', () => {
@@ -123,7 +123,7 @@ export function testCounting(): void {
       w.expect(w.writes(), 'Both have another owner, which does not control them').toEqual([
         'change the owner of default/b',
       ]);
-      w.expect(w.status()?.replicas).toBe(2);
+      w.expectCounted(2);
     });
 
     it('only the uid of the controller says whose it is (rule 2)', () => {
@@ -157,7 +157,7 @@ export function testCounting(): void {
       const w = world({ replicaSets: [web(1)], pods });
       w.sync();
       w.expect(w.writes(), 'The requests of sync').toEqual([]);
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expectCounted(1);
     });
   });
 }

@@ -166,7 +166,7 @@ export function testCreating(): void {
       w.expectations.expectCreations('default/web', 1);
       w.expectSync();
       w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/a']);
-      w.expect(w.status()?.replicas).toBe(1);
+      w.expect(w.status()?.replicas, 'The number of Pods in its status').toBe(1);
     });
 
     it('what was refused or never tried is not waited for (rule 10)', () => {

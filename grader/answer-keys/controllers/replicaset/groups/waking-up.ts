@@ -38,7 +38,7 @@ export function testWakingUp(): void {
     it('a ReplicaSet is born, grows, loses a Pod, shrinks, whatever the cache has seen', () => {
       const w = world({ replicaSets: [web(3)], hears: true });
       w.cluster.settle(w.worker);
-      w.expect(w.pods()).toHaveLength(3);
+      w.expect(w.pods().length, 'The number of Pods').toBe(3);
       w.cluster.runPods();
       w.cluster.settle(w.worker);
       w.expect(w.status()).toMatchObject({ replicas: 3, readyReplicas: 3, availableReplicas: 3 });
@@ -50,7 +50,7 @@ export function testWakingUp(): void {
       w.cluster.settle(w.worker);
       w.cluster.runPods();
       w.cluster.settle(w.worker);
-      w.expect(w.pods()).toHaveLength(1);
+      w.expect(w.pods().length, 'The number of Pods').toBe(1);
       w.expect(w.status()).toMatchObject({ replicas: 1, readyReplicas: 1 });
     });
 
@@ -63,9 +63,12 @@ export function testWakingUp(): void {
       };
       label('broken');
       w.expect(w.controllers()).toMatchObject({ a: undefined, b: 'u-web' });
-      w.expect(w.pods()).toHaveLength(3);
+      w.expect(w.pods().length, 'The number of Pods').toBe(3);
       label('web');
-      w.expect(w.pods().filter((each) => !each.metadata.deletionTimestamp)).toHaveLength(2);
+      w.expect(
+        w.pods().filter((each) => !each.metadata.deletionTimestamp).length,
+        'The number of Pods that are not being deleted',
+      ).toBe(2);
     });
 
     it('a new ReplicaSet of the same name gets what it wants itself', () => {
@@ -94,11 +97,11 @@ export function testWakingUp(): void {
       for (const nth of [5, 6, 7, 8, 9, 10, 11, 12])
         w.fail({ verb: 'create', resource: 'pods', nth, error: failed });
       w.cluster.settle(w.worker);
-      w.expect(w.pods()).toHaveLength(4);
+      w.expect(w.pods().length, 'The number of Pods').toBe(4);
       w.expect(w.status()?.conditions).toMatchObject([{ type: 'ReplicaFailure' }]);
       w.cluster.heal();
       w.cluster.run(5000, w.worker);
-      w.expect(w.pods()).toHaveLength(6);
+      w.expect(w.pods().length, 'The number of Pods').toBe(6);
       w.expect(w.status()?.conditions ?? []).toEqual([]);
     });
   });

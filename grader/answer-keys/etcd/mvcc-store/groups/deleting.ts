@@ -9,7 +9,7 @@ export function testDeleting(): void {
   it('a deletion makes one new revision and the key is gone (rule 7)', () => {
     const store = makeStore(...putKeys('a', 'b'));
     expect(store.deleteRange('a')).toEqual({ revision: 4, deleted: 1 });
-    expect(store.range('a')).toEqual({ revision: 4, kvs: [], count: 0, more: false });
+    expect(store.range('a'), 'Rule 8').toEqual({ revision: 4, kvs: [], count: 0, more: false });
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Keys left');
   });
 

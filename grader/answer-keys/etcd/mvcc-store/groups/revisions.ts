@@ -11,7 +11,7 @@ export function testRevisions(): void {
     expect(store.revision).toBe(1);
     expect(store.put('a', 'x')).toEqual({ revision: 2 });
     expect(store.put('b', 'y')).toEqual({ revision: 3 });
-    expect(store.put('a', 'z')).toEqual({ revision: 4 });
+    expect(store.put('a', 'z'), 'Rules 1 and 3').toEqual({ revision: 4 });
     expect(store.revision).toBe(4);
   });
 

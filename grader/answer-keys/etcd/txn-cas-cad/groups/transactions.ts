@@ -51,9 +51,15 @@ export function testTransactions(): void {
     store.put('a', 'x');
     const asked = (compare: Compare[]) =>
       request({ compare, success: [put('yes')], failure: [put('no')] });
-    expect(txn(hidden, asked([present('a'), absent('b')])).succeeded).toBe(true);
-    expect(txn(hidden, asked([present('a'), present('b')])).succeeded).toBe(false);
-    expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded).toBe(false);
+    expect(txn(hidden, asked([present('a'), absent('b')])).succeeded, 'The field succeeded').toBe(
+      true,
+    );
+    expect(txn(hidden, asked([present('a'), present('b')])).succeeded, 'The field succeeded').toBe(
+      false,
+    );
+    expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded, 'The field succeeded').toBe(
+      false,
+    );
   });
 
   it('if a condition does not hold the failure branch runs, and it may write too (rule 1)', () => {

@@ -80,7 +80,7 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 30 * 86_400_000, ask);
-    expect(asked.times).toBe(1);
+    expect(asked.times, 'How often tick called ask').toBe(1);
   });
 
   it('without startedAt there is no delay (rule 4)', () => {
@@ -88,7 +88,7 @@ function delayTests(): void {
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith({ state: { running: {} }, startTime: formatTime(start) }), start, ask);
-    expect(asked.times).toBe(1);
+    expect(asked.times, 'How often tick called ask').toBe(1);
   });
 }
 
