@@ -2,7 +2,7 @@ import type { Container, NodeInfo, Pod } from 'course/kit';
 import fc from 'fast-check';
 import { casesOf } from '#cases';
 import { namesLike, namespaces, oneOf, withGaps } from '#lifelike';
-import { container, type List, mi, sidecar } from './objects.ts';
+import { container, type List, mi, numbered, sidecar } from './objects.ts';
 
 /** The resources of the random cases, and what one of each is in the numbers of `podRequest`. */
 const units = { cpu: 1, memory: mi, 'example.com/gpu': 1, 'hugepages-2Mi': mi } as const;
@@ -44,12 +44,17 @@ const anyAsk = (max: number, pieces: number): fc.Arbitrary<Ask> =>
     cpu: anyAmount(max),
     memory: anyAmount(max),
     'example.com/gpu': fc.nat(pieces),
-    'hugepages-2Mi': fc.nat(pieces),
-  });
+    'hugepages-2Mi': fc.nat(pieces).map((pages) => 2 * pages),
+  })
+    // The apiserver takes huge pages only beside CPU or memory.
+    .map((ask) => {
+      const { 'hugepages-2Mi': _, ...rest } = ask;
+      return 'cpu' in ask || 'memory' in ask ? ask : rest;
+    });
 const anyInit = fc.tuple(anyAsk(900, 2), fc.boolean()).map(([ask, stays]) => ({ ...ask, stays }));
 const anyLife: fc.Arbitrary<Life> = fc.record({
   inits: fc.array(anyInit, { maxLength: 4 }),
-  mains: fc.array(anyAsk(900, 2), { maxLength: 3 }),
+  mains: fc.array(anyAsk(900, 2), { minLength: 1, maxLength: 3 }),
   overhead: fc.oneof(fc.constant({}), fc.constant({}), anyAsk(900, 0)),
 });
 const smallLife = fc.record({
@@ -71,7 +76,7 @@ const anyPlace: fc.Arbitrary<Place> = fc.record({
 export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   fc.record({
     life: anyLife,
-    nodes: fc.array(anyPlace, { minLength: 1, maxLength: 3 }),
+    nodes: fc.uniqueArray(anyPlace, { minLength: 1, maxLength: 3, selector: ({ name }) => name }),
     weights: oneOf<Ask>([
       { cpu: 1, memory: 1 },
       { cpu: 1, 'example.com/gpu': 3, memory: 2 },
@@ -97,8 +102,14 @@ export function podOf({ inits, mains, overhead }: Life, i = -1): Pod {
     metadata: { namespace, name: `web-${Math.floor((i + 1) / 3)}` },
     spec: {
       restartPolicy: 'Always',
-      initContainers: inits.map((own) => (own.stays ? sidecar : container)(listOf(own))),
-      containers: mains.map((own): Container => container(listOf(own))),
+      initContainers: numbered(
+        'init',
+        inits.map((own) => (own.stays ? sidecar : container)(listOf(own))),
+      ),
+      containers: numbered(
+        'c',
+        mains.map((own): Container => container(listOf(own))),
+      ),
       overhead: listOf(overhead),
     },
     status: { phase: i % 2 === 0 ? 'Running' : 'Pending' },
@@ -106,12 +117,12 @@ export function podOf({ inits, mains, overhead }: Life, i = -1): Pod {
 }
 
 /** The machine has more than it gives to Pods. */
-export function nodeOf({ name, has, places, lives }: Place): NodeInfo {
+export function nodeOf({ name, has, places, lives }: Place, at = 0): NodeInfo {
   const capacity = { cpu: '64', memory: '64Gi', 'example.com/gpu': '8', pods: '250' };
   const allocatable = { ...listOf(has), pods: `${places}` };
   return {
     node: { metadata: { name }, status: { capacity, allocatable } },
-    pods: lives.map(podOf),
+    pods: lives.map((life, i) => podOf(life, 100 * at + i)),
   };
 }
 

@@ -18,7 +18,7 @@ const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['st
   'that runs': { status: { phase: 'Running' } },
   'that has not started': { status: { phase: 'Pending' } },
   'that is being deleted': { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } },
-  'whose init container has ended': { status: { initContainerStatuses: [ended('c')] } },
+  'whose init container has ended': { status: { initContainerStatuses: [ended('init')] } },
   'whose container has ended': { status: { containerStatuses: [ended('c')] } },
   'of a Job': { metadata: ownedBy('Job'), spec: { restartPolicy: 'Never' } },
   'of a DaemonSet': { metadata: ownedBy('DaemonSet') },

@@ -17,14 +17,26 @@ export function sidecar(requests?: List): Container {
   return { ...container(requests), restartPolicy: 'Always' };
 }
 
+/** No two containers of a Pod have one name. One that a test has named keeps its name. */
+export function numbered(name: string, containers: readonly Container[]): Container[] {
+  return containers.map((each, i) =>
+    each.name === 'c' ? { ...each, name: `${name}${i === 0 ? '' : i + 1}` } : each,
+  );
+}
+
 /** A Pod whose containers have these requests. */
 export function pod(...requests: List[]): Pod {
-  return { spec: { containers: requests.map(container) } };
+  return { spec: { containers: numbered('c', requests.map(container)) } };
 }
 
 /** A Pod with init containers, and containers with these requests. */
 export function startingPod(initContainers: Container[], ...requests: List[]): Pod {
-  return { spec: { initContainers, containers: requests.map(container) } };
+  return {
+    spec: {
+      initContainers: numbered('init', initContainers),
+      containers: numbered('c', requests.map(container)),
+    },
+  };
 }
 
 /** A node with this to give and these Pods on it. It has 110 places, unless the list says something else. */

@@ -39,16 +39,21 @@ const term: fc.Arbitrary<PodAffinityTerm> = fc
   )
   .map(([base, more]) => ({ ...base, ...more }));
 
-const constraint: fc.Arbitrary<TopologySpreadConstraint> = fc.record(
-  {
-    maxSkew: fc.constantFrom(1, 1, 2, 9),
-    topologyKey: oftenThere,
-    labelSelector: which,
-    whenUnsatisfiable: fc.constantFrom('DoNotSchedule', 'DoNotSchedule', 'ScheduleAnyway'),
-    minDomains: fc.integer({ min: 1, max: 4 }),
-  },
-  { requiredKeys: ['maxSkew', 'topologyKey', 'whenUnsatisfiable'] },
-);
+const constraint: fc.Arbitrary<TopologySpreadConstraint> = fc
+  .record(
+    {
+      maxSkew: fc.constantFrom(1, 1, 2, 9),
+      topologyKey: oftenThere,
+      labelSelector: which,
+      whenUnsatisfiable: fc.constantFrom('DoNotSchedule', 'DoNotSchedule', 'ScheduleAnyway'),
+      minDomains: fc.integer({ min: 1, max: 4 }),
+    },
+    { requiredKeys: ['maxSkew', 'topologyKey', 'whenUnsatisfiable'] },
+  )
+  // The apiserver takes minDomains only with DoNotSchedule.
+  .map(({ minDomains, ...rest }) =>
+    minDomains && rest.whenUnsatisfiable === 'DoNotSchedule' ? { ...rest, minDomains } : rest,
+  );
 
 /** The apiserver refuses a second one with the same key of the same kind. */
 const constraints = fc.uniqueArray(constraint, {

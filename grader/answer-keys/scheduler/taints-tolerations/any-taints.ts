@@ -36,7 +36,10 @@ const anyToleration: fc.Arbitrary<Toleration> = fc.record(
 export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   fc.record({
     tolerations: fc.array(anyToleration, { maxLength: 4 }),
-    nodes: fc.array(fc.array(anyTaint, { maxLength: 5 }), { minLength: 1, maxLength: 3 }),
+    nodes: fc.array(
+      fc.uniqueArray(anyTaint, { maxLength: 5, selector: ({ key, effect }) => `${key}:${effect}` }),
+      { minLength: 1, maxLength: 3 },
+    ),
   }),
   120,
 );

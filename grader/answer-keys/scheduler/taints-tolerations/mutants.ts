@@ -338,13 +338,6 @@ export function filterUnschedulable(pod: Pod, node: Node): Status {
     fails: ['Cordoned nodes > after kubectl uncordon, the node is open again (rule 8)'],
   },
   {
-    name: 'counts-keys-not-taints',
-    find: '(node) => taintsOf(node).filter((taint) => discourages(taint) && !tolerated(pod, taint)).length,',
-    replace:
-      '(node) => new Set(taintsOf(node).filter((taint) => discourages(taint) && !tolerated(pod, taint)).map(({ key }) => key)).size,',
-    fails: ['Score > two taints with the same key count twice (rule 10)'],
-  },
-  {
     name: 'no-execute-includes-no-schedule',
     find: 'if (effect && effect !== taint.effect) return false;',
     replace:

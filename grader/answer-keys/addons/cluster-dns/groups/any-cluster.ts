@@ -22,6 +22,10 @@ const anyAddress = oneOf(['10.244.1.4', '10.244.1.40', '10.244.11.4', '10.24.41.
 const anyEndpoint = fc
   .tuple(anyAddress, oneOf(['-', 'web-1', 'web-10']), oneOf(['', 'sick', 'unknown', 'leaving']))
   .map((parts) => parts.join(' ').trimEnd());
+/** All addresses of a slice are of one family. */
+const anyEndpoints = fc
+  .array(anyEndpoint, { maxLength: 4 })
+  .map((all) => all.filter((each) => each.includes(':') === all[0]!.includes(':')).join(', '));
 const anyPort = oneOf(['http 80', 'http 18080', 'http2 80', 'dns 53 UDP']);
 const anyOwner = fc.tuple(oneOf(names), oneOf(namespaces)).map((parts) => parts.join('.'));
 const anyQuestion = fc.tuple(
@@ -42,15 +46,8 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
     fc.tuple(anyKey, oneOf(['None', 'None', '10.96.0.7', '10.96.0.70 fd00::7', 'api.example'])),
     { selector: ([key]) => key, minLength: 4, maxLength: 12 },
   ),
-  slices: fc.array(
-    fc.tuple(
-      anyKey,
-      fc.array(anyEndpoint, { maxLength: 4 }).map((all) => all.join(', ')),
-      anyPort,
-    ),
-    { minLength: 4, maxLength: 16 },
-  ),
-  pods: fc.array(fc.tuple(anyKey, anyAddress), { maxLength: 12 }),
+  slices: fc.array(fc.tuple(anyKey, anyEndpoints, anyPort), { minLength: 4, maxLength: 16 }),
+  pods: fc.uniqueArray(fc.tuple(anyKey, anyAddress), { selector: ([key]) => key, maxLength: 12 }),
   questions: fc.array(anyQuestion, { minLength: 1, maxLength: 6 }),
 });
 
@@ -74,12 +71,20 @@ export function anyCluster(): void {
 
 function worldOf({ services, slices, pods }: Omit<Case, 'questions'>): World {
   return {
-    services: services.map(([key, address]) =>
+    services: services.map(([key, address], i) =>
       address.includes('example')
         ? externalName(key, address)
-        : service(key, address, { ports: servicePorts('http 80', 'dns 53 UDP') }),
+        : service(key, makeUnique(address, i), { ports: servicePorts('http 80', 'dns 53 UDP') }),
     ),
-    endpointSlices: slices.map(([of, endpoints, port]) => slice(of, endpoints, [port])),
+    endpointSlices: slices.map(([of, endpoints, port], i) => {
+      const { metadata, ...rest } = slice(of, endpoints, [port]);
+      return { metadata: { ...metadata, name: `${of.split('/')[1]}-${i}` }, ...rest };
+    }),
     pods: pods.map(([key, address]) => pod(key, address)),
   };
+}
+
+/** No two Services have one cluster IP. */
+function makeUnique(addresses: string, i: number): string {
+  return addresses.replace('10.96.0.', `10.96.${i}.`).replace('fd00::', `fd00::${i + 1}:`);
 }

@@ -63,7 +63,7 @@ const anyRequest = fc
   .map((parts) => parts.join(''));
 const anyCase: fc.Arbitrary<Case> = fc.record({
   ingresses: fc.uniqueArray(
-    fc.tuple(oneOf(objectNames), fc.array(anyLine, { maxLength: 6 }), anyFacts),
+    fc.tuple(oneOf(objectNames), fc.array(anyLine, { minLength: 1, maxLength: 6 }), anyFacts),
     // Nothing tells two of the same name apart.
     { selector: ([name]) => name, maxLength: 8 },
   ),

@@ -28,6 +28,12 @@ const group = fc.record({
   more: fc.constantFrom(0, 3),
 });
 
+/** The apiserver refuses a Deployment in which both are written as 0, or more than 100% can be unavailable. */
+export function canRoll({ surge, unavailable }: Omit<Rolling, 'replicas'>): boolean {
+  if (typeof unavailable === 'string' && Number.parseInt(unavailable, 10) > 100) return false;
+  return [surge, unavailable].some((each) => Number.parseInt(`${each}`, 10) !== 0);
+}
+
 /** Most Deployments have few ReplicaSets, and almost as many Pods as they want. */
 export const anyMoment: fc.Arbitrary<Moment> = fc
   .record({
@@ -40,6 +46,7 @@ export const anyMoment: fc.Arbitrary<Moment> = fc
       fc.array(group, { minLength: 11, maxLength: 13 }),
     ),
   })
+  .filter(canRoll)
   .map(({ missing, surge, unavailable, times, groups }) => {
     const [young, ...olds] = groups.map((each, i) => {
       const size = each.size * times;

@@ -3,7 +3,7 @@ import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/dep
 import { askEach } from '../ask-each.ts';
 import { set, web } from '../objects.ts';
 import { addSizes, findLimits, type Group, type Rolling } from './model.ts';
-import { describeRolling } from './moments.ts';
+import { canRoll, describeRolling } from './moments.ts';
 
 /** What happens to a rollout. */
 interface Run {
@@ -18,11 +18,13 @@ const amount = fc.constantFrom<string | number>(0, 1, 2, '25%', '100%');
 
 /** Few Pods, so that a rollout is short, and eight turns in which Pods can break. */
 export const anyRun: fc.Arbitrary<Run> = fc.record({
-  rolling: fc.record({
-    replicas: fc.integer({ min: 0, max: 5 }),
-    surge: amount,
-    unavailable: amount,
-  }),
+  rolling: fc
+    .record({
+      replicas: fc.integer({ min: 0, max: 5 }),
+      surge: amount,
+      unavailable: amount,
+    })
+    .filter(canRoll),
   olds: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 2 }),
   chance: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 8, maxLength: 8 }),
 });

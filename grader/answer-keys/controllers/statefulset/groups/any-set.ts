@@ -27,10 +27,12 @@ const revision = oneOf([
   ...[revisions.old, revisions.longer, revisions.shorter, revisions.none],
 ]);
 
-const updateStrategy = fc.record({
-  type: oneOf(['RollingUpdate', 'RollingUpdate', 'OnDelete']),
-  rollingUpdate: withGaps({ partition: oneOf([0, 1, 2, 4, 10, 11]) }),
-});
+const updateStrategy = fc
+  .record({
+    type: oneOf(['RollingUpdate', 'RollingUpdate', 'OnDelete']),
+    rollingUpdate: withGaps({ partition: oneOf([0, 1, 2, 4, 10, 11]) }),
+  })
+  .map((both) => (both.type === 'OnDelete' ? { type: both.type } : both));
 
 /** What became of the Pod of one ordinal. */
 interface Fate {

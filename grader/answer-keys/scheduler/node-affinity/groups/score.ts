@@ -56,7 +56,11 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [us1, eu2]), 'rule 14: eu-1 is gone').toEqual([0, 100]);
     expect(scoreNodeAffinity(pod, [us1]), 'rule 14: eu-2 is gone too').toEqual([0]);
     expect(scoreNodeAffinity(pod, []), 'rule 14: no node is left').toEqual([]);
-    const many = [...Array<Node>(11).fill(eu2), eu1];
+    const alike = (i: number): Node => ({
+      ...eu2,
+      metadata: { ...eu2.metadata, name: `eu-2-${i}` },
+    });
+    const many = [...Array.from({ length: 11 }, (_, i) => alike(i)), eu1];
     expect(scoreNodeAffinity(pod, many), 'rule 14: the last of 12 nodes is the best').toEqual([
       ...Array(11).fill(25),
       100,

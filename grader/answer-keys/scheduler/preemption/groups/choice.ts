@@ -55,7 +55,9 @@ export function checkChoice(): void {
   });
 
   it('the best candidate can be the last of many (rule 12)', () => {
-    const many = Array.from({ length: 110 }, (_, i) => candidate(`n${i + 1}`, [pod('a', 110 - i)]));
+    const many = Array.from({ length: 110 }, (_, i) =>
+      candidate(`n${i + 1}`, [pod(`a${i + 1}`, 110 - i)]),
+    );
     attachCalls(() => [
       'pickNode(candidates)\n  Each of n1 to n110 has one victim. The priorities go down from 110 to 1.',
     ]);
@@ -98,12 +100,16 @@ export function checkChoice(): void {
     };
     expectEach(pickNode, [
       ...Object.entries(pairs).map(([why, [worse, better]]) =>
-        preferSecond(why, candidate('n1', worse), candidate('n2', better)),
+        preferSecond(
+          why,
+          nameVictims(candidate('n1', worse)),
+          nameVictims(candidate('n2', better)),
+        ),
       ),
       preferSecond(
         'Rule 11: two violations or one',
-        candidate('n1', withPriorities(10, 10), 2),
-        candidate('n2', withPriorities(50), 1),
+        nameVictims(candidate('n1', withPriorities(10, 10), 2)),
+        nameVictims(candidate('n2', withPriorities(50), 1)),
       ),
     ]);
   });
@@ -165,7 +171,8 @@ export function checkChoice(): void {
 
   it('each candidate is compared with the best one so far (rules 11 to 15)', () => {
     const ask = (...priorities: number[]) =>
-      pickNode(priorities.map((each, i) => candidate(`n${i + 1}`, [pod('a', each)])))?.nodeName;
+      pickNode(priorities.map((each, i) => candidate(`n${i + 1}`, [pod(`a${i + 1}`, each)])))
+        ?.nodeName;
     expect(ask(30, 10, 20), 'The best one is in the middle').toBe('n2');
     expect(ask(10, 30, 20), 'The best one is the first').toBe('n1');
     expect(ask(30, 10, 10), 'The last two are equal').toBe('n2');
@@ -227,6 +234,15 @@ function expectSecondWins(pairs: readonly [why: string, worse: Pod[], better: Po
   }
 }
 
+/** Gives each victim a name that no other Pod has, on any node. */
+function nameVictims(each: Candidate): Candidate {
+  const victims = each.victims.map((victim, i) => ({
+    ...victim,
+    metadata: { ...victim.metadata, name: `${each.nodeName}-web${i}` },
+  }));
+  return { ...each, victims };
+}
+
 const anyVictim = fc
   .record({
     priority: oneOf([10, 9, 100, -10, 0, 2_000_000_000]),
@@ -242,7 +258,9 @@ const anyCandidate = fc.record({
 const anyCases = casesOf(
   fc
     .array(anyCandidate, { maxLength: 5 })
-    .map((all): Candidate[] => all.map((each, i) => ({ nodeName: `n${i + 1}`, ...each }))),
+    .map((all): Candidate[] =>
+      all.map((each, i) => nameVictims({ nodeName: `n${i + 1}`, ...each })),
+    ),
   100,
 );
 

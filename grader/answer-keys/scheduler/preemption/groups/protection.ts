@@ -1,4 +1,4 @@
-import type { Pod, PodDisruptionBudget } from 'course/kit';
+import { keyOf, type Pod, type PodDisruptionBudget } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
@@ -183,19 +183,21 @@ const anyPod = fc
     return { metadata };
   });
 const anyBudget = fc
-  .record({ namespace: oneOf(namespaces), app: oneOf(apps), allowed: fc.nat(3) })
-  .map(({ namespace, app, allowed }): PodDisruptionBudget => {
+  .record({
+    namespace: oneOf(namespaces),
+    app: oneOf(apps),
+    end: oneOf(['', '-too']),
+    allowed: fc.nat(3),
+  })
+  .map(({ namespace, app, end, allowed }): PodDisruptionBudget => {
     const covering = budget(app, allowed);
-    return { ...covering, metadata: { namespace, name: app } };
+    return { ...covering, metadata: { namespace, name: app + end } };
   });
 /** Many Pods in few namespaces, so that budgets run out. */
 const anyCases = casesOf(
   fc.record({
-    pods: fc.uniqueArray(anyPod, {
-      maxLength: 12,
-      selector: ({ metadata }) => `${metadata?.namespace}/${metadata?.name}`,
-    }),
-    budgets: fc.array(anyBudget, { maxLength: 4 }),
+    pods: fc.uniqueArray(anyPod, { maxLength: 12, selector: keyOf }),
+    budgets: fc.uniqueArray(anyBudget, { maxLength: 4, selector: keyOf }),
   }),
   100,
 );
