@@ -10,7 +10,7 @@ const folders = ['bench', 'bin', 'cluster', 'exercises', 'grader', 'scripts', 'w
 const unit = [
   `{${folders}}/**/*.test.{ts,tsx}`,
   'test/*.test.ts',
-  'test/{oracle,support}/**/*.test.ts',
+  'test/{oracle,possible-input,support}/**/*.test.ts',
 ];
 const lone = listLoneTests(pathOf('.'), folders);
 /** They need a real etcd, but an answer key is one folder, which a school can replace. */

@@ -1,11 +1,12 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { declaredTypes } from './grader/engine/declared/declared-types.ts';
 
 // The hidden suites under plain vitest, as an author runs them: npx vitest run --config vitest.suites.config.ts <part of a path>
-// $COURSE_SUBMISSION names what they test: a file, or a folder of files `<component>/<exercise>.ts`. By default the references.
+// $COURSE_SUBMISSION names what they test: a file, or a folder of files `<component>/<exercise>.ts`. By default the references,
+// and then test/possible-input/ also checks what the suites give them.
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const fixture = join(root, 'grader/engine/testing/fixture');
@@ -28,14 +29,22 @@ const graded: Plugin = {
 };
 
 function narrowedCode(id: string): string {
-  const file = JSON.stringify(submitted(id) ?? reference(id));
+  const path = submitted(id) ?? reference(id);
+  const file = JSON.stringify(path);
   const dirs = [root, fixture].map((course) => join(course, 'exercises', id));
   const types = declaredTypes({ dir: dirs.find((dir) => existsSync(dir)) ?? dirs[0]! });
+  const watched = submission ? [] : listFunctions(readFileSync(path!, 'utf8'));
+  const names = new Set([...Object.keys(types), ...watched]);
   return `
     import { narrowExports } from '/grader/boundary/declared/narrow-exports.ts';
+    import { watchInput } from '/test/possible-input/watch-input.ts';
     import * as file from ${file};
     export * from ${file};
-    export const { ${Object.keys(types)} } = narrowExports(file, ${JSON.stringify(types)});`;
+    export const { ${[...names]} } = narrowExports(${submission ? 'file' : 'watchInput(file)'}, ${JSON.stringify(types)});`;
+}
+
+function listFunctions(code: string): string[] {
+  return code.match(/(?<=^export (?:async )?(?:function\*?|class) )\w+/gm) ?? [];
 }
 
 function submitted(id: string): string | null {
@@ -64,6 +73,9 @@ export default defineConfig({
     include: ['**/answer-keys/*/*/suite.test.ts'],
     // The engine runs them all in one thread, too; and a process for each would take three times as long.
     isolate: false,
-    setupFiles: [join(root, 'grader/engine/testing/fixed-seed.ts')],
+    setupFiles: [
+      join(root, 'grader/engine/testing/fixed-seed.ts'),
+      ...(submission ? [] : [join(root, 'test/possible-input/setup.ts')]),
+    ],
   },
 });

@@ -2,10 +2,12 @@ import {
   ApiError,
   apiResources,
   type Client,
+  type FieldError,
   invalid,
   manualClock,
   type Namespace,
   type ResourceName,
+  type ResourceStrategy,
   type ResourceTypes,
   type Stored,
   type Unstructured,
@@ -25,14 +27,7 @@ export function writeObject<R extends ResourceName>(
   old?: ResourceTypes[R],
   others: Client = new SmallServer(manualClock()),
 ): ResourceTypes[R] {
-  const strategy = strategyOf(resource, {
-    lifecycle: lifecycle as ClusterParts['controllers/node-lifecycle'],
-    registries: () => others,
-    findNamespace: () => namespace,
-    clock: manualClock(),
-    serviceNetwork: '10.0.0.0/24',
-    book: new ExpressionBook(),
-  });
+  const strategy = strategyAmong(others, resource);
   const before = old as Stored<Unstructured> | undefined;
   const filled = strategy.default!(object as Unstructured);
   const admitted = strategy.admit!(filled, before);
@@ -51,4 +46,25 @@ export function refusalOf<R extends ResourceName>(...args: Parameters<typeof wri
     throw error;
   }
   return 'taken';
+}
+
+/** What is invalid in an object that is stored already, so that admission has no say; throws ApiError if it cannot be decoded. */
+export function findErrors(resource: ResourceName, object: Unstructured): readonly FieldError[] {
+  const strategy =
+    strategies.get(resource) ?? strategyAmong(new SmallServer(manualClock()), resource);
+  strategies.set(resource, strategy);
+  return strategy.validate!(strategy.default!(object), undefined);
+}
+
+const strategies = new Map<ResourceName, ResourceStrategy>();
+
+function strategyAmong(others: Client, resource: ResourceName): ResourceStrategy {
+  return strategyOf(resource, {
+    lifecycle: lifecycle as ClusterParts['controllers/node-lifecycle'],
+    registries: () => others,
+    findNamespace: () => namespace,
+    clock: manualClock(),
+    serviceNetwork: '10.0.0.0/24',
+    book: new ExpressionBook(),
+  });
 }

@@ -66,7 +66,8 @@ export function openApiObject(value: object, holder: string): OpenedObject | und
   return { title: `${kind ?? 'object'} ${key}`.trimEnd(), fields };
 }
 
-function findKind(keys: readonly string[], holder: string): string | undefined {
+/** The kind of an object that does not say it, by the names of its fields and of what holds it. */
+export function findKind(keys: readonly string[], holder: string): string | undefined {
   const bySign = [...kinds].find(([, { signs }]) => signs.some((sign) => keys.includes(sign)));
   return (bySign ?? [...kinds].find(([, { heldBy }]) => heldBy?.test(holder)))?.[0];
 }
