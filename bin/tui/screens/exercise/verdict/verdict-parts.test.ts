@@ -104,7 +104,7 @@ it('further differences give way to the input of the call', () => {
   }));
   const input = Array.from({ length: 7 }, (_, i) => `  policy${i}: {}`);
   const changes = { differences, did: [['decide(policies)', ...input].join('\n')] };
-  expect(screen(18, changes).join('\n')).toMatch(/differs {3}allowed.*2 more.*policy6/s);
+  expect(screen(18, changes).join('\n')).toMatch(/allowed, and 2 more.*policy6/s);
   expect(screen(40, changes).join('\n')).toMatch(/isolatedBy.*policy6/s);
 });
 
