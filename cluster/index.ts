@@ -22,6 +22,7 @@ import type { JoinProblem, JoinRequest } from './join/join.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
 import type { Audience } from './scenes/perform-scene.ts';
 import type { LivePlace } from './scenes/play-live.ts';
+import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
 export type { CollectedLine } from './addons/log-collector/line-reader.ts';
@@ -54,7 +55,6 @@ export { readGoals } from './goals/playing/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
-export type { SceneEvent } from './scenes/scene-event.ts';
 export { storyId, storyOf } from './story/story-home.ts';
 export type {
   AreaReport,
@@ -65,6 +65,8 @@ export type {
   PodReport,
   RealApiserver,
   RunningCluster,
+  SceneEnd,
+  SceneEvent,
   Throwaway,
 };
 
@@ -188,13 +190,22 @@ export async function joinCluster(request: JoinRequest): Promise<JoinProblem | u
   return (await import('./join/join.ts')).join(request);
 }
 
-/** Plays a scene in a living cluster. Gives its last sentence, or rejects with what went wrong. */
+/** Plays a scene in a living cluster. Gives its end, or rejects with what has stopped it. */
 export async function playLive(
   scene: Scene,
   place: LivePlace,
   audience: Audience,
-): Promise<string> {
+): Promise<SceneEnd> {
   return (await import('./scenes/play-live.ts')).playLive(scene, place, audience);
+}
+
+/** Plays a scene on a simulated cluster, with the files of the workspace `root` as they are. Gives all events. */
+export async function playUnfinished(
+  scene: Scene,
+  root: string,
+  signal: AbortSignal,
+): Promise<SceneEvent[]> {
+  return (await import('./scenes/rehearse-scene.ts')).playUnfinished(scene, root, signal);
 }
 
 /** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */

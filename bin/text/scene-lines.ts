@@ -1,9 +1,11 @@
+import { type ClusterPicture, drawCluster, tellCluster } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { indentLines, type Line, line, span } from './line.ts';
 import { breakCommand } from './markdown/break-command.ts';
+import { pictureLines } from './picture-lines.ts';
 import { wrapLine } from './wrap.ts';
 
-/** The lines of one event of a scene, for the plain command and for the screen. Those of a step and of the end begin with an empty one. */
+/** The words of one event of a scene, for the plain command and for the screen. */
 export function sceneLines(event: SceneEvent, columns: number): Line[] {
   const hang = (head: Line, text: Line): Line[] => {
     const width = head.reduce((sum, each) => sum + each.text.length, 0);
@@ -13,28 +15,50 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
   switch (event.kind) {
     case 'preparing':
       return wrapLine(line(event.text, 'muted'), columns);
+    case 'picture':
+      return [];
     case 'step':
+      return wrapLine(line(event.text, 'strong'), columns);
+    case 'call': {
+      const { stoodIn } = event;
+      const who = stoodIn === 'all' ? 'The reference' : 'Your file';
+      const label = (text: string) => line(`  ${text}`.padEnd(who.length + 12), 'muted');
+      const helped = Array.isArray(stoodIn) ? ` (with the reference's ${stoodIn.join(', ')})` : '';
       return [
-        [],
-        ...wrapLine(line(event.text, 'strong'), columns),
-        ...event.commands.flatMap((each) => commandLines(each, columns)),
+        ...hang(label(`${who} is asked`), line(event.asked)),
+        ...hang(label('and answers'), [
+          span(event.answered, 'accent', 'strong'),
+          span(helped, 'muted'),
+        ]),
+        ...(event.meaning ? hang(line('  → '), line(event.meaning)) : []),
       ];
-    case 'call':
-      return [
-        [span('  '), span(`Your ${event.exercise}.ts`, 'accent')],
-        ...hang(line('    is asked  ', 'muted'), line(event.asked)),
-        ...hang(line('    answers   ', 'muted'), line(event.answered, 'accent', 'strong')),
-        ...hang(line('    '), line(event.meaning)),
-      ];
+    }
     case 'seen':
       return hang(line('  → '), line(event.text));
-    case 'end':
-      return [[], ...hang(event.ok ? line('✓ ', 'pass') : line('✗ ', 'fail'), line(event.text))];
+    case 'end': {
+      const isWell = event.ok || event.outcome === 'right';
+      return hang(isWell ? line('✓ ', 'pass') : line('✗ ', 'fail'), line(event.text));
+    }
   }
 }
 
+/** How a scene's picture is shown. */
+export interface PictureSetting {
+  readonly columns: number;
+  readonly rows: number;
+  readonly travel?: number | undefined;
+  /** A screen reader gets sentences. */
+  readonly spoken: boolean;
+}
+
+/** The picture of a scene's cluster. */
+export function scenePictureLines(picture: ClusterPicture, setting: PictureSetting): Line[] {
+  if (setting.spoken) return wrapLine(line(tellCluster(picture).join(' ')), setting.columns);
+  return pictureLines({ picture: drawCluster(picture, setting) });
+}
+
 /** Rows that run when they are copied together. A word that is wider than the screen is still seen whole. */
-function commandLines(command: string, columns: number): Line[] {
+export function commandLines(command: string, columns: number): Line[] {
   const prompt = '  $ ';
   const room = columns - prompt.length;
   const rows = breakCommand(command, room).flatMap((row) => wrapLine(line(row, 'muted'), room));

@@ -26,7 +26,7 @@ it('a scene in which the file is never shown is refused', async () => {
 
 it('the calls of a reference are never shown as the learner’s', async () => {
   const events = await rehearseScene(await loadScene(id), []);
-  expect(events.map(({ kind }) => kind)).toEqual(['step', 'end']);
+  expect(events.map(({ kind }) => kind)).toEqual(['preparing', 'step', 'end']);
   expect(events.at(-1)).toMatchObject({
     ok: false,
     text: expect.stringContaining('WatchHub.watch'),

@@ -42,7 +42,7 @@ export async function checkScene(
   if (stranger) return find('listens', `names ${stranger}`, `name only ${own.join(', ')}`);
   const events = await rehearseScene(scene, own);
   const end = events.at(-1)!;
-  if (end.kind === 'end' && !end.ok)
+  if (end.kind === 'end' && end.outcome !== 'right')
     return find('play', `stops early: ${end.text}`, 'compare it with the calls in `listens`');
   const called = events.flatMap((event) => (event.kind === 'call' ? [event.exercise] : []));
   const idle = own.find((id) => !called.includes(id));

@@ -48,7 +48,7 @@ export const scene: Scene = {
       'The scene sends a request to the Service.',
       `curl http://${address}:${servicePort}`,
     );
-    stage.seen(`${await stage.visit(address, servicePort)} answers.`);
+    stage.seen(`${(await stage.visit(address, servicePort)) ?? 'Nobody'} answers.`);
     return 'One Pod has passed through eight parts of Kubernetes, and you wrote all eight.';
   },
 };

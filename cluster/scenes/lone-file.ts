@@ -1,31 +1,34 @@
-import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot } from '../../grader/index.ts';
 import type { Input } from '../kubernetes/live/exchange.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
-import { castCore } from '../supervisor/core-cast.ts';
+import type { CoreCast } from '../supervisor/core-cast.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
-import { TakenFiles } from '../supervisor/taken-files.ts';
+import type { SceneConnection } from './scene-connection.ts';
 
-/** A learner's file that is no part of the cluster. It runs alone in a box, as a core does. */
-export interface LoneFile {
-  /** Rejects if the function throws or does not end. */
-  call(name: string, args: readonly unknown[]): Promise<unknown>;
-  close(): void;
-}
+/** Learners' files that a scene calls itself. Each runs alone in a box, as a core does. */
+export class LoneFiles {
+  readonly #boxes = new Map<string, CoreProcess>();
+  readonly #castOf: (id: string) => Promise<CoreCast>;
 
-/** Opens the file that the workspace `root` has for an exercise. */
-export async function openLoneFile(root: string, id: string): Promise<LoneFile> {
-  const exercises = readCatalog(courseRoot).filter((exercise) => exercise.id === id);
-  const cast = await castCore('', { exercises, own: [id], files: new TakenFiles(root) });
-  const nothing = { saved: { snapshot: [], log: [] } } as unknown as Beginning;
-  const box = await CoreProcess.start({ ...cast, stage: writeStage(id) }, nothing);
-  return {
-    async call(name, args) {
-      const answer = await box.exchange({ name, args } as unknown as Input);
-      return (answer as { result?: unknown }).result;
-    },
-    close: () => box.kill(),
+  constructor(castOf: (id: string) => Promise<CoreCast>) {
+    this.#castOf = castOf;
+  }
+
+  readonly call: SceneConnection['call'] = async (id, name, args) => {
+    const box = this.#boxes.get(id) ?? (await this.#open(id));
+    return (await box.exchange({ name, args } as unknown as Input, 3)) as never;
   };
+
+  readonly close = (): void => {
+    for (const box of this.#boxes.values()) box.kill();
+  };
+
+  async #open(id: string): Promise<CoreProcess> {
+    const nothing = { saved: { snapshot: [], log: [] } } as unknown as Beginning;
+    const cast = { ...(await this.#castOf(id)), stage: writeStage(id) };
+    const box = await CoreProcess.start(cast, nothing);
+    this.#boxes.set(id, box);
+    return box;
+  }
 }
 
 /** In the place of a cluster: each exchange is one call. */
@@ -35,6 +38,8 @@ function writeStage(id: string): string {
     exports.remember = exports.begin = () => ['{}', 0];
     exports.exchange = (text) => {
       const { name, args } = JSON.parse(text);
-      return [JSON.stringify({ result: file[name](...args) }), 0];
+      file.stoodIn?.clear();
+      const result = file[name](...args);
+      return [JSON.stringify({ result, stoodIn: [...(file.stoodIn ?? [])] }), 0];
     };`;
 }

@@ -1,5 +1,4 @@
-import { randomBytes } from 'node:crypto';
-import type { Scene } from '#scene';
+import type { Mismatch, Scene } from '#scene';
 import { clearEarlierScenes, clearScene } from './clear-scenes.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import type { SceneEvent } from './scene-event.ts';
@@ -12,13 +11,13 @@ export interface Audience {
   readonly signal?: AbortSignal;
 }
 
-/** Plays a scene in a new namespace, and cleans up however it ends. Gives its last sentence, or rejects with what went wrong. */
+/** Plays a scene in a new namespace, and cleans up however it ends. Gives what the scene gives, or rejects with what has stopped it. */
 export async function performScene(
   { listens, play }: Scene,
   connection: SceneConnection,
   { tell, signal }: Audience,
-): Promise<string> {
-  const namespace = `scene-${randomBytes(2).toString('hex')}`;
+): Promise<string | Mismatch> {
+  const { namespace } = connection;
   const ask: SceneConnection['ask'] = async (request) => {
     signal?.throwIfAborted();
     return connection.ask(request);
@@ -36,7 +35,6 @@ export async function performScene(
 }
 
 async function leaveStage(stage: SceneStage, connection: SceneConnection): Promise<void> {
-  stage.close();
   await connection.ask({ tap: null });
   for (const hangUp of stage.watches) await connection.ask({ hangUp });
   await clearScene(stage.namespace, connection);

@@ -1,9 +1,13 @@
+import { randomBytes } from 'node:crypto';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import type { Scene } from '#scene';
 import type { RunningCluster } from '../daemon/running-cluster.ts';
+import { LoneFiles } from './lone-file.ts';
 import { type Audience, performScene } from './perform-scene.ts';
+import { castScene } from './scene-cast.ts';
+import { type SceneEnd, tellMismatch } from './scene-event.ts';
 
 const pauseMs = 100;
 const visitMs = 3000;
@@ -19,15 +23,20 @@ export async function playLive(
   scene: Scene,
   { root, cluster }: LivePlace,
   audience: Audience,
-): Promise<string> {
+): Promise<SceneEnd> {
   await cluster.use(Object.keys(scene.listens));
+  const files = new LoneFiles((id) => castScene(root, [id], [id], 'none'));
   const connection = {
-    root,
+    namespace: `scene-${randomBytes(2).toString('hex')}`,
+    isSimulated: false,
+    call: files.call,
     ask: cluster.ask,
     pause: () => setTimeout(pauseMs),
     visit: (address: string, port: number) => visit(cluster, address, port),
   };
-  return performScene(scene, connection, audience);
+  const last = await performScene(scene, connection, audience).finally(files.close);
+  if (typeof last === 'string') return { kind: 'end', ok: true, text: last };
+  return { kind: 'end', ok: false, text: tellMismatch(last) };
 }
 
 /** The image `web` begins its answer with the name of its Pod. */

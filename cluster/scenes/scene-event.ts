@@ -1,12 +1,46 @@
-/** What a scene tells while it plays, in the order in which it happened. */
-export type SceneEvent =
-  /** "Your cluster starts." */
-  | { kind: 'preparing'; text: string }
+import type { Mismatch } from '#scene';
+import type { ClusterPicture } from '#simulation';
+
+/** What a scene tells while it plays, in the order in which it happened. An event without a picture leaves the last one as it is. */
+export type SceneEvent = { picture?: ClusterPicture } & (
+  | /** "Your cluster starts." */ { kind: 'preparing'; text: string; cast?: SceneCast }
   /** What the scene does, and the same with kubectl or etcdctl. */
   | { kind: 'step'; text: string; commands: readonly string[] }
-  /** The learner's file at work, in few words. */
-  | { kind: 'call'; exercise: string; asked: string; answered: string; meaning: string }
+  | SceneCall
   /** What the cluster shows because of it. */
   | { kind: 'seen'; text: string }
-  /** Always the last. If it is not ok, the text says what happened and what to do. */
-  | { kind: 'end'; ok: boolean; text: string };
+  /** Only the picture has changed. */
+  | { kind: 'picture' }
+  | SceneEnd
+);
+
+/** Whose code decides on a simulated cluster, from now on. */
+export interface SceneCast {
+  /** The functions for which the reference stands in, or all. */
+  standIns: readonly string[] | 'all';
+}
+
+/** A file at work, in few words. */
+export interface SceneCall {
+  kind: 'call';
+  exercise: string;
+  asked: string;
+  answered: string;
+  meaning: string;
+  /** Where the reference has answered. */
+  stoodIn?: readonly string[] | 'all';
+}
+
+/** Always the last event. It is ok only in the living cluster, with a file that passes. */
+export interface SceneEnd {
+  kind: 'end';
+  ok: boolean;
+  text: string;
+  /** Only on a simulated cluster. `stopped`: the file has thrown, does not end, or cannot be read. */
+  outcome?: 'right' | 'wrong' | 'stopped';
+}
+
+/** What was wanted and what came, in one sentence. */
+export function tellMismatch({ wanted, came }: Mismatch): string {
+  return `The scene wanted ${wanted}, but ${came}.`;
+}

@@ -1,12 +1,18 @@
-import type { Call, Scene, SceneEtcdCall, Stage, Wording } from '#scene';
+import type { Call, CallWords, Scene, SceneEtcdCall, Stage, Wording } from '#scene';
+import { type CallPicture, type ClusterPicture, describeCluster } from '#simulation';
 import { GoalCluster } from '../goals/playing/goal-cluster.ts';
 import { sceneLabel } from './clear-scenes.ts';
-import { type LoneFile, openLoneFile } from './lone-file.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import type { SceneEvent } from './scene-event.ts';
 
 /** How often a scene looks for something before it gives up. Even a busy computer needs far fewer. */
 const mostLooks = 200;
+/** On a simulated cluster, all that will happen has happened after so many looks. Some more follow the end: too much can come, too. */
+const simulatedLooks = { most: 50, after: 5 };
+/** So many calls are told in one wait. A file that never rests makes more. */
+const mostCalls = 3;
+/** A controller that has made more Pods than this runs away, and the wait ends. */
+const mostPods = 30;
 
 /** What a stage is made of. */
 export interface StageSettings {
@@ -24,7 +30,9 @@ export class SceneStage implements Stage {
   /** The ids of the requests that opened a watch. */
   readonly watches: number[] = [];
   readonly #given: StageSettings;
-  readonly #files = new Map<string, LoneFile>();
+  #plain: ClusterPicture = { parts: [], nodes: [], waiting: [] };
+  #change = (plain: ClusterPicture) => plain;
+  #lastTold = '';
   #heard: Call[] = [];
 
   constructor(given: StageSettings) {
@@ -37,7 +45,36 @@ export class SceneStage implements Stage {
   async step(text: string, ...commands: readonly string[]): Promise<void> {
     await this.#listen();
     this.#heard = [];
-    this.#given.tell({ kind: 'step', text, commands });
+    await this.#look();
+    this.#given.tell({ kind: 'step', text, commands, picture: this.#picture() });
+  }
+
+  draw(change: (plain: ClusterPicture) => ClusterPicture): void {
+    this.#change = change;
+  }
+
+  async watch<Args, Result>(
+    isDone: (plain: ClusterPicture) => boolean | Promise<boolean>,
+    word?: Wording<Args, Result>,
+  ): Promise<boolean> {
+    const { connection, tell } = this.#given;
+    const looks = connection.isSimulated ? simulatedLooks : { most: mostLooks, after: 0 };
+    let [left, told, done] = [looks.most, 0, false];
+    while (left-- > 0) {
+      await connection.pause();
+      await this.#listen();
+      const pods = await this.#look();
+      for (const call of word ? this.#heard.splice(0) : []) {
+        const words = word!(call as Call<Args, Result>);
+        if (words && told++ < mostCalls) this.#tellCall(call, words);
+      }
+      const before = this.#lastTold;
+      const picture = this.#picture();
+      if (this.#lastTold !== before) tell({ kind: 'picture', picture });
+      if (!done && (await isDone(this.#plain))) [done, left] = [true, looks.after];
+      if (pods > mostPods) break;
+    }
+    return done;
   }
 
   show<Args, Result>(name: string, word: Wording<Args, Result>): Promise<Call<Args, Result>> {
@@ -47,21 +84,22 @@ export class SceneStage implements Stage {
         const words = call.name === name && word(call as Call<Args, Result>);
         if (!words) continue;
         this.#heard.splice(index, 1);
-        this.#given.tell({ kind: 'call', exercise: call.exercise, ...words });
+        await this.#look();
+        this.#tellCall(call, words);
         return call as Call<Args, Result>;
       }
       return undefined;
     });
   }
 
-  seen(text: string): void {
-    this.#given.tell({ kind: 'seen', text });
+  seen(text: string, travels?: CallPicture): void {
+    this.#given.tell({ kind: 'seen', text, picture: this.#picture(travels) });
   }
 
   async until<T>(what: string, find: () => Promise<T | undefined | false>): Promise<T> {
     for (let look = 0; look < mostLooks; look++) {
       const found = await find();
-      if (found !== undefined && found !== false) return found;
+      if (found !== undefined && found !== false) return this.#look().then(() => found);
       await this.#given.connection.pause();
       await this.#listen();
     }
@@ -76,21 +114,35 @@ export class SceneStage implements Stage {
     return answer.etcd.revision;
   }
 
-  visit(address: string, port: number): Promise<string> {
-    const { visit } = this.#given.connection;
+  /** A real process needs a moment until it listens. */
+  visit(address: string, port: number): Promise<string | undefined> {
+    const { visit, isSimulated } = this.#given.connection;
+    if (isSimulated) return visit(address, port);
     return this.until(`an answer from ${address}:${port}`, () => visit(address, port));
   }
 
   async call(exercise: string, name: string, ...args: readonly unknown[]): Promise<void> {
-    const { root } = this.#given.connection;
-    const file = this.#files.get(exercise) ?? (await openLoneFile(root, exercise));
-    this.#files.set(exercise, file);
-    this.#heard.push({ exercise, name, args, result: await file.call(name, args), wrote: [] });
+    const { result, stoodIn } = await this.#given.connection.call(exercise, name, args);
+    this.#heard.push({ exercise, name, args, result, stoodIn, wrote: [] });
   }
 
-  /** Ends the boxes that `call` has started. */
-  close(): void {
-    for (const file of this.#files.values()) file.close();
+  #tellCall({ exercise, stoodIn }: Call, { travels, ...words }: CallWords): void {
+    const picture = this.#picture(travels && { mine: true, ...travels });
+    const helped = stoodIn?.length ? { stoodIn } : {};
+    this.#given.tell({ kind: 'call', exercise, ...words, ...helped, picture });
+  }
+
+  #picture(call?: CallPicture): ClusterPicture {
+    const picture = this.#change(this.#plain);
+    this.#lastTold = JSON.stringify(picture);
+    return call ? { ...picture, call } : picture;
+  }
+
+  /** Gives the number of Pods. */
+  async #look(): Promise<number> {
+    const pods = await this.cluster.list('pods');
+    this.#plain = describeCluster(await this.cluster.list('nodes'), pods, {});
+    return pods.length;
   }
 
   /** Each request names the calls again, so a core that was started anew goes on listening. */

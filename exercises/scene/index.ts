@@ -1,5 +1,8 @@
 // What the scene of an exercise imports, as `#scene`.
 
+export type { ClusterPicture } from '#simulation';
+export { countNoun } from '../words.ts';
+export * from './pictures.ts';
 export * from './props.ts';
 export type * from './scene.ts';
 export * from './wordings.ts';

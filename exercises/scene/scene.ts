@@ -1,14 +1,23 @@
 import type { ResourceName, ResourceTypes, Stored } from 'course/kit';
+import type { CallPicture, ClusterPicture } from '#simulation';
 
-/** A short play in the living cluster that shows a learner's file at work. */
+/** A short play that shows a learner's file at work: on a simulated cluster until it passes, and then in the living one. */
 export interface Scene {
   /**
    * The calls that it can show, by exercise: `computePodActions`, `MvccStore.range`, or `MvccStore.write.put` for a method of what
    * a call gives. Only calls are heard whose values contain the name of the scene's namespace.
    */
   readonly listens: Readonly<Record<string, readonly string[]>>;
-  /** Gives the last sentence. */
-  play(stage: Stage): Promise<string>;
+  /** On a simulated cluster, the controllers' caches hear of these resources so many milliseconds late. */
+  readonly lags?: Readonly<Partial<Record<ResourceName, number>>>;
+  /** Gives the last sentence for a file that has passed, or what went wrong. */
+  play(stage: Stage): Promise<string | Mismatch>;
+}
+
+/** It is told as "The scene wanted 3 Pods, but your controller has created 6." */
+export interface Mismatch {
+  readonly wanted: string;
+  readonly came: string;
 }
 
 /** A call of a learner's file that has really happened. Its values have been JSON. */
@@ -17,6 +26,8 @@ export interface Call<Args = readonly unknown[], Result = unknown> {
   readonly name: string;
   readonly args: Args;
   readonly result: Result;
+  /** The functions that are not written yet, for which the reference has answered meanwhile. */
+  readonly stoodIn?: readonly string[];
   /** What the apiserver wrote meanwhile. A key is `namespace/name`. */
   readonly wrote: readonly {
     readonly verb: string;
@@ -30,6 +41,8 @@ export interface CallWords {
   readonly asked: string;
   readonly answered: string;
   readonly meaning: string;
+  /** What moves through the picture because of it. */
+  readonly travels?: CallPicture;
 }
 
 /** Words a call; undefined if it is not the one that the scene waits for. */
@@ -51,7 +64,7 @@ export interface SceneCluster {
   request<T>(api: { method: 'GET' | 'POST'; url: string; body?: object }): Promise<T | undefined>;
 }
 
-/** Where a scene plays. All that waits rejects if it does not come. */
+/** Where a scene plays. Each thing that it tells comes with a picture of the cluster. */
 export interface Stage {
   /** It is removed afterwards, and so are the keys of etcd that begin with `/<namespace>/`. */
   readonly namespace: string;
@@ -60,16 +73,26 @@ export interface Stage {
   readonly cluster: SceneCluster;
   /** Tells what the scene does next, and the same as commands. Earlier calls cannot be shown any more. */
   step(text: string, ...commands: readonly string[]): Promise<void>;
-  /** Waits for the first call of this name that gets words, and tells it. */
+  /** From now on, each picture passes `change`. It gets the nodes, with the Pods of the namespace. */
+  draw(change: (plain: ClusterPicture) => ClusterPicture): void;
+  /**
+   * Lets time pass, and shows what happens: each new picture, and the first calls that get words. It ends a moment after `isDone`,
+   * or gives false when the time is up. Use it for all that depends on the learner's file.
+   */
+  watch<Args, Result>(
+    isDone: (plain: ClusterPicture) => boolean | Promise<boolean>,
+    word?: Wording<Args, Result>,
+  ): Promise<boolean>;
+  /** Waits for the first call of this name that gets words, and tells it. Rejects if none comes. */
   show<Args, Result>(name: string, word: Wording<Args, Result>): Promise<Call<Args, Result>>;
   /** Tells what the cluster shows. */
-  seen(text: string): void;
-  /** Waits until `find` gives something. `what` ends the sentence "The scene waited for …". */
+  seen(text: string, travels?: CallPicture): void;
+  /** Waits until `find` gives something, or rejects. `what` ends the sentence "The scene waited for …". */
   until<T>(what: string, find: () => Promise<T | undefined | false>): Promise<T>;
   /** Gives the revision of etcd after the call. A watch lasts until the scene ends. */
   etcd(call: SceneEtcdCall): Promise<number>;
-  /** Sends a request to a Service. Gives the name of the Pod that answers. */
-  visit(address: string, port: number): Promise<string>;
+  /** Sends a request to a Service. Gives the name of the Pod that answers, if one does. Simulated dice are even in 24 throws. */
+  visit(address: string, port: number): Promise<string | undefined>;
   /** Calls a function of a file that is no part of the cluster. `show` finds the call afterwards. */
   call(exercise: string, name: string, ...args: readonly unknown[]): Promise<void>;
 }

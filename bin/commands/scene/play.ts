@@ -3,6 +3,7 @@ import {
   findCluster,
   loadScene,
   playLive,
+  playUnfinished,
   type SceneEvent,
   startCluster,
 } from '../../../cluster/index.ts';
@@ -17,7 +18,8 @@ type Tell = (event: SceneEvent) => void;
 const longestText = 400;
 
 /**
- * Plays a scene in the cluster of the workspace in the folder `root`, and starts the cluster if it must. It never throws: the last
+ * Plays a scene in the cluster of the workspace in the folder `root`, and starts the cluster if it must. A file that does not pass
+ * plays on a simulated cluster. It never throws: the last
  * event is always `end`. After the signal, or when the reader leaves, it cleans up before it returns.
  */
 export async function* playScene(
@@ -50,8 +52,13 @@ async function play(
   const catalog = readCatalog(courseRoot);
   const exercises = catalog.filter((exercise) => exercise.id in scene.listens);
   tell(words.checking(exercises));
-  const refusal = await findFailing(root, exercises, signal);
-  if (refusal) return refusal;
+  const failing = await findFailing(root, exercises, signal);
+  if (failing && exercises.length > 1) return words.notPassing(failing);
+  if (failing) {
+    const events = await playUnfinished(scene, root, signal);
+    for (const event of events.slice(0, -1)) tell(event);
+    return events.at(-1)!;
+  }
   if (!(await findCluster(root))) {
     tell(words.starting);
     const { own } = chooseOwnParts(theCluster, catalog, { workspace: root });
@@ -63,11 +70,7 @@ async function play(
   }
   const cluster = await findCluster(root);
   if (!cluster) throw new Error('your cluster has stopped');
-  return {
-    kind: 'end',
-    ok: true,
-    text: await playLive(scene, { root, cluster }, { tell, signal }),
-  };
+  return playLive(scene, { root, cluster }, { tell, signal });
 }
 
 /** A file can have changed since it passed, so only a new grading tells. */
@@ -75,7 +78,7 @@ async function findFailing(
   root: string,
   exercises: readonly Exercise[],
   signal: AbortSignal,
-): Promise<SceneEvent | undefined> {
+): Promise<Exercise | undefined> {
   const grader = await openGrader();
   try {
     for (const exercise of exercises) {
@@ -86,7 +89,7 @@ async function findFailing(
         owner: root,
         signal,
       });
-      if (status !== 'passed') return words.notPassing(exercise);
+      if (status !== 'passed') return exercise;
     }
     return undefined;
   } finally {

@@ -6,8 +6,9 @@ import { findExercise } from '../../find-exercise.ts';
 import { exerciseProgress } from '../../learner/progress/progress-state.ts';
 import { type LearnerSession, openSession } from '../../learner-session.ts';
 import { pageStyle, printData, printPainted, terminalFacts } from '../../terminal.ts';
+import { type Line, plainText } from '../../text/line.ts';
 import { printLines } from '../../text/print-lines.ts';
-import { sceneLines } from '../../text/scene-lines.ts';
+import { commandLines, sceneLines, scenePictureLines } from '../../text/scene-lines.ts';
 import { UsageError } from '../../usage-error.ts';
 import { playScene } from './play.ts';
 
@@ -27,20 +28,49 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
   const interrupt = () => stop.abort();
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
   let isOk = false;
-  for await (const event of playScene(session.workspace.dir, id, stop.signal)) {
-    if (options.json) printData(`${makeVisible(JSON.stringify(event))}\n`);
-    else await printEvent(event, stop.signal);
+  let picture: SceneEvent['picture'];
+  for await (const told of playScene(session.workspace.dir, id, stop.signal)) {
+    const event = addAdvice(told, id);
+    if (!options.json) await printEvent(event, picture, stop.signal);
+    // Programs know the kinds that have words, and the next of those brings its picture along.
+    else if (event.kind !== 'picture') printData(`${makeVisible(JSON.stringify(event))}\n`);
+    picture = event.picture ?? picture;
     isOk = event.kind === 'end' && event.ok;
   }
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
   return isOk ? exitCode.done : exitCode.notPassed;
 }
 
-async function printEvent(event: SceneEvent, signal: AbortSignal): Promise<void> {
+/** A scene on a simulated cluster ends with the way to the verdict. */
+function addAdvice(event: SceneEvent, id: string): SceneEvent {
+  if (event.kind !== 'end' || !event.outcome) return event;
+  return { ...event, text: `${event.text} See what fails: npx course grade ${id}` };
+}
+
+/** Each step ends with the picture of what has come of it, which is `before` the next step or the end. */
+async function printEvent(
+  event: SceneEvent,
+  before: SceneEvent['picture'],
+  signal: AbortSignal,
+): Promise<void> {
+  if (event.kind === 'picture') return;
   const { width, color } = pageStyle();
-  printPainted(printLines(sceneLines(event, width), { color }));
+  const isBreak = event.kind === 'step' || event.kind === 'end';
+  const lines = [
+    ...(isBreak ? [[]] : []),
+    ...(isBreak && before ? [...drawPicture(before, width), []] : []),
+    ...sceneLines(event, width),
+    ...(event.kind === 'step' ? event.commands.flatMap((each) => commandLines(each, width)) : []),
+  ];
+  printPainted(printLines(lines, { color }));
   const isRead = event.kind === 'step' || event.kind === 'call';
   if (isRead && terminalFacts().interactive && !signal.aborted) await setTimeout(readingMs);
+}
+
+function drawPicture(picture: NonNullable<SceneEvent['picture']>, columns: number): Line[] {
+  const setting = { columns, rows: 24, spoken: process.env.ACCESSIBLE === '1' };
+  const lines = scenePictureLines({ ...picture, call: undefined }, setting);
+  return lines.filter((row) => plainText(row).trim() !== '');
 }
 
 function findScene({ catalog }: LearnerSession, name: string): string {
@@ -60,6 +90,6 @@ function findLastPassed({ catalog, progress }: LearnerSession): string {
   if (last) return last.id;
   throw new UsageError(
     'A scene shows your code at work, but you have not yet passed an exercise that has one.',
-    'Begin with the warm-up: npx course launch',
+    'Name the exercise, such as: npx course scene start/warm-up',
   );
 }

@@ -71,6 +71,9 @@ export type Action =
     }
   | { readonly type: 'simulation-failed'; readonly run: number; readonly trouble: string }
   | { readonly type: 'scene-told'; readonly event: SceneEvent }
+  | { readonly type: 'scene-beat' }
+  /** A save has begun it anew. */
+  | { readonly type: 'scene-begun' }
   | { readonly type: 'built-measured'; readonly figures: Figures }
   | { readonly type: 'cluster-seen'; readonly view: ClusterView }
   /** None runs; `trouble` says why none could be started. */

@@ -117,6 +117,7 @@ const answers: Answers = {
   'run-simulation': ({ everyMs }, { simulations }) => simulations.runEvery(everyMs),
   'end-simulation': (_, { simulations }) => simulations.end(),
   'play-scene': ({ scene, paced }, { scenes }) => scenes.play(scene, paced),
+  'resume-scene': (_, { scenes }) => scenes.resume(),
   'stop-scene': (_, { scenes }) => scenes.stop(),
   'measure-built': (_, { ports, tell }) =>
     tell({ type: 'built-measured', figures: ports.workspace.measureBuilt() }),

@@ -51,6 +51,7 @@ export type Effect =
   | { readonly effect: 'end-simulation' }
   /** Stops any other scene. `paced`: each event leaves time to read it. */
   | { readonly effect: 'play-scene'; readonly scene: string; readonly paced: boolean }
+  | { readonly effect: 'resume-scene' }
   | { readonly effect: 'stop-scene' }
   | { readonly effect: 'measure-built' }
   | { readonly effect: 'save-built' }

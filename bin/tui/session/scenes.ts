@@ -2,65 +2,83 @@ import type { Ports, SceneEvent } from '../ports.ts';
 import type { Action } from './action.ts';
 import { troubleText } from './trouble.ts';
 
-/** How long an event stands alone before the next one comes, so that people can read along. */
-const readingMs: Readonly<Record<SceneEvent['kind'], number>> = {
-  preparing: 0,
-  step: 900,
-  call: 1500,
-  seen: 700,
-  end: 0,
-};
+const beatMs = 200;
 
-/** The scene that plays, as long as its screen is in front. */
+/** For how many beats an event is shown before the next one comes, so that people can read along. */
+export function beatsOf({ kind }: SceneEvent): number {
+  return { preparing: 0, step: 8, call: 10, seen: 6, picture: 2, end: 0 }[kind];
+}
+
+/** The scene that plays, as long as its screen is in front. It tells each event at once, and beats the time for the screen. */
 export class Scenes {
   private playing = new AbortController();
+  private wish: { readonly scene: string; readonly paced: boolean } | null = null;
   /** Scenes share one cluster, so each waits until the one before has cleared up. */
   private last: Promise<void> = Promise.resolve();
+  /** The beats of all events so far, and how many are still to come. */
+  private beats = { all: 0, left: 0 };
+  private cancelBeat: (() => void) | null = null;
 
   constructor(
     private readonly ports: Pick<Ports, 'cluster' | 'clock' | 'log'>,
     private readonly tell: (action: Action) => void,
   ) {}
 
-  /** Plays a scene, and stops any other. Without `paced`, each event is told as soon as it comes. */
+  /** Plays a scene, and stops any other. Without `paced`, there are no beats. */
   play(scene: string, paced: boolean): void {
     this.stop();
+    this.wish = { scene, paced };
     this.playing = new AbortController();
     const { signal } = this.playing;
-    this.last = this.last.then(() => this.follow(scene, signal, this.teller(signal, paced)));
+    this.last = this.last.then(() => this.follow(scene, signal));
+  }
+
+  /** A save of its file plays the scene again. */
+  hear(action: Action): void {
+    if (action.type !== 'grading-started' || action.exercise !== this.wish?.scene) return;
+    this.tell({ type: 'scene-begun' });
+    this.play(this.wish.scene, this.wish.paced);
+  }
+
+  /** Beats for as long as the whole scene takes. */
+  resume(): void {
+    this.beats.left = this.beats.all;
+    this.beat();
   }
 
   stop(): void {
     this.playing.abort();
+    this.cancelBeat?.();
+    this.cancelBeat = null;
+    this.wish = null;
+    this.beats = { all: 0, left: 0 };
   }
 
-  private async follow(scene: string, signal: AbortSignal, tell: (event: SceneEvent) => void) {
+  private async follow(scene: string, signal: AbortSignal): Promise<void> {
     if (signal.aborted) return;
     try {
-      for await (const event of this.ports.cluster.playScene(scene, signal)) tell(event);
+      for await (const event of this.ports.cluster.playScene(scene, signal))
+        if (!signal.aborted) this.tellEvent(event);
     } catch (error) {
       if (signal.aborted) return;
-      tell({ kind: 'end', ok: false, text: troubleText(error as Error, this.ports.log) });
+      this.tellEvent({ kind: 'end', ok: false, text: troubleText(error as Error, this.ports.log) });
     }
   }
 
-  /** Events wait in a queue, so that the cluster never waits for the reader. */
-  private teller(signal: AbortSignal, paced: boolean): (event: SceneEvent) => void {
-    const queue: SceneEvent[] = [];
-    let cancel: (() => void) | null = null;
-    signal.addEventListener('abort', () => cancel?.());
-    const tellNext = (): void => {
-      cancel = null;
-      const event = queue.shift();
-      if (!event || signal.aborted) return;
-      this.tell({ type: 'scene-told', event });
-      const ms = paced ? readingMs[event.kind] : 0;
-      if (ms > 0) cancel = this.ports.clock.after(ms, tellNext);
-      else tellNext();
-    };
-    return (event) => {
-      queue.push(event);
-      if (!cancel) tellNext();
-    };
+  private tellEvent(event: SceneEvent): void {
+    this.tell({ type: 'scene-told', event });
+    this.beats.all += beatsOf(event);
+    this.beats.left += beatsOf(event);
+    this.beat();
+  }
+
+  private beat(): void {
+    if (this.cancelBeat || this.beats.left === 0 || !this.wish?.paced) return;
+    this.cancelBeat = this.ports.clock.after(beatMs, () => {
+      this.cancelBeat = null;
+      this.beats.left -= 1;
+      this.tell({ type: 'scene-beat' });
+      this.beat();
+    });
   }
 }

@@ -49,6 +49,7 @@ export class Session {
       tell(action);
       if (action.type === 'graded' || action.type === 'not-begun')
         void pictures.draw(action.exercise);
+      this.helpers.scenes.hear(action);
     };
     const keeping = new Keeping(ports, tell);
     this.helpers = {

@@ -49,6 +49,8 @@ export interface Dial {
   readonly port: number;
   /** Absent: tcp. */
   readonly protocol?: 'udp';
+  /** From 0 to 1, where the rules leave it to chance. Absent: the cluster throws them. */
+  readonly dice?: number;
 }
 
 /** What somebody does to the cluster's machines, to see what becomes of it. */

@@ -18,6 +18,7 @@ import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
 import { WriteChecks } from './check-writes.ts';
 import type { Answer, Fault, Input, Output, Piece, Request, WriteNote } from './exchange.ts';
+import { type Lags, lagMessages } from './lag-messages.ts';
 import { LiveNode } from './live-node.ts';
 import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
@@ -53,6 +54,8 @@ export interface Beginning {
   /** The exercises whose parts are the learner's; absent: none. */
   readonly own?: readonly string[];
   readonly mistake?: Mistake | undefined;
+  /** Absent: all caches hear at once. */
+  readonly lags?: Lags | undefined;
 }
 
 /** Who has turns, and the exercises of which it is made. */
@@ -106,6 +109,7 @@ export class LiveCluster {
       people: {},
       bindings: [],
       serviceNetwork: addresses.services,
+      ...(beginning.lags && { messagesTo: lagMessages(beginning.lags, clock) }),
     });
     reader = this.#cluster.clientOf('controllers');
     this.#nodes = Array.from({ length: nodes }, (_, index) => {

@@ -62,11 +62,11 @@ export class RequestDesk {
   }
 
   /** Asks kube-proxy's rules on the node of the client, and lets chance decide where they do. */
-  #dial({ node, source, address, port, protocol }: Dial) {
+  #dial({ node, source, address, port, protocol, dice: thrown }: Dial) {
     const { nodes, random, outside } = this.#given;
     // A NodePort is what the node does with it that is called.
     const from = nodes.find((each) => each.address === address || each.name === node) ?? nodes[0]!;
-    let dice = random.next();
+    let dice = thrown ?? random.next();
     const ends = from.dial({
       source: source ?? outside,
       destination: address,

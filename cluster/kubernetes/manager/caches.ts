@@ -22,6 +22,8 @@ type SharedInformer = InstanceType<
 export interface Messages {
   /** Whether an informer hears nothing this time. */
   readonly late: () => boolean;
+  /** The way of one watch: it takes the events that were sent, and gives those that arrive now. */
+  readonly wayOf?: (resource: ResourceName) => (sent: WatchEvent[]) => WatchEvent[];
 }
 
 /** Everything arrives at once. */
@@ -156,15 +158,17 @@ class NotedWatch implements Watch {
   readonly #watch: Watch;
   readonly #given: SourceSettings;
   readonly #onEnd: () => void;
+  readonly #carry: (sent: WatchEvent[]) => WatchEvent[];
 
   constructor(watch: Watch, given: SourceSettings, onEnd: () => void) {
     this.#watch = watch;
     this.#given = given;
     this.#onEnd = onEnd;
+    this.#carry = given.messages.wayOf?.(given.resource) ?? ((sent) => sent);
   }
 
   drain(): WatchEvent[] {
-    return this.#watch.drain().map((event) => {
+    return this.#carry(this.#watch.drain()).map((event) => {
       if (event.type === 'BOOKMARK' || event.type === 'ERROR') return event;
       const { known, resource } = this.#given;
       if (event.type !== 'DELETED')

@@ -1,40 +1,101 @@
 import {
-  awaitReady,
+  type Call,
+  type ClusterPicture,
+  countNoun,
   createWebCommand,
+  listPods,
+  type Mismatch,
+  mapPods,
+  podsWritten,
   type Scene,
   type Stage,
   scaleWeb,
-  tellPlaces,
+  shortName,
   webDeployment,
-  wordSync,
 } from '#scene';
 
-const sync = 'ReplicaSetController.sync';
+const you = 'your controller';
 
-/** A Deployment is created and scaled, and loses a Pod. */
+/** A Deployment is created, loses a Pod, and shrinks. */
 export const scene: Scene = {
-  listens: { 'controllers/replicaset': [sync] },
+  listens: { 'controllers/replicaset': ['ReplicaSetController.sync'] },
+  // Without expectations, a controller creates the same Pods again meanwhile.
+  lags: { pods: 2000 },
   async play(stage) {
-    await stage.step('The scene creates a Deployment that wants one Pod.', createWebCommand(1));
-    await stage.cluster.create('deployments', webDeployment(1));
-    await stage.show(
-      sync,
-      wordSync('create', 'One Pod was missing, so your controller creates it.'),
+    drawCount(stage, 3);
+    await stage.step('The scene creates a Deployment that wants 3 Pods.', createWebCommand(3));
+    await stage.cluster.create('deployments', webDeployment(3));
+    return (
+      (await follow(stage, 0, 3)) ??
+      (await losePod(stage)) ??
+      (await shrink(stage)) ??
+      'Your controller now creates the Pods of each Deployment in your cluster.'
     );
-    await scaleWeb(stage, 3);
-    await stage.show(sync, wordSync('create', 'Your controller creates only the difference.'));
-    const pods = await awaitReady(stage, 3);
-    stage.seen(tellPlaces(pods));
-    await losePod(stage, pods[0]!.metadata.name);
-    await scaleWeb(stage, 1);
-    await stage.show(sync, wordSync('delete', 'Your controller chooses which Pods must go.'));
-    stage.seen(tellPlaces(await awaitReady(stage, 1)));
-    return 'Your controller now creates the Pods of each Deployment in your cluster.';
   },
 };
 
-async function losePod(stage: Stage, name: string): Promise<void> {
+async function losePod(stage: Stage): Promise<Mismatch | undefined> {
+  const { name } = (await stage.cluster.list('pods'))[0]!.metadata;
   await stage.step('The scene deletes one of the Pods.', `kubectl delete pod ${name}`);
   await stage.cluster.delete('pods', name);
-  await stage.show(sync, wordSync('create', 'Your controller notices the gap and fills it.'));
+  return follow(stage, 2, 3);
+}
+
+async function shrink(stage: Stage): Promise<Mismatch | undefined> {
+  drawCount(stage, 1);
+  await scaleWeb(stage, 1);
+  return follow(stage, 3, 1);
+}
+
+/** Shows the way from one number of Pods to another. Gives what went wrong on it. */
+async function follow(stage: Stage, from: number, to: number): Promise<Mismatch | undefined> {
+  const done = { create: 0, delete: 0 };
+  const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
+  const findExcess = () => verbs.find((verb) => done[verb] > needed[verb]);
+  let count = from;
+  const isDone = (plain: ClusterPicture) => {
+    const pods = listPods(plain);
+    count = countActive(plain);
+    const isSettled = pods.every(({ state }) => state === 'running');
+    return findExcess() !== undefined || (count === to && isSettled);
+  };
+  await stage.watch(isDone, (call: Call<[string]>) => {
+    for (const verb of verbs) done[verb] += podsWritten(call, verb).length;
+    const verb = verbs.find((each) => podsWritten(call, each).length > 0);
+    if (!verb) return undefined;
+    const pods = podsWritten(call, verb).map(shortName);
+    const label = `${verb} ${countNoun(pods.length, 'Pod')}`;
+    return {
+      asked: 'sync(the ReplicaSet of web)',
+      answered: `${verb}s ${pods.join(', ')}`,
+      meaning: findExcess() ? `That makes ${done[verb]}, and ${needed[verb]} would do.` : '',
+      travels: { from: you, to: pods[0]!, label },
+    };
+  });
+  const excess = findExcess();
+  if (excess)
+    return {
+      wanted: `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
+      came: `your controller has ${excess}d ${done[excess]}`,
+    };
+  if (count === to) return undefined;
+  const came = `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`;
+  return { wanted: countNoun(to, 'Pod'), came };
+}
+
+const verbs = ['create', 'delete'] as const;
+
+function drawCount(stage: Stage, wanted: number): void {
+  stage.draw((plain) => {
+    const count = countActive(plain);
+    const note = `${countNoun(wanted, 'Pod')} wanted, ${count} there`;
+    return {
+      ...mapPods(plain, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
+      parts: [{ name: you, mine: true, note, isWrong: count !== wanted }],
+    };
+  });
+}
+
+function countActive(plain: ClusterPicture): number {
+  return listPods(plain).filter(({ state }) => state !== 'leaving').length;
 }

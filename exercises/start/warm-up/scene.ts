@@ -1,57 +1,66 @@
 import type { Node, Pod } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { awaitReady, type Scene, type Stage, tellPlaces, webSpec } from '#scene';
+import { listPods, mapPods, type Scene, type Stage, webSpec } from '#scene';
 
 const exercise = 'start/warm-up';
-const names = ['web-1', 'web-2', 'web-3'];
+const you = 'chooseNode';
+const names = ['web-1', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6'];
 
-/** `chooseNode` is the scheduler of three Pods. */
+/** `chooseNode` is the scheduler of six Pods. */
 export const scene: Scene = {
-  listens: { [exercise]: ['chooseNode'] },
+  listens: { [exercise]: [you] },
   async play(stage) {
+    const parts = [{ name: you, mine: true }];
+    stage.draw((plain) => ({ ...mapPods(plain, (pod) => ({ ...pod, mine: true })), parts }));
     await addBrokenNode(stage);
     await stage.step(
-      'The scene creates three Pods. The usual scheduler leaves them alone, so your function must choose their nodes.',
+      'The scene creates six Pods. The usual scheduler leaves them alone, so your function must choose their nodes.',
       `kubectl run web-1 --image=web --overrides='{"spec":{"schedulerName":"you"}}'`,
     );
-    for (const name of names) {
-      const spec = { ...webSpec(), schedulerName: 'you' };
-      await stage.cluster.create('pods', { metadata: { name }, spec });
-      await place(stage, name);
-    }
-    stage.seen(tellPlaces(await awaitReady(stage, names.length)));
-    return 'Your function has placed three real Pods. Outside of this scene, the scheduler does this job.';
+    const spec = { ...webSpec(), schedulerName: 'you' };
+    for (const name of names) await stage.cluster.create('pods', { metadata: { name }, spec });
+    const mistakes: (string | undefined)[] = [];
+    for (const name of names) mistakes.push(await place(stage, name));
+    await stage.watch((plain) => listPods(plain).every(({ state }) => state !== 'starting'));
+    const came = mistakes.find(Boolean);
+    if (came) return { wanted: 'each Pod on the ready node with the fewest Pods', came };
+    return 'Your function has placed six real Pods. Outside of this scene, the scheduler does this job.';
   },
 };
 
 /** A node without a kubelet. Its taint keeps other Pods away. */
 async function addBrokenNode(stage: Stage): Promise<void> {
-  await stage.step(
-    'The scene adds the node "broken". It has no Pods, but it is not ready.',
-    'kubectl get nodes',
-  );
   await stage.cluster.create('nodes', {
     metadata: { name: 'broken', labels: stage.labels },
     spec: { taints: [{ key: 'course/scene', effect: 'NoSchedule' }] },
   });
+  await stage.step(
+    'The scene adds the node "broken". It has no Pods, but it is not ready.',
+    'kubectl get nodes',
+  );
 }
 
-async function place(stage: Stage, name: string): Promise<void> {
-  await stage.call(exercise, 'chooseNode', await readLoads(stage));
-  const { result: node } = await stage.show<[NodeLoad[]], string | null>(
-    'chooseNode',
-    ({ args: [nodes], result }) => ({
-      asked: `chooseNode(${nodes.map(tellLoad).join(', ')})`,
-      answered: JSON.stringify(result),
-      meaning: result ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
-    }),
-  );
-  if (!node) return;
+/** Gives what was wrong with the choice. */
+async function place(stage: Stage, name: string): Promise<string | undefined> {
+  const loads = await readLoads(stage);
+  await stage.call(exercise, you, loads);
+  const find = (answer: unknown) => loads.find((each) => each.name === answer);
+  const { result } = await stage.show(you, ({ result }) => ({
+    asked: `chooseNode(${loads.map(tellLoad).join(', ')})`,
+    answered: String(JSON.stringify(result)),
+    meaning: find(result) ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
+    travels: { from: you, to: find(result)?.name ?? name, label: name },
+  }));
+  const node = find(result);
+  if (!node) return `${name} waits, because the answer was not the name of a node`;
   await stage.cluster.request({
     method: 'POST',
     url: `/api/v1/namespaces/${stage.namespace}/pods/${name}/binding`,
-    body: { apiVersion: 'v1', kind: 'Binding', metadata: { name }, target: { name: node } },
+    body: { apiVersion: 'v1', kind: 'Binding', metadata: { name }, target: { name: node.name } },
   });
+  if (!node.ready) return `${name} went to a node that is not ready`;
+  const better = loads.find(({ ready, pods }) => ready && pods < node.pods);
+  return better && `${name} went to ${node.name} while ${better.name} had fewer`;
 }
 
 async function readLoads({ cluster }: Stage): Promise<NodeLoad[]> {
@@ -68,5 +77,5 @@ function isReady({ status }: Node): boolean {
 }
 
 function tellLoad({ name, pods, ready }: NodeLoad): string {
-  return `${name}: ${ready ? `${pods} ${pods === 1 ? 'Pod' : 'Pods'}` : 'not ready'}`;
+  return `${name}: ${ready ? pods : 'not ready'}`;
 }

@@ -67,7 +67,7 @@ async function interrupt(signal: NodeJS.Signals): Promise<string> {
   return out;
 }
 
-it('without a pass, a scene says what to do and starts no cluster', async () => {
+it('without a pass, a scene is simulated, says what to do and starts no cluster', async () => {
   expect(course(workspace, ['scene']).code).toBe(2);
   expect(course(workspace, ['scene', 'etcd/lease']).err).toContain('has no scene');
   expect(play('warm-up')).toMatchObject({
@@ -116,11 +116,11 @@ it('Ctrl+C cleans up, and the next scene cleans up after one that was killed', a
   await interrupt('SIGKILL');
   expect(await listLeftovers()).toHaveLength(1);
   course(workspace, ['grade', warmUp.id]);
-  expect(play()).toMatchObject({ code: 0, called: [warmUp.id, warmUp.id, warmUp.id] });
+  expect(play()).toMatchObject({ code: 0, called: Array(6).fill(warmUp.id) });
   expect(await listLeftovers()).toEqual([]);
 });
 
-it('a file that fails after its pass is not played', () => {
+it('a file that fails after its pass plays on a simulated cluster', () => {
   cpSync(join(warmUp.dir, 'stub.ts'), join(workspace, warmUp.file));
-  expect(play()).toMatchObject({ code: 1, called: [], end: { ok: false } });
+  expect(play()).toMatchObject({ code: 1, end: { ok: false, outcome: 'wrong' } });
 });

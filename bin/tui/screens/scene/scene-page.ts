@@ -1,77 +1,65 @@
-import { indentLines, type Line, line, span } from '../../../text/line.ts';
-import { sceneLines } from '../../../text/scene-lines.ts';
+import { type Line, line } from '../../../text/line.ts';
+import { commandLines, sceneLines, scenePictureLines } from '../../../text/scene-lines.ts';
 import { wrapLine } from '../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
-import { panel, panelBorder } from '../../components/panel.ts';
 import type { SceneEvent } from '../../ports.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
-import { clampTop, type Page } from '../../text/page.ts';
-import { endOf, type SceneState } from './scene-state.ts';
+import type { World } from '../../session/world.ts';
+import { type SceneState, shownEvents } from './scene-state.ts';
 import { words } from './wording.ts';
 
-type Call = Extract<SceneEvent, { kind: 'call' }>;
-
 const measure = 96;
+/** The picture keeps its size, unless a caption needs more rows than these. */
+const captionRows = 6;
+const mostPictureRows = 16;
+/** A call needs so many beats for its way. */
+const travelBeats = 4;
 
 /** Width of the text. */
 export function sceneWidth({ size }: Pick<World, 'size'>): number {
   return Math.min(measure, size.columns - 4);
 }
 
-/** What the scene has told; `starts` has the first line of each event that is shown. */
-export function scenePage(state: SceneState, world: World): Page {
-  const lines: Line[] = [];
-  const starts = shownEvents(state).map((event) => {
-    const start = lines.length;
-    lines.push(...eventLines(event, world));
-    return start;
-  });
-  return { lines, starts, height: bodyRows(world.size) };
+/** Whose code decides, the picture, and its caption. */
+export function scenePage(state: SceneState, world: World): Line[] {
+  const columns = sceneWidth(world);
+  const shown = shownEvents(state);
+  const head = [...wrapLine(line(tellCast(shown), 'muted'), columns), []];
+  if (state.showsCommands) return [...head, ...listCommands(state, columns)];
+  const caption = captionEvents(shown).flatMap((event) => sceneLines(event, columns));
+  const last = shown.findLast((event) => event.picture)?.picture;
+  if (!last) return [...head, ...caption];
+  // A call is on its way only as long as its event is shown.
+  const picture = { ...last, call: shown.at(-1)?.picture?.call };
+  const room = bodyRows(world.size) - head.length - Math.max(captionRows, caption.length) - 1;
+  const rows = Math.max(3, Math.min(mostPictureRows, room));
+  const isMoving = !state.paused && !state.still && state.beats < travelBeats;
+  const travel = isMoving ? state.beats / travelBeats : undefined;
+  const drawn = scenePictureLines(picture, { columns, rows, travel, spoken: world.spoken });
+  if (world.spoken) return [...head, ...caption, [], ...drawn];
+  return [...head, ...drawn, [], ...caption];
 }
 
-/** The first visible line. The screen follows what is new, but a scene that went well ends with its last call in sight. */
-export function sceneTop(state: SceneState, page: Page): number {
-  if (state.top !== null) return clampTop(state.top, page);
-  const isWell = endOf(state)?.ok;
-  if (state.still && isWell) return 0;
-  const call = page.starts[shownEvents(state).findLastIndex(({ kind }) => kind === 'call')];
-  const tail = clampTop(page.lines.length, page);
-  const whole = page.starts.find((start) => start >= tail) ?? tail;
-  return Math.min(whole, isWell ? (call ?? whole) : whole);
+function tellCast(shown: readonly SceneEvent[]): string {
+  const told = shown.filter((event) => event.kind === 'preparing').findLast(({ cast }) => cast);
+  if (told) return told.text;
+  return shown.some(({ kind }) => kind === 'step') ? words.living : '';
 }
 
-/** What prepares the scene is only told until the scene begins. */
-function shownEvents(state: SceneState): readonly SceneEvent[] {
-  if (state.still && !endOf(state)) return [];
-  const played = state.events.filter(({ kind }) => kind !== 'preparing');
-  return played.length > 0 ? played : state.events;
+/** What the scene does, and the last that came of it. */
+function captionEvents(shown: readonly SceneEvent[]): SceneEvent[] {
+  const worded = shown.filter(({ kind }) => kind !== 'picture');
+  const step = worded.findLast(({ kind }) => kind === 'step');
+  const last = worded.at(-1);
+  if (last?.kind === 'preparing' && last.cast) return [];
+  return [...new Set([step, last])].filter((event) => event !== undefined);
 }
 
-function eventLines(event: SceneEvent, world: World): Line[] {
-  const width = sceneWidth(world);
-  if (event.kind !== 'call') return sceneLines(event, width);
-  return indentLines(callLines(event, width - 2, world), '  ');
-}
-
-/** The learner's file at work: the only thing on the screen that has a frame. */
-function callLines(call: Call, width: number, { outline, spoken }: World): Line[] {
-  const inner = width - panelBorder.columns;
-  const column = words.asked.length + 2;
-  const labelled = (label: string, text: Line) =>
-    indentLines(wrapLine(text, inner - column), line(label.padEnd(column), 'muted'));
-  const lines = [
-    ...labelled(words.asked, line(call.asked)),
-    ...labelled(words.answered, line(call.answered, 'code', 'strong')),
-    ...(call.meaning ? wrapLine(line(call.meaning, 'strong'), inner) : []),
+function listCommands({ events }: SceneState, columns: number): Line[] {
+  const commands = new Set(
+    events.flatMap((event) => (event.kind === 'step' ? event.commands : [])),
+  );
+  return [
+    ...wrapLine(line(words.commands, 'strong'), columns),
+    ...[...commands].flatMap((command) => commandLines(command, columns)),
   ];
-  const file = lookUpExercise(outline, call.exercise)?.file ?? call.exercise;
-  const title = [span(words.yourFile(file), 'accent', 'strong')];
-  return panel({
-    title,
-    lines,
-    width,
-    height: lines.length + panelBorder.rows,
-    focused: true,
-    spoken,
-  });
 }

@@ -1,46 +1,99 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import { fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, line, span } from '../../../text/line.ts';
-import { beyondEdges } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { Key } from '../../input/key.ts';
-import type { MoveFacts } from '../../input/key-facts.ts';
-import { textKeys } from '../../input/move-keys.ts';
 import { nextStepKey, stepsBeside } from '../../input/way-keys.ts';
 import type { Effect } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
-import { lookUpExercise, type World } from '../../session/world.ts';
-import { edges, type Movement, moveTop, visibleLines } from '../../text/page.ts';
+import { hasPassed, lookUpExercise, type World } from '../../session/world.ts';
 import { createPartState } from '../part/part-state.ts';
 import type { Screen } from '../screen.ts';
-import { scenePage, sceneTop, sceneWidth } from './scene-page.ts';
-import { endOf, type SceneState } from './scene-state.ts';
+import { scenePage, sceneWidth } from './scene-page.ts';
+import { endOf, hearBeat, hearEvent, listStops, type SceneState, unplayed } from './scene-state.ts';
 import { watchLive } from './watch-key.ts';
 import { words } from './wording.ts';
 
-interface SceneFacts extends MoveFacts {
+interface SceneFacts {
   readonly over: boolean;
+  readonly paused: boolean;
+  readonly still: boolean;
+  /** Is there an event to step to? */
+  readonly before: boolean;
+  readonly after: boolean;
+  /** Does the file not pass yet? */
+  readonly unfinished: boolean;
+  readonly showsCommands: boolean;
 }
 
+const stepBack: Key<SceneState, SceneFacts> = {
+  keys: ['left', 'h'],
+  does: 'One step back',
+  footer: { rank: 2, word: 'step' },
+  blocked: ({ before }) => !before && 'This is the beginning of the scene.',
+  press: (state) =>
+    stopAt(
+      state,
+      listStops(state).findLast((at) => at < state.at),
+    ),
+};
+
 const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
-  ...textKeys(scroll),
+  stepBack,
+  {
+    keys: ['right', 'l'],
+    does: 'One step on',
+    footer: { rank: 2, word: 'next' },
+    blocked: ({ after }) => !after && 'The scene has told no more.',
+    press: (state) =>
+      stopAt(
+        state,
+        listStops(state).find((at) => at > state.at),
+      ),
+  },
+  {
+    keys: ['G', 'end'],
+    does: 'To the end of the scene',
+    footer: { rank: 5, word: 'end' },
+    blocked: ({ after }) => !after && 'The scene has told no more.',
+    press: (state) => ({ state: { ...state, at: state.events.length - 1, beats: 0 } }),
+  },
+  {
+    keys: ['space'],
+    does: 'Pause, or play on',
+    footer: ({ paused }) => ({ rank: 1, word: paused ? 'play' : 'pause' }),
+    blocked: ({ over, still }) =>
+      (over && 'The scene is over. r plays it again.') ||
+      (still && 'Nothing moves by itself. The arrow keys step through the scene.'),
+    press: (state) => ({
+      state: { ...state, paused: !state.paused },
+      effects: [{ effect: 'resume-scene' }],
+    }),
+  },
+  {
+    keys: ['c'],
+    does: 'Show the same as commands, or the picture again',
+    footer: ({ showsCommands }) => ({ rank: 4, word: showsCommands ? 'picture' : 'commands' }),
+    press: (state) => ({ state: { ...state, showsCommands: !state.showsCommands } }),
+  },
   {
     keys: ['enter', ']'],
-    does: 'Go on; a scene that still plays is stopped',
-    footer: ({ over }) => ({ rank: 1, word: over ? 'go on' : 'skip' }),
+    does: 'Go on, or back to a file that does not pass yet',
+    footer: ({ over, unfinished }) =>
+      unfinished ? null : { rank: 1, word: over ? 'go on' : 'skip' },
     press: goOn,
   },
   {
     keys: ['r'],
     does: 'Play the scene again',
     footer: ({ over }) => (over ? { rank: 2, word: 'again' } : null),
-    press: (state) => ({ state: { ...state, events: [], top: null }, effects: play(state) }),
+    press: (state) => ({ state: { ...state, ...unplayed }, effects: play(state) }),
   },
   {
     keys: ['K'],
     does: 'Watch your running cluster: only you and your code',
-    footer: { rank: 3, word: 'cluster' },
+    footer: ({ unfinished }) => (unfinished ? null : { rank: 5, word: 'cluster' }),
     blocked: ({ over }) => !over && 'The scene still plays. K works when it is over.',
     press: watchLive,
   },
@@ -48,18 +101,25 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   ...appKeys,
 ];
 
-/** A short scene in the living cluster: what is done, what the learner's file is asked, and what it answers. */
+/** A short scene: the picture of a cluster, and below it what is done, what the learner's file is asked, and what it answers. */
 export const sceneScreen: Screen<SceneState, SceneFacts> = {
   kind: 'scene',
   modes: { scene: { title: 'Your code at work', keys: sceneKeys } },
   mode: () => 'scene',
-  facts: (state, world) => {
-    const page = scenePage(state, world);
-    return { ...edges(page, sceneTop(state, page)), over: endOf(state) !== undefined };
-  },
+  facts: (state, world) => ({
+    ...state,
+    over: endOf(state) !== undefined,
+    before: listStops(state).some((at) => at < state.at),
+    after: listStops(state).some((at) => at > state.at),
+    unfinished: isUnfinished(state, world),
+  }),
   begin: play,
-  hear: { 'scene-told': (state, { event }) => ({ ...state, events: [...state.events, event] }) },
-  inFront: () => ({ scene: true }),
+  hear: {
+    'scene-told': (state, { event }) => hearEvent(state, event),
+    'scene-beat': hearBeat,
+    'scene-begun': (state) => ({ ...state, ...unplayed }),
+  },
+  inFront: ({ id }) => ({ scene: true, ...(id !== finaleId && { watched: id }) }),
   picture: { header: drawHeader, status: drawStatus, body: drawBody },
 };
 
@@ -67,15 +127,19 @@ function play({ id, still }: SceneState): Effect[] {
   return [{ effect: 'play-scene', scene: id, paced: !still }];
 }
 
-/** A reader who comes back to the end of a scene that plays wants to follow it again. */
-function scroll(state: SceneState, world: World, to: Movement): Outcome<SceneState> {
-  const page = scenePage(state, world);
-  const top = moveTop(to, sceneTop(state, page), page);
-  return { state: { ...state, top: edges(page, top).atEnd && !endOf(state) ? null : top } };
+function stopAt(state: SceneState, at = state.at): Outcome<SceneState> {
+  return { state: { ...state, at, beats: 0, paused: true, showsCommands: false } };
+}
+
+/** Until the scene has said where it plays, the progress tells. */
+function isUnfinished({ id, events }: SceneState, { progress }: World): boolean {
+  if (events.some((event) => event.kind === 'end' && event.outcome)) return true;
+  return id !== finaleId && !hasPassed(progress, id);
 }
 
 /** After an exercise's scene comes what comes after the exercise. After the last scene comes the page of what was built. */
 function goOn(state: SceneState, world: World): Outcome<SceneState> {
+  if (isUnfinished(state, world)) return { state, go: { to: 'back' } };
   const exercise = { kind: 'exercise', id: state.id } as const;
   if (state.id === finaleId || !stepsBeside(exercise, world).after)
     return { state, go: { to: 'screen', screen: createPartState(null), closes: 'all' } };
@@ -91,20 +155,19 @@ function drawHeader({ id }: SceneState, { outline }: World): readonly [Line, Lin
   ];
 }
 
-function drawStatus(state: SceneState, world: World): Line {
+function drawStatus(state: SceneState): Line {
   const end = endOf(state);
-  if (!end) return line(state.still ? words.playingStill : words.playing, 'accent');
-  if (!end.ok) return line(words.failed, 'warning');
-  const page = scenePage(state, world);
-  const { note, below } = beyondEdges(page, sceneTop(state, page), world.spoken);
-  const hidden = [note, below].flatMap((part) => (part.length > 0 ? [span('  '), ...part] : []));
-  return hidden.length > 0 ? [span(words.over, 'muted'), ...hidden] : line(words.commands, 'muted');
+  if (end?.outcome) return line(words.saveAgain, 'accent');
+  if (end) return end.ok ? line(words.over, 'muted') : line(words.failed, 'warning');
+  const stops = listStops(state);
+  const step = stops.filter((at) => at <= state.at).length;
+  if (state.paused) return line(words.paused(step, stops.length), 'accent');
+  return line(state.still ? words.playingStill : words.playing, 'accent');
 }
 
 function drawBody(state: SceneState, world: World): Line[] {
   const { columns } = world.size;
-  const page = scenePage(state, world);
   const left = ' '.repeat(Math.floor((columns - sceneWidth(world)) / 2));
-  const lines = indentLines(visibleLines(page, sceneTop(state, page)), left);
+  const lines = indentLines(scenePage(state, world), left);
   return fillBlock(lines, columns, bodyRows(world.size));
 }

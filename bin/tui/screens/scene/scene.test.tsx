@@ -24,10 +24,10 @@ function passedAt(id: string, facts: FixtureFacts = {}): FixtureFacts {
   };
 }
 
-/** The picture after so many pauses for reading. */
+/** The picture after so many pauses for reading, of ten beats each. */
 async function pictureAfter(pauses: number): Promise<string> {
   await stage.picture();
-  for (let pause = 0; pause < pauses; pause++) stage.ports.pass();
+  for (let pause = 0; pause < pauses * 10; pause++) stage.ports.pass();
   return stage.picture();
 }
 
@@ -42,16 +42,37 @@ it.each([
   expectGolden(import.meta.dirname, `over-${name}`, await pictureAfter(3));
 });
 
-it('the steps appear one after the other, and r plays them again', async () => {
+it('the caption changes below the picture, and r plays it again', async () => {
   stage = play(passedAt(store));
   stage.press('w');
-  expect(await pictureAfter(0)).toContain('$ etcdctl put');
+  expect(await pictureAfter(0)).toContain('/shop/price=3');
   expect(await pictureAfter(0)).not.toContain('is asked');
-  expect(await pictureAfter(1)).toContain('is asked');
-  expect(await pictureAfter(2)).toContain('Your store keeps the past.');
+  expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*is asked/);
+  expect(await pictureAfter(2)).toMatch(/price=4[\s\S]*Your store keeps the past./);
   stage.press('r');
-  expect(await pictureAfter(0)).not.toContain('is asked');
-  expect((await pictureAfter(3)).match(/is asked/g)).toHaveLength(1);
+  expect(await pictureAfter(0)).toContain('/shop/price=3');
+});
+
+it('a save plays the scene again', async () => {
+  stage = play(passedAt(store));
+  stage.press('w');
+  expect(await pictureAfter(3)).toContain('The scene is over.');
+  stage.ports.save();
+  expect(await pictureAfter(0)).toContain('/shop/price=3');
+});
+
+it('people can pause, step back and forth, and see the commands', async () => {
+  stage = play(passedAt(store));
+  stage.press('w');
+  expect(await pictureAfter(0)).not.toContain('etcdctl');
+  stage.press('space');
+  expect(await pictureAfter(3)).toContain('Step 1 of 4');
+  stage.press('right', 'right', 'left');
+  expect(await pictureAfter(3)).toContain('is asked');
+  stage.press('space');
+  expect(await pictureAfter(2)).toContain('Your store keeps the past.');
+  stage.press('c');
+  expect(await stage.picture()).toContain('$ etcdctl put');
 });
 
 it.each(['esc', 'enter'])('%s stops a scene that plays', async (key) => {
@@ -83,22 +104,11 @@ it.each([
   expect(await stage.picture()).toContain('r plays it again');
 });
 
-it('a long scene ends with its last call in sight', async () => {
-  const [, step, call, seen, end] = fixtureScene(store);
-  const scene = [step!, call!, ...Array(20).fill(seen), end!];
-  stage = play(passedAt(store, { scene }));
-  stage.press('w');
-  expect(await pictureAfter(22)).toContain('is asked');
-  expect(await stage.picture()).toContain('lines below');
-  stage.press('G');
-  expect(await stage.picture()).toContain('Your store keeps the past.');
-});
-
 it('with reduced motion nothing appears until the scene is over', async () => {
   const still = { REDUCED_MOTION: '1' };
   stage = play(passedAt(store, { scene: fixtureScene(store).slice(0, -1) }), small, false, still);
   stage.press('w');
-  expect(await pictureAfter(3)).not.toContain('etcdctl');
+  expect(await pictureAfter(3)).not.toContain('price');
   stage.end();
   stage = play(passedAt(store), small, false, still);
   stage.press('w');
@@ -131,10 +141,14 @@ it('a cluster that does not start is told', async () => {
   expect(await stage.picture()).toContain('Port 6443 is in use.');
 });
 
-it('before a pass, w says when it works', async () => {
-  stage = play({ ...passedAt('etcd/watch'), lastVerdict: null });
+it('before a pass, w plays the scene, and Enter leads back to the file', async () => {
+  const scene = [{ kind: 'end', ok: false, outcome: 'wrong', text: 'It wanted 3.' } as const];
+  stage = play({ ...passedAt('etcd/watch', { scene }), lastVerdict: null });
+  const exercise = await stage.picture();
   stage.press('w');
-  expect(await stage.picture()).toContain('after your file has passed');
+  expect(await pictureAfter(0)).toMatch(/It wanted 3[\s\S]*Save your file/);
+  stage.press('enter');
+  expect(await stage.picture()).toBe(exercise);
 });
 
 it('a file that the cluster does not run gets no invitation', async () => {

@@ -32,15 +32,23 @@ export function showingOf(id: string, world: Pick<World, 'outline' | 'partsOf'>)
   return isClusterPart(id, world) ? 'live' : 'none';
 }
 
-/** `w` shows the file of a passed exercise at work. */
+/** Can it be watched before its pass? */
+export function playsEarly(showing: Showing): boolean {
+  return showing === 'scene' || showing === 'warmUp';
+}
+
+/** `w` shows a file at work: in a scene at any time, and else after its pass. */
 export function watchKey<State extends { readonly id: string }>(): Key<State, WatchFacts> {
   return {
     keys: ['w'],
-    does: 'Watch your code at work in your cluster, after a pass',
+    does: 'Watch your code at work; without a ★, only after a pass',
     needsShell: true,
-    footer: ({ done }) => ({ rank: done ? 1 : 7, word: 'watch' }),
+    footer: ({ done, showing }) => ({
+      rank: done ? 1 : playsEarly(showing) ? 4 : 7,
+      word: 'watch',
+    }),
     blocked: ({ showing, passed }) =>
-      (showing === 'none' && words.notUsed) || (!passed && words.notPassed),
+      (showing === 'none' && words.notUsed) || (!passed && !playsEarly(showing) && words.notPassed),
     press: (state, world) =>
       showingOf(state.id, world) === 'live'
         ? watchLive(state, world)

@@ -62,12 +62,15 @@ export class CallTap {
 
   /** What a file only hands on from the kit is not the learner's code. */
   #tapPart(exercise: string, part: object): object {
+    const { stoodIn } = part as { stoodIn?: Set<string> };
     const wanted = () => this.#wish?.calls[exercise];
     const observerOf =
       (name: string): Observer =>
       (args, run) => {
         this.#counts.set(exercise, (this.#counts.get(exercise) ?? 0) + 1);
-        return wanted()?.includes(name) ? this.#keep({ exercise, name, args }, run) : run();
+        return wanted()?.includes(name)
+          ? this.#keep({ exercise, name, args }, run, stoodIn)
+          : run();
       };
     const followsResult = (name: string) =>
       wanted()?.some((each) => each.startsWith(`${name}.`)) ?? false;
@@ -75,14 +78,16 @@ export class CallTap {
     return { ...part, ...watchCalls(Object.fromEntries(written), { observerOf, followsResult }) };
   }
 
-  /** The arguments are written down first, because the call can change them. A call that throws is not kept. */
-  #keep(call: object, run: () => unknown): unknown {
+  /** The arguments are written down first, because the call can change them. A call that throws is not kept. In `stoodIn`, a scene's
+   * stand-ins note their names. */
+  #keep(call: object, run: () => unknown, stoodIn?: Set<string>): unknown {
+    stoodIn?.clear();
     const asked = tryJson(call);
     const before = this.#given.written().length;
     const result = run();
     const writes = this.#given.written().slice(before);
     const wrote = writes.map(({ verb, resource, key }) => ({ verb, resource, key }));
-    const answered = tryJson({ result, wrote });
+    const answered = tryJson({ result, wrote, stoodIn: stoodIn && [...stoodIn] });
     if (!asked || !answered) return result;
     const text = `${asked.slice(0, -1)},${answered.slice(1)}`;
     if (text.includes(this.#wish!.about) && this.#characters + text.length <= mostCharacters) {

@@ -10,7 +10,7 @@ import {
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord } from '../../../ports.ts';
-import { invitationLines, type Showing } from '../../scene/watch-key.ts';
+import { invitationLines, playsEarly, type Showing } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
 import { stepAtHand } from '../step-at-hand.ts';
@@ -88,12 +88,20 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
     ...(passed ? [span(sceneWords.passes[showing].works)] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(next)] : []),
+    ...(next && invitesEarly(record, setting) ? [span(sceneWords.early, 'accent')] : []),
   ];
   return [
     ...titleLines(record, setting.steps).flatMap((title) => wrapLine(title, width)),
     ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
     ...(passed ? afterPassLines(setting) : []),
   ];
+}
+
+/** A step has just begun to work. An exercise that has a picture shows that already. */
+function invitesEarly(record: ResultRecord, setting: VerdictSetting): boolean {
+  const { showing, noShell, picture, steps } = setting;
+  const front = stepAtHand({ record, steps });
+  return playsEarly(showing) && !noShell && !picture && (front?.number ?? 0) > 1;
 }
 
 function afterPassLines({ width, showing, spoken, picture, noShell }: VerdictSetting): Line[] {

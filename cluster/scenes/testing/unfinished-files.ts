@@ -1,0 +1,102 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readMutants } from '../../../grader/author/read-mutants.ts';
+import { courseRoot } from '../../../grader/index.ts';
+
+type Write = (id: string) => Promise<string>;
+
+/** A file as a learner can have it, and the end of its scene. If that names a line, the text of the line follows it. */
+interface UnfinishedFile {
+  readonly id: string;
+  readonly name: string;
+  readonly write: Write;
+  readonly ends: RegExp;
+}
+
+const keyOf = (id: string, file: string) => join(courseRoot, 'grader', 'answer-keys', id, file);
+
+function edit(path: string, changes: readonly (readonly [string, string])[]): string {
+  return changes.reduce(
+    (text, [find, replace]) => {
+      if (!text.includes(find)) throw new Error(`${path} has no ${find}`);
+      return text.replace(find, () => replace);
+    },
+    readFileSync(path, 'utf8'),
+  );
+}
+
+/** The stub, with each first text replaced by the second. */
+function stub(...changes: [string, string][]): Write {
+  return async (id) => edit(join(courseRoot, 'exercises', id, 'stub.ts'), changes);
+}
+
+/** The reference with the mistake of this name from `mutants.ts`. */
+function mutant(name: string): Write {
+  return async (id) => {
+    const found = (await readMutants(keyOf(id, 'mutants.ts'))).find((each) => each.name === name)!;
+    return edit(keyOf(id, 'reference.ts'), [[found.find, found.replace]]);
+  };
+}
+
+/** Without `write`, the name is that of a mutant. */
+function files(id: string, rows: [name: string, ends: RegExp, write?: Write][]): UnfinishedFile[] {
+  return rows.map(([name, ends, write = mutant(name)]) => ({ id, name, ends, write }));
+}
+
+const right = /^All went as the scene wanted/;
+const firstNode = 'return nodes[0]?.name ?? null;';
+const creating = '// TODO step 3, Creating (rules 5 to 7): create the missing Pods.';
+const create = 'this.#control.create(replicaSet, (replicaSet.spec?.replicas ?? 1) - pods.length);';
+const expecting =
+  'this.#given.expectations.expectCreations(key, replicaSet.spec!.replicas! - pods.length);';
+const usable = "throw new NotImplemented('step 1: usableEndpoints');";
+
+/** For each scene: the stub, a half-done file, and natural mistakes. */
+export const unfinishedFiles: readonly UnfinishedFile[] = [
+  ...files('start/warm-up', [
+    ['the stub', /web-1 went to a node that is not ready/, stub()],
+    [
+      'step 1',
+      /not ready/,
+      stub([firstNode, 'return nodes.toSorted((a, b) => a.pods - b.pods)[0]!.name;']),
+    ],
+    ['takes-the-first-ready-node', /web-2 went to node-1 while node-2 had fewer/],
+    ['gives-the-node-instead-of-its-name', /web-1 waits/],
+    [
+      'a throw',
+      /line \d+ of start\/warm-up.ts: TypeError.* return nodes\[9\]/,
+      stub([firstNode, 'return nodes[9]!.name;']),
+    ],
+    ['a syntax error', /cannot be read: start\/warm-up.ts:\d+/, stub([firstNode, 'return (;'])],
+  ]),
+  ...files('controllers/replicaset', [
+    ['the stub', /wanted 3 Pods, but .* none/, stub()],
+    ['step 3', /wanted 3 Pods to be created, but .* created [4-9]/, stub([creating, create])],
+    ['does-not-expect-creations', /wanted 3 Pods to be created, but .* created [4-9]/],
+    [
+      'step 4',
+      /wanted 1 Pod, but .* are 3/,
+      stub(
+        ['mayAct = true', 'mayAct = expectations.satisfied(key)'],
+        [creating, `if (pods.length < replicaSet.spec!.replicas!) { ${expecting} ${create} }`],
+      ),
+    ],
+    [
+      'a runaway',
+      /wanted 3 Pods to be created/,
+      stub([creating, 'this.#control.create(replicaSet, 20);']),
+    ],
+    [
+      'a loop',
+      /The loop in line \d+ .* while \(pods/,
+      stub([creating, 'while (pods.length < 3) {}']),
+    ],
+  ]),
+  ...files('proxy/service-proxy', [
+    ['the stub', right, stub()],
+    ['step 1', right, stub([usable, 'return endpoints.filter((each) => each.ready);'])],
+    ['gives-every-endpoint-the-same-dice', /25 % to .* 42 % to/],
+    ['sends-to-the-port-of-the-service', /100 % to port 18080/],
+    ['always-drops', /refuse at once/],
+  ]),
+];
