@@ -8,7 +8,6 @@ export type Lags = Readonly<Partial<Record<ResourceName, number>>>;
 export function lagMessages(lags: Lags, clock: Clock): (who: string) => Messages {
   return (who) => ({
     late: () => false,
-    arrived: () => {},
     wayOf(resource) {
       const ms = (who === 'controllers' && lags[resource]) || 0;
       const onTheWay: { readonly event: WatchEvent; readonly due: number }[] = [];
