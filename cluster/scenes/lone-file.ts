@@ -35,11 +35,12 @@ export class LoneFiles {
 function writeStage(id: string): string {
   return `
     const file = require(${JSON.stringify(id)});
+    const call = require('core').openRig(${JSON.stringify(id)}, require);
     exports.remember = exports.begin = () => ['{}', 0];
     exports.exchange = (text) => {
       const { name, args } = JSON.parse(text);
       file.stoodIn?.clear();
-      const result = file[name](...args);
+      const result = call(name, args);
       return [JSON.stringify({ result, stoodIn: [...(file.stoodIn ?? [])] }), 0];
     };`;
 }

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
+import { partNames } from '#cluster';
 import type { Scene } from '#scene';
 import type { RunningCluster } from '../daemon/running-cluster.ts';
 import { LoneFiles } from './lone-file.ts';
@@ -25,7 +26,7 @@ export async function playLive(
   audience: Audience,
 ): Promise<SceneEnd> {
   await cluster.use(Object.keys(scene.listens));
-  const files = new LoneFiles((id) => castScene(root, [id], [id], 'none'));
+  const files = new LoneFiles((id) => castScene(root, [...partNames, id], [id], 'none'));
   const connection = {
     namespace: `scene-${randomBytes(2).toString('hex')}`,
     isSimulated: false,

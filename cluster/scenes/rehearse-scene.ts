@@ -35,8 +35,10 @@ export async function playUnfinished(
   signal?: AbortSignal,
 ): Promise<SceneEvent[]> {
   const own = Object.keys(scene.listens);
+  const { alone } = scene;
+  const play: Scene['play'] = alone ? async (stage) => (await alone(stage)) ?? '' : scene.play;
   try {
-    return await playInBoxes(scene, { root, own, standing: 'unwritten', signal });
+    return await playInBoxes({ ...scene, play }, { root, own, standing: 'unwritten', signal });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     const text = `Your file cannot be read: ${error.message.split('\n')[0]}`;
@@ -62,7 +64,9 @@ async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
   const open = async (isReference: boolean): Promise<Theater> => {
     const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
     const beginning = { ...beginDiagnosis(Date.now()), lags: scene.lags };
-    const box = await CoreProcess.start(cast, beginning);
+    const isApart = scene.alone !== undefined && standing === 'unwritten';
+    const parts = isApart ? await castScene(root, ids, own, 'all') : cast;
+    const box = await CoreProcess.start(parts, beginning);
     const files = new LoneFiles(async () => cast);
     ends.push(() => box.kill(), files.close);
     signal?.throwIfAborted();

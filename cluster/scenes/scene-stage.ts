@@ -121,9 +121,11 @@ export class SceneStage implements Stage {
     return this.until(`an answer from ${address}:${port}`, () => visit(address, port));
   }
 
-  async call(exercise: string, name: string, ...args: readonly unknown[]): Promise<void> {
+  async call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call> {
     const { result, stoodIn } = await this.#given.connection.call(exercise, name, args);
-    this.#heard.push({ exercise, name, args, result, stoodIn, wrote: [] });
+    const call = { exercise, name, args, result, stoodIn, wrote: [] };
+    this.#heard.push(call);
+    return call;
   }
 
   #tellCall({ exercise, stoodIn }: Call, { travels, ...words }: CallWords): void {

@@ -2,6 +2,7 @@
 
 export type { ClusterPicture } from '#simulation';
 export { countNoun } from '../words.ts';
+export * from './board.ts';
 export * from './pictures.ts';
 export * from './props.ts';
 export type * from './scene.ts';

@@ -10,6 +10,11 @@ export interface Scene {
   readonly listens: Readonly<Record<string, readonly string[]>>;
   /** On a simulated cluster, the controllers' caches hear of these resources so many milliseconds late. */
   readonly lags?: Readonly<Partial<Record<ResourceName, number>>>;
+  /**
+   * For a file without which no cluster starts: acts that use only `stage.call`. Until the file passes, they are the whole scene, and
+   * the cluster runs the reference. Gives what went wrong.
+   */
+  readonly alone?: (stage: Stage) => Promise<Mismatch | undefined>;
   /** Gives the last sentence for a file that has passed, or what went wrong. */
   play(stage: Stage): Promise<string | Mismatch>;
 }
@@ -93,6 +98,6 @@ export interface Stage {
   etcd(call: SceneEtcdCall): Promise<number>;
   /** Sends a request to a Service. Gives the name of the Pod that answers, if one does. Simulated dice are even in 24 throws. */
   visit(address: string, port: number): Promise<string | undefined>;
-  /** Calls a function of a file that is no part of the cluster. `show` finds the call afterwards. */
-  call(exercise: string, name: string, ...args: readonly unknown[]): Promise<void>;
+  /** Calls a file outside of the cluster: a function, or a member of its rig, such as `store.put`. `show` finds the call afterwards. */
+  call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call>;
 }

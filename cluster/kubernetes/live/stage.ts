@@ -5,6 +5,8 @@ import type { Input } from './exchange.ts';
 import { type Beginning, LiveCluster } from './live-cluster.ts';
 import type { Mistake } from './switches.ts';
 
+export { openRig } from './rigs.ts';
+
 /** A channel carries no more than this at once, so long texts cross in pieces. */
 const pieceLength = 1_000_000;
 

@@ -51,6 +51,48 @@ const expecting =
   'this.#given.expectations.expectCreations(key, replicaSet.spec!.replicas! - pods.length);';
 const usable = "throw new NotImplemented('step 1: usableEndpoints');";
 
+/** The change that writes a method of a stub. */
+function written(step: string, body: string): [string, string] {
+  return [`throw new NotImplemented('${step}');`, body];
+}
+
+const storeStep1 = [
+  written(
+    'step 1: put',
+    `const old = this.#at(key, this.#revision), revision = this.#nextRevision();
+    const counts = { createRevision: old?.createRevision ?? revision, version: (old?.version ?? 0) + 1 };
+    this.#history.push({ key, value, modRevision: revision, lease: 0, ...counts });
+    return { revision };`,
+  ),
+  written('step 1: #at', 'return this.#history.findLast((each) => each.key === key);'),
+];
+const hubStep1: [string, string][] = [
+  ['  constructor(', '  #all = [];\n  constructor('],
+  written('step 1: watch', 'return this.#all.push({ key, seen: this.#history.revision }) - 1;'),
+  written(
+    'step 1: drain',
+    `const watcher = this.#all[watchId], { revision } = this.#history;
+    const events = this.#history.changes(watcher.seen + 1).filter(({ kv }) => kv.key === watcher.key);
+    watcher.seen = revision;
+    return events.length > 0 ? [{ watchId, revision, events }] : [];`,
+  ),
+];
+const registryStep1 = [
+  written(
+    'step 1: get',
+    `const [kv] = this.#options.store.range(keyPrefix(this.#strategy.resource, namespace) + name).kvs;
+    if (!kv) throw notFound(this.#strategy.resource, name);
+    return decode(kv);`,
+  ),
+  written(
+    'step 1: #write',
+    `const key = keyPrefix(this.#strategy.resource, object.metadata.namespace) + object.metadata.name;
+    const compare = [{ key, target: 'mod', result: '=', than: revision }];
+    const done = this.#options.store.txn({ compare, success: [operationFor(key, object)], failure: [] });
+    return done.succeeded ? decode({ value: encode(object), modRevision: done.revision }) : undefined;`,
+  ),
+];
+
 /** For each scene: the stub, a half-done file, and natural mistakes. */
 export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('start/warm-up', [
@@ -91,6 +133,24 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       /The loop in line \d+ .* while \(pods/,
       stub([creating, 'while (pods.length < 3) {}']),
     ],
+  ]),
+  ...files('etcd/mvcc-store', [
+    ['the stub', /gone.*step 4.*"2: blue" came/, stub()],
+    ['step 1', /step 2.*"2: green" came, not "2: blue"/, stub(...storeStep1)],
+    ['removes-a-key-from-the-past-too', /step 3.*"2: none" came, not "2: blue"/],
+    ['forgets-keys-that-have-not-changed-since', /step 4.*size, "4: none" came, not "4: big"/],
+  ]),
+  ...files('etcd/watch', [
+    ['the stub', /"step 1: watch", which is not written yet/, stub()],
+    ['step 1', /step 2.*"3: a=w" did not come/, stub(...hubStep1)],
+    ['tells-the-last-revision-twice', /step 1.*"5: a=x" came twice/],
+    ['looks-for-the-previous-value-in-the-present', /step 3.*not "8: del a, was z"/],
+  ]),
+  ...files('apiserver/registry', [
+    ['the stub', right, stub()],
+    ['step 1', right, stub(...registryStep1)],
+    ['last-write-wins', /no update is lost.*"replicas 1" came, not "replicas 3"/],
+    ['writes-its-old-decision-again', /step 2.*"ready 1" did not come/],
   ]),
   ...files('proxy/service-proxy', [
     ['the stub', right, stub()],

@@ -1,68 +1,217 @@
-import type { DeleteRangeResponse, PutResponse, RangeOptions, RangeResponse } from 'course/kit';
-import type { Call, Scene, Stage } from '#scene';
+import type { DeleteRangeResponse, KeyValueEvent, PutResponse, RangeResponse } from 'course/kit';
+import {
+  type Answer,
+  Board,
+  type Call,
+  type Mismatch,
+  type Scene,
+  type Stage,
+  tellEach,
+} from '#scene';
 
+const exercise = 'etcd/mvcc-store';
+const you = 'your store';
 /** etcd makes each change in a write. */
-const [put, deleteRange] = ['MvccStore.write.put', 'MvccStore.write.deleteRange'];
-const range = 'MvccStore.range';
+const clusterPut = 'MvccStore.write.put';
 
-/** A key is written twice and deleted, and its past is read. */
+/** Two keys are written, read in the past, deleted and compacted: one act for each step. */
 export const scene: Scene = {
-  listens: { 'etcd/mvcc-store': [put, deleteRange, range] },
-  async play(stage) {
-    const key = `/${stage.namespace}/color`;
-    const first = await write(stage, key, 'blue', 'The key is new. The change gets a revision.');
-    await write(stage, key, 'green', 'Your store keeps the old value, too.');
-    await remove(stage, key);
-    await readPast(stage, key, first);
-    return 'All that your cluster knows is now in your store.';
-  },
+  listens: { [exercise]: [clusterPut] },
+  alone,
+  play: async (stage) => (await alone(stage)) ?? putInCluster(stage),
 };
 
-async function write(stage: Stage, key: string, value: string, meaning: string): Promise<number> {
-  await stage.step(`The scene sets a key to "${value}".`, `etcdctl put ${key} ${value}`);
-  const revision = await stage.etcd({ call: 'put', key, value });
-  await stage.show(put, ({ args, result }: Call<string[], PutResponse>) => {
-    if (args[0] !== key || args[1] !== value) return undefined;
-    const before = result.prevKv ? `, before: "${result.prevKv.value}"` : '';
-    return {
-      asked: `put("${key}", "${value}")`,
-      answered: `revision ${result.revision}${before}`,
-      meaning,
-    };
-  });
-  return revision;
+function alone(stage: Stage): Promise<Mismatch | undefined> {
+  const board = new Board(stage, exercise, [{ name: you, mine: true, note: 'empty' }]);
+  return board.play([write, readPast, remove, compact, readChanges]);
 }
 
-async function remove(stage: Stage, key: string): Promise<void> {
-  await stage.step('The scene deletes the key.', `etcdctl del ${key}`);
-  await stage.etcd({ call: 'deleteRange', key });
-  await stage.show(deleteRange, ({ args, result }: Call<string[], DeleteRangeResponse>) => {
-    if (args[0] !== key) return undefined;
-    return {
-      asked: `deleteRange("${key}")`,
-      answered: `revision ${result.revision}, deleted: ${result.deleted}`,
-      meaning: 'A deletion is one more change in the history.',
-    };
-  });
-}
-
-async function readPast(stage: Stage, key: string, revision: number): Promise<void> {
-  await stage.step(
-    'The scene reads the key as it was at first.',
-    `etcdctl get ${key} --rev=${revision}`,
+async function write(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 1: The scene makes three changes in an empty store.',
+    'etcdctl put color blue; etcdctl put size big; etcdctl put color green',
   );
-  await stage.etcd({ call: 'range', key, options: { revision } });
-  const { args } = await stage.show(range, (call: Call<[string, RangeOptions], RangeResponse>) => {
-    if (call.args[0] !== key) return undefined;
+  const puts = [
+    ['color', 'blue', 2, 'version 1', 'created at 2'],
+    ['size', 'big', 3, 'version 1', 'created at 3'],
+    ['color', 'green', 4, 'version 2', 'created at 2'],
+  ] as const;
+  for (const [key, value, revision, ...counts] of puts) {
+    const put = await board.ask<PutResponse>('store.put', key, value);
+    const read = await board.ask<RangeResponse>('store.range', key);
+    const kv = read.value?.kvs?.[0];
+    const answered = tellRevision(put);
+    const rule = 'each put to count as a new revision and version (step 1)';
+    const mismatch =
+      board.compare(key, {
+        rule,
+        wanted: [`${value} since ${revision}`, ...counts],
+        came: kv
+          ? [
+              `${kv.value} since ${kv.modRevision}`,
+              `version ${kv.version}`,
+              `created at ${kv.createRevision}`,
+            ]
+          : [],
+        mine: put.mine,
+      }) ??
+      board.compare('answer', {
+        rule,
+        wanted: [`revision ${revision}`],
+        came: [answered],
+        mine: put.mine,
+      });
+    if (mismatch === undefined) board.remove('answer');
+    board.set({ name: you, mine: true, note: `at ${answered}` });
+    const travels = { from: you, to: key, label: `put ${value}` };
+    if (key === 'size' && !mismatch) board.stage.seen('Another key gets revision 3.', travels);
+    else
+      await board.tell(put, { asked: `put("${key}", "${value}")`, answered, meaning: '', travels });
+    if (mismatch) return mismatch;
+  }
+  return undefined;
+}
+
+async function readPast(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 2: The scene reads both keys as they were at each revision.',
+    'etcdctl get color --rev=2',
+  );
+  const read = await board.ask<RangeResponse>('store.range', 'color', { revision: 2 });
+  board.remove('color', 'size');
+  const mismatch = await comparePast(board, 'each old value to stay readable (step 2)', read, {
+    color: ['blue', 'blue', 'green'],
+    size: ['none', 'big', 'big'],
+  });
+  await board.tell(read, {
+    asked: 'range("color", { revision: 2 })',
+    answered: tellValue(read),
+    meaning: mismatch ? '' : 'The old value is still there.',
+    travels: { from: you, to: rowOf('color'), label: 'read at 2' },
+  });
+  return mismatch;
+}
+
+async function remove(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step('Step 3: The scene deletes color.', 'etcdctl del color');
+  const done = await board.ask<DeleteRangeResponse>('store.deleteRange', 'color');
+  board.set({ name: you, mine: true, note: `at ${tellRevision(done)}` });
+  const rule = 'color to end at revision 5, and its past to stay (step 3)';
+  const mismatch = await comparePast(board, rule, done, {
+    color: ['blue', 'blue', 'green', 'none'],
+    size: ['none', 'big', 'big', 'big'],
+  });
+  await board.tell(done, {
+    asked: 'deleteRange("color")',
+    answered: tellRevision(done),
+    meaning: mismatch ? '' : 'A deletion is one more change.',
+    travels: { from: you, to: rowOf('color'), label: 'delete' },
+  });
+  return mismatch;
+}
+
+async function compact(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 4: The store is to forget the time before revision 4.',
+    'etcdctl compaction 4',
+  );
+  const done = await board.ask<PutResponse>('store.compact', 4);
+  const { value: count } = await board.ask<number>('store.versionCount');
+  const rule = 'revisions 2 and 3 to be gone, and the rest to stay (step 4)';
+  const mismatch =
+    (await comparePast(board, rule, done, {
+      color: ['gone', 'gone', 'green', 'none'],
+      size: ['gone', 'gone', 'big', 'big'],
+    })) ??
+    board.compare('history', {
+      rule: 'the store to drop color = blue, which nobody can read now (step 4)',
+      wanted: ['3 changes'],
+      came: [`${count} changes`],
+      mine: done.mine,
+    });
+  await board.tell(done, {
+    asked: 'compact(4)',
+    answered: tellRevision(done),
+    meaning: mismatch ? '' : 'size was written at 3, but it is still needed.',
+    travels: { from: you, to: rowOf('color'), label: 'compact 4' },
+  });
+  return mismatch;
+}
+
+async function readChanges(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 5: size changes, and a watcher asks for all changes from revision 5 on.',
+    'etcdctl put size small; etcdctl watch "" --prefix --rev=5',
+  );
+  const put = await board.ask<PutResponse>('store.put', 'size', 'small');
+  board.set({ name: you, mine: true, note: `at ${tellRevision(put)}` });
+  const changes = await board.ask<KeyValueEvent[]>('store.changes', 5);
+  const came = tellEach(
+    changes,
+    (each) => `${each?.kv?.modRevision}: ${each?.type} ${each?.kv?.key}`,
+  );
+  board.remove('history');
+  const rule = 'each change from revision 5 on, in order (step 5)';
+  const wanted = ['5: DELETE color', '6: PUT size'];
+  const mismatch = board.compare('watcher', { rule, wanted, came, mine: changes.mine });
+  await board.tell(changes, {
+    asked: 'changes(5)',
+    answered: came.join(', ') || '[]',
+    meaning: '',
+    travels: { from: you, to: 'watcher', label: 'changes' },
+  });
+  return mismatch;
+}
+
+/** Reads each key at each revision from 2 on. */
+async function comparePast(
+  board: Board,
+  rule: string,
+  { mine }: Answer,
+  past: Readonly<Record<string, readonly string[]>>,
+): Promise<Mismatch | undefined> {
+  let first: Mismatch | undefined;
+  const number = (value: string, at: number) => `${at + 2}: ${value}`;
+  for (const [key, values] of Object.entries(past)) {
+    const found: string[] = [];
+    for (const at of values.keys())
+      found.push(tellValue(await board.ask('store.range', key, { revision: at + 2 })));
+    const [wanted, came] = [values.map(number), found.map(number)];
+    const mismatch = board.compare(rowOf(key), { rule, wanted, came, mine });
+    first ??= mismatch && { ...mismatch, came: `for ${key}, ${mismatch.came}` };
+  }
+  return first;
+}
+
+async function putInCluster(stage: Stage): Promise<string> {
+  const key = `/${stage.namespace}/color`;
+  const board = new Board(stage, exercise, [{ name: 'etcd' }, { name: you, mine: true }]);
+  await stage.step('Now the scene writes to the etcd of your cluster.', `etcdctl put ${key} blue`);
+  await stage.etcd({ call: 'put', key, value: 'blue' });
+  await stage.show(clusterPut, ({ args, result }: Call<string[], PutResponse>) => {
+    if (args[0] !== key) return undefined;
+    const text = `${key}: blue since ${result.revision}`;
+    board.set({ name: you, mine: true, items: [{ text, state: 'new', mine: true }] });
     return {
-      asked: `range("${key}", { revision: ${call.args[1].revision} })`,
-      answered:
-        call.result.kvs.map((kv) => `"${kv.value}", version ${kv.version}`).join() || 'no key',
-      meaning: 'The key is gone, but your store still knows its past.',
+      asked: `put("${key}", "blue")`,
+      answered: `revision ${result.revision}`,
+      meaning: 'The earlier revisions are the work of your cluster.',
+      travels: { from: 'etcd', to: you, label: 'put blue' },
     };
   });
-  if (args[1].revision !== revision)
-    stage.seen(
-      `etcd divides its keys among several of your stores, and each counts for itself. Clients know revision ${args[1].revision} as ${revision}.`,
-    );
+  return 'All that your cluster knows is now in your store.';
+}
+
+function rowOf(key: string): string {
+  return `${key} at revision`;
+}
+
+function tellRevision({ value, refused }: Answer<{ revision: number }>): string {
+  return refused ? `error ${refused}` : `revision ${value?.revision}`;
+}
+
+function tellValue({ value, refused }: Answer<RangeResponse>): string {
+  if (refused) return refused === 'Compacted' ? 'gone' : `error ${refused}`;
+  const kv = value?.kvs?.[0];
+  return kv ? kv.value || 'empty' : 'none';
 }

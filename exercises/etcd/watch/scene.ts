@@ -1,51 +1,166 @@
-import type { KeyValueEvent, WatchResponse } from 'course/kit';
-import type { Call, Scene, Stage } from '#scene';
+import type { KeyValueEvent, WatchOptions, WatchResponse } from 'course/kit';
+import { Board, type Call, type Mismatch, type Scene, type Stage, tellEach } from '#scene';
 
-const [watch, drain] = ['WatchHub.watch', 'WatchHub.drain'];
+const exercise = 'etcd/watch';
+const you = 'your hub';
+const clusterDrain = 'WatchHub.drain';
+const tooLate = 'too late';
 
-/** A key is watched while it and its neighbour change. */
+/** Three watchers follow a key, each with the options of one step. Then two of them end. */
 export const scene: Scene = {
-  listens: { 'etcd/watch': [watch, drain] },
-  async play(stage) {
-    const [key, other] = [`/${stage.namespace}/color`, `/${stage.namespace}/size`];
-    const id = await startWatch(stage, key);
-    await stage.step('The scene sets the key.', `etcdctl put ${key} blue`);
-    await stage.etcd({ call: 'put', key, value: 'blue' });
-    await showEvents(stage, id, 'The watcher hears of the change, and need not read the key.');
-    await stage.step(
-      'The scene sets another key, and then the watched key again.',
-      `etcdctl put ${other} large`,
-      `etcdctl put ${key} green`,
-    );
-    await stage.etcd({ call: 'put', key: other, value: 'large' });
-    await stage.etcd({ call: 'put', key, value: 'green' });
-    await showEvents(stage, id, 'The watcher hears only of its own key, and only what is new.');
-    await stage.step('The scene deletes the key.', `etcdctl del ${key}`);
-    await stage.etcd({ call: 'deleteRange', key });
-    await showEvents(stage, id, 'A deletion is an event, too.');
-    return 'Each controller in your cluster now hears of changes through your hub.';
-  },
+  listens: { [exercise]: [clusterDrain] },
+  alone,
+  play: async (stage) => (await alone(stage)) ?? watchInCluster(stage),
 };
 
-async function startWatch(stage: Stage, key: string): Promise<number> {
-  await stage.step('The scene watches a key.', `etcdctl watch ${key}`);
+async function alone(stage: Stage): Promise<Mismatch | undefined> {
+  const board = new Board(stage, exercise, [{ name: 'store' }, { name: you, mine: true }]);
+  const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
+    Watcher,
+    Watcher,
+    Watcher,
+  ];
+  await change(board, ['a', 'v']);
+  return board.play([
+    () => watchWhatComes(board, first),
+    () => replay(board, second),
+    () => filter(board, third),
+    () => cancel(board, third),
+    () => comeTooLate(board, first),
+  ]);
+}
+
+async function watchWhatComes(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 1: Watcher 1 starts to watch the key a after revision 2. Then a and b change.',
+    'etcdctl watch a',
+  );
+  await watcher.start();
+  const rule = 'each new change of a, once (step 1)';
+  await change(board, ['a', 'w'], ['b', 'w'], ['a', 'x']);
+  const mismatch = await watcher.drain(rule, ['3: a=w', '5: a=x']);
+  if (mismatch) return mismatch;
+  await change(board, ['a', 'y']);
+  return watcher.drain(rule, ['6: a=y']);
+}
+
+async function replay(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 2: Watcher 2 asks for the changes of a from revision 3 on.',
+    'etcdctl watch a --rev=3',
+  );
+  await watcher.start({ startRevision: 3 });
+  const rule = 'each change of a from revision 3 on (step 2)';
+  return watcher.drain(rule, ['3: a=w', '5: a=x', '6: a=y']);
+}
+
+async function filter(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+  board.remove('watcher 2');
+  await board.stage.step(
+    'Step 3: Watcher 3 wants only the deletions of a, with the value before.',
+    'etcdctl put a z; etcdctl del a',
+  );
+  await watcher.start({ filters: ['noput'], prevKv: true });
+  await change(board, ['a', 'z'], ['a']);
+  return watcher.drain('only the deletion, with the value before (step 3)', ['8: del a, was z']);
+}
+
+async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    'Step 4: Watcher 3 is canceled. Then a is written and deleted again.',
+    'etcdctl put a v; etcdctl del a',
+  );
+  await board.ask('hub.cancel', watcher.id);
+  await change(board, ['a', 'v'], ['a']);
+  return watcher.drain('no event after the cancel (step 4)', []);
+}
+
+async function comeTooLate(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+  board.remove('watcher 3');
+  await board.stage.step(
+    'Watcher 1 still needs revision 7, but the store forgets all up to revision 8.',
+    'etcdctl compaction 8',
+  );
+  await board.ask('store.compact', 8);
+  await change(board);
+  return watcher.drain('watcher 1 to hear that it is too late (step 4)', [tooLate]);
+}
+
+/** Makes changes in the store, and draws its history. One without a value is a deletion. */
+async function change(board: Board, ...changes: [key: string, value?: string][]): Promise<void> {
+  for (const [key, value] of changes)
+    await (value ? board.ask('store.put', key, value) : board.ask('store.deleteRange', key));
+  const { value: gone = 0 } = await board.ask<number>('store.compactRevision');
+  const history = tellEach(await board.ask<KeyValueEvent[]>('store.changes', gone + 1), tellEvent);
+  const items = history.map((text) => ({ text }));
+  const forgotten = gone > 0 ? [{ text: `up to ${gone}`, state: 'gone' as const }] : [];
+  board.set({ name: 'store', items: [...forgotten, ...items] });
+}
+
+/** A row of the picture, with all that one watcher has got. */
+class Watcher {
+  id: number | undefined;
+  readonly #board: Board;
+  readonly #name: string;
+  readonly #got: string[] = [];
+
+  constructor(board: Board, name: string) {
+    this.#board = board;
+    this.#name = name;
+  }
+
+  async start(options: WatchOptions = {}): Promise<void> {
+    this.id = (await this.#board.ask<number>('hub.watch', 'a', options)).value;
+    this.#board.set({ name: this.#name, note: 'watches a' });
+  }
+
+  async drain(rule: string, news: readonly string[]): Promise<Mismatch | undefined> {
+    const answer = await this.#board.ask<WatchResponse[]>('hub.drain', this.id);
+    const told = tellEach(answer, tellResponse);
+    const wanted = [...this.#got, ...news];
+    this.#got.push(...told);
+    const { mine } = answer;
+    const mismatch = this.#board.compare(this.#name, { rule, wanted, came: this.#got, mine });
+    await this.#board.tell(answer, {
+      asked: `drain(${this.#name})`,
+      answered: told.join(', ') || 'no events',
+      meaning: '',
+      travels: { from: you, to: this.#name, label: told.length > 0 ? 'news' : 'no news' },
+    });
+    return mismatch;
+  }
+}
+
+async function watchInCluster(stage: Stage): Promise<string> {
+  const key = `/${stage.namespace}/a`;
+  const parts = [{ name: you, mine: true }, { name: 'etcdctl' }];
+  const board = new Board(stage, exercise, parts);
+  await stage.step(
+    'Now the scene watches a key in the etcd of your cluster, and writes it.',
+    `etcdctl watch ${key}`,
+    `etcdctl put ${key} x`,
+  );
   await stage.etcd({ call: 'watch', key });
-  const { result } = await stage.show(watch, (call: Call<[string], number>) => ({
-    asked: `watch("${call.args[0]}")`,
-    answered: String(call.result),
-    meaning: 'This is the id of the new watcher.',
-  }));
-  return result;
-}
-
-async function showEvents(stage: Stage, id: number, meaning: string): Promise<void> {
-  await stage.show(drain, ({ args, result }: Call<[number], WatchResponse[]>) => {
-    if (args[0] !== id) return undefined;
-    const events = result.flatMap((response) => response.events);
-    return { asked: `drain(${id})`, answered: events.map(tellEvent).join(', '), meaning };
+  await stage.etcd({ call: 'put', key, value: 'x' });
+  await stage.show(clusterDrain, ({ result }: Call<[number], WatchResponse[]>) => {
+    const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
+    if (!event) return undefined;
+    const text = tellEvent(event);
+    board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
+    const travels = { from: you, to: 'etcdctl', label: 'news' };
+    return { asked: 'drain(the watcher of etcdctl)', answered: text, meaning: '', travels };
   });
+  return 'Each controller in your cluster now hears of changes through your hub.';
 }
 
-function tellEvent({ type, kv }: KeyValueEvent): string {
-  return `${type} ${kv.key}${kv.value && ` "${kv.value}"`} at revision ${kv.modRevision}`;
+function tellResponse(response: WatchResponse): string[] {
+  if (!Array.isArray(response?.events)) return ['no response'];
+  return [...response.events.map(tellEvent), ...(response.canceled ? [tooLate] : [])];
+}
+
+function tellEvent(event: KeyValueEvent): string {
+  if (!event?.kv) return 'no event';
+  const { type, kv, prevKv } = event;
+  const what = type === 'DELETE' ? `del ${kv.key}` : `${kv.key}=${kv.value}`;
+  return `${kv.modRevision}: ${what}${prevKv ? `, was ${prevKv.value}` : ''}`;
 }
