@@ -35,10 +35,8 @@ export async function playUnfinished(
   signal?: AbortSignal,
 ): Promise<SceneEvent[]> {
   const own = Object.keys(scene.listens);
-  const { alone } = scene;
-  const play: Scene['play'] = alone ? async (stage) => (await alone(stage)) ?? '' : scene.play;
   try {
-    return await playInBoxes({ ...scene, play }, { root, own, standing: 'unwritten', signal });
+    return await playInBoxes(scene, { root, own, standing: 'unwritten', signal });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     const text = `Your file cannot be read: ${error.message.split('\n')[0]}`;
@@ -64,18 +62,27 @@ async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
   const open = async (isReference: boolean): Promise<Theater> => {
     const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
     const beginning = { ...beginDiagnosis(Date.now()), lags: scene.lags };
-    const isApart = scene.alone !== undefined && standing === 'unwritten';
-    const parts = isApart ? await castScene(root, ids, own, 'all') : cast;
-    const box = await CoreProcess.start(parts, beginning);
+    const box = await CoreProcess.start(cast, beginning);
     const files = new LoneFiles(async () => cast);
     ends.push(() => box.kill(), files.close);
     signal?.throwIfAborted();
     const core: Theater['core'] = { exchange: (input) => box.exchange(input, patience) };
     return { ...beginning, adminToken, core, call: files.call };
   };
+  const openAlone = async (isReference: boolean): Promise<Theater['call']> => {
+    const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
+    const files = new LoneFiles(async () => cast);
+    ends.push(files.close);
+    signal?.throwIfAborted();
+    return files.call;
+  };
   signal?.addEventListener('abort', close);
   try {
-    const events = await simulateScene(scene, { ...mine, open });
+    const events = await simulateScene(scene, {
+      ...mine,
+      open,
+      ...(standing === 'unwritten' && { openAlone }),
+    });
     signal?.throwIfAborted();
     return events;
   } finally {

@@ -3,6 +3,7 @@ import type { Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import { performAlone } from './perform-alone.ts';
 import { performScene } from './perform-scene.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import { type SceneEnd, type SceneEvent, tellMismatch } from './scene-event.ts';
@@ -20,6 +21,8 @@ export interface Production {
   readonly standIns: readonly string[];
   /** Starts a cluster. With `isReference`, the reference takes the place of the whole file, and has its tap. */
   open(isReference: boolean): Promise<Theater>;
+  /** The same without a cluster. Given this, a scene that has `alone` plays only that. */
+  openAlone?(isReference: boolean): Promise<Theater['call']>;
   /** Where a stack leads in the learner's own lines. */
   place(stack: string): { readonly file: string; readonly line: number } | null;
 }
@@ -35,7 +38,8 @@ const throws = 24;
  */
 export async function simulateScene(scene: Scene, production: Production): Promise<SceneEvent[]> {
   const { standIns } = production;
-  const text = `A simulated cluster runs your file as it is.${standIns.length > 0 ? ` The reference stands in for ${standIns.join(', ')}.` : ''}`;
+  const who = scene.alone && production.openAlone ? 'The scene' : 'A simulated cluster';
+  const text = `${who} runs your file as it is.${standIns.length > 0 ? ` The reference stands in for ${standIns.join(', ')}.` : ''}`;
   const cast: SceneEvent = { kind: 'preparing', text, cast: { standIns } };
   const own = await attempt(scene, production, false);
   const unwritten = /not implemented yet: (.*)/.exec(own.stack ?? '')?.[1];
@@ -68,12 +72,19 @@ function tellStop(stack: string, production: Production): SceneEnd {
 async function attempt(scene: Scene, production: Production, isReference: boolean) {
   const events: SceneEvent[] = [];
   let backend: SimulatedBackend<SceneMachine> | undefined;
-  try {
+  const tell = (event: SceneEvent) => void events.push(event);
+  const perform = async () => {
+    if (scene.alone && production.openAlone)
+      return (
+        (await performAlone(scene.alone, await production.openAlone(isReference), { tell })) ?? ''
+      );
     const theater = await production.open(isReference);
     backend = new SimulatedBackend(theater.core, { ...theater, Machine: SceneMachine });
     await backend.pass(2);
-    const tell = (event: SceneEvent) => void events.push(event);
-    const last = await performScene(scene, connect(backend, theater), { tell });
+    return performScene(scene, connect(backend, theater), { tell });
+  };
+  try {
+    const last = await perform();
     const isRight = typeof last === 'string';
     const text = isRight
       ? 'All went as the scene wanted. The tests ask for more.'

@@ -1,5 +1,5 @@
 import type { CallPicture, ItemPicture, PartPicture } from '#simulation';
-import type { Call, CallWords, Mismatch, Stage } from './scene.ts';
+import type { Call, CallWords, LoneStage, Mismatch } from './scene.ts';
 
 /** What a member of a rig has given, or the reason of its refusal: `Conflict`, `Compacted`. */
 export interface Answer<T = unknown> {
@@ -24,11 +24,11 @@ export interface Comparison {
 
 /** The picture of a file that the scene calls itself: parts that hold items, and no nodes. */
 export class Board {
-  readonly stage: Stage;
+  readonly stage: LoneStage;
   readonly #exercise: string;
   readonly #parts = new Map<string, PartPicture[]>();
 
-  constructor(stage: Stage, exercise: string, parts: readonly PartPicture[]) {
+  constructor(stage: LoneStage, exercise: string, parts: readonly PartPicture[]) {
     this.stage = stage;
     this.#exercise = exercise;
     for (const part of parts) this.set(part);

@@ -11,10 +11,10 @@ export interface Scene {
   /** On a simulated cluster, the controllers' caches hear of these resources so many milliseconds late. */
   readonly lags?: Readonly<Partial<Record<ResourceName, number>>>;
   /**
-   * For a file without which no cluster starts: acts that use only `stage.call`. Until the file passes, they are the whole scene, and
-   * the cluster runs the reference. Gives what went wrong.
+   * For a file without which no cluster starts: acts that need no cluster. Until the file passes, they are the whole scene.
+   * Gives what went wrong.
    */
-  readonly alone?: (stage: Stage) => Promise<Mismatch | undefined>;
+  readonly alone?: (stage: LoneStage) => Promise<Mismatch | undefined>;
   /** Gives the last sentence for a file that has passed, or what went wrong. */
   play(stage: Stage): Promise<string | Mismatch>;
 }
@@ -101,3 +101,6 @@ export interface Stage {
   /** Calls a file outside of the cluster: a function, or a member of its rig, such as `store.put`. `show` finds the call afterwards. */
   call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call>;
 }
+
+/** A stage without a cluster. */
+export type LoneStage = Pick<Stage, 'step' | 'draw' | 'show' | 'seen' | 'call'>;

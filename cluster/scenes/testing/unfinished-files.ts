@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readMutants } from '../../../grader/author/read-mutants.ts';
 import { courseRoot } from '../../../grader/index.ts';
@@ -44,6 +44,17 @@ function files(id: string, rows: [name: string, ends: RegExp, write?: Write][]):
 }
 
 const right = /^All went as the scene wanted/;
+
+/** Right files of other designs. */
+function accepted(id: string): UnfinishedFile[] {
+  return readdirSync(keyOf(id, 'accepted')).map((name) => ({
+    id,
+    name,
+    ends: right,
+    write: async () => edit(keyOf(id, `accepted/${name}`), []),
+  }));
+}
+
 const firstNode = 'return nodes[0]?.name ?? null;';
 const creating = '// TODO step 3, Creating (rules 5 to 7): create the missing Pods.';
 const create = 'this.#control.create(replicaSet, (replicaSet.spec?.replicas ?? 1) - pods.length);';
@@ -135,10 +146,10 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
   ]),
   ...files('etcd/mvcc-store', [
-    ['the stub', /gone.*step 4.*"2: blue" came/, stub()],
+    ['the stub', /step 4.*not "2: too old"/, stub()],
     ['step 1', /step 2.*"2: green" came, not "2: blue"/, stub(...storeStep1)],
-    ['removes-a-key-from-the-past-too', /step 3.*"2: none" came, not "2: blue"/],
-    ['forgets-keys-that-have-not-changed-since', /step 4.*size, "4: none" came, not "4: big"/],
+    ['removes-a-key-from-the-past-too', /step 3.*"2: no key" came, not "2: blue"/],
+    ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" came, not "4: green"/],
   ]),
   ...files('etcd/watch', [
     ['the stub', /"step 1: watch", which is not written yet/, stub()],
@@ -152,6 +163,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['last-write-wins', /no update is lost.*"replicas 1" came, not "replicas 3"/],
     ['writes-its-old-decision-again', /step 2.*"ready 1" did not come/],
   ]),
+  ...['etcd/mvcc-store', 'etcd/watch', 'apiserver/registry'].flatMap(accepted),
   ...files('proxy/service-proxy', [
     ['the stub', right, stub()],
     ['step 1', right, stub([usable, 'return endpoints.filter((each) => each.ready);'])],

@@ -3,6 +3,7 @@ import {
   type Answer,
   Board,
   type Call,
+  type LoneStage,
   type Mismatch,
   type Scene,
   type Stage,
@@ -40,7 +41,7 @@ export const scene: Scene = {
   play: async (stage) => (await alone(stage)) ?? createInCluster(stage),
 };
 
-function alone(stage: Stage): Promise<Mismatch | undefined> {
+function alone(stage: LoneStage): Promise<Mismatch | undefined> {
   const parts = [
     { name: 'client 1' },
     { name: you, mine: true },
@@ -54,7 +55,7 @@ async function create(board: Board): Promise<Mismatch | undefined> {
     'Step 1: Client 1 creates the Deployment web. Then client 2 tries the same name.',
     'kubectl create deployment web --image=v1',
   );
-  const both = { method: 'create', holds: web(1, 'v1', 2) } as const;
+  const both = { method: 'create', holds: web(1, 'v1') } as const;
   return (
     (await send(board, {
       ...both,
@@ -78,19 +79,19 @@ async function update(board: Board): Promise<Mismatch | undefined> {
     'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its old copy with a new image.',
     'kubectl replace -f web.yaml',
   );
-  const both = { method: 'update', holds: web(3, 'v1', 3) } as const;
+  const both = { method: 'update', holds: web(3, 'v1') } as const;
   return (
     (await send(board, {
       ...both,
       client: 'client 1',
-      sent: web(3, 'v1', 2),
+      sent: web(3, 'v1', { version: 2 }),
       rule: 'the update of client 1 to be stored (step 2)',
       answer: 'version 3',
     })) ??
     send(board, {
       ...both,
       client: 'client 2',
-      sent: web(1, 'v2', 2),
+      sent: web(1, 'v2', { version: 2 }),
       rule: 'the old copy to be refused, so that no update is lost (step 2)',
       answer: 'error Conflict',
     })
@@ -110,7 +111,7 @@ async function race(board: Board): Promise<Mismatch | undefined> {
     sent: web(3, 'v2'),
     rule: 'both writes to stay, the new image and "ready 1" (step 2)',
     answer: 'version 5',
-    holds: web(3, 'v2', 5, 1),
+    holds: web(3, 'v2', { ready: 1 }),
   });
 }
 
@@ -122,10 +123,10 @@ async function updateStatus(board: Board): Promise<Mismatch | undefined> {
   return send(board, {
     client: 'controller',
     method: 'updateStatus',
-    sent: web(1, 'v1', undefined, 3),
+    sent: web(1, 'v1', { ready: 3 }),
     rule: 'only the status to change (step 3)',
     answer: 'version 6',
-    holds: web(3, 'v2', 6, 3),
+    holds: web(3, 'v2', { ready: 3 }),
   });
 }
 
@@ -183,9 +184,7 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
 
 async function readStored(board: Board): Promise<string[]> {
   const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
-  if (!kv) return [];
-  const metadata = { resourceVersion: String(kv.modRevision) };
-  return tellFields({ ...JSON.parse(kv.value), metadata });
+  return kv ? tellFields({ ...JSON.parse(kv.value), metadata: {} }) : [];
 }
 
 async function createInCluster(stage: Stage): Promise<string> {
@@ -208,7 +207,12 @@ async function createInCluster(stage: Stage): Promise<string> {
   return 'Each object in your cluster now passes through your registry.';
 }
 
-function web(replicas: number, image: string, version?: number, ready?: number): Web {
+function web(
+  replicas: number,
+  image: string,
+  more: { version?: number; ready?: number } = {},
+): Web {
+  const { version, ready } = more;
   return {
     metadata: { name: 'web', ...(version && { resourceVersion: String(version) }) },
     spec: { replicas, image },

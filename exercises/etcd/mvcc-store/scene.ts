@@ -3,6 +3,7 @@ import {
   type Answer,
   Board,
   type Call,
+  type LoneStage,
   type Mismatch,
   type Scene,
   type Stage,
@@ -21,7 +22,7 @@ export const scene: Scene = {
   play: async (stage) => (await alone(stage)) ?? putInCluster(stage),
 };
 
-function alone(stage: Stage): Promise<Mismatch | undefined> {
+function alone(stage: LoneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [{ name: you, mine: true, note: 'empty' }]);
   return board.play([write, readPast, remove, compact, readChanges]);
 }
@@ -64,7 +65,8 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     if (mismatch === undefined) board.remove('answer');
     board.set({ name: you, mine: true, note: `at ${answered}` });
     const travels = { from: you, to: key, label: `put ${value}` };
-    if (key === 'size' && !mismatch) board.stage.seen('Another key gets revision 3.', travels);
+    if (key === 'size' && !mismatch)
+      board.stage.seen('Another key gets revision 3.', { ...travels, mine: put.mine });
     else
       await board.tell(put, { asked: `put("${key}", "${value}")`, answered, meaning: '', travels });
     if (mismatch) return mismatch;
@@ -81,7 +83,7 @@ async function readPast(board: Board): Promise<Mismatch | undefined> {
   board.remove('color', 'size');
   const mismatch = await comparePast(board, 'each old value to stay readable (step 2)', read, {
     color: ['blue', 'blue', 'green'],
-    size: ['none', 'big', 'big'],
+    size: ['no key', 'big', 'big'],
   });
   await board.tell(read, {
     asked: 'range("color", { revision: 2 })',
@@ -98,8 +100,8 @@ async function remove(board: Board): Promise<Mismatch | undefined> {
   board.set({ name: you, mine: true, note: `at ${tellRevision(done)}` });
   const rule = 'color to end at revision 5, and its past to stay (step 3)';
   const mismatch = await comparePast(board, rule, done, {
-    color: ['blue', 'blue', 'green', 'none'],
-    size: ['none', 'big', 'big', 'big'],
+    color: ['blue', 'blue', 'green', 'no key'],
+    size: ['no key', 'big', 'big', 'big'],
   });
   await board.tell(done, {
     asked: 'deleteRange("color")',
@@ -117,11 +119,11 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
   );
   const done = await board.ask<PutResponse>('store.compact', 4);
   const { value: count } = await board.ask<number>('store.versionCount');
-  const rule = 'revisions 2 and 3 to be gone, and the rest to stay (step 4)';
+  const rule = 'revisions 2 and 3 to be refused as too old, and the rest to stay (step 4)';
   const mismatch =
     (await comparePast(board, rule, done, {
-      color: ['gone', 'gone', 'green', 'none'],
-      size: ['gone', 'gone', 'big', 'big'],
+      color: ['too old', 'too old', 'green', 'no key'],
+      size: ['too old', 'too old', 'big', 'big'],
     })) ??
     board.compare('history', {
       rule: 'the store to drop color = blue, which nobody can read now (step 4)',
@@ -203,7 +205,7 @@ async function putInCluster(stage: Stage): Promise<string> {
 }
 
 function rowOf(key: string): string {
-  return `${key} at revision`;
+  return `${key} at rev`;
 }
 
 function tellRevision({ value, refused }: Answer<{ revision: number }>): string {
@@ -211,7 +213,7 @@ function tellRevision({ value, refused }: Answer<{ revision: number }>): string 
 }
 
 function tellValue({ value, refused }: Answer<RangeResponse>): string {
-  if (refused) return refused === 'Compacted' ? 'gone' : `error ${refused}`;
+  if (refused) return refused === 'Compacted' ? 'too old' : `error ${refused}`;
   const kv = value?.kvs?.[0];
-  return kv ? kv.value || 'empty' : 'none';
+  return kv ? kv.value || 'empty' : 'no key';
 }

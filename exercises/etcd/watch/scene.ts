@@ -1,5 +1,13 @@
 import type { KeyValueEvent, WatchOptions, WatchResponse } from 'course/kit';
-import { Board, type Call, type Mismatch, type Scene, type Stage, tellEach } from '#scene';
+import {
+  Board,
+  type Call,
+  type LoneStage,
+  type Mismatch,
+  type Scene,
+  type Stage,
+  tellEach,
+} from '#scene';
 
 const exercise = 'etcd/watch';
 const you = 'your hub';
@@ -13,7 +21,7 @@ export const scene: Scene = {
   play: async (stage) => (await alone(stage)) ?? watchInCluster(stage),
 };
 
-async function alone(stage: Stage): Promise<Mismatch | undefined> {
+async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [{ name: 'store' }, { name: you, mine: true }]);
   const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
     Watcher,

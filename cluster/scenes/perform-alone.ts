@@ -1,0 +1,41 @@
+import type { Call, LoneStage, Mismatch, Scene } from '#scene';
+import type { CallPicture, ClusterPicture } from '#simulation';
+import type { Audience } from './perform-scene.ts';
+import type { SceneConnection } from './scene-connection.ts';
+
+/** Plays the acts of a scene that need no cluster. */
+export function performAlone(
+  alone: NonNullable<Scene['alone']>,
+  callFile: SceneConnection['call'],
+  { tell }: Audience,
+): Promise<Mismatch | undefined> {
+  let change = (plain: ClusterPicture) => plain;
+  let heard: Call[] = [];
+  const draw = (call?: CallPicture) => ({ ...change({ parts: [], nodes: [], waiting: [] }), call });
+  const stage: LoneStage = {
+    draw(next) {
+      change = next;
+    },
+    seen: (text, travels) => tell({ kind: 'seen', text, picture: draw(travels) }),
+    async step(text, ...commands) {
+      heard = [];
+      tell({ kind: 'step', text, commands, picture: draw() });
+    },
+    async call(exercise, name, ...args) {
+      heard.push({ exercise, name, args, wrote: [], ...(await callFile(exercise, name, args)) });
+      return heard.at(-1)!;
+    },
+    async show(name, word) {
+      for (const call of heard as Parameters<typeof word>[0][]) {
+        const said = call.name === name && word(call);
+        if (!said) continue;
+        const [{ travels, ...words }, { exercise, stoodIn }] = [said, call];
+        const helped = stoodIn?.length ? { stoodIn } : {};
+        tell({ kind: 'call', exercise, ...words, ...helped, picture: draw(travels) });
+        return call;
+      }
+      throw new Error(`there was no call of ${name}`);
+    },
+  };
+  return alone(stage);
+}
