@@ -62,7 +62,8 @@ async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
   const open = async (isReference: boolean): Promise<Theater> => {
     const cast = isReference ? await castScene(root, ids, own, 'all') : mine;
     const beginning = { ...beginDiagnosis(Date.now()), lags: scene.lags };
-    const box = await CoreProcess.start(cast, beginning);
+    const parts = scene.besideCluster ? await castScene(root, ids, [], 'none') : cast;
+    const box = await CoreProcess.start(parts, beginning);
     const files = new LoneFiles(async () => cast);
     ends.push(() => box.kill(), files.close);
     signal?.throwIfAborted();

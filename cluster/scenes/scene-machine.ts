@@ -3,7 +3,7 @@ import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 
 /** It runs nothing, but a container whose script is `sleep 3; exit 1` ends as that says. */
 export class SceneMachine extends PaperMachine {
-  override readonly images = new Set(['web', 'busybox']);
+  override readonly images = new Set(['web', 'web:2', 'busybox']);
   readonly #clock: { now(): number };
   readonly #startedAt = new Map<string, number>();
 

@@ -3,6 +3,7 @@
 export type { ClusterPicture } from '#simulation';
 export { countNoun } from '../words.ts';
 export * from './board.ts';
+export type * from './informer-moves.ts';
 export * from './pictures.ts';
 export * from './props.ts';
 export type * from './scene.ts';

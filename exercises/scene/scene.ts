@@ -15,6 +15,8 @@ export interface Scene {
    * Gives what went wrong.
    */
   readonly alone?: (stage: LoneStage) => Promise<Mismatch | undefined>;
+  /** For such a file whose scene needs Pods: a simulated cluster runs on the reference, and the scene calls the file's rig. */
+  readonly besideCluster?: true;
   /** Gives the last sentence for a file that has passed, or what went wrong. */
   play(stage: Stage): Promise<string | Mismatch>;
 }

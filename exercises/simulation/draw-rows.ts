@@ -15,7 +15,7 @@ const itemLooks: Readonly<Record<NonNullable<ItemPicture['state']>, [string, str
   new: ['+', '', 'good'],
   gone: ['', ' (gone)', 'dim'],
   missing: ['✗ ', ' (missing)', 'bad'],
-  wrong: ['✗ ', ' (wrong)', 'bad'],
+  wrong: ['✗ ', '', 'bad'],
 };
 
 /** A part's items and its note. Where they do not fit, the oldest of the ordinary items are left out first. */

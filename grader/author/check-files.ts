@@ -11,7 +11,7 @@ export function fileFindings({ dir, answerKey, ...exercise }: Exercise): AuthorE
   return [
     ...[facts, brief, hints, stub].flatMap((name) => findMissing(dir, name)),
     ...[suite, reference, mutants].flatMap((name) => findMissing(answerKey, name)),
-    ...findStray(dir, [facts, brief, hints, stub, simulation, 'simulation', scene]),
+    ...findStray(dir, [facts, brief, hints, stub, simulation, 'simulation', scene, 'scene']),
     ...hintFindings({ dir, answerKey, ...exercise }),
   ];
 }

@@ -9,6 +9,7 @@ import {
   type Watch,
 } from 'course/kit';
 import type { ClusterParts } from '../parts.ts';
+import { rigInformer } from './informer-rig.ts';
 
 type Load = <Id extends keyof ClusterParts>(id: Id) => ClusterParts[Id];
 
@@ -17,6 +18,9 @@ const rigs: Readonly<Record<string, (load: Load) => object>> = {
   'etcd/mvcc-store': (load) => ({ store: new (load('etcd/mvcc-store').MvccStore)() }),
   'etcd/watch': rigHub,
   'apiserver/registry': rigRegistry,
+  'controllers/informer-workqueue': (load) => ({
+    pipeline: rigInformer(load('controllers/informer-workqueue')),
+  }),
 };
 
 /**

@@ -61,6 +61,13 @@ const create = 'this.#control.create(replicaSet, (replicaSet.spec?.replicas ?? 1
 const expecting =
   'this.#given.expectations.expectCreations(key, replicaSet.spec!.replicas! - pods.length);';
 const usable = "throw new NotImplemented('step 1: usableEndpoints');";
+const comparing = `if (run?.state === 'Running') return { name, keep: true };
+  return { name, start: restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && !hasSucceeded(run)) };`;
+const ending = 'if (!changes.some((each) => each.start || each.keep)) return endPod(attempt);';
+const filling = `for (const each of objects) {
+  this.#cache.set(keyOf(each), each);
+  for (const handler of this.#handlers) handler.onAdd?.(each, true);
+}`;
 
 /** The change that writes a method of a stub. */
 function written(step: string, body: string): [string, string] {
@@ -164,6 +171,31 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['writes-its-old-decision-again', /step 2.*"ready 1" did not come/],
   ]),
   ...['etcd/mvcc-store', 'etcd/watch', 'apiserver/registry'].flatMap(accepted),
+  ...files('kubelet/compute-pod-actions', [
+    ['the stub', /"end the Pod" for Pod job .* "do nothing"/, stub()],
+    [
+      'step 1',
+      /stop app, start app" for Pod web .*old image.* "do nothing"/,
+      stub(
+        ["throw new NotImplemented('step 1: compare');", comparing],
+        ['// TODO step 1, Containers (rule 4).', ending],
+      ),
+    ],
+    ['restarts-what-has-succeeded', /"end the Pod" for Pod job .* "start app"/],
+    ['leaves-what-has-succeeded-with-always', /"start app" for Pod loop .* "end the Pod"/],
+    ['goes-on-after-a-failed-init-container', /"start setup" for Pod stuck .* "start app"/],
+  ]),
+  ...files('controllers/informer-workqueue', [
+    ['the stub', /"step 1: #fill" is not written yet/, stub()],
+    [
+      'step 1',
+      /"step 2: #apply" is not written yet. Step 1 works/,
+      stub(["throw new NotImplemented('step 1: #fill');", filling]),
+    ],
+    ['misses-deletions', /cache still has web-3 v1.* 2 Pods/],
+    ['keeps-a-key-as-often-as-it-was-added', /queue has web-4, web-1, web-4.* 4 Pods/],
+    ['drops-what-fails', /queue is empty.* 2 Pods/],
+  ]),
   ...files('proxy/service-proxy', [
     ['the stub', right, stub()],
     ['step 1', right, stub([usable, 'return endpoints.filter((each) => each.ready);'])],

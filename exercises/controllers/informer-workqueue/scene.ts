@@ -1,75 +1,138 @@
-import type { Deployment } from 'course/kit';
-import {
-  type Call,
-  createWebCommand,
-  type Scene,
-  type Stage,
-  scaleWeb,
-  webDeployment,
-} from '#scene';
+import type { ObjectEvent } from 'course/kit';
+import type { InformerMove as Move, Scene, Stage } from '#scene';
+import { exercise, Pipeline, replicas, Stop } from './scene/pipeline.ts';
 
-const handler = 'SharedInformer.addEventHandler';
-const [onAdd, onUpdate] = [`${handler}.onAdd`, `${handler}.onUpdate`];
-const [add, work, get] = ['RateLimitingQueue.add', 'processNextWorkItem', 'SharedInformer.get'];
-
-/** A change travels from the watch through the cache and the queue to a controller. */
+/** Changes travel through the cache and the queue to a controller that keeps three Pods. Each step of the exercise has its act. */
 export const scene: Scene = {
-  listens: { 'controllers/informer-workqueue': [onAdd, onUpdate, add, work, get] },
+  listens: { [exercise]: [] },
+  besideCluster: true,
   async play(stage) {
-    await stage.step('The scene creates a Deployment that wants no Pods yet.', createWebCommand(0));
-    await stage.cluster.create('deployments', webDeployment(0));
-    await stage.show(onAdd, ({ args: [added] }: Call<[Deployment]>) => {
-      if (added.kind !== 'Deployment') return undefined;
-      return {
-        asked: 'poll()',
-        answered: `calls onAdd(${tell(added)})`,
-        meaning: 'Your informer has a new object in its cache, and tells its handlers.',
-      };
-    });
-    await showQueue(stage, `${stage.namespace}/web`);
-    await scaleWeb(stage, 2);
-    await showChange(stage);
+    const way = new Pipeline(stage);
+    try {
+      for (const act of [listFirst, watch, listAgain, queueKeys, work]) {
+        await act(stage, way);
+        await way.settle();
+        way.step++;
+      }
+    } catch (error) {
+      if (error instanceof Stop) return error.mismatch;
+      throw error;
+    }
     return 'Each controller in your cluster now works with your cache and your queue.';
   },
 };
 
-async function showQueue(stage: Stage, key: string): Promise<void> {
-  await stage.show(add, ({ args }: Call<[string]>) => {
-    if (args[0] !== key) return undefined;
-    const meaning = 'A handler puts only the key into your queue.';
-    return { asked: `queue.add("${key}")`, answered: 'nothing', meaning };
-  });
-  await stage.show(work, ({ result }: Call<unknown, { key: string } | undefined>) => {
-    if (result?.key !== key) return undefined;
-    return {
-      asked: 'processNextWorkItem(queue, controller, informers)',
-      answered: `{ key: "${key}" }`,
-      meaning: 'Your worker has taken the key and called the controller with it.',
-    };
-  });
+async function listFirst(stage: Stage, way: Pipeline): Promise<void> {
+  await stage.step(
+    `A controller wants ${replicas} Pods, and they exist. Your informer lists them.`,
+    'kubectl get pods --show-labels',
+  );
+  const heard: string[] = [];
+  while (heard.length < replicas) heard.push(`add ${await way.create()}`);
+  await way.make(
+    [way.list()],
+    { heard },
+    { asked: '#fill(web-1, web-2, web-3)', travels: ['apiserver', 'cache', 'list'] },
+  );
+  await stage.step('A second handler comes late. It must hear of all Pods, too.');
+  await way.make([{ do: 'join' }], { heard }, { travels: ['cache', 'handler', 'all Pods'] });
 }
 
-async function showChange(stage: Stage): Promise<void> {
-  const isScaled = (object?: Deployment) =>
-    object?.kind === 'Deployment' && object.spec?.replicas === 2;
-  await stage.show(onUpdate, ({ args: [before, after] }: Call<[Deployment, Deployment]>) => {
-    if (!isScaled(after)) return undefined;
-    return {
-      asked: 'poll()',
-      answered: `calls onUpdate(${tell(before)}; ${tell(after)})`,
-      meaning: 'The old object comes from your cache, and the new one from the watch.',
-    };
-  });
-  await stage.show(get, ({ args, result }: Call<string[], Deployment>) => {
-    if (!isScaled(result)) return undefined;
-    return {
-      asked: `informer.get("${args[0]}", "${args[1]}")`,
-      answered: tell(result),
-      meaning: 'The controller reads from your cache, and does not ask the apiserver.',
-    };
-  });
+async function watch(stage: Stage, way: Pipeline): Promise<void> {
+  await stage.step(
+    'The scene changes web-1, and deletes web-2.',
+    'kubectl label pod web-1 version=v2 --overwrite',
+    'kubectl delete pod web-2',
+  );
+  await way.relabel('web-1', 'v2');
+  await way.make(
+    [event(way, 'MODIFIED', 'web-1')],
+    { heard: ['update web-1 v1 to v2'] },
+    { asked: '#apply(MODIFIED web-1 v2)', travels: ['apiserver', 'cache', 'MODIFIED web-1'] },
+  );
+  await way.delete('web-2');
+  await way.make(
+    [event(way, 'DELETED', 'web-2')],
+    { heard: ['delete web-2'] },
+    { asked: '#apply(DELETED web-2)', travels: ['apiserver', 'cache', 'DELETED web-2'] },
+  );
+  await replace(way);
 }
 
-function tell({ metadata, spec }: Deployment): string {
-  return `Deployment ${metadata?.name}, replicas: ${spec?.replicas}`;
+async function listAgain(stage: Stage, way: Pipeline): Promise<void> {
+  await stage.step(
+    'The scene deletes web-3, but the event is lost. Your informer lists again.',
+    'kubectl delete pod web-3',
+  );
+  await way.delete('web-3');
+  const heard = ['update web-1', 'update web-4', 'tombstone web-3'];
+  await way.make(
+    [way.list()],
+    { heard },
+    { asked: '#replace(web-1, web-4)', travels: ['apiserver', 'cache', 'new list'] },
+  );
+  await replace(way);
+}
+
+async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
+  await stage.step(
+    'The scene deletes web-4, and adds its key twice. A worker must replace it once.',
+    'kubectl delete pod web-4',
+  );
+  await way.delete('web-4');
+  const key = `${stage.namespace}/web-4`;
+  const add: Move = { do: 'add', key };
+  await way.make(
+    [event(way, 'DELETED', 'web-4'), add, { do: 'add', key: `${stage.namespace}/web-1` }, add],
+    { queue: ['web-4', 'web-1'] },
+    { asked: 'add(web-4), add(web-1), add(web-4)', travels: ['handler', 'queue', '3 keys'] },
+  );
+  await way.make([{ do: 'get' }], { taken: ['web-4'] }, { travels: ['queue', 'worker', 'a key'] });
+  await stage.step('The key comes again during the work. It must wait for "done".');
+  await way.make([add], { queue: ['web-1'] }, { travels: ['handler', 'queue', 'web-4'] });
+  await replace(way);
+  await way.make(
+    [{ do: 'done', key }],
+    { queue: ['web-1', 'web-4'] },
+    { asked: 'done(web-4)', travels: ['worker', 'queue', 'done'] },
+  );
+}
+
+async function work(stage: Stage, way: Pipeline): Promise<void> {
+  await stage.step(
+    'The scene deletes web-5. The first sync fails, so your worker must try again.',
+    'kubectl delete pod web-5',
+  );
+  await way.delete('web-5');
+  const keys = ['web-5'];
+  await way.make(
+    [{ do: 'connect' }, event(way, 'DELETED', 'web-5')],
+    { queue: keys },
+    { travels: ['handler', 'queue', 'a key'] },
+  );
+  await way.make(
+    [{ do: 'work', fails: true }],
+    { taken: keys, queue: keys },
+    { asked: 'processNextWorkItem(), and sync throws', travels: ['queue', 'worker', 'web-5'] },
+  );
+  await way.make(
+    [{ do: 'work', fails: false }],
+    { taken: keys, queue: [] },
+    { asked: 'processNextWorkItem(), and sync returns', travels: ['queue', 'worker', 'web-5'] },
+  );
+  await replace(way);
+}
+
+/** The controller creates a Pod, and the watch tells of it. */
+async function replace(way: Pipeline): Promise<void> {
+  const name = await way.create();
+  await way.make(
+    [event(way, 'ADDED', name)],
+    { heard: [`add ${name}`] },
+    { travels: ['apiserver', 'cache', `ADDED ${name}`] },
+  );
+}
+
+function event(way: Pipeline, type: ObjectEvent['type'], name: string): Move {
+  return { do: 'event', event: { type, object: way.objectOf(name) } };
 }

@@ -1,0 +1,91 @@
+import type { Pod, Stored, WatchEvent } from 'course/kit';
+import type { InformerMove as Move, InformerOutcome as Outcome } from '#scene';
+import type { ClusterParts } from '../parts.ts';
+
+/** Runs beside the learner's file. `play` begins anew each time, because only emptying a queue shows what is in it. */
+export function rigInformer(file: ClusterParts['controllers/informer-workqueue']): {
+  play(moves: readonly Move[]): Outcome;
+} {
+  return {
+    play(moves: readonly Move[]): Outcome {
+      const outcome: Outcome = { cache: [], heard: [], queue: [], taken: [] };
+      let [now, listed, events] = [0, [] as Stored<Pod>[], [] as WatchEvent<Pod>[]];
+      const clock = { now: () => now };
+      const watch = { drain: () => events.splice(0), ended: () => true, stop() {} };
+      const list = () => ({ metadata: { resourceVersion: '1' }, items: listed });
+      const informer = new file.SharedInformer<Pod>({ list, watch: () => watch }, { clock });
+      let queue: InstanceType<typeof file.RateLimitingQueue> | undefined;
+      const versionOf = (pod?: Pod) => pod?.metadata?.labels?.version;
+      const hear = (verb: string, pod?: Pod, more = '') =>
+        void outcome.heard.push(`${verb} ${pod?.metadata?.name}${more}`);
+      const takeAll = () => {
+        const keys: string[] = [];
+        for (let key = queue?.get(); key && keys.length < 8; key = queue?.get()) keys.push(key);
+        return keys;
+      };
+
+      const make = (move: Move) => {
+        if (move.do === 'list') {
+          listed = move.pods;
+          if (informer.hasSynced()) {
+            events = [{ type: 'ERROR', object: { code: 410 } } as WatchEvent<Pod>];
+            informer.poll();
+          } else
+            informer.addEventHandler({
+              onAdd: (pod) => hear('add', pod),
+              onUpdate(before, after) {
+                const [from, to] = [versionOf(before), versionOf(after)];
+                hear('update', after, from === to ? '' : ` ${from} to ${to}`);
+              },
+              onDelete: (gone) =>
+                'lastKnown' in gone ? hear('tombstone', gone.lastKnown) : hear('delete', gone),
+            });
+          return informer.poll();
+        }
+        if (move.do === 'event') {
+          events = [move.event];
+          return informer.poll();
+        }
+        if (move.do === 'join') {
+          let isNew = true;
+          informer.addEventHandler({ onAdd: (pod) => void (isNew && hear('add', pod)) });
+          isNew = false;
+          return;
+        }
+        if (!queue || move.do === 'connect') queue = new file.RateLimitingQueue(clock);
+        if (move.do === 'add' || move.do === 'done') queue[move.do](move.key);
+        if (move.do === 'get') outcome.taken = [queue.get() ?? []].flat();
+        if (move.do === 'connect') {
+          informer.addEventHandler(file.enqueueKeys(queue));
+          for (const key of takeAll()) queue.done(key);
+        }
+        if (move.do !== 'work') return;
+        const sync = (key: string) => {
+          outcome.taken.push(key);
+          if (move.fails) throw new Error('the apiserver is busy');
+          return undefined;
+        };
+        file.processNextWorkItem(queue, { sync }, [informer]);
+        now += 1000;
+      };
+
+      try {
+        for (const move of moves) {
+          [outcome.heard, outcome.taken] = [[], []];
+          make(move);
+        }
+        outcome.queue = takeAll();
+      } catch (error) {
+        if ((error as Error | undefined)?.name !== 'NotImplemented') throw error;
+        outcome.unwritten = (error as Error).message.replace(/^.*yet: /, '');
+      }
+      // A controller finds only what is under its right key.
+      outcome.cache = informer
+        .list()
+        .filter(({ metadata }) => informer.get(metadata.namespace!, metadata.name))
+        .map((pod) => `${pod.metadata.name} ${versionOf(pod)}`)
+        .sort();
+      return outcome;
+    },
+  };
+}
