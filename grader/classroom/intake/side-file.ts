@@ -10,7 +10,7 @@ export interface SideFile {
 
 /** Those of systems, editors and workspaces, and what the course writes or reads itself. They are never opened. */
 const harmlessFiles =
-  /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package(?:-lock)?\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
+  /^(?:\.(?:_.*|DS_Store|localized|git\w*|keep|editorconfig|\w+(?:rc|ignore)(?:\.\w+)?|~lock.*)|~\$.*|thumbs\.db|desktop\.ini|Icon\r|package-lock\.json|tsconfig.*|.*\.(?:d\.ts|lock|map)|pnpm-lock\.yaml|biome\.json|license.*|assignment\.json|hand-in\.txt|submission_metadata\.yml)$/i;
 const harmlessFolders =
   /(?:^|\/)(?:node_modules|__MACOSX|dist|examples|feedback[^/]*|\.(?:git\w*|course|vscode|idea|cache|yarn|npm|devcontainer))(?:\/|$)/i;
 
@@ -20,9 +20,11 @@ export function isHarmless(path: string): boolean {
   return harmlessFiles.test(path.slice(folders.length)) || harmlessFolders.test(folders);
 }
 
-/** A workspace's README, Sakai's time, Brightspace's list and Blackboard's receipt. They are searched, but nobody needs to hear of them. */
+/** A workspace's README and package.json, Sakai's time, Brightspace's list and Blackboard's receipt. They are searched, but nobody needs to hear of them. */
 export function isExpected(path: string): boolean {
-  return /(?:^|\/)(?:readme[^/]*|timestamp\.txt)$|^index\.html$|_attempt_[\d-]+\.txt$/i.test(path);
+  return /(?:^|\/)(?:readme[^/]*|package\.json|timestamp\.txt)$|^index\.html$|_attempt_[\d-]+\.txt$/i.test(
+    path,
+  );
 }
 
 /** What a file says; null if it is no text. */

@@ -200,6 +200,7 @@ describe('the letters of a time zone', () => {
 describe('a zero', () => {
   it.each([
     ['names in hand-ins', { 'aabel/hand-in.txt': 'From: Ada Abel and Cora Cruz' }],
+    ['names in hand-ins', { 'aabel/package.json': '{ "contributors": ["Cora Cruz"] }' }],
     ['names in hand-ins', { 'aabel/partner.txt': 'ccruz' }],
     ['names in hand-ins', { 'aabel/README.md': '# Lease\n\nWritten with Cruz, Cora.' }],
     ['names in hand-ins', { 'aabel/lease.ts': '// Authors: aabel, ccruz@uni.example\na' }],

@@ -66,7 +66,8 @@ export function listStatements(
 
 /** A README tells of the task, and a sentence in a learner's file of late events, unless they speak of handing in. */
 function isProse(name: string, { label, value: text }: Field, { is }: Value): boolean {
-  if (/\/readme[^/]*$/i.test(name)) return is !== 'moment' || !suggests(label, 'submitted');
+  if (/\/(?:readme[^/]*|package\.json)$/i.test(name))
+    return is !== 'moment' || !suggests(label, 'submitted');
   const isSentence = label === '' && text.split(' ').length > 4;
   return is === 'mark' && isSentence && !suggests(text, 'submitted') && !/sorry|work/i.test(text);
 }
