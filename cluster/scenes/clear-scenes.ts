@@ -1,7 +1,7 @@
 import { prefixEnd } from 'course/kit';
 import { GoalCluster, type GoalConnection } from '../goals/playing/goal-cluster.ts';
 
-/** Marks the namespace and the nodes of a scene. Its value is the name of the namespace. */
+/** Marks the namespace of a scene, and what it has made outside of it. Its value is the name of the namespace. */
 export const sceneLabel = 'course/scene';
 
 /** Removes what a scene has made. The namespace needs a moment longer, and nobody waits for it. */
@@ -9,8 +9,9 @@ export async function clearScene(namespace: string, connection: GoalConnection):
   const cluster = new GoalCluster(namespace, connection);
   const key = `/${namespace}/`;
   await cluster.etcd({ call: 'deleteRange', key, options: { rangeEnd: prefixEnd(key) } });
-  for (const { metadata } of await cluster.list('nodes'))
-    if (metadata.labels?.[sceneLabel] === namespace) await cluster.delete('nodes', metadata.name);
+  for (const resource of ['nodes', 'priorityclasses', 'runtimeclasses'] as const)
+    for (const { metadata } of await cluster.list(resource))
+      if (metadata.labels?.[sceneLabel] === namespace) await cluster.delete(resource, metadata.name);
   const found = await cluster.get('namespaces', namespace);
   if (found && !found.metadata.deletionTimestamp) await cluster.delete('namespaces', namespace);
 }

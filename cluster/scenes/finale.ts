@@ -10,14 +10,29 @@ import {
   type Scene,
   type Stage,
   servicePort,
+  shortName,
+  type Wording,
   webDeployment,
   wordActions,
   wordFilter,
   wordRules,
   wordSync,
 } from '#scene';
+import type { PodPicture } from '#simulation';
 
 const onAdd = 'SharedInformer.addEventHandler.onAdd';
+
+/** The parts in the order in which the Pod meets them, with what each one gets and what it has done then. */
+const stations = [
+  { name: 'controller', call: 'ReplicaSetController.sync', gets: '1 Pod wanted', did: 'ordered it' },
+  { name: 'registry', call: 'Registry.create', gets: 'create a Pod', did: 'named it' },
+  { name: 'store', call: 'MvccStore.write.put', gets: 'put', did: 'keeps it' },
+  { name: 'watch hub', call: 'WatchHub.drain', gets: 'a new revision', did: 'told the watchers' },
+  { name: 'informer', call: onAdd, gets: 'an event', did: 'cached it' },
+  { name: 'scheduler', call: 'filterResources', gets: 'a Pod waits', did: 'found room' },
+  { name: 'kubelet', call: 'computePodActions', gets: 'a Pod for you', did: 'started it' },
+  { name: 'proxy', call: 'iptablesRules', gets: 'a Pod is ready', did: 'leads requests to it' },
+] as const;
 
 /** One Pod travels through all eight parts of the short way. */
 export const scene: Scene = {
@@ -32,6 +47,7 @@ export const scene: Scene = {
     'proxy/service-proxy': ['iptablesRules'],
   },
   async play(stage) {
+    const journey = new Journey(stage);
     await stage.step(
       'The scene creates a Service, and a Deployment that wants one Pod.',
       createServiceCommand,
@@ -40,23 +56,62 @@ export const scene: Scene = {
     const address = await createService(stage);
     await stage.cluster.create('deployments', webDeployment(1));
     const created = wordSync('create', 'Your controller sees that a Pod is missing.');
-    const [name] = podsWritten(await stage.show('ReplicaSetController.sync', created), 'create');
-    await showStoring(stage, name!);
-    await showSpreading(stage, name!);
-    await showStarting(stage, address);
+    const [name] = podsWritten(await journey.next(created), 'create');
+    await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
+    const pods = await awaitReady(stage, 1);
+    await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
+      call.args[1].node.metadata?.name === pods[0]!.spec?.nodeName ? wordFilter(call) : undefined,
+    );
+    await journey.next((call: ActionsCall) =>
+      wordActions(call, 'The kubelet starts a real process, as your function says.'),
+    );
+    await journey.next(wordRules(address, pods, 'Your rules lead the Service to the Pod.'));
     await stage.step(
       'The scene sends a request to the Service.',
       `curl http://${address}:${servicePort}`,
     );
-    stage.seen(`${(await stage.visit(address, servicePort)) ?? 'Nobody'} answers.`);
+    const answering = await stage.visit(address, servicePort);
+    const request = { from: 'proxy', to: shortName(name!), label: 'a request', mine: true };
+    stage.seen(`${answering ? shortName(answering) : 'Nobody'} answers.`, request);
     return 'One Pod has passed through eight parts of Kubernetes, and you wrote all eight.';
   },
 };
 
-const keyOf = (stage: Stage, pod: string) => `/registry/pods/${stage.namespace}/${pod}`;
+/** The cluster is faster than the telling. So the picture has the Pod as it was at the station that is told. */
+class Journey {
+  readonly #stage: Stage;
+  #at = -1;
 
-async function showStoring(stage: Stage, name: string): Promise<void> {
-  await stage.show('Registry.create', ({ result }: Call<unknown, Pod>) => {
+  constructor(stage: Stage) {
+    this.#stage = stage;
+    stage.draw(({ nodes, waiting }) => {
+      const home = nodes.find(({ pods }) => pods.length > 0);
+      const has = (part: string) => this.#at >= stations.findIndex(({ name }) => name === part);
+      const state = has('proxy') ? 'running' : has('scheduler') ? 'starting' : 'waiting';
+      const pods = (home?.pods ?? waiting).map(
+        ({ name }): PodPicture => ({ name: shortName(name), state }),
+      );
+      return {
+        parts: stations.map(({ name, did }) => ({ name, mine: true, note: has(name) ? did : '' })),
+        nodes: home && has('scheduler') ? [{ ...home, pods }] : [],
+        waiting: has('registry') && !has('scheduler') ? pods : [],
+      };
+    });
+  }
+
+  /** Shows the call of the next part, as it comes from the one before. */
+  next<Args, Result>(word: Wording<Args, Result>): Promise<Call<Args, Result>> {
+    const from = stations[this.#at]?.name ?? 'you';
+    const { name, call, gets } = stations[++this.#at]!;
+    return this.#stage.show<Args, Result>(call, (heard) => {
+      const words = word(heard);
+      return words && { ...words, travels: { from, to: name, label: gets, mine: false } };
+    });
+  }
+}
+
+async function showStoring(journey: Journey, key: string): Promise<void> {
+  await journey.next(({ result }: Call<unknown, Pod>) => {
     if (result.kind !== 'Pod') return undefined;
     return {
       asked: 'create(a new Pod)',
@@ -64,28 +119,21 @@ async function showStoring(stage: Stage, name: string): Promise<void> {
       meaning: 'Your registry gives the Pod its name, and writes it to etcd.',
     };
   });
-  await stage.show(
-    'MvccStore.write.put',
-    ({ args: [key], result }: Call<[string], PutResponse>) => {
-      if (key !== keyOf(stage, name)) return undefined;
-      return {
-        asked: `put("${key}", …)`,
-        answered: `revision ${result.revision}`,
-        meaning: 'Your store keeps the Pod. It counts only the changes of its own keys.',
-      };
-    },
-  );
-}
-
-async function showSpreading(stage: Stage, name: string): Promise<void> {
-  await stage.show('WatchHub.drain', ({ args: [id], result }: Call<[number], WatchResponse[]>) => {
-    const events = result.flatMap((response) => response.events);
-    const event = events.find(({ kv }) => kv.key === keyOf(stage, name));
+  await journey.next(({ args, result }: Call<[string], PutResponse>) => {
+    if (args[0] !== key) return undefined;
+    return {
+      asked: `put("${key}", …)`,
+      answered: `revision ${result.revision}`,
+      meaning: 'Your store keeps the Pod. It counts only the changes of its own keys.',
+    };
+  });
+  await journey.next(({ args: [id], result }: Call<[number], WatchResponse[]>) => {
+    const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
     const meaning = 'Your hub tells each watcher of Pods about it.';
-    return { asked: `drain(${id})`, answered: `${event.type} ${event.kv.key}`, meaning };
+    return { asked: `drain(${id})`, answered: `${event.type} ${key}`, meaning };
   });
-  await stage.show(onAdd, ({ args: [added] }: Call<[Pod]>) => {
+  await journey.next(({ args: [added] }: Call<[Pod]>) => {
     if (added.kind !== 'Pod') return undefined;
     return {
       asked: 'poll()',
@@ -93,18 +141,4 @@ async function showSpreading(stage: Stage, name: string): Promise<void> {
       meaning: 'Your informer puts the Pod into its cache, and tells its handlers.',
     };
   });
-}
-
-async function showStarting(stage: Stage, address: string): Promise<void> {
-  const pods = await awaitReady(stage, 1);
-  await stage.show('filterResources', (call: Call<[Pod, NodeInfo], Status>) =>
-    call.args[1].node.metadata?.name === pods[0]!.spec?.nodeName ? wordFilter(call) : undefined,
-  );
-  await stage.show('computePodActions', (call: ActionsCall) =>
-    wordActions(call, 'The kubelet starts a real process, as your function says.'),
-  );
-  await stage.show(
-    'iptablesRules',
-    wordRules(address, pods, 'Your rules lead the Service to the Pod.'),
-  );
 }

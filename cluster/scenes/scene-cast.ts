@@ -1,20 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
+import { transformLearnerFile } from '../../grader/engine/submission/learner-code.ts';
 import { referenceCode } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
-import { prompt, prompterModule } from './stand-in.ts';
+import { type Prompted, prompt, prompterModule } from './stand-in.ts';
 
 /** Where the reference takes the place of the learner's code. */
 export type StandingIn = 'none' | 'unwritten' | 'all';
 
 /** The files of a scene's box. */
-export interface PromptedCast extends CoreCast {
-  readonly standIns: readonly string[];
-}
+export interface PromptedCast extends CoreCast, Pick<Prompted, 'standIns' | 'isUnwritten'> {}
+
+const unprompted = { standIns: new Map(), isUnwritten: false };
 
 /** The exercises `ids` for a box. Those of `own` have a tap, and are the files of the workspace `root`. Throws SubmissionProblem. */
 export async function castScene(
@@ -26,23 +27,26 @@ export async function castScene(
   const exercises = readCatalog(courseRoot).filter(({ id }) => ids.includes(id));
   const [core, files] = [await readCoreCode(), new TakenFiles(root)];
   const cast = await castCore(core, { exercises, own, files });
-  if (standing === 'none') return { ...cast, standIns: [] };
+  if (standing === 'none') return { ...cast, ...unprompted };
   if (standing === 'all') {
     const { module, place } = await castCore(core, { exercises, own: [], files });
-    return { stage: cast.stage, module, place, standIns: [] };
+    return { stage: cast.stage, module, place, ...unprompted };
   }
   const exercise = exercises.find(({ id }) => id === own[0])!;
   const { entry } = await files.take(exercise);
+  const source = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const prompted = prompt({
     own: entry.code,
     reference: await referenceCode(exercise),
-    stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
+    stub: (await transformLearnerFile(exercise.file, source)).code,
+    source,
   });
   const prompter = `require(${JSON.stringify(prompterModule)})`;
   const part = `module.exports = { ...require('own'), stoodIn: ${prompter}.stoodIn };`;
   return {
     ...cast,
     standIns: prompted.standIns,
+    isUnwritten: prompted.isUnwritten,
     place: (stack) =>
       cast.place(
         stack.replace(/([^\s(]+):(\d+):(\d+)/g, (frame, file, line, column) =>

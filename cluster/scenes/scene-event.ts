@@ -27,7 +27,7 @@ export interface SceneCall {
   asked: string;
   answered: string;
   meaning: string;
-  /** Where the reference has answered. */
+  /** Where the reference has answered, in words: `step 4`. */
   stoodIn?: readonly string[] | 'all';
 }
 

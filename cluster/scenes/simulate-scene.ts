@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import type { Scene } from '#scene';
+import { listNames, type Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
@@ -8,6 +8,7 @@ import { performScene } from './perform-scene.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import { type SceneEnd, type SceneEvent, tellMismatch } from './scene-event.ts';
 import { SceneMachine } from './scene-machine.ts';
+import type { Prompted } from './stand-in.ts';
 
 /** A new cluster with the learner's file in it. It must have begun with the scene's `lags`. */
 export interface Theater extends Pick<Beginning, 'now' | 'nodes'>, Pick<SceneConnection, 'call'> {
@@ -16,9 +17,7 @@ export interface Theater extends Pick<Beginning, 'now' | 'nodes'>, Pick<SceneCon
 }
 
 /** What stays the same when a scene is played a second time. */
-export interface Production {
-  /** The functions for which the reference stands in. */
-  readonly standIns: readonly string[];
+export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten'> {
   /** Starts a cluster. With `isReference`, the reference takes the place of the whole file, and has its tap. */
   open(isReference: boolean): Promise<Theater>;
   /** The same without a cluster. Given this, a scene that has `alone` plays only that. */
@@ -31,18 +30,22 @@ export interface Production {
 const webPort = 8080;
 /** The dice show each of so many values once, and then begin again. */
 const throws = 24;
+const onlyReference =
+  'All went as the scene wanted, but only the reference has decided. Write the first step, and watch again.';
 
 /**
  * Plays a scene on a simulated cluster, and gives all events. It needs nothing of a computer. If the file comes to a step for which
  * nobody can stand in, the reference plays the scene as a whole, and is shown from that step on.
  */
 export async function simulateScene(scene: Scene, production: Production): Promise<SceneEvent[]> {
-  const { standIns } = production;
+  const standIns = [...production.standIns.keys()];
   const who = scene.alone && production.openAlone ? 'The scene' : 'A simulated cluster';
-  const text = `${who} runs your file as it is.${standIns.length > 0 ? ` The reference stands in for ${standIns.join(', ')}.` : ''}`;
+  const text = `${who} runs your file as it is.${standIns.length > 0 ? ` The reference stands in for ${nameSteps(standIns, production)}.` : ''}`;
   const cast: SceneEvent = { kind: 'preparing', text, cast: { standIns } };
   const own = await attempt(scene, production, false);
   const unwritten = /not implemented yet: (.*)/.exec(own.stack ?? '')?.[1];
+  if (production.isUnwritten && standIns.length > 0 && own.end.outcome === 'right')
+    return [cast, ...own.events.map(asReference), { ...own.end, text: onlyReference }];
   if (!unwritten) return [cast, ...own.events, own.end];
   const whole = await attempt(scene, production, true);
   const step = Math.max(0, listSteps(own.events).length - 1);
@@ -54,6 +57,15 @@ export async function simulateScene(scene: Scene, production: Production): Promi
     ...whole.events.slice(listSteps(whole.events)[step]).map(asReference),
     { ...own.end, text: `${reason} So the reference has played in its place.` },
   ];
+}
+
+/** `steps 2, 3 and 7`. A function that names no step is called by its name. */
+function nameSteps(functions: readonly string[], { standIns }: Production): string {
+  const steps = [...new Set(functions.flatMap((each) => standIns.get(each) ?? []))];
+  const [first, ...later] = steps.sort((a, b) => a - b).map(String);
+  const others = functions.filter((each) => !standIns.get(each)?.length);
+  const head = first ? [`${later.length > 0 ? 'steps' : 'step'} ${first}`] : [];
+  return listNames([...head, ...later, ...others]);
 }
 
 /** The end of a scene whose file has thrown or does not end. Of the stack, it tells only the message and the learner's line. */
@@ -72,7 +84,11 @@ function tellStop(stack: string, production: Production): SceneEnd {
 async function attempt(scene: Scene, production: Production, isReference: boolean) {
   const events: SceneEvent[] = [];
   let backend: SimulatedBackend<SceneMachine> | undefined;
-  const tell = (event: SceneEvent) => void events.push(event);
+  const tell = (event: SceneEvent) => {
+    if (event.kind === 'call' && Array.isArray(event.stoodIn))
+      event.stoodIn = [nameSteps(event.stoodIn, production)];
+    events.push(event);
+  };
   const perform = async () => {
     if (scene.alone && production.openAlone)
       return (
@@ -135,6 +151,9 @@ function listSteps(events: readonly SceneEvent[]): number[] {
 function asReference(event: SceneEvent): SceneEvent {
   const picture: ClusterPicture | undefined =
     event.picture &&
-    JSON.parse(JSON.stringify(event.picture), (key, value) => (key === 'mine' ? undefined : value));
+    JSON.parse(JSON.stringify(event.picture), (key, value) => {
+      if (key === 'mine') return undefined;
+      return typeof value === 'string' ? value.replace(/^your /, 'the ') : value;
+    });
   return { ...event, picture, ...(event.kind === 'call' && { stoodIn: 'all' as const }) };
 }

@@ -5,12 +5,14 @@ type Node = ReturnType<typeof parser.parse>['topNode'];
 /** What a learner's code and the stage ask for to get the prompter. */
 export const prompterModule = 'course/prompter';
 
-/** The files of one exercise. The first two are CommonJS. */
+/** The files of one exercise. All are CommonJS. */
 export interface Versions {
   readonly own: string;
   readonly reference: string;
   /** As the learner got it. */
   readonly stub: string;
+  /** The stub as it is written, with its TODOs. */
+  readonly source: string;
 }
 
 /** A learner's file that can play although it is not finished. */
@@ -20,38 +22,56 @@ export interface Prompted {
   readonly columnBefore: (line: number, column: number) => number;
   /** The module that it gets as `prompterModule`. `rest()` must be called before each exchange. */
   readonly prompter: string;
-  /** The functions and methods for which the reference answers when they throw NotImplemented. */
-  readonly standIns: readonly string[];
+  /** The functions and methods for which the reference answers, each with the numbers of its steps. */
+  readonly standIns: ReadonlyMap<string, readonly number[]>;
+  /** Has the learner written none of the steps? */
+  readonly isUnwritten: boolean;
 }
 
 /** A loop is endless after so many turns in one exchange. One with slow turns is after so many milliseconds. */
 const endless = { turns: 5_000_000, slowTurns: 500, ms: 4000 };
+
+/** A body that does nothing, and one that only says that it is not written. */
+const blank = /^\{\s*(return( void 0)?;?)?\s*\}$/;
+const onlyThrows = /^\{\s*throw new [\w.]*NotImplemented\([^)]*\);?\s*\}$/;
 
 const prompter = `require(${JSON.stringify(prompterModule)})`;
 /** Short, because it is written into the learner's lines. */
 const name = '$prompter';
 
 /** Lets the reference answer where a function is not written yet, and makes each endless loop throw in its line. */
-export function prompt({ own, reference, stub }: Versions): Prompted {
-  const [mine, theirs] = [new Code(own), new Code(reference)];
+export function prompt({ own, reference, stub, source }: Versions): Prompted {
+  const [mine, theirs, given] = [new Code(own), new Code(reference), new Code(stub)];
+  const todos = new Code(source, 'ts');
+  const tasks = [...todos.functions.keys()].filter((path) => todos.bodyOf(path).includes('TODO'));
+  const isUntouched = (path: string) => mine.bodyOf(path) === given.bodyOf(path);
+  // A class with a blank method does nothing. Its other untouched tasks were made to fit that method, so they are replaced with it.
+  const idle = tasks.filter((path) => isUntouched(path) && blank.test(mine.bodyOf(path)));
+  const isIdle = (path: string) =>
+    tasks.includes(path) &&
+    isUntouched(path) &&
+    idle.some((each) => each.split('.')[0] === path.split('.')[0]);
+  // The reference calls the learner's functions, so that an early step decides as soon as it is written.
+  const borrowed = theirs.names.filter((each) => !(tasks.includes(each) && mine.bodyOf(each)));
   const inserts = mine.listLoopBodies().map((at) => ({ at, text: ` if(${name}().turn());else ` }));
-  const standIns: string[] = [];
+  const standIns = new Map<string, number[]>();
   for (const [path, node] of mine.functions) {
-    const model = theirs.functions.get(path);
     const body = node.getChild('Block');
-    if (!model || !body || !mine.textOf(body).includes('NotImplemented')) continue;
+    const throws = mine.bodyOf(path).includes('NotImplemented');
+    if (!theirs.bodyOf(path) || !body || !(throws || isIdle(path))) continue;
     // A method works on the learner's object, so it can use only what the stub has put there.
-    const members = theirs.textOf(model).match(/(?<=\.)#[\w$]+|(?<=\bthis\.)[\w$]+/g) ?? [];
     const home = mine.textOf(node.parent!);
-    const isGiven = (member: string) => [stub, home].every((text) => declares(text, member));
+    const isGiven = (member: string) => [source, home].every((text) => declares(text, member));
+    const arrow = theirs.writeArrow(path, (member) => !throws && !isGiven(member));
+    const members = arrow.match(/(?<=\.)#[\w$]+|(?<=\bthis\.)[\w$]+/g) ?? [];
     if (!members.every(isGiven)) continue;
     const shown = path.split('.').at(-1)!;
-    const answer = path.includes('.')
-      ? `(({${theirs.names}})=>${theirs.writeArrow(model)})(${name}().scope)`
-      : `${name}().scope.${path}`;
+    const answer = `(({${borrowed}})=>${arrow})(${name}().scope)`;
     const caught = `}catch($e){${name}().standIn($e,${JSON.stringify(shown)});return ${answer}(...arguments)}`;
-    inserts.push({ at: body.from + 1, text: 'try{' }, { at: body.to - 1, text: caught });
-    standIns.push(shown);
+    const opening = throws ? 'try{' : 'try{throw{name:"NotImplemented"};';
+    inserts.push({ at: body.from + 1, text: opening }, { at: body.to - 1, text: caught });
+    const steps = (throws ? mine : todos).bodyOf(path).match(/(?<=(TODO |["'])step )\d+/g) ?? [];
+    standIns.set(shown, steps.map(Number));
   }
   let code = own;
   for (const { at, text } of inserts.sort((a, b) => b.at - a.at))
@@ -60,6 +80,7 @@ export function prompt({ own, reference, stub }: Versions): Prompted {
     own: `${code}\nfunction ${name}(){return ${name}.known??=${prompter}}`,
     prompter: writePrompter(reference, theirs.names),
     standIns,
+    isUnwritten: tasks.every((path) => isUntouched(path) || onlyThrows.test(mine.bodyOf(path))),
     columnBefore(line, column) {
       const start = own.split('\n', line - 1).reduce((sum, row) => sum + row.length + 1, 0);
       let before = start + column - 1;
@@ -111,21 +132,34 @@ class Code {
   readonly #text: string;
   readonly #top: Node;
 
-  constructor(text: string) {
+  constructor(text: string, dialect = '') {
     this.#text = text;
-    this.#top = parser.parse(text).topNode;
-    for (let node = this.#top.firstChild; node; node = node.nextSibling)
+    this.#top = parser.configure({ dialect }).parse(text).topNode;
+    for (let top = this.#top.firstChild; top; top = top.nextSibling) {
+      const node = top.name === 'ExportDeclaration' ? top.lastChild! : top;
       for (const defined of node.getChildren('VariableDefinition')) this.#declare(node, defined);
+    }
   }
 
   textOf({ from, to }: Node): string {
     return this.#text.slice(from, to);
   }
 
-  /** A method as an arrow function in one line. Only a template can have had several. */
-  writeArrow(method: Node): string {
-    const [params, body] = [method.getChild('ParamList')!, method.getChild('Block')!];
-    return `${this.textOf(params)}=>${this.textOf(body)}`.replaceAll('\n', '\\n');
+  /** Empty if there is no such function. */
+  bodyOf(path: string): string {
+    const body = this.functions.get(path)?.getChild('Block');
+    return body ? this.textOf(body) : '';
+  }
+
+  /** A function as an arrow in one line. Only a template can have had several. `isInlined` chooses private methods to take along. */
+  writeArrow(path: string, isInlined: (member: string) => boolean): string {
+    const params = this.textOf(this.functions.get(path)!.getChild('ParamList')!);
+    const arrow = `${params}=>${this.bodyOf(path)}`.replaceAll('\n', '\\n');
+    return arrow.replace(/\bthis\.(#[\w$]+)(?=\()/g, (call, member) => {
+      const helper = `${path.split('.')[0]}.${member}`;
+      if (!this.functions.has(helper) || !isInlined(member)) return call;
+      return `(${this.writeArrow(helper, (each) => each !== member && isInlined(each))})`;
+    });
   }
 
   /** None where the parser does not understand all of the code: it could take something else for a loop. */

@@ -1,7 +1,7 @@
 // What the scene of an exercise imports, as `#scene`.
 
-export type { ClusterPicture } from '#simulation';
-export { countNoun } from '../words.ts';
+export { type ClusterPicture, describeCluster } from '#simulation';
+export { countNoun, listNames } from '../words.ts';
 export * from './board.ts';
 export type * from './informer-moves.ts';
 export * from './pictures.ts';

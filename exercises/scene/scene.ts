@@ -68,14 +68,14 @@ export interface SceneCluster {
   /** Merges this into an object. */
   patch(resource: ResourceName, name: string, change: object): Promise<void>;
   delete(resource: ResourceName, name: string): Promise<void>;
-  request<T>(api: { method: 'GET' | 'POST'; url: string; body?: object }): Promise<T | undefined>;
+  request<T>(api: { method: 'GET' | 'POST' | 'DELETE'; url: string; body?: object }): Promise<T | undefined>;
 }
 
 /** Where a scene plays. Each thing that it tells comes with a picture of the cluster. */
 export interface Stage {
   /** It is removed afterwards, and so are the keys of etcd that begin with `/<namespace>/`. */
   readonly namespace: string;
-  /** Nodes with these labels are removed afterwards, too. */
+  /** Nodes, PriorityClasses and RuntimeClasses with these labels are removed afterwards, too. */
   readonly labels: Readonly<Record<string, string>>;
   readonly cluster: SceneCluster;
   /** Tells what the scene does next, and the same as commands. Earlier calls cannot be shown any more. */

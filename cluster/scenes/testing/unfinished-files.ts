@@ -60,6 +60,11 @@ const creating = '// TODO step 3, Creating (rules 5 to 7): create the missing Po
 const create = 'this.#control.create(replicaSet, (replicaSet.spec?.replicas ?? 1) - pods.length);';
 const expecting =
   'this.#given.expectations.expectCreations(key, replicaSet.spec!.replicas! - pods.length);';
+const active = "throw new NotImplemented('step 1: isActive');";
+const fitting: [string, string] = [
+  "throw new NotImplemented('step 1: insufficientResources');",
+  'return rows.filter((row) => row.requested > row.capacity - row.used);',
+];
 const usable = "throw new NotImplemented('step 1: usableEndpoints');";
 const comparing = `if (run?.state === 'Running') return { name, keep: true };
   return { name, start: restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && !hasSucceeded(run)) };`;
@@ -129,8 +134,25 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
     ['a syntax error', /cannot be read: start\/warm-up.ts:\d+/, stub([firstNode, 'return (;'])],
   ]),
+  ...files('scheduler/node-resources-fit', [
+    ['the stub', /only the reference has decided/, stub()],
+    ['step 1', /pair to wait, but .* 5 of 4 CPUs.* step 2/, stub(fitting)],
+    ['knows-no-sidecars', /mesh to wait, but .* step 3/],
+    ['forgets-overhead', /vm to wait, but .* step 3/],
+    ['does-not-look-at-what-is-used', /late to wait, but .* 6 of 4 CPUs.* step 1/],
+    ['equal-does-not-fit', /big-1 on a node, but .* has 3 CPUs free.* step 1/],
+    ['prefers-full-nodes', /web-2 on an empty node.* step 4/],
+  ]),
   ...files('controllers/replicaset', [
-    ['the stub', /wanted 3 Pods, but .* none/, stub()],
+    ['the stub', /only the reference has decided/, stub()],
+    [
+      'step 1',
+      /^All went as the scene wanted\./,
+      stub([active, 'return !pod.metadata?.deletionTimestamp;']),
+    ],
+    ['a wrong step 1', /none came while the old one was ending/, stub([active, 'return true;'])],
+    ['a-terminating-pod-counts', /none came while the old one was ending/],
+    ['only-running-pods-count', /wanted 3 Pods to be created, but .* created/],
     ['step 3', /wanted 3 Pods to be created, but .* created [4-9]/, stub([creating, create])],
     ['does-not-expect-creations', /wanted 3 Pods to be created, but .* created [4-9]/],
     [

@@ -1,3 +1,4 @@
+import type { Deployment } from 'course/kit';
 import {
   type Call,
   type ClusterPicture,
@@ -12,9 +13,12 @@ import {
   scaleWeb,
   shortName,
   webDeployment,
+  webSpec,
 } from '#scene';
 
 const you = 'your controller';
+/** The deleted Pod needs so many seconds to end. After so many looks, even a late cache has shown that it does. */
+const ending = { seconds: 6, looks: 22 };
 
 /** A Deployment is created, loses a Pod, and shrinks. */
 export const scene: Scene = {
@@ -24,7 +28,7 @@ export const scene: Scene = {
   async play(stage) {
     drawCount(stage, 3);
     await stage.step('The scene creates a Deployment that wants 3 Pods.', createWebCommand(3));
-    await stage.cluster.create('deployments', webDeployment(3));
+    await stage.cluster.create('deployments', slowDeployment(3));
     return (
       (await follow(stage, 0, 3)) ??
       (await losePod(stage)) ??
@@ -34,10 +38,22 @@ export const scene: Scene = {
   },
 };
 
+/** Its Pods are Pending for a moment, and they end slowly. So it matters which Pods count. */
+function slowDeployment(replicas: number): Deployment {
+  const deployment = webDeployment(replicas);
+  deployment.spec!.template.spec = {
+    ...webSpec({ lifecycle: { preStop: { sleep: { seconds: ending.seconds } } } }),
+    terminationGracePeriodSeconds: ending.seconds,
+    initContainers: [{ name: 'prepare', image: 'busybox', command: ['sh', '-c', 'sleep 1; exit 0'] }],
+  };
+  return deployment;
+}
+
 async function losePod(stage: Stage): Promise<Mismatch | undefined> {
   const { name } = (await stage.cluster.list('pods'))[0]!.metadata;
-  await stage.step('The scene deletes one of the Pods.', `kubectl delete pod ${name}`);
-  await stage.cluster.delete('pods', name);
+  await stage.step('The scene deletes one of the Pods. It needs a while to end.', `kubectl delete pod ${name}`);
+  const url = `/api/v1/namespaces/${stage.namespace}/pods/${name}`;
+  await stage.cluster.request({ method: 'DELETE', url });
   return follow(stage, 2, 3);
 }
 
@@ -52,12 +68,14 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
   const done = { create: 0, delete: 0 };
   const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
   const findExcess = () => verbs.find((verb) => done[verb] > needed[verb]);
-  let count = from;
+  let [count, waited] = [from, 0];
+  const isLate = () => waited >= ending.looks;
   const isDone = (plain: ClusterPicture) => {
     const pods = listPods(plain);
     count = countActive(plain);
-    const isSettled = pods.every(({ state }) => state === 'running');
-    return findExcess() !== undefined || (count === to && isSettled);
+    const isSettled = pods.every(({ state }) => state === 'running' || state === 'leaving');
+    if (count < to && pods.length > count) waited++;
+    return findExcess() !== undefined || isLate() || (count === to && isSettled);
   };
   await stage.watch(isDone, (call: Call<[string]>) => {
     for (const verb of verbs) done[verb] += podsWritten(call, verb).length;
@@ -78,6 +96,8 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
       wanted: `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
       came: `your controller has ${excess}d ${done[excess]}`,
     };
+  if (isLate())
+    return { wanted: 'a new Pod at once', came: 'none came while the old one was ending' };
   if (count === to) return undefined;
   const came = `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`;
   return { wanted: countNoun(to, 'Pod'), came };

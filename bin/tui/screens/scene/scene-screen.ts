@@ -160,6 +160,7 @@ function drawStatus(state: SceneState): Line {
   if (end?.outcome) return line(words.saveAgain, 'accent');
   if (end) return end.ok ? line(words.over, 'muted') : line(words.failed, 'warning');
   const stops = listStops(state);
+  if (stops.length === 0) return line(words.preparing, 'accent');
   const step = stops.filter((at) => at <= state.at).length;
   if (state.paused) return line(words.paused(step, stops.length), 'accent');
   return line(state.still ? words.playingStill : words.playing, 'accent');

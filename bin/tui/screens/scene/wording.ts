@@ -2,6 +2,7 @@
 export const words = {
   title: 'Your code at work',
   finale: 'One Pod, through the parts that you wrote',
+  preparing: 'The scene is being prepared. That takes a few seconds …',
   playing: 'The scene plays …',
   playingStill: 'The scene plays. When it is over, the arrow keys step through it.',
   commands: 'You need not type the commands. The scene does the same.',
