@@ -11,6 +11,7 @@ export { isUpToDate } from './bundle/up-to-date.ts';
 export { DebugPort } from './debugging/debug-port.ts';
 export { declaredTypes } from './engine/declared/declared-types.ts';
 export { Grader } from './engine/grader.ts';
+export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export {

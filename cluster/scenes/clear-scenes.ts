@@ -11,7 +11,8 @@ export async function clearScene(namespace: string, connection: GoalConnection):
   await cluster.etcd({ call: 'deleteRange', key, options: { rangeEnd: prefixEnd(key) } });
   for (const resource of ['nodes', 'priorityclasses', 'runtimeclasses'] as const)
     for (const { metadata } of await cluster.list(resource))
-      if (metadata.labels?.[sceneLabel] === namespace) await cluster.delete(resource, metadata.name);
+      if (metadata.labels?.[sceneLabel] === namespace)
+        await cluster.delete(resource, metadata.name);
   const found = await cluster.get('namespaces', namespace);
   if (found && !found.metadata.deletionTimestamp) await cluster.delete('namespaces', namespace);
 }

@@ -24,7 +24,12 @@ const onAdd = 'SharedInformer.addEventHandler.onAdd';
 
 /** The parts in the order in which the Pod meets them, with what each one gets and what it has done then. */
 const stations = [
-  { name: 'controller', call: 'ReplicaSetController.sync', gets: '1 Pod wanted', did: 'ordered it' },
+  {
+    name: 'controller',
+    call: 'ReplicaSetController.sync',
+    gets: '1 Pod wanted',
+    did: 'ordered it',
+  },
   { name: 'registry', call: 'Registry.create', gets: 'create a Pod', did: 'named it' },
   { name: 'store', call: 'MvccStore.write.put', gets: 'put', did: 'keeps it' },
   { name: 'watch hub', call: 'WatchHub.drain', gets: 'a new revision', did: 'told the watchers' },

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
-import { transformLearnerFile } from '../../grader/engine/submission/learner-code.ts';
-import { referenceCode } from '../../grader/hosting.ts';
+import { referenceCode, transformLearnerFile } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';

@@ -39,8 +39,8 @@ const onlyReference =
  */
 export async function simulateScene(scene: Scene, production: Production): Promise<SceneEvent[]> {
   const standIns = [...production.standIns.keys()];
-  const who = scene.alone && production.openAlone ? 'The scene' : 'A simulated cluster';
-  const text = `${who} runs your file as it is.${standIns.length > 0 ? ` The reference stands in for ${nameSteps(standIns, production)}.` : ''}`;
+  const how = scene.alone && production.openAlone ? 'as it is' : 'on a simulated cluster';
+  const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference stands in for ${nameSteps(standIns, production)}.` : ''}`;
   const cast: SceneEvent = { kind: 'preparing', text, cast: { standIns } };
   const own = await attempt(scene, production, false);
   const unwritten = /not implemented yet: (.*)/.exec(own.stack ?? '')?.[1];

@@ -68,7 +68,11 @@ export interface SceneCluster {
   /** Merges this into an object. */
   patch(resource: ResourceName, name: string, change: object): Promise<void>;
   delete(resource: ResourceName, name: string): Promise<void>;
-  request<T>(api: { method: 'GET' | 'POST' | 'DELETE'; url: string; body?: object }): Promise<T | undefined>;
+  request<T>(api: {
+    method: 'GET' | 'POST' | 'DELETE';
+    url: string;
+    body?: object;
+  }): Promise<T | undefined>;
 }
 
 /** Where a scene plays. Each thing that it tells comes with a picture of the cluster. */

@@ -6,7 +6,7 @@ const beatMs = 200;
 
 /** For how many beats an event is shown before the next one comes, so that people can read along. */
 export function beatsOf({ kind }: SceneEvent): number {
-  return { preparing: 0, step: 8, call: 10, seen: 6, picture: 2, end: 0 }[kind];
+  return { preparing: 0, step: 10, call: 14, seen: 8, picture: 2, end: 0 }[kind];
 }
 
 /** The scene that plays, as long as its screen is in front. It tells each event at once, and beats the time for the screen. */

@@ -44,14 +44,19 @@ function slowDeployment(replicas: number): Deployment {
   deployment.spec!.template.spec = {
     ...webSpec({ lifecycle: { preStop: { sleep: { seconds: ending.seconds } } } }),
     terminationGracePeriodSeconds: ending.seconds,
-    initContainers: [{ name: 'prepare', image: 'busybox', command: ['sh', '-c', 'sleep 1; exit 0'] }],
+    initContainers: [
+      { name: 'prepare', image: 'busybox', command: ['sh', '-c', 'sleep 1; exit 0'] },
+    ],
   };
   return deployment;
 }
 
 async function losePod(stage: Stage): Promise<Mismatch | undefined> {
   const { name } = (await stage.cluster.list('pods'))[0]!.metadata;
-  await stage.step('The scene deletes one of the Pods. It needs a while to end.', `kubectl delete pod ${name}`);
+  await stage.step(
+    'The scene deletes one of the Pods. It needs a while to end.',
+    `kubectl delete pod ${name}`,
+  );
   const url = `/api/v1/namespaces/${stage.namespace}/pods/${name}`;
   await stage.cluster.request({ method: 'DELETE', url });
   return follow(stage, 2, 3);

@@ -116,6 +116,7 @@ async function wait(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
 
 /** The first container of each of these Pods fits, and the whole Pod does not. */
 async function hideRequests(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
+  stage.seen('So far, each Pod is in the right place. The next Pods are harder to count.');
   const [first, more] = [round(nodes.mostRoom / 2), round(nodes.mostRoom)];
   const [web, helper] = [container('web', first), container('helper', more)];
   await stage.cluster.create('runtimeclasses', {
@@ -125,7 +126,12 @@ async function hideRequests(stage: Stage, nodes: Nodes): Promise<Mismatch | unde
   });
   const third = 'Next comes step 3, "Init containers and overhead"';
   const guests: [name: string, has: string, next: string, Partial<PodSpec>][] = [
-    ['pair', 'a second one', 'Next comes step 2, "What a Pod requests"', { containers: [web, helper] }],
+    [
+      'pair',
+      'a second one',
+      'Next comes step 2, "What a Pod requests"',
+      { containers: [web, helper] },
+    ],
     ['mesh', 'a sidecar', third, { initContainers: [{ ...helper, restartPolicy: 'Always' }] }],
     ['vm', 'an overhead', third, { runtimeClassName: stage.namespace }],
   ];
@@ -153,11 +159,18 @@ class Nodes {
   #now: ClusterPicture;
 
   static async measure(stage: Stage): Promise<Nodes> {
-    const all = await stage.cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
+    const all = await stage.cluster.request<{ items: Pod[] }>({
+      method: 'GET',
+      url: '/api/v1/pods',
+    });
     const nodes = await stage.cluster.list('nodes');
     const open = nodes.filter(({ spec }) => !spec?.taints?.length && !spec?.unschedulable);
     const before = describeCluster(nodes, all!.items, { showsCpu: true });
-    return new Nodes(stage, before, open.map(({ metadata }) => metadata.name));
+    return new Nodes(
+      stage,
+      before,
+      open.map(({ metadata }) => metadata.name),
+    );
   }
 
   private constructor(stage: Stage, before: ClusterPicture, open: readonly string[]) {
@@ -169,7 +182,10 @@ class Nodes {
       const nodes = plain.nodes.map((node) => {
         const load = before.nodes.find(({ name }) => name === node.name)?.load;
         const added = this.cpuOf(node.pods.map(({ name }) => name));
-        return { ...node, load: load && { ...load, used: Math.round(load.used * 1000 + added) / 1000 } };
+        return {
+          ...node,
+          load: load && { ...load, used: Math.round(load.used * 1000 + added) / 1000 },
+        };
       });
       const waiting = plain.waiting.map((pod) => ({ ...pod, note: cpus(this.cpuOf([pod.name])) }));
       this.#now = { parts: [{ name: you, mine: true }], nodes, waiting };

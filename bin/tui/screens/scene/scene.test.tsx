@@ -24,10 +24,10 @@ function passedAt(id: string, facts: FixtureFacts = {}): FixtureFacts {
   };
 }
 
-/** The picture after so many pauses for reading, of ten beats each. */
+/** The picture after so many pauses for reading, of sixteen beats each. */
 async function pictureAfter(pauses: number): Promise<string> {
   await stage.picture();
-  for (let pause = 0; pause < pauses * 10; pause++) stage.ports.pass();
+  for (let pause = 0; pause < pauses * 16; pause++) stage.ports.pass();
   return stage.picture();
 }
 
