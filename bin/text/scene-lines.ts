@@ -53,7 +53,9 @@ export interface PictureSetting {
 
 /** The picture of a scene's cluster. */
 export function scenePictureLines(picture: ClusterPicture, setting: PictureSetting): Line[] {
-  if (setting.spoken) return wrapLine(line(tellCluster(picture).join(' ')), setting.columns);
+  // Only the rows that change are read again, so each sentence begins its own.
+  if (setting.spoken)
+    return tellCluster(picture).flatMap((told) => wrapLine(line(told), setting.columns));
   return pictureLines({ picture: drawCluster(picture, setting) });
 }
 

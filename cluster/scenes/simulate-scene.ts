@@ -59,13 +59,14 @@ export async function simulateScene(scene: Scene, production: Production): Promi
   ];
 }
 
-/** `steps 2, 3 and 7`. A function that names no step is called by its name. */
+/** `steps 2, 3 and 7`, or `steps 2 to 7`. A function that names no step is called by its name. */
 function nameSteps(functions: readonly string[], { standIns }: Production): string {
   const steps = [...new Set(functions.flatMap((each) => standIns.get(each) ?? []))];
   const [first, ...later] = steps.sort((a, b) => a - b).map(String);
   const others = functions.filter((each) => !standIns.get(each)?.length);
   const head = first ? [`${later.length > 0 ? 'steps' : 'step'} ${first}`] : [];
-  return listNames([...head, ...later, ...others]);
+  const isRun = later.length > 1 && steps.at(-1)! - steps[0]! === later.length;
+  return listNames([...(isRun ? [`${head} to ${later.at(-1)}`] : [...head, ...later]), ...others]);
 }
 
 /** The end of a scene whose file has thrown or does not end. Of the stack, it tells only the message and the learner's line. */

@@ -63,10 +63,3 @@ export function awaitReady(stage: Stage, count: number): Promise<Stored<Pod>[]> 
     return ready.length === count && ready;
   });
 }
-
-/** `web-1 runs on node-2.`, for each Pod. */
-export function tellPlaces(pods: readonly Stored<Pod>[]): string {
-  return pods
-    .map(({ metadata, spec }) => `Pod ${metadata.name} runs on ${spec?.nodeName}.`)
-    .join(' ');
-}

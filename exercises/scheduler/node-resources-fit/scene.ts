@@ -180,10 +180,11 @@ class Nodes {
     this.#now = before;
     stage.draw((plain) => {
       const nodes = plain.nodes.map((node) => {
-        const load = before.nodes.find(({ name }) => name === node.name)?.load;
+        const { load, pods = [] } = before.nodes.find(({ name }) => name === node.name) ?? {};
         const added = this.cpuOf(node.pods.map(({ name }) => name));
         return {
           ...node,
+          ...(pods.length > 0 && { note: `+ ${pods.length} of yours` }),
           load: load && { ...load, used: Math.round(load.used * 1000 + added) / 1000 },
         };
       });

@@ -66,7 +66,7 @@ it('people can pause, step back and forth, and see the commands', async () => {
   stage.press('w');
   expect(await pictureAfter(0)).not.toContain('etcdctl');
   stage.press('space');
-  expect(await pictureAfter(3)).toContain('Step 1 of 4');
+  expect(await pictureAfter(3)).toContain('Moment 1 of 4');
   stage.press('right', 'right', 'left');
   expect(await pictureAfter(3)).toContain('is asked');
   stage.press('space');

@@ -7,7 +7,7 @@ export const words = {
   playingStill: 'The scene plays. When it is over, the arrow keys step through it.',
   commands: 'You need not type the commands. The scene does the same.',
   living: 'Your own cluster runs your code.',
-  paused: (step: number, steps: number) => `Step ${step} of ${steps}. The scene waits for you.`,
+  paused: (step: number, steps: number) => `Moment ${step} of ${steps}. The scene waits for you.`,
   saveAgain: 'Save your file, and the scene plays again.',
   early: 'Press w to watch what your file does so far.',
   failed: 'The scene stopped. r plays it again, and Enter goes on.',
