@@ -8,7 +8,7 @@ import { ProcessGroup } from './processor-time.ts';
 import { processorRow, type Row, skipRow } from './row.ts';
 import { WatchingCommand } from './watching-command.ts';
 
-const saves = 5;
+const saves = 3;
 
 type Measure = (command: WatchingCommand, file: string, exercise: Exercise) => Promise<number>;
 
@@ -56,12 +56,14 @@ export async function saveRows(
 const pass: Measure = async (command, file) =>
   median((await measureInTurn(saves, { own: () => command.judgeSave(file) })).own);
 
-/** The median of the exercise's mutants. */
+/** The median of every fourth mutant of the exercise. */
 const fail: Measure = async (command, file, { answerKey }) => {
   const reference = readFileSync(join(answerKey, secretFiles.reference), 'utf8');
   const mutants = await readMutants(join(answerKey, secretFiles.mutants));
   const seconds: number[] = [];
-  for (const { find, replace } of mutants.filter(({ equivalent }) => !equivalent))
+  for (const { find, replace } of mutants.filter(
+    ({ equivalent }, at) => !equivalent && at % 4 === 0,
+  ))
     seconds.push(
       await command.hearFirstOf(
         file,

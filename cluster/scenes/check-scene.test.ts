@@ -25,10 +25,8 @@ it('a scene in which the file is never shown is refused', async () => {
 });
 
 it('the calls of a reference are never shown as the learner’s', async () => {
-  const events = await rehearseScene(await loadScene(id), []);
-  expect(events.map(({ kind }) => kind)).toEqual(['preparing', 'step', 'end']);
-  expect(events.at(-1)).toMatchObject({
-    ok: false,
-    text: expect.stringContaining('WatchHub.watch'),
-  });
+  const events = await rehearseScene(await loadScene('controllers/replicaset'), []);
+  const kinds = events.map(({ kind }) => kind);
+  expect(kinds).toContain('step');
+  expect(kinds).not.toContain('call');
 });

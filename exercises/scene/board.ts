@@ -83,7 +83,10 @@ export class Board {
     this.#parts.get(name)!.push({ name: '  should be', items: right });
     if (!wrong) return { wanted: rule, came: 'the order is different' };
     if (wanted.includes(wrong)) return { wanted: rule, came: `"${wrong}" came twice` };
-    return { wanted: rule, came: `"${wrong}" came${missing[0] ? `, not "${missing[0]}"` : ''}` };
+    return {
+      wanted: rule,
+      came: `the answer is "${wrong}"${missing[0] ? ` in place of "${missing[0]}"` : ''}`,
+    };
   }
 }
 

@@ -1,6 +1,6 @@
 // What the scene of an exercise imports, as `#scene`.
 
-export { type ClusterPicture, describeCluster } from '#simulation';
+export { type ClusterPicture, describeCluster, shortName } from '#simulation';
 export { countNoun, listNames } from '../words.ts';
 export * from './board.ts';
 export type * from './informer-moves.ts';

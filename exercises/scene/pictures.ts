@@ -13,8 +13,3 @@ export function mapPods(
   const nodes = picture.nodes.map((node) => ({ ...node, pods: node.pods.map(change) }));
   return { ...picture, nodes, waiting: picture.waiting.map(change) };
 }
-
-/** The name of a Deployment's Pod without the hash in its middle, so that more of them fit. */
-export function shortName(name: string): string {
-  return name.replace(/-[^-]+(?=-[^-]+$)/, '');
-}

@@ -78,7 +78,7 @@ it('shows names, then short names, then boxes, then a count', () => {
   expect(rows).toMatchInlineSnapshot(`
     [
       " n        ■ web-7d4b9c-0  ■ web-7d4b9c-1",
-      " n        ■ web…0  ■ web…1  ■ web…2  ■ web…3  ■ web…4",
+      " n        ■ web-0  ■ web-1  ■ web-2  ■ web-3  ■ web-4",
       " n        ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■ ■",
       " n        ■ ×200",
     ]

@@ -78,7 +78,7 @@ function countPods(pods: readonly PodPicture[]): Line {
   return spaced(counts, 2);
 }
 
-/** `web-7d4b9c-x2k9p` is `web…x2k9p`: the ends tell Pods apart. */
-function shortName(name: string): string {
-  return name.replace(/-.+-/, '…');
+/** The name of a Deployment's Pod without the hash in its middle, so that more of them fit: `web-x2k9p`. */
+export function shortName(name: string): string {
+  return name.replace(/-[^-]+(?=-[^-]+$)/, '');
 }

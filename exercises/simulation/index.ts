@@ -5,6 +5,7 @@ export * from './canvas.ts';
 export type * from './cluster-picture.ts';
 export * from './describe-cluster.ts';
 export * from './draw-cluster.ts';
+export { shortName } from './draw-pods.ts';
 export * from './picture.ts';
 export * from './show-cluster.ts';
 export * from './simulation.ts';

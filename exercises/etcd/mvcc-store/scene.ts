@@ -114,7 +114,7 @@ async function remove(board: Board): Promise<Mismatch | undefined> {
 
 async function compact(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 4: The store is to forget the time before revision 4.',
+    'Step 4: The store must forget its history before revision 4.',
     'etcdctl compaction 4',
   );
   const done = await board.ask<PutResponse>('store.compact', 4);

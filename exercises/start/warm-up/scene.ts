@@ -52,7 +52,7 @@ async function place(stage: Stage, name: string): Promise<string | undefined> {
     travels: { from: you, to: find(result)?.name ?? name, label: name },
   }));
   const node = find(result);
-  if (!node) return `${name} waits, because the answer was not the name of a node`;
+  if (!node) return `${name} waits, because ${JSON.stringify(result)} is not the name of a node`;
   await stage.cluster.request({
     method: 'POST',
     url: `/api/v1/namespaces/${stage.namespace}/pods/${name}/binding`,

@@ -1,3 +1,4 @@
+import { shortName } from '#simulation';
 import type {
   CallPicture,
   ClusterPicture,
@@ -59,7 +60,7 @@ function describeProgram(name: string, { components, parts }: ClusterView): Part
 
 function callOf(request: AnsweredRequest): CallPicture {
   // A request is a command, as yours are in the log. A Pod is known by the ends of its name.
-  const words = requestWords({ ...request, who: 'you' }).replace(/(?<=Pod [^\s-]+)-\S+-/, '…');
+  const words = requestWords({ ...request, who: 'you' }).replace(/(?<=Pod )\S+/, shortName);
   const label = request.status >= 400 ? `${words}: ✗ ${request.status}` : words;
   return { from: programOf(request.who), to: 'apiserver', label, mine: request.own };
 }

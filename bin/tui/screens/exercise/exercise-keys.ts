@@ -173,7 +173,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
       return { state, go: { to: 'item', item: { kind: 'lesson', id: lesson } } };
     },
   },
-  clusterKey(5),
+  clusterKey(3),
   findKey(9),
   previousStepKey(),
   {
