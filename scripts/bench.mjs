@@ -25,13 +25,14 @@ await build({
   alias: { 'course/kit': './exercises/kit/index.ts' },
   logLevel: 'warning',
 });
-const { HOME } = process.env;
+// Behind a proxy, npm needs its authority to install the package. NODE_EXTRA_CA_CERTS would slow each start of Node.
+const { HOME, npm_config_cafile = process.env.NODE_EXTRA_CA_CERTS } = process.env;
 // npm puts the packages' programs on the PATH. The course would find tsc there, as it does not where it is installed.
 const PATH = process.env.PATH.split(delimiter)
   .filter((folder) => !folder.endsWith('node_modules/.bin'))
   .join(delimiter);
 const { status } = spawnSync(process.execPath, ['bench/bundle/main.js', ...process.argv.slice(2)], {
   stdio: 'inherit',
-  env: { PATH, HOME },
+  env: { PATH, HOME, npm_config_cafile },
 });
 process.exitCode = status ?? 1;
