@@ -9,6 +9,7 @@ export const words = {
   living: 'Your own cluster runs your code.',
   paused: (step: number, steps: number) => `Moment ${step} of ${steps}. The scene waits for you.`,
   saveAgain: 'Save your file, and the scene plays again.',
+  soFar: '(w shows your code at work)',
   early: 'Press w to watch what your file does so far.',
   failed: 'The scene stopped. r plays it again, and Enter goes on.',
   over: 'The scene is over.',

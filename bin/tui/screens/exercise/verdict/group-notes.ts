@@ -9,6 +9,8 @@ import {
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../text/width.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
+import { playsEarly } from '../../scene/watch-key.ts';
+import { words as sceneWords } from '../../scene/wording.ts';
 import { words } from '../wording.ts';
 import type { VerdictSetting } from './verdict-parts.ts';
 
@@ -31,6 +33,11 @@ interface Facts {
   readonly rules: string | null;
 }
 
+/** Whether `w` is worth a word before the pass. An exercise that has a picture shows its code at work already. */
+export function offersScene({ showing, noShell, picture }: VerdictSetting): boolean {
+  return playsEarly(showing) && !noShell && !picture;
+}
+
 /** Beside a failure, groups take little room and have no numbers. Those that have passed before it share one note. */
 export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting): GroupNote[] {
   const notes = listGroupPoints(record, setting.points).map(({ group }) => {
@@ -44,7 +51,8 @@ export function notesBesideFailure(record: ResultRecord, setting: VerdictSetting
   if (passed < 1) return notes;
   const steps = setting.steps.findIndex(({ standing }) => standing !== 'works');
   const title = steps > 0 ? words.passedSteps(steps) : words.passedParts(passed);
-  return [{ ...notes[0]!, title }, ...notes.slice(passed)];
+  const text = steps > 0 && offersScene(setting) ? ` ${sceneWords.soFar}` : '';
+  return [{ ...notes[0]!, title, text }, ...notes.slice(passed)];
 }
 
 /** A note for each group. The longest one that has room with the longest title says how they are told. */

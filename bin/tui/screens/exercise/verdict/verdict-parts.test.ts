@@ -64,7 +64,7 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
 
 it('a failure tells its step, its rule, the remark, what differs, and then the last calls', () => {
   expect(screen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
-    '  ✓ Steps 1 and 2 work',
+    '  ✓ Steps 1 and 2 work (w shows your code at work)',
     '▾ ✗ Step 3 of 4: Delete',
     '  ▾ ✗ counts',
     '    rule 1    delete counts the keys.',

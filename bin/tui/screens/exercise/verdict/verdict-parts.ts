@@ -10,7 +10,7 @@ import {
 import { indentLines, type Line, line, span } from '../../../../text/line.ts';
 import { wrapLine } from '../../../../text/wrap.ts';
 import type { ResultRecord } from '../../../ports.ts';
-import { invitationLines, playsEarly, type Showing } from '../../scene/watch-key.ts';
+import { invitationLines, type Showing } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';
 import type { Folds, Pictured } from '../exercise-state.ts';
 import { stepAtHand } from '../step-at-hand.ts';
@@ -25,6 +25,7 @@ import {
   outputId,
   typeErrorsId,
 } from './fold-page.ts';
+import { offersScene } from './group-notes.ts';
 import { groupParts } from './group-parts.ts';
 import { wrapRecordText } from './label-lines.ts';
 import { signOfRecord } from './record-sign.ts';
@@ -97,11 +98,10 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   ];
 }
 
-/** A step has just begun to work. An exercise that has a picture shows that already. */
+/** A step has just begun to work. */
 function invitesEarly(record: ResultRecord, setting: VerdictSetting): boolean {
-  const { showing, noShell, picture, steps } = setting;
-  const front = stepAtHand({ record, steps });
-  return playsEarly(showing) && !noShell && !picture && (front?.number ?? 0) > 1;
+  const front = stepAtHand({ record, steps: setting.steps });
+  return offersScene(setting) && (front?.number ?? 0) > 1;
 }
 
 function afterPassLines({ width, showing, spoken, picture, noShell }: VerdictSetting): Line[] {
