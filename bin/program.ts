@@ -138,7 +138,7 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'scene [scene]',
-    'watch your code at work in your cluster; name a ★ exercise or finale; by default your last ★',
+    'watch your code at work, also before it passes; name a ★ exercise or finale; by default your last ★',
     'npx course scene controllers/replicaset',
   )
     .helpGroup(groups.watch)

@@ -100,10 +100,15 @@ const rules: readonly Rule[] = [
     },
   },
   {
-    says: 'a scene imports only the kit, its contract and types of exercises',
-    broken: (from, to) =>
-      /^exercises\/[^/]+\/[^/]+\/scene\.ts$/.test(from) &&
-      !/^(course\/kit$|#scene$|#exercise\/)/.test(to),
+    says: 'a scene imports only the kit, its contract, the picture, types of exercises and its own files',
+    broken: (from, to) => {
+      const [, own] = /^(exercises\/[^/]+\/[^/]+\/scene)(?:\.ts$|\/)/.exec(from) ?? [];
+      return (
+        own !== undefined &&
+        !/^(course\/kit$|#scene$|#simulation$|#exercise\/)/.test(to) &&
+        !to.startsWith(`${own}/`)
+      );
+    },
   },
   {
     says: 'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',

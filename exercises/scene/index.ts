@@ -1,9 +1,9 @@
 // What the scene of an exercise imports, as `#scene`.
 
 export { type ClusterPicture, describeCluster, shortName } from '#simulation';
+export type { InformerMove, InformerOutcome } from '#small-cluster';
 export { countNoun, listNames } from '../words.ts';
 export * from './board.ts';
-export type * from './informer-moves.ts';
 export * from './pictures.ts';
 export * from './props.ts';
 export type * from './scene.ts';

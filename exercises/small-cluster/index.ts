@@ -6,6 +6,7 @@ export * from './client/relay-client.ts';
 export * from './client/write-log.ts';
 export * from './controller/small-queue.ts';
 export * from './controller/sync-key.ts';
+export type { InformerMove, InformerOutcome } from './informer-moves.ts';
 export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
