@@ -19,8 +19,12 @@ export const silence: Scene = {
   },
   end(cluster) {
     const stuck = podsOf(cluster).filter(({ metadata }) => metadata.deletionTimestamp);
+    const [pods, ended] =
+      stuck.length === 1
+        ? [`Pod on ${lost} is`, 'its kubelet can say that it has']
+        : [`${stuck.length} Pods on ${lost} are`, 'their kubelet can say that they have'];
     return [
-      `${connections(cluster)} The ${stuck.length} Pods on ${lost} are still in the apiserver as Terminating, because only their kubelet can say that they have ended.`,
+      `${connections(cluster)} The ${pods} still in the apiserver as Terminating, because only ${ended} ended.`,
     ];
   },
   patience: 600,
