@@ -117,8 +117,8 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       first.send('[');
       await first.waitFor('w watch');
       first.send('w');
-      await first.waitFor(/Your start\/warm-up\.ts.*answers +\S*node-/s);
-      await first.waitFor('r again');
+      await first.waitFor(/Your own cluster runs your code.*answers +\S*node-/s);
+      await first.waitFor('placed six real Pods');
       first.send('q');
       expect(await first.waitFor(ended)).toContain('ended with 0');
       await type(first, 'npx course cluster down --delete');
