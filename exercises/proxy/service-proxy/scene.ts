@@ -16,6 +16,7 @@ import {
   mapPods,
   type Scene,
   type Stage,
+  scaleWeb,
   servicePort,
   shortName,
   webDeployment,
@@ -30,7 +31,7 @@ const leeway = 1;
 /** Where connections end, such as a Pod or `refused`, and how many percent do. */
 type Shares = Map<string, number>;
 
-/** A Service has no Pod, and then four, and requests reach them. */
+/** A Service has no Pod, then one, and then four, and requests reach them. */
 export const scene: Scene = {
   listens: { 'proxy/service-proxy': ['iptablesRules'] },
   async play(stage) {
@@ -38,8 +39,10 @@ export const scene: Scene = {
     await stage.step('The scene creates a Service that has no Pods yet.', createServiceCommand);
     const address = await createService(stage);
     const empty = await showRules(stage, address, []);
-    await stage.step(`The scene gives the Service ${replicas} Pods.`, createWebCommand(replicas));
-    await stage.cluster.create('deployments', webDeployment(replicas));
+    await stage.step('The scene gives the Service one Pod.', createWebCommand(1));
+    await stage.cluster.create('deployments', webDeployment(1));
+    await showRules(stage, address, await awaitReady(stage, 1));
+    await scaleWeb(stage, replicas);
     const pods = await awaitReady(stage, replicas);
     const full = await showRules(stage, address, pods);
     await sendRequests(stage, address);
