@@ -1,13 +1,16 @@
 import { zipSync } from 'fflate';
+import { type CellStyle, parseStyles } from './cell-styles.ts';
 import {
   attribute,
   columnLetters,
   elements,
   listElements,
   readAddress,
+  readLinkedPart,
   readPart,
   unpackWorkbook,
   withoutAttribute,
+  workbookPath,
 } from './sheet-xml.ts';
 
 /** What a cell is, beyond the text that it shows. */
@@ -31,21 +34,21 @@ export class SheetEditor {
   readonly #columns: readonly string[];
   readonly #formulas: readonly string[];
   readonly #merges: readonly string[];
-  readonly #percentStyles: readonly boolean[];
+  readonly #styles: readonly CellStyle[];
 
   constructor(
     readonly bytes: Uint8Array,
     name: string,
   ) {
     this.#workbook = unpackWorkbook(bytes);
-    const { parts, sheets, styles } = this.#workbook;
+    const { parts, sheets } = this.#workbook;
     this.#path = sheets.find((sheet) => sheet.name === name)!.path;
     this.#xml = readPart(parts, this.#path);
     this.#columns = listElements(this.#xml, 'col');
     this.#merges = listElements(this.#xml, 'mergeCell');
     // Only the first cell of an array has its formula.
     this.#formulas = listElements(this.#xml, 'f').filter((f) => attribute(f, 't') === 'array');
-    this.#percentStyles = listPercentStyles(readPart(parts, styles));
+    this.#styles = parseStyles(readLinkedPart(parts, workbookPath, 'styles'));
     mapRows(this.#xml, (row, content, attributes) => {
       this.#rows.set(row, attributes);
       return mapCells(content, ({ column, xml, ...cell }) => {
@@ -61,7 +64,7 @@ export class SheetEditor {
     return {
       isFormula: elements('f').test(content) || this.#formulas.some(covers),
       isMerged: this.#merges.some(covers),
-      isPercent: this.#percentStyles[Number(this.#styleOf(row, column) ?? 0)] ?? false,
+      isPercent: this.#styles[Number(this.#styleOf(row, column) ?? 0)]?.isPercent ?? false,
     };
   }
 
@@ -167,16 +170,4 @@ function calculateOnLoad(workbook: string): string {
 function isInRange(range: string, row: number, column: number): boolean {
   const [first, last = first] = range.split(':').map(readAddress);
   return first!.row <= row && row <= last!.row && first!.column <= column && column <= last!.column;
-}
-
-/** For each style of cells, whether it shows percent. The formats 9 and 10 are built in; a sign in quotes is only text. */
-function listPercentStyles(styles: string): boolean[] {
-  const own = listElements(styles, 'numFmt').filter((format) =>
-    attribute(format, 'formatCode')
-      ?.replace(/&quot;.*?&quot;|".*?"|\\./g, '')
-      .includes('%'),
-  );
-  const percent = ['9', '10', ...own.map((format) => attribute(format, 'numFmtId'))];
-  const ofCells = elements('cellXfs').exec(styles)?.[3] ?? '';
-  return listElements(ofCells, 'xf').map((xf) => percent.includes(attribute(xf, 'numFmtId')));
 }

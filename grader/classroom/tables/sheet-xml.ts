@@ -28,8 +28,14 @@ function attributePattern(name: string): RegExp {
   return new RegExp(String.raw`\s(?:\w+:)?${name}\s*=\s*(["'])(.*?)\1`, 's');
 }
 
+/** The position of a cell. Rows and columns count from 1. */
+export interface Position {
+  readonly row: number;
+  readonly column: number;
+}
+
 /** Row and column of `C7`, both from 1. */
-export function readAddress(address: string): { row: number; column: number } {
+export function readAddress(address: string): Position {
   const letters = [...address.replace(/[^A-Z]/g, '')];
   const column = letters.reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
   return { row: Number(address.replace(/\D/g, '')), column };
@@ -47,22 +53,61 @@ export function readPart(parts: Parts, path: string): string {
   return Buffer.from(parts[path] ?? []).toString();
 }
 
-/** The wanted parts of a workbook, with the paths of its styles and of its sheets, which are in the order of their tabs. */
-export function unpackWorkbook(bytes: Uint8Array, wanted = /^/) {
-  const parts: Parts = unzipSync(bytes, { filter: ({ name }) => wanted.test(name) });
-  const links = listElements(readPart(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship');
-  const pathOf = (link = '') => posix.resolve('/xl', attribute(link, 'Target') ?? '').slice(1);
-  const sheets = listElements(readPart(parts, 'xl/workbook.xml'), 'sheet').map((sheet) => ({
-    name: unescapeXml(attribute(sheet, 'name') ?? ''),
-    path: pathOf(links.find((link) => attribute(link, 'Id') === attribute(sheet, 'id'))),
+/** A link from one part to another. `type` is the last word of its URI, which is the same in strict and transitional files. */
+export interface Relationship {
+  readonly id: string;
+  readonly type: string;
+  readonly path: string;
+}
+
+export function listRelationships(parts: Parts, from: string): Relationship[] {
+  const { dir, base } = posix.parse(from);
+  const xml = readPart(parts, posix.join(dir, '_rels', `${base}.rels`));
+  return listElements(xml, 'Relationship').map((link) => ({
+    id: attribute(link, 'Id') ?? '',
+    type: posix.basename(attribute(link, 'Type') ?? ''),
+    path: posix.resolve('/', dir, unescapeXml(attribute(link, 'Target') ?? '')).slice(1),
   }));
-  const styles = pathOf(links.find((link) => attribute(link, 'Type')?.endsWith('/styles')));
-  return { parts, sheets, styles };
+}
+
+/** The XML of the part of a given type that `from` links to; empty if there is none. */
+export function readLinkedPart(parts: Parts, from: string, type: string): string {
+  const link = listRelationships(parts, from).find((candidate) => candidate.type === type);
+  return link ? readPart(parts, link.path) : '';
+}
+
+export const workbookPath = 'xl/workbook.xml';
+
+/** The parts of a workbook, and its worksheets in tab order. Chart, dialog and macro sheets hold no tables. */
+export function unpackWorkbook(bytes: Uint8Array) {
+  const parts: Parts = unzipSync(bytes);
+  const links = listRelationships(parts, workbookPath);
+  const sheets = listElements(readPart(parts, workbookPath), 'sheet').flatMap((sheet) => {
+    const link = links.find(({ id }) => id === attribute(sheet, 'id'));
+    const name = unescapeXml(attribute(sheet, 'name') ?? '');
+    return link?.type === 'worksheet' ? [{ name, path: link.path }] : [];
+  });
+  return { parts, sheets };
+}
+
+/** The content of the first element of a name. */
+export function contentOf(xml: string, name: string): string | undefined {
+  const found = elements(name).exec(xml);
+  return found ? (found[3] ?? '') : undefined;
+}
+
+/** The content of each element of a name. */
+export function listContents(xml: string, name: string): string[] {
+  return [...xml.matchAll(elements(name))].map((found) => found[3] ?? '');
+}
+
+export function isTrue(value: string | undefined): boolean {
+  return value === '1' || value === 'true';
 }
 
 const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
-function unescapeXml(text: string): string {
+export function unescapeXml(text: string): string {
   return text.replace(/&(#?)(\w+);/g, (whole, isCode, name) =>
     isCode ? String.fromCodePoint(Number(`0${name}`)) : (entities[name] ?? whole),
   );

@@ -1,0 +1,58 @@
+import { columnLetters, type Position, readAddress } from './sheet-xml.ts';
+
+/** A rectangle of cells, including its edges. */
+export interface Range {
+  readonly first: Position;
+  readonly last: Position;
+}
+
+const maxRow = 1_048_576;
+const maxColumn = 16_384;
+
+/** Parses `C7`, `$C$7:D9`, whole columns such as `C:D`, and whole rows such as `7:9`. */
+export function parseRange(text: string): Range {
+  const corners = text.toUpperCase().split(':').map(readAddress);
+  const rows = corners.map(({ row }) => row);
+  const columns = corners.map(({ column }) => column);
+  return {
+    first: { row: Math.min(...rows) || 1, column: Math.min(...columns) || 1 },
+    last: { row: Math.max(...rows) || maxRow, column: Math.max(...columns) || maxColumn },
+  };
+}
+
+export function contains({ first, last }: Range, { row, column }: Position): boolean {
+  return first.row <= row && row <= last.row && first.column <= column && column <= last.column;
+}
+
+export function formatAddress({ row, column }: Position): string {
+  return `${columnLetters(column)}${row}`;
+}
+
+const columnPattern = String.raw`\$?[A-Z]{1,3}`;
+const rowPattern = String.raw`\$?\d+`;
+const cellPattern = columnPattern + rowPattern;
+const rangePattern = `${cellPattern}(?::${cellPattern})?|${columnPattern}:${columnPattern}|${rowPattern}:${rowPattern}`;
+const wordPattern = String.raw`[\p{L}\p{N}_.\\]+`;
+
+/** The strings, references, names and function calls of a formula. */
+const tokens = new RegExp(
+  [
+    '"[^"]*"',
+    String.raw`(?:(?<sheet>(?:'[^']*')+|${wordPattern}(?::${wordPattern})?)!)?(?:(?<range>${rangePattern})(?![\p{L}\p{N}_.([])|(?<name>${wordPattern})(?<call>\()?)`,
+    String.raw`\[(?:[^[\]]|\[[^[\]]*\])*\]`,
+  ].join('|'),
+  'giu',
+);
+
+/** The formula that results from copying the one at `from` to `to`. References with a `$` stay put. */
+export function moveFormula(formula: string, from: Position, to: Position): string {
+  const move = (part: string): string => {
+    if (part.startsWith('$')) return part;
+    if (/\d/.test(part)) return String(Number(part) + to.row - from.row);
+    const column = readAddress(part.toUpperCase()).column + to.column - from.column;
+    return columnLetters(Math.max(1, column));
+  };
+  return formula.replace(tokens, (token, sheet?: string, range?: string) =>
+    range ? (sheet ? `${sheet}!` : '') + range.replace(/\$?(?:[A-Z]+|\d+)/gi, move) : token,
+  );
+}
