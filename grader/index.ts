@@ -203,8 +203,9 @@ export async function readRoster(
 ): Promise<RosterLearner[]> {
   const { parseRoster } = await import('./classroom/assignment/roster.ts');
   const { findRosterSheet } = await import('./classroom/assignment/roster-sheet.ts');
-  const { text, path, sheets, prose } = await findRosterSheet(file);
-  return parseRoster(text, path, timeZone, title, clockZone, { answers, dueMs, sheets, prose });
+  const { text, path, sheets, prose, annotations } = await findRosterSheet(file);
+  const setting = { answers, dueMs, sheets, prose, annotations };
+  return parseRoster(text, path, timeZone, title, clockZone, setting);
 }
 
 /** Graded exercises in the form that some other system reads; `root` is where the workspace lies in the repository, with `/` at its end. */

@@ -6,9 +6,10 @@ export function collect(value: string, before: readonly string[] = []): string[]
 }
 
 /** `Status=ignore`. The subject can have a `=` of its own. */
-export function answer(text: string, before: object = {}): Record<string, string> {
+export function answer(text: string, before: Record<string, string[]> = {}): typeof before {
   const [, subject, meaning] = /^(.+)=([^=]+)$/s.exec(text) ?? [];
-  if (meaning) return { ...before, [subject!]: meaning.trim() };
+  const earlier = Object.hasOwn(before, subject!) ? before[subject!]! : [];
+  if (meaning) return { ...before, [subject!]: [...earlier, meaning.trim()] };
   throw new InvalidArgumentError('write it as the question shows it, such as "Status=ignore".');
 }
 

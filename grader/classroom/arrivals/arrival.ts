@@ -7,7 +7,7 @@ import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { TakenIn } from '../intake/take-in.ts';
 import type { Seat } from '../matching/seat-learners.ts';
-import type { Partner, Statement } from '../unread/statement.ts';
+import type { UnreadValue } from '../unread/unread-value.ts';
 
 /** One attempt, read: what it holds and which exercises were found in it. */
 export interface ReadAttempt extends Attempt {
@@ -37,6 +37,19 @@ export interface Arrival extends Seat {
   readonly sides: readonly SideFile[];
 }
 
+export function hasWork({ attempts }: Arrival): boolean {
+  return attempts.length > 0;
+}
+
+/** A learner without work whom a download names together with somebody who has handed in. */
+export interface Partner {
+  readonly subject: string;
+  readonly learner: string;
+  /** The id of the learner who has handed in. */
+  readonly of: string;
+  readonly text: string;
+}
+
 /** What the roster's groups are: `teams` share their work, members of `sections` do not. */
 export type GroupMeaning = 'teams' | 'sections';
 
@@ -47,8 +60,7 @@ export interface Arrivals {
   readonly passedOver: readonly string[];
   /** The same with their texts, but for those that are known to be harmless. */
   readonly loose: readonly SideFile[];
-  /** What side files and names say that can change a grade. */
-  readonly statements: readonly Statement[];
+  readonly unread: readonly UnreadValue[];
   readonly partners: readonly Partner[];
   /** Entries whose names are not UTF-8. */
   readonly recoded: readonly NameReading[];
@@ -56,5 +68,7 @@ export interface Arrivals {
   readonly hasRoster: boolean;
   /** Undefined: the teacher has not said it. */
   readonly groups: GroupMeaning | undefined;
+  /** The course has concluded that the groups are sections. */
+  readonly assumesSections: boolean;
   readonly answers: Answers;
 }

@@ -1,12 +1,27 @@
-import { suggests } from '../assignment/column-hints.ts';
+import { mentions } from '../assignment/vocabulary.ts';
 import type { Question } from '../gradebook/questions.ts';
+import { groupBy } from '../group-by.ts';
+import type { Seat } from '../matching/seat-learners.ts';
 import { nameSome } from '../pages/name-some.ts';
+import { thresholds } from '../unread/thresholds.ts';
 import type { Arrival, Arrivals } from './arrival.ts';
 import { listDivided } from './divided-groups.ts';
 import { nameLearner } from './name-learner.ts';
 
-/** More learners than this hardly write one solution. */
-export const largestTeam = 6;
+/** Groups are sections if most members hand in their own work, and the groups are too large for teams or are named like tutorials. */
+export function areSections(seats: readonly Seat[]): boolean {
+  const members = seats.filter(({ person }) => person.group && person.team !== 'by-answer');
+  if (members.some(({ person }) => person.team || mentions(person.group, 'team'))) return false;
+  const groups = [...groupBy(members, ({ person }) => person.group)];
+  const countOwners = (some: Seat[]) => new Set(some.flatMap(({ own }) => own?.at(-1) ?? [])).size;
+  return (
+    countOwners(members) * 2 > members.length &&
+    groups.some(([, some]) => countOwners(some) > 1) &&
+    groups.every(
+      ([name, some]) => mentions(name, 'section') || some.length > thresholds.maxTeamSize,
+    )
+  );
+}
 
 /** Asks whether the groups are teams: where members' work differs, and where a learner has points only through the group. */
 export function askForGroups(
@@ -51,7 +66,7 @@ function listSharing(learners: readonly Arrival[], areMostAlone: boolean): Arriv
   const groups = [...new Set(learners.map(({ person }) => person.group))]
     .map((group) => learners.filter(({ person }) => person.group === group))
     .filter((members) => members.length > 1 && members[0]!.attempts.length > 0);
-  const small = groups.filter((members) => members.length <= largestTeam);
+  const small = groups.filter((members) => members.length <= thresholds.maxTeamSize);
   const handInOnce =
     small.length >= 3 &&
     groups.every(
@@ -60,8 +75,8 @@ function listSharing(learners: readonly Arrival[], areMostAlone: boolean): Arriv
   const isTeam = ({ person: { group, team } }: Arrival) =>
     group !== '0' &&
     (team !== undefined ||
-      suggests(group, 'team') ||
-      (!suggests(group, 'section') && (handInOnce || areMostAlone)));
+      mentions(group, 'team') ||
+      (!mentions(group, 'section', 'lab') && (handInOnce || areMostAlone)));
   return groups
     .filter((members) => !(small.includes(members) && isTeam(members[0]!)))
     .flatMap((members) => members.filter((one) => !hasOwnWork(one)));

@@ -1,5 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
+import { listUnused } from '../unread/list-unused.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
 import { missesAll } from './find-file.ts';
 import { listNotes } from './list-notes.ts';
@@ -36,9 +37,10 @@ export function listFindings(arrivals: Arrivals, assignment: Assignment): Findin
   const strangers = learners.filter(({ inRoster }) => hasRoster && !inRoster);
   const known = learners.filter(({ inRoster }) => inRoster);
   const entries = listEntries(learners);
+  const questions = listQuestions(arrivals, assignment);
   return {
     notGraded: entries.flatMap((entry) => tellNotGraded(entry, exercises)),
-    questions: listQuestions(arrivals, assignment),
+    questions,
     notMatched: strangers.flatMap(({ perhaps }) => perhaps),
     strangers: strangers.filter(({ perhaps }) => perhaps.length === 0).map(nameEntries),
     without: known
@@ -52,6 +54,7 @@ export function listFindings(arrivals: Arrivals, assignment: Assignment): Findin
         tellPassedOver(entry.attempt, exercises).map((text) => `${nameEntry(entry)}: ${text}`),
       ),
       ...listNotes(arrivals, assignment),
+      ...listUnused(arrivals, exercises, questions),
     ],
   };
 }

@@ -1,33 +1,7 @@
+import { readLateMark } from '../assignment/vocabulary.ts';
 import { foldId } from '../matching/fold.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import type { ReadAttempt } from './arrival.ts';
-
-/** Words are in lower case and without accents. Those of `unspaced` are from scripts that have no spaces between words. */
-function anyOf(words: string, unspaced: string): RegExp {
-  return new RegExp(`(?<!\\p{L})(?:${words})(?!\\p{L})|${foldId(unspaced)}`, 'u');
-}
-
-const inTime = anyOf(
-  'on ?time|in time|not late|punktlich|rechtzeitig|fristgerecht|nicht verspatet|a temps|a tiempo|no prazo|in tempo|op tijd|вовремя',
-  '按时|准时|準時|期限内',
-);
-const late = anyOf(
-  [
-    'late|overdue|past due|tardy|delayed|belated|after (?:the )?(?:deadline|due)',
-    'verspae?tet\\p{L}*|zu spae?t|nachgereicht\\p{L}*|nachreichung\\p{L}*|ue?berfae?llig|nach (?:der )?frist',
-    'retards?|tardi(?:f|ve)s?|hors delai|tarde|tardi[oa]s?|atrasad[oa]s?|(?:re|a)traso|fuera de plazo|fora do prazo|ritardo',
-    'te laat|for sent|forsenad|forsinket|myohassa|spoznion\\p{L}*|po terminie|pozde|gecikmis|terlambat',
-    'опоздани\\p{L}*|просроч\\p{L}*|поздно|متاخر',
-  ].join('|'),
-  '迟交|遲交|晚交|补交|補交|逾期|遅延|遅れ|遅刻|期限後|期限切れ|지각|늦음|늦은',
-);
-
-/** Whether the name of a folder or file calls its work late; undefined where it does not say. */
-export function readLateMark(name: string): boolean | undefined {
-  const words = foldId(name.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ').replace(/[\s_-]+/g, ' '));
-  if (inTime.test(words)) return false;
-  return late.test(words) ? true : undefined;
-}
 
 /** Adds what the names around an attempt's files say of its time. */
 export function markLate(attempt: ReadAttempt, seat: Seat): ReadAttempt {

@@ -1,13 +1,15 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
-import { tellUnread } from '../unread/tell-unread.ts';
 import type { Arrival, Arrivals } from './arrival.ts';
-import { tellUnusedColumns } from './ask-for-columns.ts';
 import { listDivided } from './divided-groups.ts';
+import { listIdleExtensions } from './early-extensions.ts';
 import { findFiles } from './find-file.ts';
 import { nameLearner } from './name-learner.ts';
 import { listUnsureTimes } from './settle-times.ts';
+
+const sectionsNote =
+  "The roster's groups look like sections, so each learner is graded alone. If they are teams, add `--groups teams`.";
 
 /** What is good to know of a class as a whole, a line each. */
 export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] {
@@ -16,10 +18,10 @@ export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] 
   return [
     ...tellUntouched(learners, exercises),
     ...tellDivided(arrivals, exercises),
-    ...tellUnusedColumns(arrivals, assignment),
+    ...(arrivals.assumesSections ? [sectionsNote] : []),
+    ...listIdleExtensions(arrivals, assignment),
     ...tellRecoded(arrivals),
     ...tellTimes(arrivals, assignment),
-    ...tellUnread(arrivals, exercises),
   ];
 }
 

@@ -3,13 +3,13 @@ import { tellHowToAnswer } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
-import { askForStatements } from '../unread/ask-for-statements.ts';
+import { askAboutValues } from '../unread/ask-about-values.ts';
 import { askForZones } from '../unread/ask-for-zones.ts';
 import { askBesideZeros } from '../unread/beside-zero.ts';
 import { askForPartners } from '../unread/partners.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
-import { askForColumns } from './ask-for-columns.ts';
 import { askForGroups } from './ask-for-groups.ts';
+import { askForEarlyExtensions } from './early-extensions.ts';
 import { findFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
@@ -26,13 +26,13 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
   );
   return [
     ...ofGroups,
-    ...askForColumns(arrivals, assignment),
+    ...askAboutValues(arrivals, assignment),
+    ...askForEarlyExtensions(arrivals, assignment),
     ...askForOwners(arrivals, exercises),
     ...(assignment.attempts === 'last'
       ? others.flatMap((one) => askForAttempt(one, exercises))
       : []),
     ...(assignment.late ? others.flatMap(askForTime) : []),
-    ...askForStatements(arrivals, assignment),
     ...askForZones(arrivals, assignment),
     ...askForPartners(arrivals, exercises),
     ...askBesideZeros(arrivals, exercises),

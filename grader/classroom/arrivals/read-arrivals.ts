@@ -20,9 +20,10 @@ import type { SideFile } from '../intake/side-file.ts';
 import { takeIn } from '../intake/take-in.ts';
 import { learnerFinder } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
-import { accountForRest } from '../unread/account-for-rest.ts';
+import { applyAnswers } from '../unread/apply-answers.ts';
 import { kindOfEnding } from '../unread/kind-of-file.ts';
 import type { Arrival, Arrivals, GroupMeaning, ReadAttempt } from './arrival.ts';
+import { areSections } from './ask-for-groups.ts';
 import { markLate } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
 import { isIgnored, isTeachers, listStrays, readAsNotes } from './strays.ts';
@@ -53,10 +54,6 @@ export async function readArrivals(
 ): Promise<Arrivals> {
   const { dir, roster, groups, answers = new Answers() } = input;
   const { labels, passedOver, ignored } = await labelAll({ ...input, answers }, assignment.title);
-  const people =
-    groups === 'sections'
-      ? roster?.map((one) => (one.team === 'by-answer' ? one : { ...one, group: '' }))
-      : roster;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const read = new Map<FoundAttempt, Uploads>();
   const handIns: HandIn[] = [];
@@ -67,7 +64,13 @@ export async function readArrivals(
     handIns.push({ ...handIn, signatures: [...new Set(signatures)] });
   }
   const ownWords = [assignment.title, ...exercises].join(' ');
-  const seats = seatLearners(handIns, people ?? null, ownWords);
+  const inGroups = seatLearners(handIns, roster, ownWords);
+  const assumesSections = !groups && areSections(inGroups);
+  const alone = roster?.map((one) => (one.team === 'by-answer' ? one : { ...one, group: '' }));
+  const seats =
+    (assumesSections || groups === 'sections') && alone
+      ? seatLearners(handIns, alone, ownWords)
+      : inGroups;
   const strays = roster ? listStrays(seats, (one) => read.get(one)!.isNotes) : [];
   const learners = seats
     .filter((seat) => !strays.includes(seat))
@@ -79,7 +82,7 @@ export async function readArrivals(
   const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
   const used = new Set([...(input.known ?? []), ...ignored, ...entries.map(({ path }) => path)]);
-  return accountForRest(
+  return applyAnswers(
     {
       learners,
       passedOver: [...passedOver, ...strayNames],
@@ -87,6 +90,7 @@ export async function readArrivals(
       recoded: entries.filter(({ encoding }) => encoding),
       hasRoster: roster !== null,
       groups,
+      assumesSections,
       answers,
     },
     assignment,

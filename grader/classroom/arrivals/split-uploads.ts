@@ -1,10 +1,10 @@
+import { readLateMark } from '../assignment/vocabulary.ts';
 import { kindOfFile } from '../intake/entry.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import { chooseTime, type HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
 import type { ReadAttempt } from './arrival.ts';
 import { isNamedFor } from './find-file.ts';
-import { readLateMark } from './late-mark.ts';
 import { compareUploads, copyMs, readVersion } from './upload-order.ts';
 
 /** Finds the exercises' files among some paths of a submission. */

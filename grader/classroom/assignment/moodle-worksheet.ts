@@ -1,10 +1,10 @@
 import { findColumn } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';
-import { suggests } from './column-hints.ts';
 import type { Extension } from './late.ts';
 import { isNothing } from './roster-cells.ts';
 import { momentOf, ownZone } from './time-zone.ts';
-import { readWrittenDate } from './written-date.ts';
+import { mentions } from './vocabulary.ts';
+import { parseWallClock } from './written-date.ts';
 
 /** What Moodle's grading worksheet tells of a learner's time. */
 export interface WorksheetRow {
@@ -46,8 +46,8 @@ export function worksheetReader(
     (name, at) => dueDate.test(name) && rows.some(({ cells }) => cells[at] !== rows[0]!.cells[at]),
   );
   const read = (text = ''): number | null => {
-    const date = readWrittenDate(text);
-    return typeof date === 'number' ? momentOf(date, timeZone ?? ownZone()) : null;
+    const wallMs = parseWallClock(text);
+    return wallMs === null ? null : momentOf(wallMs, timeZone ?? ownZone());
   };
   return (cells) => {
     // Moodle joins the parts of a status with dashes.
@@ -60,7 +60,7 @@ export function worksheetReader(
     const untilMs = read(cells[status]) ?? (isOwn ? ownMs : null);
     const isSettled = (at: number) => {
       if (at === submitted || at === due) return isNothing(cells[at]!) || read(cells[at]) !== null;
-      if (at > graded || suggests(header[at]!, 'extension', 'excused')) return false;
+      if (at > graded || mentions(header[at]!, 'extension', 'deadline', 'excused')) return false;
       return at >= grade || at === status || !/\d{4}.*\d:\d\d/.test(cells[at]!);
     };
     return {

@@ -1,53 +1,100 @@
-import type { Sheet } from '../tables/workbook.ts';
-import { isHarmless } from './column-hints.ts';
-import { namedFinder } from './named-learners.ts';
+import { addTo } from '../group-by.ts';
+import { NameSearch } from '../matching/name-search.ts';
+import type { TableRow } from '../tables/table.ts';
+import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
 import { isPersonal, readRosterTable } from './roster-header.ts';
-import type { RosterLearner } from './roster-learner.ts';
+import type { Aside, RosterLearner } from './roster-learner.ts';
+import { isHarmlessField } from './vocabulary.ts';
 
-/** What a roster's file holds beside its table. */
+/** What a roster's file holds besides the cells of its table. */
 export interface Asides {
   /** The other sheets of a workbook. */
   readonly sheets?: readonly Sheet[];
   /** Lines around the table. */
   readonly prose?: readonly string[];
+  readonly annotations?: readonly CellAnnotation[] | undefined;
 }
 
-/** What stands for the column of a line that has none. */
-export const proseColumn = 'text beside the table';
-
 /**
- * Adds to each learner's unread cells what other sheets and lines say of them, as columns such as `Extensions: Days`. A sheet with
- * the roster's own header is that of another week or lab.
+ * Attaches to each learner what the rest of the file says about them. `rows` are the learners' own rows, in the same order. Cells
+ * on other sheets become unread columns such as `Extensions: Days`.
  */
 export function addAsides(
   learners: readonly RosterLearner[],
-  ownHeader: readonly string[],
-  { sheets = [], prose = [] }: Asides,
+  own: { readonly header: readonly string[]; readonly rows: readonly TableRow[] },
+  { sheets = [], prose = [], annotations = [] }: Asides,
 ): RosterLearner[] {
-  const findNamed = namedFinder(learners);
-  // In "Week 1", the number is not the learner with the id 1.
-  const findIn = (text: string) => findNamed(text.replace(/\b\d{1,2}\b/g, ''));
-  const added = new Map<RosterLearner, Record<string, string>>();
-  const add = (named: readonly RosterLearner[], column: string, text: string) => {
-    for (const learner of named) added.set(learner, { ...added.get(learner), [column]: text });
+  const search = new NameSearch(learners.map((person) => ({ person })));
+  const asides = new Map<string, Aside[]>();
+  const columns = new Map<string, [column: string, text: string][]>();
+  const addText = (kind: Aside['kind'], text: string) => {
+    const ids = search.inProse([text]);
+    for (const id of ids) addTo(asides, id, { kind, text, isShared: ids.length > 1 });
   };
-  for (const line of prose) add(findIn(line), proseColumn, line);
-  for (const { name, path, text } of sheets.filter((sheet) => /[^\s",]/.test(sheet.text))) {
-    const { header, rows, above } = readRosterTable(Buffer.from(text), path);
-    if (header.join() === ownHeader.join()) continue;
-    for (const line of [...above, header.join(', ')]) add(findIn(line), proseColumn, line);
-    for (const { cells } of rows) {
-      const personal = cells.filter((_, at) => isPersonal(header[at]!)).join(' ');
-      const named = personal ? findNamed(personal) : findIn(cells.join(' '));
-      const rest = header.flatMap((column, at) => (isPersonal(column) ? [] : [at]));
-      if (rest.length === 0) add(named, name, 'listed');
-      for (const at of rest.filter((one) => cells[one] && !isHarmless(header[one]!)))
-        add(named, `${name}: ${header[at] || `column ${at + 1}`}`, cells[at]!);
+  const addAnnotations = (
+    all: readonly CellAnnotation[],
+    header: readonly string[],
+    owners: ReadonlyMap<number, readonly string[]>,
+  ) => {
+    for (const { line, kind, text } of all)
+      if (kind === 'comment' && !owners.has(line)) addText(kind, text);
+    for (const [line, ids] of owners) {
+      const cells = all.filter((one) => one.line === line);
+      for (const aside of describeRow(cells, header, header === own.header))
+        for (const id of ids) addTo(asides, id, aside);
     }
+  };
+
+  for (const line of prose) addText('text', line);
+  const ownLines = new Map(own.rows.map(({ line }, at) => [line, [learners[at]!.id]]));
+  addAnnotations(annotations, own.header, ownLines);
+  for (const sheet of sheets.filter(({ text }) => /[^\s",]/.test(text))) {
+    const { header, rows, above } = readRosterTable(Buffer.from(sheet.text), sheet.path);
+    // A sheet with the roster's own header belongs to another week or lab.
+    if (header.join() === own.header.join()) continue;
+    for (const line of [...above, header.join(', ')]) addText('text', line);
+    const owners = new Map<number, string[]>();
+    const rest = header.flatMap((column, at) => (isPersonal(column) ? [] : [at]));
+    for (const { line, cells } of rows) {
+      const personal = cells.filter((_, at) => !rest.includes(at)).join(' ');
+      const ids = personal.trim() ? search.inCell(personal, true) : search.inProse(cells);
+      const entries = rest
+        .filter((at) => cells[at] && !isHarmlessField(header[at]!, cells[at]))
+        .map((at): [string, string] => [
+          `${sheet.name}: ${header[at] || `column ${at + 1}`}`,
+          cells[at]!,
+        ]);
+      if (rest.length === 0) entries.push([sheet.name, 'listed']);
+      for (const id of ids) for (const entry of entries) addTo(columns, id, entry);
+      if (ids.length > 0) owners.set(line, ids);
+    }
+    addAnnotations(sheet.annotations ?? [], header, owners);
   }
-  return learners.map((learner) =>
-    added.has(learner)
-      ? { ...learner, unread: { ...learner.unread, ...added.get(learner) } }
-      : learner,
+  return learners.map((learner) => ({
+    ...learner,
+    ...(asides.has(learner.id) && { asides: asides.get(learner.id) }),
+    ...(columns.has(learner.id) && {
+      unread: { ...learner.unread, ...Object.fromEntries(columns.get(learner.id)!) },
+    }),
+  }));
+}
+
+/** The comments, strikethroughs and missing results in one row. In the roster itself, a struck name stands for the whole row. */
+function describeRow(
+  cells: readonly CellAnnotation[],
+  header: readonly string[],
+  isRoster: boolean,
+): Aside[] {
+  const struckName = cells.find(
+    ({ kind, column }) => isRoster && kind === 'struck-through' && isPersonal(header[column] ?? ''),
   );
+  return cells.flatMap((cell): Aside[] => {
+    const { kind, address, text } = cell;
+    const column = header[cell.column] ?? '';
+    if (cell === struckName) return [{ kind: 'struck-row', text }];
+    if (kind === 'comment') return [{ kind, text }];
+    if (isPersonal(column) || isHarmlessField(column)) return [];
+    if (struckName && kind === 'struck-through') return [];
+    return [{ kind, column, text: `${column} in cell ${address}`.trim() }];
+  });
 }

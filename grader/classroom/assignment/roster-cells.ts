@@ -1,5 +1,5 @@
 import { ClassInputError } from './class-input-error.ts';
-import { suggests } from './column-hints.ts';
+import { findDuration } from './duration.ts';
 import type { Extension } from './late.ts';
 import { parseWhen } from './when.ts';
 
@@ -33,6 +33,12 @@ export function isSum(cells: readonly string[]): boolean {
   return sums.test(filled[0] ?? '') && filled.slice(1).every((cell) => /^[\d.,]+$/.test(cell));
 }
 
+/** Whether a cell is a caption rather than an id or a name: "Signature:", "Printed on 22 Dec 2026", "共 30 人". */
+export function isCaption(text: string): boolean {
+  const isPhrase = text.split(' ').length > 2 && /\d/.test(text) && /\p{L}/u.test(text);
+  return isPhrase || /[:：]|^共.*人$/.test(text);
+}
+
 const labels =
   /^(?:(?:due )?date|due|(?:max(?:imum|\.)? |total )?(?:points|score|marks)|out of|weight|category|(?:class )?(?:average|mean|median)|datum|(?:max\. )?punkte|durchschnitt|mittelwert|moyenne|barème|fecha|puntos|promedio|日期|满分|平均分)\s*:?$/i;
 
@@ -62,19 +68,9 @@ export function readExtension(
   timeZone: string | null,
 ): Extension | null {
   if (isNothing(text)) return null;
-  return readDuration(text) ?? { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
-}
-
-/** `48h`, `2 Tage`, `49:10:00`, and a bare number if its unit is given; null for other texts. */
-export function readDuration(text: string, bare?: 'days' | 'hours'): Extension | null {
-  const [, hours, minutes, seconds] = /^(\d+):(\d\d):(\d\d)$/.exec(text) ?? [];
-  if (hours) return { hours: Number(hours) + Number(minutes) / 60 + Number(seconds) / 3600 };
-  const [, count, word = ''] = /^\+?(\d+(?:[.,]\d+)?)\s*(\p{L}*)$/u.exec(text) ?? [];
-  const isUnit = (unit: 'days' | 'hours') => word.toLowerCase() === unit[0] || suggests(word, unit);
-  const unit = word === '' ? bare : (['days', 'hours'] as const).find(isUnit);
-  if (count === undefined || unit === undefined) return null;
-  const number = Number(count.replace(',', '.'));
-  return unit === 'days' ? { days: number } : { hours: number };
+  const duration = findDuration(text);
+  if (duration?.isWhole) return duration.length;
+  return { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
 }
 
 /** Whether a cell is empty or says so: `-`, `n/a`, `no`, `0`. */
@@ -95,12 +91,17 @@ export function isNoGroup(text: string): boolean {
   );
 }
 
-const yes = /^(?:x|y|yes|true|1|ex|excused|ja|j|oui|o|si|sí|s|sim|wahr|vrai|verdadero|vero|✓|✔)$/i;
+const yes = /^(?:x|y|yes|true|1|ja|j|oui|o|si|sí|s|sim|wahr|vrai|verdadero|vero|✓|✔)$/i;
 const no = /^(?:|n|no|false|0|nein|non|não|nee|nej|falsch|faux|falso|-|–)$/i;
+
+/** Whether a cell says yes: `x`, `true`, `ja`. */
+export function isYes(text: string): boolean {
+  return yes.test(text);
+}
 
 /** Whether a learner is excused. Throws ClassInputError for a word that is neither yes nor no. */
 export function readExcused(text: string, where: string): boolean {
-  if (yes.test(text)) return true;
+  if (isYes(text) || /^ex(?:cused)?$/i.test(text)) return true;
   if (no.test(text)) return false;
   throw new ClassInputError(
     `${where}: excused is ${JSON.stringify(text)}, which is neither yes nor no.`,

@@ -26,4 +26,15 @@ export interface RosterLearner {
   readonly accounts?: readonly Account[];
   /** Their cells that were not used and are not known to be harmless, by column. */
   readonly unread?: Readonly<Record<string, string>>;
+  readonly asides?: readonly Aside[];
+}
+
+/** Something about a learner in the roster's file that isn't the value of a cell. */
+export interface Aside {
+  readonly kind: 'text' | 'comment' | 'struck-row' | 'struck-through' | 'uncalculated';
+  /** The header of the cell, where that says what the cell would mean. */
+  readonly column?: string;
+  readonly text: string;
+  /** The text names other learners too. */
+  readonly isShared?: boolean;
 }

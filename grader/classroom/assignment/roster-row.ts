@@ -2,10 +2,10 @@ import { type ColumnKind, kindOfColumn } from '../tables/column-kinds.ts';
 import type { TableRow } from '../tables/table.ts';
 import { type Account, listAccounts } from './account.ts';
 import type { Answers } from './answers.ts';
-import { isHarmless, suggests } from './column-hints.ts';
 import type { WorksheetRow } from './moodle-worksheet.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
+import { isHarmlessField, mentions } from './vocabulary.ts';
 
 /** A column of the header. */
 interface Column {
@@ -51,7 +51,7 @@ export function groupReader(
   );
   const count = (text: string) => rows.filter(({ cells }) => cells[at] === text).length;
   const hasZero = count('0') > 1 && count('0') <= count('1');
-  const isTeam = suggests(header[at]?.title ?? '', 'team');
+  const isTeam = mentions(header[at]?.title ?? '', 'team');
   return ({ [at]: group = '' }) =>
     isNoGroup(group) && !(hasZero && group === '0')
       ? { group: '' }
@@ -90,7 +90,7 @@ export class RosterRow {
         if (isAnswered) return [[name, text]];
         if (lacksDeadline(at)) return [[name, 'no deadline']];
         if (text === '' || isUsed || isSettled(at)) return [];
-        if (isHarmless(title) && !suggests(text, 'noGrade')) return [];
+        if (isHarmlessField(title, text)) return [];
         if (kind === 'grade') return /\p{L}{3}/u.test(text) ? [[name, text]] : [];
         return kind && kind !== 'group' && text === this.one(kind) ? [] : [[name, text]];
       },

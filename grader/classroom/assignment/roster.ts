@@ -4,11 +4,11 @@ import { type ColumnKind, findColumn, identities, kindOfColumn } from '../tables
 import type { TableRow } from '../tables/table.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { settleColumn } from './column-meanings.ts';
 import { type WorksheetRow, worksheetReader } from './moodle-worksheet.ts';
-import { type Asides, addAsides, proseColumn } from './roster-asides.ts';
+import { type Asides, addAsides } from './roster-asides.ts';
 import {
   isAboutColumns,
+  isCaption,
   isNothing,
   isSum,
   readExcused,
@@ -19,6 +19,7 @@ import {
 import { isPersonal, type RosterTable, readRosterTable } from './roster-header.ts';
 import type { RosterLearner } from './roster-learner.ts';
 import { groupReader, nameColumns, RosterRow } from './roster-row.ts';
+import { formTeams } from './roster-teams.ts';
 import { parseWhen } from './when.ts';
 
 /** A misspelled one of these is refused, because cells do not show that they are an entry or an excuse. */
@@ -51,12 +52,13 @@ export function parseRoster(
   timeZone: string | null = null,
   title?: string,
   clockZone: string | null = timeZone,
-  { answers = new Answers(), dueMs = null, sheets, prose = [] }: RosterSetting = {},
+  { answers = new Answers(), dueMs = null, prose = [], ...asides }: RosterSetting = {},
 ): RosterLearner[] {
   const bytes = typeof text === 'string' ? Buffer.from(text) : text;
   const table = readRosterTable(bytes, path);
   refuseMisspelled(table, answers);
-  const rows = listLearnerRows(table);
+  const { rows, captions } = listLearnerRows(table);
+  refuseUncalculatedIds(table, asides);
   const identity = chooseIdentity(table, rows);
   if (rows.length === 0)
     throw new ClassInputError(`${path} has a header, but no learners.`, 'Export it again.');
@@ -68,7 +70,11 @@ export function parseRoster(
   const learners = rows.map(({ line, cells }) => {
     const where = `${path}, line ${line}`;
     const id = readIdentifier(readId(cells[identity]!, where));
-    if (id === '') throw new ClassInputError(`${where}: the id is empty.`, 'Give one.');
+    if (id === '')
+      throw new ClassInputError(
+        `${where}: the id is empty in the row "${cells.filter(Boolean).join(', ')}".`,
+        `Fill in the column "${table.header[identity]}", or delete the row if it isn't a learner.`,
+      );
     if (seen.has(id))
       throw new ClassInputError(
         `${where}: the id "${id}" is on line ${seen.get(id)} already.`,
@@ -80,29 +86,53 @@ export function parseRoster(
     const moodle = readWorksheet(cells);
     return { ...describeLearner(id, row, { excused, timeZone, moodle }), ...groupOf(cells) };
   });
-  const all = addAsides(learners, table.header, { sheets, prose: [...table.above, ...prose] });
-  const unread = [
-    ...header.filter(({ isUsed }) => !isUsed).map(({ name }) => name),
-    ...all.flatMap((learner) => Object.keys(learner.unread ?? {})),
-    proseColumn,
-  ];
-  const facts = { path, answers, dueMs, timeZone };
-  return [...new Set(unread)].reduce((so, column) => settleColumn(so, column, facts), all);
+  // An answer about a column that is empty this week is no typo.
+  for (const { name, isUsed } of header) if (!isUsed) answers.textFor(name);
+  const around = { ...asides, prose: [...table.above, ...captions, ...prose] };
+  return formTeams(addAsides(learners, { header: table.header, rows }, around), answers);
 }
 
-/** Without the rows that gradebooks and printed lists add: remarks, sums, and the header again. */
-function listLearnerRows({ header, rows }: RosterTable): TableRow[] {
-  const personal = header.flatMap((name, at) => (isPersonal(name) ? [at] : []));
-  return rows.filter(
-    ({ cells }, index) =>
-      !(isCanvasRemark(cells) || isTestStudent(personal.map((at) => cells[at]!))) &&
-      !isAboutColumns(
-        cells,
-        personal.map((at) => cells[at]!),
-      ) &&
-      !cells.every((cell, at) => cell === header[at]) &&
-      !cells.every((cell) => /^[-–—]*$/.test(cell)) &&
-      !(index === rows.length - 1 && isSum(cells)),
+/** Separates the learners from the rows that gradebooks and printed lists add: remarks, sums, repeated headers and captions. */
+function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; captions: string[] } {
+  const personalCells = ({ cells }: TableRow) => cells.filter((_, at) => isPersonal(header[at]!));
+  const kept = rows.filter(
+    (row) =>
+      !isCanvasRemark(row.cells) &&
+      !isTestStudent(personalCells(row), header) &&
+      !isAboutColumns(row.cells, personalCells(row)) &&
+      !row.cells.every((cell, at) => cell === header[at]) &&
+      !row.cells.every((cell) => /^[-–—]*$/.test(cell)),
+  );
+  const isData = ({ cells }: TableRow) => {
+    const kind = kindOfColumn(header[cells.findIndex(Boolean)]!);
+    return kind === 'extension' || kind === 'submitted' || kind === 'excused' || kind === 'entry';
+  };
+  const isLearner = (row: TableRow) =>
+    personalCells(row).some((cell) => cell !== '' && !isCaption(cell)) && !isSum(row.cells);
+  const last = kept.findLastIndex((row) => isLearner(row) || isData(row));
+  const isHeading = (row: TableRow) =>
+    !row.cells.slice(1).some(Boolean) && !isPersonal(header[0]!) && !isData(row);
+  const captions = kept.filter((row, at) => (last >= 0 && at > last) || isHeading(row));
+  return {
+    rows: kept.filter((row) => !captions.includes(row)),
+    captions: captions.map(({ cells }) => cells.filter(Boolean).join(', ')),
+  };
+}
+
+/** Without ids or headers, every later message would be misleading. */
+function refuseUncalculatedIds({ header, rows, path }: RosterTable, { annotations }: Asides): void {
+  const hasIdentity = identities.some((kind) => findColumn(header, kind) >= 0);
+  const formula = annotations?.find(
+    ({ kind, column, line }) =>
+      kind === 'uncalculated' &&
+      (!hasIdentity ||
+        isPersonal(header[column] ?? '') ||
+        (header[column] === '' && line < (rows[0]?.line ?? 0))),
+  );
+  if (!formula) return;
+  throw new ClassInputError(
+    `${path}: cell ${formula.address} has the formula ${formula.text}, but no result is stored for it.`,
+    'Open the workbook in a spreadsheet program and save it, which stores the results.',
   );
 }
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { readWrittenDate } from './written-date.ts';
+import { findDate, parseWallClock } from './written-date.ts';
 
 const read = (text: string) => {
-  const date = readWrittenDate(text);
-  return typeof date === 'number' ? new Date(date).toISOString().slice(0, 16) : date;
+  const ms = parseWallClock(text);
+  return ms === null ? null : new Date(ms).toISOString().slice(0, 16);
 };
 
 it.each([
@@ -36,7 +36,8 @@ it.each([
 });
 
 it('does not choose between day and month, nor between two languages', () => {
-  expect(read('01/12/2026 08:00')).toBe('unclear');
+  expect(findDate('01/12/2026 08:00')!.days).toHaveLength(2);
+  expect(read('01/12/2026 08:00')).toBeNull();
   expect(read('1. listopad 2026, 08:00')).toBeNull();
 });
 

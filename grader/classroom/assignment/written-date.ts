@@ -1,84 +1,128 @@
 import { monthOf } from './month-names.ts';
 
-/** What a date says, read as UTC, in ms; `unclear` where day and month could be exchanged. */
-export type WrittenDate = number | 'unclear';
+/** A date as it was written, before a time zone is applied. */
+export interface WrittenDate {
+  /** Midnight of the day, as if in UTC. There are two if day and month could be swapped. */
+  readonly days: readonly number[];
+  /** Time since midnight; null if the text has no time of day. */
+  readonly timeMs: number | null;
+  /** An offset such as `+01:00`, letters such as `CET`, or empty. */
+  readonly zone: string;
+}
 
-/** `1 December 2026`, `1. Dezember 2026`, `1 de diciembre de 2026`; `Dec 1, 2026`; `2026. december 1.` */
+/** `1 December 2026`, `1 de diciembre de 2026`, `01-Dec-2026`; `Dec 1st, 2026`; `2026. december 1.` */
 const named = [
-  /(?<day>\d{1,2})\.? (?:de )?(?<month>\p{L}+)\.?,? (?:de )?(?<year>\d{4})/u,
-  /(?<month>\p{L}+)\.? (?<day>\d{1,2}),? (?<year>\d{4})/u,
-  /(?<year>\d{4})\.? (?<month>\p{L}+) (?<day>\d{1,2})/u,
+  /(?<day>\d{1,2})(?:\.|st|nd|rd|th)?[ /-](?:de |of )?(?<month>\p{L}+)\.?,?[ /-](?:de )?(?<year>\d{4})/gu,
+  /(?<month>\p{L}+)\.? (?<day>\d{1,2})(?:st|nd|rd|th)?,? (?<year>\d{4})/gu,
+  /(?<year>\d{4})\.? (?<month>\p{L}+) (?<day>\d{1,2})/gu,
+];
+/** `23 Dec`, `Dec 23rd`, `12月23日`. The capital letter keeps "9 out of 10" from being October in Portuguese. */
+const withoutYear = [
+  /(?<![\d:])(?<day>\d{1,2})(?:\.|st|nd|rd|th)? (?:of )?(?<month>\p{Lu}\p{L}+)/gu,
+  /(?<month>\p{Lu}\p{L}+)\.? (?<day>\d{1,2})(?:st|nd|rd|th)?(?![\d:])/gu,
+  /(?<month>\d{1,2})月(?<day>\d{1,2})/gu,
 ];
 /** `2026-12-01`, `2026年12月1日`, `2026. 12. 1.` */
 const yearFirst = /(\d{4})[-/.年] ?(\d{1,2})[-/.月] ?(\d{1,2})/;
 /** `01.12.2026`, `1/12/2026`, `12/1/26` */
 const yearLast = /(\d{1,2})([-/.])(\d{1,2})\2(\d{4}|\d\d)(?!\d)/;
-/** `8:00`, `08h00`, `23:17:05`, `8.00`; Brightspace writes `1117`, because the name of a file cannot have a colon. */
-const time = /(?<!\d)(\d{1,2})(?:[:h.]?(\d\d))(?:[:.](\d\d))?(?!\d)/;
-const afternoon = /\bp\.? ?m\b|午後|下午|오후|μ\.?μ/i;
-const morning = /\ba\.? ?m\b|午前|上午|오전|π\.?μ/i;
+
+/** Forms that programs write, and their plain spelling: `2026-12-15-10-00-00`, `20261215`, `Dec 15 10:00:00 CET 2026`. */
+const compactForms: readonly (readonly [RegExp, string])[] = [
+  [
+    /(?<!\d)(20\d\d)[-_.]?(\d\d)[-_.]?(\d\d)[T _-]{0,3}(\d\d)[-_.h]?(\d\d)(?:[-_.]?(\d\d)(?:[.,]?\d+)?)?(?![\d:])/,
+    '$1-$2-$3 $4:$5:$6',
+  ],
+  [/(?<!\d)(20\d\d)_?(\d\d)_?(\d\d)(?!\d)/, '$1-$2-$3'],
+  [/(\p{L}{3} \d\d?) (\d\d:\d\d\S*)( [A-Z]+)? (20\d\d)/u, '$1 $4 $2$3'],
+];
+const unixTime = /(?<![\d.])(1\d{9})(?:\d{3}|\.\d+)?(?!\d)/;
+
+/** `8:00`, `08h00`, `8.00`, `23:17:05.123`, `5pm`. Brightspace writes `1117` right after the date. */
+const timeOfDay =
+  /(?<!\d)(?<hour>\d{1,2})(?:(?:[:h.]|(?<=^\W{0,3}\d{1,2}))(?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d{1,3})?)\d{0,6})?(?!\d)|(?= ?(?:[ap]\.?m|uhr)\b))/i;
+const afternoon = /(?<![a-z])p\.? ?m\b|午後|下午|오후|μ\.?μ/i;
+const morning = /(?<![a-z])a\.? ?m\b|午前|上午|오전|π\.?μ/i;
+/** What follows a time of day: `+01:00`, ` -0800`, ` GMT+8`, `Z`, ` PM CET`. */
+const zoneAfterTime =
+  /^:?(?: ?[AaPp][Mm])? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>\d\d?)(?::?(?<minutes>\d\d))?(?!\d)|(?![AP]M)(?<letters>[A-Z]{1,5})\b)/;
 
 /**
- * Reads a date with its time as people, spreadsheets and school systems write it: `Tuesday, 1 December 2026, 8:00 AM`,
- * `Nov 29, 2026 1117 PM`, `01.12.2026 08:00`. Null where it is none.
+ * Finds a date anywhere in a text, as people, spreadsheets and school systems write it. With `nearMs`, it also accepts Unix
+ * times, compact digits and dates without a year. An id can look like those, so the caller must check that the result is near.
  */
-export function readWrittenDate(text: string): WrittenDate | null {
-  const plain = text.normalize('NFKC').replace(/\s+/g, ' ');
-  const date = findNamed(plain) ?? findYearFirst(plain) ?? findYearLast(plain);
-  const clock = date && readTime(plain.slice(date.end));
-  if (!date || clock === null) return null;
-  return date.ms === 'unclear' ? date.ms : date.ms + clock;
+export function findDate(text: string, nearMs?: number): WrittenDate | null {
+  let plain = text.normalize('NFKC').replace(/\s+/g, ' ');
+  if (nearMs !== undefined) {
+    plain = plain.replace(unixTime, (_, seconds) => new Date(seconds * 1000).toISOString());
+    for (const [form, spelling] of compactForms) plain = plain.replace(form, spelling);
+  }
+  const found =
+    findNamedDay(plain, named) ??
+    findNumericDay(plain) ??
+    (nearMs === undefined ? null : findNamedDay(plain, withoutYear, nearMs));
+  if (!found) return null;
+  const { days, match } = found;
+  const time = parseTime(plain.slice(match.index + match[0].length));
+  return time && { days, ...time };
 }
 
-interface FoundDate {
-  readonly ms: WrittenDate;
-  /** Where the text goes on. */
-  readonly end: number;
+/** The date and time that a clock showed, as if in UTC. Null unless the text says exactly one. */
+export function parseWallClock(text: string): number | null {
+  const date = findDate(text);
+  return date?.days.length === 1 && date.timeMs !== null ? date.days[0]! + date.timeMs : null;
 }
 
-function findNamed(text: string): FoundDate | null {
-  for (const pattern of named)
-    for (const found of text.matchAll(new RegExp(pattern, 'gu'))) {
-      const { day, month, year } = found.groups!;
-      const number = monthOf(month!);
-      if (number !== undefined) return dateOf(found, Number(year), number, Number(day));
-    }
+interface FoundDay {
+  readonly days: number[];
+  readonly match: RegExpExecArray;
+}
+
+function findNamedDay(text: string, patterns: readonly RegExp[], nearMs = 0): FoundDay | null {
+  const nearYear = new Date(nearMs).getUTCFullYear();
+  for (const match of patterns.flatMap((pattern) => [...text.matchAll(pattern)])) {
+    const { day, month, year } = match.groups!;
+    const years = year ? [Number(year)] : [nearYear - 1, nearYear, nearYear + 1];
+    const [nearest] = years
+      .flatMap((one) => toDay(one, Number(month) || (monthOf(month!) ?? 0), Number(day)))
+      .sort((a, b) => Math.abs(a - nearMs) - Math.abs(b - nearMs));
+    if (nearest !== undefined) return { days: [nearest], match };
+  }
   return null;
 }
 
-function findYearFirst(text: string): FoundDate | null {
-  const found = yearFirst.exec(text);
-  return found && dateOf(found, Number(found[1]), Number(found[2]), Number(found[3]));
+function findNumericDay(text: string): FoundDay | null {
+  const match = yearFirst.exec(text) ?? yearLast.exec(text);
+  if (!match) return null;
+  const [a = 0, b = 0, c = 0] = match[0].match(/\d+/g)!.map(Number);
+  const year = c < 100 ? 2000 + c : c;
+  // With dots, the day comes first in every country.
+  const monthFirst = match[2] === '.' || a === b ? [] : toDay(year, a, b);
+  const days = match[1]!.length === 4 ? toDay(a, b, c) : [...toDay(year, b, a), ...monthFirst];
+  return days.length > 0 ? { days, match } : null;
 }
 
-function findYearLast(text: string): FoundDate | null {
-  const found = yearLast.exec(text);
-  if (!found) return null;
-  const [first, second, year] = [Number(found[1]), Number(found[3]), Number(found[4])];
-  const full = year < 100 ? 2000 + year : year;
-  // With dots, the day comes first everywhere.
-  if (found[2] === '.' || first > 12) return dateOf(found, full, second, first);
-  if (second > 12 || first === second) return dateOf(found, full, first, second);
-  return { ms: 'unclear', end: found.index + found[0].length };
-}
-
-function dateOf(
-  { index, 0: text }: RegExpExecArray,
-  year: number,
-  month: number,
-  day: number,
-): FoundDate | null {
+/** Empty for a day that doesn't exist. */
+function toDay(year: number, month: number, day: number): number[] {
   const ms = Date.UTC(year, month - 1, day);
-  const isReal = new Date(ms).getUTCMonth() === month - 1 && day > 0;
-  return isReal ? { ms, end: index + text.length } : null;
+  return new Date(ms).getUTCMonth() === month - 1 && day > 0 ? [ms] : [];
 }
 
-/** A time of the day in ms. */
-function readTime(text: string): number | null {
-  const found = time.exec(text);
-  if (!found) return null;
-  const [hour, minute, second] = [found[1], found[2], found[3] ?? 0].map(Number);
+/** Null for a time that doesn't exist. */
+function parseTime(text: string): Omit<WrittenDate, 'days'> | null {
+  const match = timeOfDay.exec(text);
+  if (!match) return { timeMs: null, zone: '' };
+  const { hour, minute = 0, second = 0 } = match.groups!;
   const half = afternoon.test(text) ? 12 : 0;
-  const hours = half > 0 || morning.test(text) ? (hour! % 12) + half : hour!;
-  return hours < 24 && minute! < 60 ? ((hours * 60 + minute!) * 60 + second!) * 1000 : null;
+  const hours = half > 0 || morning.test(text) ? (Number(hour) % 12) + half : Number(hour);
+  if (hours > 23 || Number(minute) > 59) return null;
+  return {
+    timeMs: (hours * 60 + Number(minute)) * 60_000 + Math.round(Number(second) * 1000),
+    zone: parseZone(text.slice(match.index + match[0].length)),
+  };
+}
+
+function parseZone(text: string): string {
+  const { sign, hours, minutes = '00', letters = '' } = zoneAfterTime.exec(text)?.groups ?? {};
+  return sign ? `${sign}${hours!.padStart(2, '0')}:${minutes}` : letters;
 }

@@ -4,6 +4,8 @@ import { type Cell, takesPenalty } from './cell.ts';
 /** What only the teacher can decide. Without the answer, a grade would rest on a guess. */
 export interface Question {
   readonly about: 'groups' | 'owner' | 'attempt' | 'time' | 'unread';
+  /** What `--answer` calls it, if it's answered that way. */
+  readonly subject?: string;
   /** Ids of those whose grades depend on it. */
   readonly learners: readonly string[];
   /** Their exercises that have no grade until it is answered. */

@@ -5,7 +5,7 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import type { GroupMeaning } from '../arrivals/arrival.ts';
 import type { Findings } from '../arrivals/findings.ts';
 import { type Preview, previewClass } from '../arrivals/preview.ts';
-import { Answers } from '../assignment/answers.ts';
+import { Answers, type GivenAnswers } from '../assignment/answers.ts';
 import { type Assignment, parseAssignment, wholeCourse } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isAnother } from '../assignment/is-another.ts';
@@ -44,7 +44,7 @@ export interface RunRequest extends StoreOptions {
   readonly sheet?: string;
   readonly assignment?: string;
   readonly groups?: GroupMeaning;
-  readonly answer?: Readonly<Record<string, string>>;
+  readonly answer?: GivenAnswers;
   /** Subjects of answers. */
   readonly forget?: readonly string[];
   readonly replace?: boolean;
@@ -110,7 +110,7 @@ export class Run {
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
       assignment ? `assignment ${tellFile(assignment)}` : 'all exercises of the course',
       groups && `groups as ${groups}`,
-      ...Object.entries(this.#answers.given).map((pair) => `answer "${pair.join('=')}"`),
+      ...this.#answers.list().map((pair) => `answer "${pair.join('=')}"`),
     ];
     return `Using ${parts.filter(Boolean).join(', ')}.`;
   }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { GroupMeaning } from '../arrivals/arrival.ts';
+import type { GivenAnswers } from '../assignment/answers.ts';
 import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';
@@ -22,7 +23,7 @@ export interface SetUp {
   readonly roster: (KeptFile & { readonly sheet?: string | undefined }) | null;
   /** Null: the whole course. `isNamed`: by the teacher; otherwise it lay beside the submissions. */
   readonly assignment: (KeptFile & { readonly isNamed: boolean }) | null;
-  readonly answers: Readonly<Record<string, string>>;
+  readonly answers: GivenAnswers;
 }
 
 /** What a graded class knows for its next run. */

@@ -14,9 +14,13 @@ export function isPointsRow([first]: readonly string[]): boolean {
   return /points\s+possible/i.test(first ?? '');
 }
 
-/** Canvas' own "Test Student" has a login that Canvas made of 40 hexadecimal digits. */
-export function isTestStudent(cells: readonly string[]): boolean {
-  return cells.some((cell) => /^[0-9a-f]{40}$/.test(cell));
+/** The accounts that teachers use to preview a course. In Canvas, its login is 40 hexadecimal digits; Blackboard adds a suffix. */
+export function isTestStudent(cells: readonly string[], header: readonly string[] = []): boolean {
+  return cells.some(
+    (cell) =>
+      /^[0-9a-f]{40}$|^Student, Test$|_previewuser$/i.test(cell) ||
+      (cell === 'Test Student' && isCanvasGradebook(header)),
+  );
 }
 
 /** The columns of an assignment: Canvas adds its number to the title, as in `Week 1 (98765)`. */

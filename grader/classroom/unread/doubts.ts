@@ -19,7 +19,7 @@ export interface Doubt {
   readonly evidence: string;
   readonly choices: Choices;
   /** What the teacher can do where no choice is right. */
-  readonly otherwise?: string;
+  readonly otherwise?: string | undefined;
 }
 
 /** One question for each subject, however many learners it concerns. */
@@ -37,6 +37,7 @@ export function askOnce(doubts: readonly Doubt[]): Question[] {
       held.set(person.id, [...(held.get(person.id) ?? []), ...exercises]);
     return {
       about: 'unread',
+      subject,
       learners: [...held.keys()],
       exercises: [...new Set([...held.values()].flat())],
       held: [...held],
@@ -52,4 +53,9 @@ export function listPenalties({ person, attempts }: Arrival, assignment: Assignm
   return attempts.map(
     ({ time, late }) => latenessOf({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
   );
+}
+
+/** Whether the learner's last attempt has a late penalty. */
+export function isLate(learner: Arrival, assignment: Assignment): boolean {
+  return (listPenalties(learner, assignment).at(-1) ?? 0) > 0;
 }

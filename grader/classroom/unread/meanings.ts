@@ -1,91 +1,131 @@
-import type { Arrival, Arrivals, ReadAttempt } from '../arrivals/arrival.ts';
+import type { Arrival, ReadAttempt } from '../arrivals/arrival.ts';
 import { keyOfAttempt } from '../arrivals/name-learner.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { suggests } from '../assignment/column-hints.ts';
-import { dueFor } from '../assignment/late.ts';
-import { labels } from './read-value.ts';
-import type { Statement } from './statement.ts';
+import { findDuration, findUnit, type Unit } from '../assignment/duration.ts';
+import { dueFor, type Extension } from '../assignment/late.ts';
+import { isNothing, isYes } from '../assignment/roster-cells.ts';
+import { mentions } from '../assignment/vocabulary.ts';
+import { placeInZone } from '../intake/downloads/read-moment.ts';
+import { thresholds } from './thresholds.ts';
+import type { UnreadValue } from './unread-value.ts';
 
-/** What a teacher can say of a field in a side file. */
+/** The answers that a teacher can give about a column or a field. */
 export const meanings = {
-  submitted: 'it is the time of submission',
-  late: 'it tells whether the work was late, or how late',
-  extension: "it is the learner's own deadline, or their extra time",
+  submitted: 'this is the time of submission',
+  late: 'this says whether work was late, or how late (numbers are days)',
+  extension: "this is the learner's own deadline, or extra time",
+  days: 'this is an extension in days',
+  hours: 'this is an extension in hours',
+  until: "this is the learner's own deadline",
+  partner: 'learners share their work with those they name',
+  team: 'learners with the same value share their work',
   excused: 'these learners get no grade',
-  ignore: 'it changes no grade',
+  ignore: 'this changes no grade',
 } as const;
 export type Meaning = keyof typeof meanings;
 
-/** The learner under each meaning that a statement can have. */
-export function listReadings(
-  statement: Statement,
-  learner: Arrival,
-  { dueMs, timeZone }: Assignment,
-): Partial<Record<Meaning, Arrival>> {
-  const { value, label } = statement;
-  const { person, attempts } = learner;
-  const attempt = attempts.find((one) => keyOfAttempt(one) === statement.attempt);
-  if (value.is === 'status' && value.says === 'excused')
-    return { excused: { ...learner, person: { ...person, excused: true } } };
-  if (value.is === 'status' || value.is === 'choice' || !attempt || dueMs === null) return {};
-  const ownDue = dueFor(dueMs, person.extension, timeZone)!;
-  const until = (ms: number): Arrival => {
-    return { ...learner, person: { ...person, extension: { untilMs: Math.max(ms, ownDue) } } };
-  };
-  // What the platform or the roster has told stands above a side file.
-  const isTold = attempt.time?.source === 'platform' || person.submittedMs !== null;
-  const change = (how: Partial<ReadAttempt>): Arrival => {
-    const changed = attempts.map((one) => (one === attempt && !isTold ? { ...one, ...how } : one));
-    return { ...learner, attempts: changed };
-  };
-  const at = (ms: number) => {
-    const time = { ms, source: 'platform' } as const;
-    return change({ time, made: time });
-  };
-  if (value.is === 'mark') return { late: change({ late: value.late }) };
-  const isDue = labels.extension.test(label);
-  const isMade = !isDue && (suggests(label, 'submitted') || labels.made.test(label));
-  if (value.is === 'duration')
-    return {
-      ...(!isDue && { late: at(dueMs + value.ms) }),
-      ...(!isMade && { extension: until(dueMs + value.ms) }),
-    };
-  return {
-    ...(!isDue && { submitted: at(value.ms) }),
-    ...(!isMade && !isSameClock(value.ms, attempt) && { extension: until(value.ms) }),
-  };
-}
+const endOfDayMs = 86_400_000 - 1000;
 
-/** A receipt repeats the time of its attempt, perhaps in another zone. */
-function isSameClock(ms: number, { time }: ReadAttempt): boolean {
-  if (time?.source !== 'platform') return false;
-  const minutes = Math.abs(Math.floor(ms / 60_000) - Math.floor(time.ms / 60_000));
-  return minutes % 30 === 0 && minutes <= 14 * 60;
-}
-
-/** The learner as the teacher's answer says; undefined while there is none, or where the statement cannot mean that. */
-export function readAsAnswered(
-  statement: Statement,
+/**
+ * Returns the learner as they would be if the value had this meaning. The list is empty if the meaning doesn't explain the value.
+ * It has several entries if the value is ambiguous, such as a date without a time.
+ */
+export function interpret(
+  meaning: Meaning,
+  value: UnreadValue,
   learner: Arrival,
-  { answers }: Arrivals,
   assignment: Assignment,
-): Arrival | undefined {
-  const meaning = answers.to(statement.subject, meanings);
-  if (meaning === undefined || meaning === 'ignore') return meaning && learner;
-  const { value } = statement;
-  const isClear = value.is !== 'moment' || value.exact;
-  return isClear ? listReadings(statement, learner, assignment)[meaning] : undefined;
+): Arrival[] {
+  const { text, label, named = [], peers = [] } = value;
+  const durationIn = (unit?: Unit) =>
+    value.date ? [] : (findDuration(text, unit ?? findUnit(label))?.length ?? []);
+  const deadlines = () =>
+    listTimes(value, [endOfDayMs], assignment).map((untilMs) => ({ untilMs }));
+  const extend = (...extensions: (Extension | Extension[])[]) =>
+    extensions.flat().map((extension) => withExtension(learner, extension, assignment));
+  switch (meaning) {
+    case 'submitted':
+      return listTimes(value, [0, endOfDayMs - 59_000], assignment).flatMap((ms) =>
+        withTime(learner, value, ms),
+      );
+    case 'late': {
+      const [length] = [durationIn(findUnit(label) ?? 'days')].flat();
+      const ms = length && dueFor(assignment.dueMs, length, assignment.timeZone);
+      if (ms && !isNothing(text)) return withTime(learner, value, ms);
+      const late = value.late ?? (isYes(text) || undefined);
+      return late === undefined ? [] : [withAttempt(learner, value, { late })];
+    }
+    case 'extension':
+      return extend(deadlines(), isNothing(text) ? [] : durationIn());
+    case 'until':
+      return extend(deadlines());
+    case 'days':
+    case 'hours':
+      return isNothing(text) ? [] : extend(durationIn(meaning));
+    // Teams are formed while the roster is read, before any work is matched.
+    case 'partner':
+      return named.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
+    case 'team':
+      return peers.length > 1 ? [learner] : [];
+    case 'excused':
+      return isExcuse(value, learner) ? [excuse(learner)] : [];
+    case 'ignore':
+      return [learner];
+  }
 }
 
-/** Lets the statements count that the teacher has given a meaning. */
-export function applyAnswers(arrivals: Arrivals, assignment: Assignment): Arrivals {
-  const byId = new Map(arrivals.learners.map((learner) => [learner.person.id, learner]));
-  for (const statement of arrivals.statements) {
-    const learner = byId.get(statement.learner)!;
-    byId.set(
-      statement.learner,
-      readAsAnswered(statement, learner, arrivals, assignment) ?? learner,
-    );
-  }
-  return { ...arrivals, learners: [...byId.values()] };
+export function excuse(learner: Arrival): Arrival {
+  return { ...learner, person: { ...learner.person, excused: true } };
+}
+
+/** In a roster column, any value counts. A file lists other learners too, so there the value must be a reason. */
+function isExcuse(
+  { origin, label, text, subject, source }: UnreadValue,
+  learner: Arrival,
+): boolean {
+  if (isNothing(text)) return false;
+  if (origin === 'roster' || mentions(label, 'excused')) return true;
+  return mentions(text, 'excused', 'noGrade') || (subject === source && !learner.attempts.length);
+}
+
+/** Every moment that the value can mean. `defaults` are the times of day to try if it has none. */
+export function listTimes(
+  { date }: UnreadValue,
+  defaults: readonly number[],
+  { clockZone = null }: Assignment,
+): number[] {
+  if (!date) return [];
+  const times = date.timeMs === null ? defaults : [date.timeMs];
+  return date.days
+    .flatMap((day) => times.map((ms) => placeInZone(day + ms, date.zone, { timeZone: clockZone })))
+    .flatMap(({ ms, zone }) => [ms, ...(zone?.othersMs ?? [])]);
+}
+
+/** An extension never shortens one that the learner already has. */
+function withExtension(learner: Arrival, extension: Extension, assignment: Assignment): Arrival {
+  const { dueMs, timeZone } = assignment;
+  const { person } = learner;
+  const isDeadline =
+    'untilMs' in extension && Math.abs(extension.untilMs - (dueMs ?? 0)) < thresholds.sameTimeMs;
+  const isShorter =
+    person.extension &&
+    dueFor(dueMs, extension, timeZone)! <= dueFor(dueMs, person.extension, timeZone)!;
+  return isDeadline || isShorter ? learner : { ...learner, person: { ...person, extension } };
+}
+
+/** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
+function withTime(learner: Arrival, value: UnreadValue, ms: number): Arrival[] {
+  if (learner.attempts.length === 0) return [];
+  if (value.origin === 'roster')
+    return [{ ...learner, person: { ...learner.person, submittedMs: ms } }];
+  const time = { ms, source: 'platform' } as const;
+  return [withAttempt(learner, value, { time, made: time })];
+}
+
+function withAttempt(learner: Arrival, value: UnreadValue, change: Partial<ReadAttempt>): Arrival {
+  const { person, attempts } = learner;
+  const attempt = attempts.find((one) => keyOfAttempt(one) === value.attempt) ?? attempts.at(-1);
+  if (person.submittedMs !== null || attempt?.time?.source === 'platform') return learner;
+  const changed = attempts.map((one) => (one === attempt ? { ...one, ...change } : one));
+  return { ...learner, attempts: changed };
 }

@@ -1,42 +1,46 @@
-import { basename } from 'node:path';
-import type { Arrival, Arrivals } from '../arrivals/arrival.ts';
-import { largestTeam } from '../arrivals/ask-for-groups.ts';
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { Arrival, Arrivals, Partner } from '../arrivals/arrival.ts';
 import { nameLearner } from '../arrivals/name-learner.ts';
+import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { addTo } from '../group-by.ts';
+import { decodeText } from '../intake/find-work/decode-text.ts';
+import { stubOf } from '../intake/find-work/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';
 import { foldId } from '../matching/fold.ts';
+import type { NameSearch } from '../matching/name-search.ts';
 import { kindOfColumn } from '../tables/column-kinds.ts';
 import { askOnce, type Doubt } from './doubts.ts';
-import { PeopleFinder } from './find-people.ts';
 import { kindOfName } from './kind-of-file.ts';
 import { keepEnds, readFields } from './read-fields.ts';
-import type { Partner } from './statement.ts';
+import { thresholds } from './thresholds.ts';
 
 const choices = {
   partner: 'they worked together, and both get the points',
   ignore: 'each learner gets points only for their own hand-in',
 } as const;
 
-/** Searches signatures, comments in the code, and side files. `commentsOf` gives those that the learner wrote. */
+/** Searches signatures, comments in the code, and side files. `trees` holds the learners' files. */
 export function findPartners(
   { learners, loose }: Pick<Arrivals, 'learners' | 'loose'>,
-  commentsOf: (learner: Arrival) => readonly string[],
+  search: NameSearch,
+  assignment: Assignment,
+  trees: string,
 ): Partner[] {
   const absent = learners.filter(({ attempts, perhaps }) => attempts.length + perhaps.length === 0);
   if (absent.length === 0) return [];
-  const finder = new PeopleFinder(learners);
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   // To search all lines of a large class for all learners would take minutes.
   const words = new Set(absent.flatMap(listWords));
   const find = (texts: readonly string[]) =>
-    splitWords(texts.join(' ')).some(({ text }) => words.has(text)) ? finder.find(texts) : [];
+    splitWords(texts.join(' ')).some(({ text }) => words.has(text)) ? search.inRow(texts) : [];
   const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
     const working = team.filter(({ attempts }) => attempts.length > 0);
     const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.work.tree));
-    if (works.size !== 1 || team.length > largestTeam) return [];
+    if (works.size !== 1 || team.length > thresholds.maxTeamSize) return [];
     const of = working[0]!.person.id;
     const others = team.filter((one) => absent.includes(one));
     return others.map(({ person }) => ({ subject, learner: person.id, of, text: text.trim() }));
@@ -48,7 +52,7 @@ export function findPartners(
         ...work.signatures,
         ...`${work.wrapper}${[...found.files.values()].join('/')}`.split('/'),
       ]),
-      ...commentsOf(learner),
+      ...listComments(learner, assignment, trees),
       ...sides.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
     ];
     return [...new Set(lines)].flatMap((line) => {
@@ -61,12 +65,25 @@ export function findPartners(
       pair(
         `${kindOfName(file.name)}: names`,
         rows.flat().join(', '),
-        rows.some((row) => find(row).length > 0) ? rows.flatMap((row) => finder.find(row)) : [],
+        rows.some((row) => find(row).length > 0) ? rows.flatMap((row) => search.inRow(row)) : [],
       ),
     ),
   );
   const all = [...inHandIns, ...inLists];
   return [...new Map(all.map((one) => [`${one.learner}\n${one.of}`, one])).values()];
+}
+
+/** The lines of comments that a learner has added to the stubs. */
+function listComments({ attempts }: Arrival, { exercises }: Assignment, trees: string): string[] {
+  return attempts.flatMap(({ work, found }) =>
+    exercises.flatMap(({ exercise }) => {
+      const file = found.files.get(exercise.id);
+      const text = file ? decodeText(readFileSync(join(trees, work.tree, file))) : '';
+      const comments = text.match(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g) ?? [];
+      const lines = comments.flatMap((comment) => comment.split('\n')).map((line) => line.trim());
+      return lines.filter((line) => !stubOf(exercise).text.includes(line));
+    }),
+  );
 }
 
 function listWords({ person: { id, name, email, logins = [] } }: Arrival): string[] {

@@ -23,6 +23,11 @@ export function readFields(name: string, text: string): Field[] {
   return fields.filter(({ value }) => value !== '');
 }
 
+/** The cells of a field's row, its line, or the values of its JSON object. */
+export function rowOf({ around }: Field): readonly string[] {
+  return around[around.length > 2 ? 1 : 0] ?? [];
+}
+
 /** A learner's file can be a long log, or be made to waste time. Of a long text, the first and the last lines are searched. */
 export function keepEnds(text: string | null): string {
   if (text === null || text.length <= 12_000) return text ?? '';

@@ -1,4 +1,4 @@
-import { readWrittenDate } from '../../assignment/written-date.ts';
+import { parseWallClock } from '../../assignment/written-date.ts';
 import type { ClassEntry } from '../entry.ts';
 import type { Label, LabelPlace, Owner } from './label.ts';
 import { placeInZone } from './read-moment.ts';
@@ -17,7 +17,7 @@ export function labelBrightspace(
   return entries.map((entry) => {
     const [, user, rest] = upload.exec(entry.name) ?? [];
     const parts = rest?.split(' - ') ?? [];
-    const dates = parts.map(readWrittenDate);
+    const dates = parts.map(parseWallClock);
     const at = dates.findIndex((date, index) => index > 0 && typeof date === 'number');
     if (user === undefined || at < 0) return null;
     const owner = { ids: parts.slice(0, at - 1), name: parts[at - 1]! };

@@ -1,6 +1,7 @@
 import type { Answers } from '../../assignment/answers.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isTimeZone, momentOf, offsetOf, ownZone } from '../../assignment/time-zone.ts';
+import { findDate } from '../../assignment/written-date.ts';
 import { zones } from '../../assignment/zone-letters.ts';
 
 const hour = 3_600_000;
@@ -31,21 +32,16 @@ export interface Moment {
 /** Sakai's older form, in UTC: `20261102101112123`. */
 const digits = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d{3})$/;
 
-const moment =
-  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,3})\d*)?\s*(?:([A-Z]{1,5})|(?:GMT|UTC)?([+-]\d\d):?(\d\d)?)?$/;
-
 /** A moment as learning platforms write it, `2026-11-02 10:11:12.123456 CET`; null when it is none. */
 export function readMoment(text: string, clues: ZoneClues = { timeZone: null }): Moment | null {
-  const [, day, time, fraction = '0', letters = '', hours, minutes = '00'] =
-    moment.exec(text.trim().replace(digits, '$1-$2-$3 $4:$5:$6.$7 UTC')) ?? [];
-  const wallMs = Date.parse(`${day}T${time}.${fraction.padEnd(3, '0')}Z`);
-  if (day === undefined || Number.isNaN(wallMs)) return null;
-  if (hours !== undefined) return { ms: momentOf(wallMs, `${hours}:${minutes}`) };
-  return placeInZone(wallMs, letters, clues);
+  const plain = text.trim().replace(digits, '$1-$2-$3 $4:$5:$6.$7 UTC');
+  const date = /^\d{4}-.*$/.test(plain) ? findDate(plain) : null;
+  return date?.timeMs == null ? null : placeInZone(date.days[0]! + date.timeMs, date.zone, clues);
 }
 
-/** The moment at which clocks show `wallMs`, in the zone that has these letters, or none. The class's zone settles what it can. */
+/** The moment at which clocks show `wallMs`, in the zone that has these letters or this offset, or none. The class's zone settles what it can. */
 export function placeInZone(wallMs: number, letters: string, clues: ZoneClues): Moment {
+  if (offsetOf(letters) !== null) return { ms: momentOf(wallMs, letters) };
   const subject = letters || 'time zone';
   const likely = listLikely(wallMs, letters, clues.timeZone);
   const answer =

@@ -326,6 +326,45 @@ it('a list of days can be an extension', async () => {
   expect((await takeIn({ ...all, ...late }, answers)).counts).toEqual(['a', 'b', 'c -10']);
 });
 
+describe("a teacher's notes beside the submissions", () => {
+  const late = { ...all, 'ccruz/timestamp.txt': '2020-12-15T09:00:00Z' };
+
+  it.each([
+    'Cora has an extension until 16 December.',
+    'Ben: asked about the exam\ncora gets 2 more days',
+    'Extension for Cruz until 2020-12-16 12:00',
+  ])('can grant an extension without a full name: %j', async (text) => {
+    const files = { ...late, 'todo.txt': text };
+    expect((await takeIn(files)).counts).toEqual(['a', 'b', 'asked']);
+    expect((await takeIn(files, { 'todo.txt': 'extension' })).counts).toEqual(['a', 'b', 'c']);
+  });
+
+  it('are not applied where one sentence is about several learners', async () => {
+    const files = { ...late, 'todo.txt': 'Ben gets 3 more days, and Cora one' };
+    const { counts, asked } = await takeIn(files, { 'todo.txt': 'extension' });
+    expect([counts[2], asked]).toEqual(['asked', expect.stringContaining('class extend')]);
+  });
+
+  it('can be a remark in a list of all learners', async () => {
+    const list = 'id,Remark\naabel,\nbberg,\nccruz,in hospital';
+    expect((await takeIn({ ...late, 'list.csv': list })).counts).toEqual(['a', 'b', 'asked']);
+  });
+});
+
+it.each([
+  ['notes.txt', 'Klausur 10.02.2021 09:00'],
+  ['plan.txt', 'Exam on 2021-02-10 10:00'],
+  ['plan.txt', 'Dentist: 2020-12-22'],
+  ['ideas.md', '2021-01-11 14:00'],
+])("a learner's %s can say %j without a question", async (name, text) => {
+  const everyone = forEach((id) => [
+    `${id}/NOTES.md`,
+    `${id} wants to finish by 2021-01-0${id.length}`,
+  ]);
+  const { counts } = await takeIn({ ...all, ...everyone, [`ccruz/${name}`]: text });
+  expect(counts).toEqual(['a', 'b', 'c']);
+});
+
 it("a teacher's files are told, and are no learners", async () => {
   const { counts, notes } = await takeIn({
     ...all,

@@ -5,14 +5,16 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
-import { readRoster } from '../../index.ts';
+import { listFindings } from '../arrivals/findings.ts';
+import { readArrivals } from '../arrivals/read-arrivals.ts';
+import { settleTimes } from '../arrivals/settle-times.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
-import { dueFor, lateness } from '../assignment/late.ts';
+import { parseRoster } from '../assignment/roster.ts';
+import { findRosterSheet } from '../assignment/roster-sheet.ts';
+import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/made-archives.ts';
-import { listFindings } from './findings.ts';
-import { readArrivals } from './read-arrivals.ts';
-import { settleTimes } from './settle-times.ts';
+import { listPenalties } from './doubts.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = {
@@ -40,20 +42,26 @@ beforeAll(async () => {
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 /** The points of right work for each learner: `?` waits for an answer, `-` is excused. */
-async function grade(text: string, given: Record<string, string> = {}, changed: object = {}) {
+async function grade(text: string, given = {}, changed = {}, annotations: CellAnnotation[] = []) {
   const assignment = parseAssignment(JSON.stringify({ ...rules, ...changed }), 'a.json', catalog);
-  const { dueMs, late, timeZone } = assignment;
-  const file = { bytes: Buffer.from(text), path: 'r.csv' };
-  const roster = await readRoster(file, assignment, new Answers(given));
-  const input = { dir, roster, catalog, timeZone, trees: join(root, 'trees') };
+  const { dueMs, timeZone } = assignment;
+  const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
+  const answers = new Answers().change(given, []);
+  const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
+    answers,
+    dueMs,
+    prose: sheet.prose,
+    annotations,
+  });
+  const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
   const arrivals = settleTimes(await readArrivals(input, assignment), assignment);
   const { questions, notes } = listFindings(arrivals, assignment);
-  const totals = arrivals.learners.map(({ person, attempts }) => {
+  answers.refuseUnasked(new Answers());
+  const totals = arrivals.learners.map((learner) => {
+    const { person } = learner;
     if (questions.some(({ learners }) => learners.includes(person.id))) return '?';
     if (person.excused) return '-';
-    const ms = attempts.at(-1)?.time?.ms;
-    const due = dueFor(dueMs, person.extension, timeZone);
-    return ms === undefined ? 0 : 10 - lateness(ms, due, late, timeZone).percentOff / 10;
+    return 10 - (listPenalties(learner, assignment).at(-1) ?? 100) / 10;
   });
   return { totals: totals.join(' '), questions, notes };
 }
@@ -73,12 +81,12 @@ function rosterWith(...columns: readonly Column[]): string {
 
 /** A column, who waits for it, its meaning, and the right totals. */
 const telling: [name: string, cells: string, asked: string, answer: string, totals: string][] = [
-  ['Extra days', '1||3|', '10 0 ? 10', 'days', '10 0 10 10'],
-  ['Slip days', '1|2|1|1', '10 0 ? 10', 'days', '10 0 9 10'],
+  ['Extra days', '1||3|', '10 0 ? 10', 'extension', '10 0 10 10'],
+  ['Slip days', '1|2|1|1', '10 0 ? 10', 'extension', '10 0 9 10'],
   ['More', '0|0|48|0', '10 0 ? 10', 'hours', '10 0 10 10'],
-  ['Nachteilsausgleich', '||2 Tage|', '10 0 ? 10', 'days', '10 0 10 10'],
-  ['Agreed', '||21.11.2020|', '10 0 ? 10', 'until', '10 0 9 10'],
-  ['New date', '||23.11.2020 12:00|', '10 0 ? 10', 'until', '10 0 10 10'],
+  ['Nachteilsausgleich', '||2 Tage|', '10 0 ? 10', 'extension', '10 0 10 10'],
+  ['Agreed', '||21.11.2020|', '10 0 ? 10', 'extension', '10 0 9 10'],
+  ['New date', '||23.11.2020 12:00|', '10 0 ? 10', 'extension', '10 0 10 10'],
   [
     'Handed in',
     '2020-11-21 09:00||2020-11-22 12:00|2020-11-18 12:00',
@@ -190,8 +198,7 @@ describe('a column that the course does not know', () => {
 
   it.each([
     [{ Days: 'weeks' }, /"weeks" is no answer for "Days"/],
-    [{ Days: 'days' }, /"Days" of rsato is "some", which is not a length of time/],
-    [{ Days: 'excused:all' }, /No learner has "all" in the column "Days"/],
+    [{ Days: 'excused:all' }, /No learner has "all" in "Days"/],
   ])('refuses the answer %j', (given, message) =>
     expect(grade(rosterWith(['Days', '||some|']), given)).rejects.toThrow(message),
   );
@@ -226,7 +233,7 @@ it.each<[string, ...Column[]]>([
 });
 
 it.each<[Column, object, RegExp]>([
-  [['Room', 'a|a|b|b'], {}, /columns of the roster were not used: "Room"/],
+  [['Room', 'a|a|b|b'], {}, /Not used, in the roster: "Room"/],
   [['extension', '2019-11-23 12:00|||'], {}, /before the deadline.*Nora Holt/],
   [['extension', '2d|||'], { due: undefined, late: undefined }, /no "due".*Nora Holt/],
 ])('what has no effect is told: %j', async (column, changed, note) => {
@@ -369,7 +376,143 @@ it('a tutorial is no team, although most learners are in no group', async () => 
   expect((await grade(text)).totals).toBe('10 ? 8 10 0');
 });
 
-it('a day of a month is not offered as a number of days', async () => {
-  const { totals, questions } = await grade(rosterWith(['Agreed', '||23 Nov|']));
-  expect([totals, questions[0]!.remedy.includes('=days')]).toEqual(['10 0 ? 10', false]);
+it.each([
+  ['2 days', 'days'],
+  ['48', 'hours'],
+  ['23.11.2020', 'until'],
+  ['23 Nov', 'extension'],
+  ['Nov 22nd, 5pm', 'extension'],
+  ['11月23日', 'extension'],
+  ['1 day 20 hours', 'extension'],
+])('reads "%s" as an extension after the answer "%s"', async (cell, meaning) => {
+  const text = rosterWith(['Agreed', `||${cell}|`]);
+  expect((await grade(text)).totals).toBe('10 0 ? 10');
+  expect((await grade(text, { Agreed: meaning })).totals).toBe('10 0 10 10');
+});
+
+/** The answers that the questions offer, as a shell would pass them on. */
+const listOffers = (questions: readonly { remedy: string }[]) =>
+  questions.flatMap(({ remedy }) =>
+    [...remedy.matchAll(/--answer '(.*)=(.*)' {2}/g)].map(([, subject, answer]) => [
+      subject!,
+      answer!.replaceAll(`'\\''`, "'"),
+    ]),
+  );
+
+describe('an answer', () => {
+  const status = rosterWith(['Status', 'Turned in late|Excused|Turned in late|Turned in']);
+
+  it.each([
+    [['late'], '9 ? 8 10'],
+    [['excused:Excused'], '? - 8 10'],
+    [['late', 'excused:Excused'], '9 - 8 10'],
+    [['excused:Excused', 'late'], '9 - 8 10'],
+    [['excused:Excused', 'ignore:Turned in late'], '10 - 8 10'],
+    [['excused:Excused', 'ignore'], usual],
+  ])('settles only the values that it explains: %j', async (answers, totals) => {
+    expect((await grade(status, { Status: answers })).totals).toBe(totals);
+  });
+
+  it.each<[Column, string, string]>([
+    [['Days', '||some|'], 'days', '10 0 ? 10'],
+    [['When', '21/11 at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
+    [['Notes', 'Tom Obi|in hospital||'], 'partner', '10 ? 8 10'],
+  ])('leaves a value that it cannot read open: %j', async (column, answer, totals) => {
+    expect((await grade(rosterWith(column), { [column[0]]: answer })).totals).toBe(totals);
+  });
+
+  it('works whenever it is offered, until no question is left', () => {
+    const header = fc.constantFrom('Xyz', 'Status', 'Late', 'Due date', 'Handed in', 'Slip days');
+    const cell = fc.constantFrom(
+      ...['', '', '2', '48h', '26:10:00', '2020-11-23', '2020-11-21 12:00', '11/12/2020', 'yes'],
+      ...['late', 'on time', 'Excused', 'Turned in', "doctor's note, a=b", 'Piet Vance', 'Team 1'],
+      'was in hospital for the whole week and will bring a note, extension still to be agreed',
+    );
+    const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
+    return fc.assert(
+      fc.asyncProperty(header, cells, fc.infiniteStream(fc.nat()), async (name, own, picks) => {
+        const text = rosterWith([name, own.join('|')]);
+        const answers: string[] = [];
+        let { questions } = await grade(text);
+        while (listOffers(questions).length > 0) {
+          const offers = listOffers(questions);
+          const [, answer] = offers[picks.next().value % offers.length]!;
+          expect(answers).not.toContain(answer);
+          answers.push(answer!);
+          const before = questions;
+          ({ questions } = await grade(text, { [name]: answers }));
+          expect(questions).not.toEqual(before);
+        }
+      }),
+      { seed: 77, numRuns: 100 },
+    );
+  });
+});
+
+describe('a workbook', () => {
+  const text = rosterWith(['extension', '|||'], ['Total', '|||']);
+  const annotate = (line: number, column: number, kind: CellAnnotation['kind'], words: string) => [
+    { line, column, address: `${'ABCD'[column]}${line}`, kind, text: words },
+  ];
+
+  it.each([
+    ['cell comments=extension', annotate(4, 1, 'comment', 'Until 2020-11-23 23:59'), '10 0 10 10'],
+    ['cell comments=extension', annotate(1, 2, 'comment', 'Rin gets 2 more days'), '10 0 10 10'],
+    ['cell comments=excused:in hospital', annotate(3, 3, 'comment', 'in hospital'), '10 - 8 10'],
+    ['struck-through rows=excused:tobi', annotate(5, 0, 'struck-through', 'tobi'), '10 0 8 -'],
+    ['struck-through cells=ignore', annotate(4, 2, 'struck-through', '2d'), usual],
+    ['formulas without a result=ignore', annotate(4, 2, 'uncalculated', '=E4'), usual],
+  ])('raises a question that offers %s', async (offer, annotations, totals) => {
+    const [subject, answer] = offer.split('=');
+    const { questions } = await grade(text, {}, {}, annotations);
+    expect(listOffers(questions)).toContainEqual([subject, answer]);
+    expect((await grade(text, { [subject!]: answer }, {}, annotations)).totals).toBe(totals);
+  });
+
+  it.each([
+    [annotate(2, 1, 'comment', 'Class representative')],
+    [annotate(2, 2, 'uncalculated', '=E2')],
+    [annotate(4, 3, 'uncalculated', '=SUM(E4:F4)')],
+  ])('raises no question where no grade can change: %j', async (annotations) => {
+    expect((await grade(text, {}, {}, annotations)).totals).toBe(usual);
+  });
+
+  it('is rejected with the cause if an id has no result', () =>
+    expect(grade(text, {}, {}, annotate(2, 0, 'uncalculated', '=B2'))).rejects.toThrow(
+      'cell A2 has the formula =B2, but no result',
+    ));
+});
+
+it.each([
+  ['a footer', `${shape('No.,id,name', '1,ID,FIRST LAST')}\nPrinted on 22 November 2020,,`],
+  ['a footer among the ids', `${rosterWith()}\nPrinted on 22 November 2020,`],
+  ['a line to sign', `${rosterWith()}\n任课教师签字：,日期：\n共 4 人,`],
+  ['a heading', shape('No.,id,name\nLab A,,', '1,ID,FIRST LAST')],
+  ["Canvas' test student", `${rosterWith()}\n9001,"Student, Test"`],
+  ["Blackboard's preview user", `${rosterWith()}\nklee_previewuser,Kim Lee`],
+])('skips %s in the roster', async (_, text) => {
+  expect((await grade(text)).totals).toBe(usual);
+});
+
+it.each([
+  ['Rin may hand in on Monday', '10 0 ? 10'],
+  ['Everyone gets an extension of one day', '10 0 ? 10'],
+  ['Piet is in hospital', '10 ? 8 10'],
+  ['Instructor: Dr. Sato', usual],
+])('reads the footer "%s"', async (line, totals) => {
+  expect((await grade(`${shape('No.,id,name', '1,ID,FIRST LAST')}\n${line},,`)).totals).toBe(
+    totals,
+  );
+});
+
+it('treats tutorial groups whose members hand in on their own as sections', async () => {
+  const groups = 'Tutorial Mon 10:00|Tutorial Mon 10:00|Tutorial Tue 14:00|Tutorial Tue 14:00';
+  const { totals, notes } = await grade(rosterWith(['Group', groups]));
+  expect([totals, notes.join()]).toEqual([usual, expect.stringContaining('--groups teams')]);
+  expect((await grade(rosterWith(['Group', 'A|A|B|B']))).totals).toBe('10 ? ? ?');
+});
+
+it('asks about a learner whose status says that missing work was handed in', async () => {
+  const { totals } = await grade(rosterWith(['Status', Array(4).fill('Turned in').join('|')]));
+  expect(totals).toBe('10 ? 8 10');
 });

@@ -1,0 +1,112 @@
+import { findUnit } from './duration.ts';
+
+/** Removes accents, so that `verspatet` matches `verspätet`. */
+function withoutAccents(text: string): string {
+  return text.normalize('NFKD').replace(/\p{M}/gu, '');
+}
+
+/** Matches words that begin with one of the alternatives. Chinese, Japanese and Korean words match anywhere. */
+function prefixes(...alternatives: string[]): RegExp {
+  return new RegExp(`(?<![a-zа-я])(?:${withoutAccents(alternatives.join('|'))})`, 'u');
+}
+
+/** Like `prefixes`, but the alternatives must be whole words. */
+function words(...alternatives: string[]): RegExp {
+  return prefixes(`(?:${alternatives.join('|')})(?![a-zа-я])`);
+}
+
+/** Every word that the classroom looks for in headers, cells, files and names, by topic. */
+const vocabulary = {
+  extension: prefixes(
+    '(?<!file |name |code |lint |editor )extensions?\\b(?!/)|extended (?:to|until|by)|(?:deadline|date) (?:is |was )?extended|grace (?:period|day|hour)|accommodat|(?:extra|more) (?:time|day|hour)',
+    '\\p{L}*verläng|nachteil|prolong|pr[oó]r+og|uitstel|продлен|延期|延长|延長|연장',
+  ),
+  deadline: prefixes(
+    'exten[ds]|due\\b|deadline|until|grace|\\p{L}*frist(?!gerecht)|fällig|délai|échéance|plazo|prazo|срок|截止',
+  ),
+  /** Time that a learner may spend, or has spent. */
+  allowance: prefixes('late ?(?:day|hour|token|pass)|slip\\b|delay\\b'),
+  approval: words('approved|granted|agreed|ok|okay|genehmigt'),
+  apology: words('sorry|apolog\\p{L}+|work'),
+  everyone: words('every(?:one|body)|all students|whole class|für alle|全体|所有人'),
+  submitted: prefixes(
+    'submi|^timestamp$|handed|turned in|upload|receiv|abgabe|abgegeben|eingereicht|eingang|rendu|remis|dépôt|entreg|consegn|ingeleverd|сда[чн]|提交|提出|제출',
+  ),
+  /** Times that programs record. They may be the time of submission, but never a deadline. */
+  modified: prefixes('creat|modif|updat|commit|push|(?:time)?stamp'),
+  late: words(
+    'late|lateness|overdue|past due|tardy|delayed|belated|after (?:the )?(?:deadline|due)',
+    'verspae?t\\p{L}+|zu spae?t|nachgereicht\\p{L}*|nachreichung\\p{L}*|ue?berfae?llig|nach (?:der )?frist',
+    'retards?|tardi(?:f|ve)s?|hors délai|tarde|tardi[oa]s?|atrasad[oa]s?|(?:re|a)traso|fuera de plazo|fora do prazo|ritardo',
+    'te laat|for sent|försenad|forsinket|myöhässä|spóźnion\\p{L}*|po terminie|pozdě|gecikmiş|terlambat',
+    'опозда\\p{L}*|просроч\\p{L}*|поздно|متاخر|迟交|遲交|晚交|补交|補交|逾期|遅延|遅れ|遅刻|期限後|期限切れ|지각|늦음|늦은',
+  ),
+  onTime: words(
+    'on ?time|in time|not late|pünktlich|rechtzeitig|fristgerecht|nicht verspätet|à temps|a tiempo|no prazo|in tempo|op tijd',
+    'вовремя|按时|准时|準時|期限内',
+  ),
+  excused: prefixes(
+    '(?<!not )(?:excus|exempt|waive)|^ex$|entschuldigt|befreit|dispens|(?<!避)免(?!费)',
+  ),
+  /** Reasons why somebody on the roster might not get a grade. */
+  noGrade: prefixes(
+    'withdr|drop|inactive|suspend|unenrol|cancel|audit|wait ?list|assistant|ta$|tutor$|teacher$|instructor$|staff$|observer|guest',
+    'sick|ill\\b|abgemeldet|exmatrik|beurlaubt|krank|退课|退学|休学|助教',
+  ),
+  status: prefixes(
+    '\\p{L}*status|statut|estado|stato|role|rolle|rol\\b|статус|роль|状态|身份|角色',
+  ),
+  /** Statuses which say that work arrived, that none did, or that it doesn't count. */
+  hasWork: /^(?:submitted|turned in|handed in|abgegeben|zur bewertung abgegeben|已提交)/,
+  noWork: prefixes(
+    'missing|(?:no|not|un) ?(?:submi|graded|handed|turned|started)|keine abgabe|nicht abgegeben|未交|未提交',
+  ),
+  void: /^(?:draft|cancell?ed|retracted|invalid|rejected|deleted|entwurf|brouillon|borrador)\b/,
+  chosenAttempt: /(?:active|selected|chosen|counted) (?:version|attempt)$/,
+  team: prefixes('\\p{L}*team|equip[eo]|squadra|pair|binôme|tandem|команд|チーム|队|팀'),
+  group: prefixes('\\p{L}*grup|gro[eu]p|partner|partenaire|collab|member|групп|组|グループ'),
+  section: prefixes(
+    'tut|section|seminar|recitation|discussion|übung|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri)(?:day)?\\b|montag|dienstag|mittwoch|donnerstag|freitag',
+  ),
+  /** A lab can be a section or a pair. */
+  lab: words('lab'),
+  /** Columns that platforms add for an assignment's points, or for when it accepts uploads. */
+  platformColumn:
+    /\(\d+\)$|(?:current|final) (?:score|points|grade)$|<.*>$|\[total pts|\((?:real|percentage|letter|grade)\)$|cut ?off|late due|allow submissions|letzte abgabemoglichkeit|abgabebeginn|submission (?:id|count)/,
+  /** What schools know about a learner, scores, and times that have nothing to do with handing in. */
+  harmless: prefixes(
+    'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country|language|sprache',
+    'program|major|degree|stud(?:y|ies|ien)|school|college|facult|department|institution|campus|course|class\\b|lecture|level|year|\\p{L}*semester|term\\b|credit|专业|院系|学院|班级',
+    '(?:enrol|regist)\\p{L}* (?:date|time|on|at)|date (?:of )?(?:enrol|regist)|anmeldedatum|last (?:seen|activ)|access(?:ed)?\\b|log ?in|letzter zugriff|dernier accès|último acceso',
+    'score|points|pts|mark(?:s|ed)?\\b|grad(?:e[ds]?\\b|ing)|bewert|total|sum\\b|average|quiz|exam|midterm|attendance|punkte|分数|成绩|end of line|integration|root account',
+    'releas|export|download|generated|closes?\\b|opens?\\b|(?:un)?lock|runtime|execution|elapsed|timeout',
+  ),
+} as const;
+type Topic = keyof typeof vocabulary;
+
+/** Whether a text has a word on any of these topics. `dueDate`, `due_date` and `Due Date` are the same. */
+export function mentions(text: string, ...topics: readonly Topic[]): boolean {
+  const folded = withoutAccents(text)
+    .replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{LC})(?=\p{Lo})|(?<=\p{Lo})(?=\p{LC})|[\s_-]+/gu, ' ')
+    .trim()
+    .toLowerCase();
+  return topics.some((topic) => vocabulary[topic].test(folded));
+}
+
+/** Whether a text calls work late (true) or on time (false); undefined if it doesn't say. */
+export function readLateMark(text: string): boolean | undefined {
+  if (mentions(text, 'onTime')) return false;
+  return mentions(text, 'late') || undefined;
+}
+
+/** Whether a label shows that its value can't change a grade. "Enrollment status" and "Late days (total)" don't. */
+export function isHarmlessField(label: string, value = ''): boolean {
+  if (mentions(value, 'noGrade', 'extension')) return false;
+  const isFileType = /^\.?(?:ts|js|json|md|txt|pdf|docx|zip|gz)$/.test(value);
+  if (isFileType || mentions(label, 'platformColumn')) return true;
+  const isAboutTime =
+    mentions(label, 'extension', 'deadline', 'allowance', 'submitted', 'late') ||
+    findUnit(label) === 'days';
+  const isAboutPeople = mentions(label, 'excused', 'noGrade', 'status', 'team', 'group');
+  return mentions(label, 'harmless') && !isAboutTime && !isAboutPeople;
+}

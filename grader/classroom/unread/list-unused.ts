@@ -1,0 +1,52 @@
+import { makeVisible } from '../../verdict/visible.ts';
+import type { Arrivals } from '../arrivals/arrival.ts';
+import { missesAll } from '../arrivals/find-file.ts';
+import { listMissing } from '../arrivals/tell-attempt.ts';
+import { isNothing } from '../assignment/roster-cells.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { groupBy } from '../group-by.ts';
+import { isExpected } from '../intake/side-file.ts';
+import { nameSome } from '../pages/name-some.ts';
+import { listUngraded } from './beside-zero.ts';
+import { kindOfName } from './kind-of-file.ts';
+
+/** Lists the columns and kinds of files that were neither used nor known to be harmless, unless the teacher has answered for them. */
+export function listUnused(
+  { learners, loose, unread }: Arrivals,
+  exercises: readonly string[],
+  questions: readonly Question[],
+): string[] {
+  const settled = new Set(unread.filter(({ isSettled }) => isSettled).map(({ source }) => source));
+  const isAsked = (subject: string) => questions.some((question) => question.subject === subject);
+  const columns = unread
+    .filter(({ origin, text }) => origin === 'roster' && !isNothing(text))
+    .map(({ subject }) => subject);
+  const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
+    const unused = [...new Map(files)].filter(
+      ([name, kind]) => !isExpected(name) && !settled.has(kind) && !settled.has(kindOfName(name)),
+    );
+    return [...groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
+      length > 1 ? `${kind} (${length})` : kind,
+    );
+  };
+  // Work that can't be graded is reported elsewhere, with its cause.
+  const graded = learners.filter(
+    ({ attempts }) =>
+      !missesAll(attempts, exercises) &&
+      attempts.every((attempt) => listMissing(attempt, exercises, 'not-gradable').length === 0),
+  );
+  const lists = {
+    'in the roster': [...new Set(columns)]
+      .filter((name) => !settled.has(name) && !isAsked(name))
+      .map((name) => `"${name}"`),
+    'beside the submissions': countKinds(loose.map(({ name }) => [name, name])),
+    'in the submissions': countKinds(
+      graded.flatMap((learner) =>
+        listUngraded(learner).map(({ name }) => [name, kindOfName(name, [learner])] as const),
+      ),
+    ),
+  };
+  return Object.entries(lists).flatMap(([where, names]) =>
+    names.length > 0 ? makeVisible(`Not used, ${where}: ${nameSome(names)}.`) : [],
+  );
+}
