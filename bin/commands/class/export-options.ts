@@ -95,6 +95,14 @@ export function prepareOutput({ format, into: path, to }: OutputOptions) {
       `${to} would not open, because the export is ${isWorkbook ? 'a' : 'no'} workbook.`,
       isWorkbook ? 'Give --to a name with .xlsx.' : 'Give --to another ending, such as .csv.',
     );
+  const [from, target] = [path, to].map((name) =>
+    /\.xl[st][xm]$/i.exec(name ?? '')?.[0].toLowerCase(),
+  );
+  if (isWorkbook && from && target && from !== target)
+    throw new UsageError(
+      `Excel would not open ${to}, because ${path} is an ${from} file.`,
+      `Give --to a name with ${from}.`,
+    );
   return into;
 }
 

@@ -1,12 +1,6 @@
 import { decodeText, joinRuns, parseRichText } from './rich-text.ts';
-import {
-  attribute,
-  contentOf,
-  elements,
-  listContents,
-  type Parts,
-  readLinkedPart,
-} from './sheet-xml.ts';
+import { attribute, contentOf, elements, listContents } from './sheet-xml.ts';
+import { type Parts, readLinkedPart } from './workbook-parts.ts';
 
 /** A note, or one message of a comment thread. */
 export interface CellComment {

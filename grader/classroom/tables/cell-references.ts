@@ -24,6 +24,11 @@ export function contains({ first, last }: Range, { row, column }: Position): boo
   return first.row <= row && row <= last.row && first.column <= column && column <= last.column;
 }
 
+export function overlaps(a: Range, b: Range): boolean {
+  const inRows = a.first.row <= b.last.row && b.first.row <= a.last.row;
+  return inRows && a.first.column <= b.last.column && b.first.column <= a.last.column;
+}
+
 export function formatAddress({ row, column }: Position): string {
   return `${columnLetters(column)}${row}`;
 }
@@ -33,16 +38,40 @@ const rowPattern = String.raw`\$?\d+`;
 const cellPattern = columnPattern + rowPattern;
 const rangePattern = `${cellPattern}(?::${cellPattern})?|${columnPattern}:${columnPattern}|${rowPattern}:${rowPattern}`;
 const wordPattern = String.raw`[\p{L}\p{N}_.\\]+`;
+const bracketsPattern = String.raw`\[(?:'.|[^[\]']|\[(?:'.|[^[\]'])*\])*\]`;
 
-/** The strings, references, names and function calls of a formula. */
+/** The strings, references and names of a formula. */
 const tokens = new RegExp(
   [
     '"[^"]*"',
-    String.raw`(?:(?<sheet>(?:'[^']*')+|${wordPattern}(?::${wordPattern})?)!)?(?:(?<range>${rangePattern})(?![\p{L}\p{N}_.([])|(?<name>${wordPattern})(?<call>\()?)`,
-    String.raw`\[(?:[^[\]]|\[[^[\]]*\])*\]`,
+    String.raw`(?:(?<sheet>(?:'[^']*')+|${wordPattern}(?::${wordPattern})?)!)?(?:(?<range>${rangePattern})(?![\p{L}\p{N}_.([])|(?<name>${wordPattern})(?<columns>${bracketsPattern})?)`,
+    // Another workbook, as in `[1]Sheet1!A1`.
+    String.raw`\[\d+\]`,
   ].join('|'),
   'giu',
 );
+
+/** A reference in a formula: either a `range`, or the `name` of a function, a table or a defined name. */
+export interface FormulaReference {
+  /** Without quotes. It can be a span of sheets, such as `First:Last`. */
+  readonly sheet: string | undefined;
+  readonly range: string | undefined;
+  readonly name: string | undefined;
+  /** What follows the name of a table, such as `[[#This Row],[Week 1]]`. */
+  readonly columns: string | undefined;
+}
+
+/** Lists what a formula refers to. Returns undefined if it computes its references, as in `INDIRECT(A1)` or `A1:INDEX(…)`. */
+export function parseReferences(formula: string): FormulaReference[] | undefined {
+  const references = Array.from(formula.matchAll(tokens), ({ groups }) => {
+    const { sheet, range, name, columns } = groups!;
+    return { sheet: sheet?.replace(/^'|'$/g, '').replaceAll("''", "'"), range, name, columns };
+  });
+  const isComputed =
+    /[:[]/.test(formula.replace(tokens, '')) ||
+    references.some(({ name = '' }) => /^(?:indirect|offset)$/i.test(name));
+  return isComputed ? undefined : references;
+}
 
 /** The formula that results from copying the one at `from` to `to`. References with a `$` stay put. */
 export function moveFormula(formula: string, from: Position, to: Position): string {

@@ -1,23 +1,23 @@
+import { formatAddress } from './cell-references.ts';
 import { type CellStyle, parseStyles } from './cell-styles.ts';
 import { decodeText, joinRuns, parseRichText, type TextRun } from './rich-text.ts';
 import type { StoredCell } from './sheet-cells.ts';
+import { attribute, isTrue, listContents, listElements } from './sheet-xml.ts';
 import {
-  attribute,
-  contentOf,
-  isTrue,
-  listContents,
-  listElements,
-  type Parts,
+  damagedWorkbookError,
   readLinkedPart,
   readPart,
+  type Workbook,
   workbookPath,
-} from './sheet-xml.ts';
+} from './workbook-parts.ts';
 
 /** What a cell shows. */
 export interface CellValue {
   readonly text: string;
   /** Some or all of the text is struck through. */
   readonly isStruck: boolean;
+  /** The text is an error value, such as `#REF!`. */
+  readonly isError: boolean;
 }
 
 const hourMs = 3_600_000;
@@ -29,22 +29,29 @@ const epoch1904 = Date.UTC(1904, 0, 1);
 const maxDurationMs = 367 * dayMs;
 
 /** Returns a function that reads the cells of this workbook. */
-export function createCellReader(parts: Parts): (cell: StoredCell) => CellValue {
+export function createCellReader({ parts, path }: Workbook): (cell: StoredCell) => CellValue {
   const styles = parseStyles(readLinkedPart(parts, workbookPath, 'styles'));
-  const strings = listContents(readLinkedPart(parts, workbookPath, 'sharedStrings'), 'si').map(
-    parseRichText,
-  );
+  const strings = listContents(readLinkedPart(parts, workbookPath, 'sharedStrings'), 'si');
+  const parsedStrings = new Map<number, TextRun[]>();
   const [properties = ''] = listElements(readPart(parts, workbookPath), 'workbookPr');
   const epoch = isTrue(attribute(properties, 'date1904')) ? epoch1904 : epoch1900;
 
-  function readRuns({ attributes, content }: StoredCell, style?: CellStyle): readonly TextRun[] {
-    const type = attribute(attributes, 't') ?? 'n';
-    const inline = contentOf(content, 'is');
-    if (inline !== undefined) return parseRichText(inline);
-    const value = decodeText(contentOf(content, 'v') ?? '').trim();
-    if (value === '') return [];
-    if (type === 's') return strings[Number(value)] ?? [];
-    if (type === 'e') return [];
+  function readSharedString(index: number, cell: StoredCell): TextRun[] {
+    const xml = strings[index];
+    if (xml === undefined)
+      throw damagedWorkbookError(path, `the text of cell ${formatAddress(cell)} is missing.`);
+    if (!parsedStrings.has(index)) parsedStrings.set(index, parseRichText(xml));
+    return parsedStrings.get(index)!;
+  }
+
+  function readRuns(cell: StoredCell, style?: CellStyle): readonly TextRun[] {
+    if (!cell.result) return [];
+    const { type, xml } = cell.result;
+    if (type === 'inlineStr') return parseRichText(xml);
+    const value = decodeText(xml).trim();
+    if (type === 's') return readSharedString(Number(value), cell);
+    // A lookup returns #N/A for everybody who isn't in its list, such as learners without an extension.
+    if (type === 'e' && value === '#N/A') return [];
     if (type === 'b') return [{ text: String(isTrue(value)) }];
     if (type === 'd') return [{ text: formatIsoDate(value, epoch) }];
     if (type !== 'n') return [{ text: value }];
@@ -57,6 +64,7 @@ export function createCellReader(parts: Parts): (cell: StoredCell) => CellValue 
     const runs = readRuns(cell, style);
     return {
       text: joinRuns(runs).trim(),
+      isError: cell.result?.type === 'e',
       isStruck: runs.some((run) => run.text.trim() !== '' && (run.isStruck ?? style?.isStruck)),
     };
   };

@@ -1,17 +1,12 @@
 import { zipSync } from 'fflate';
+import { addTo } from '../group-by.ts';
+import { contains, formatAddress, parseRange, type Range } from './cell-references.ts';
 import { type CellStyle, parseStyles } from './cell-styles.ts';
-import {
-  attribute,
-  columnLetters,
-  elements,
-  listElements,
-  readAddress,
-  readLinkedPart,
-  readPart,
-  unpackWorkbook,
-  withoutAttribute,
-  workbookPath,
-} from './sheet-xml.ts';
+import { findDependentCells } from './dependent-cells.ts';
+import { clearResult, type StoredCell } from './sheet-cells.ts';
+import { attribute, elements, isTrue, listElements, withoutAttribute } from './sheet-xml.ts';
+import { readLinkedPart, readPart, type Workbook, workbookPath } from './workbook-parts.ts';
+import type { Worksheet } from './worksheets.ts';
 
 /** What a cell is, beyond the text that it shows. */
 export interface CellFacts {
@@ -26,76 +21,80 @@ export interface CellFacts {
  * reads and writes whole workbooks loses what it does not know, such as charts. Rows and columns count from 1.
  */
 export class SheetEditor {
-  readonly #workbook: ReturnType<typeof unpackWorkbook>;
-  readonly #path: string;
-  readonly #xml: string;
-  readonly #cells = new Map<string, { attributes: string; content: string }>();
-  readonly #rows = new Map<number, string>();
+  readonly #workbook: Workbook;
+  readonly #sheets: readonly Worksheet[];
+  readonly #sheet: Worksheet;
+  readonly #rows = new Map<number, StoredCell[]>();
   readonly #columns: readonly string[];
-  readonly #formulas: readonly string[];
-  readonly #merges: readonly string[];
+  readonly #arrays: readonly Range[];
+  readonly #merges: readonly Range[];
   readonly #styles: readonly CellStyle[];
 
-  constructor(
-    readonly bytes: Uint8Array,
-    name: string,
-  ) {
-    this.#workbook = unpackWorkbook(bytes);
-    const { parts, sheets } = this.#workbook;
-    this.#path = sheets.find((sheet) => sheet.name === name)!.path;
-    this.#xml = readPart(parts, this.#path);
-    this.#columns = listElements(this.#xml, 'col');
-    this.#merges = listElements(this.#xml, 'mergeCell');
-    // Only the first cell of an array has its formula.
-    this.#formulas = listElements(this.#xml, 'f').filter((f) => attribute(f, 't') === 'array');
-    this.#styles = parseStyles(readLinkedPart(parts, workbookPath, 'styles'));
-    mapRows(this.#xml, (row, content, attributes) => {
-      this.#rows.set(row, attributes);
-      return mapCells(content, ({ column, xml, ...cell }) => {
-        this.#cells.set(`${row},${column}`, cell);
-        return xml;
-      });
-    });
+  constructor(workbook: Workbook, sheets: readonly Worksheet[], sheet: Worksheet) {
+    this.#workbook = workbook;
+    this.#sheets = sheets;
+    this.#sheet = sheet;
+    const toRange = (element: string) => parseRange(attribute(element, 'ref') ?? '');
+    this.#columns = listElements(sheet.xml, 'col');
+    this.#merges = listElements(sheet.xml, 'mergeCell').map(toRange);
+    // The cells of an array needn't be stored, except for the first.
+    this.#arrays = listElements(sheet.xml, 'f')
+      .filter((f) => attribute(f, 't') === 'array')
+      .map(toRange);
+    this.#styles = parseStyles(readLinkedPart(workbook.parts, workbookPath, 'styles'));
+    for (const cell of sheet.cells) addTo(this.#rows, cell.row, cell);
   }
 
   describe(row: number, column: number): CellFacts {
-    const covers = (range: string) => isInRange(attribute(range, 'ref') ?? '', row, column);
-    const content = this.#cells.get(`${row},${column}`)?.content ?? '';
+    const covers = (range: Range) => contains(range, { row, column });
     return {
-      isFormula: elements('f').test(content) || this.#formulas.some(covers),
+      isFormula: this.#cellAt(row, column)?.formula !== undefined || this.#arrays.some(covers),
       isMerged: this.#merges.some(covers),
       isPercent: this.#styles[Number(this.#styleOf(row, column) ?? 0)]?.isPercent ?? false,
     };
   }
 
-  /**
-   * The file with numbers in one column, by row. The stored results of formulas are taken out, because LibreOffice would go on
-   * showing them. Only those in the columns `constant` stay, so that the learners can be found in this file again.
-   */
-  write(column: number, numbers: ReadonlyMap<number, number>, constant: readonly number[]) {
-    const { parts, sheets } = this.#workbook;
-    const filled = mapRows(this.#xml, (row, content, _, prefix) => {
-      if (!numbers.has(row)) return content;
-      const style = this.#styleOf(row, column);
-      const attributes = ` r="${columnLetters(column)}${row}"${style ? ` s="${style}"` : ''}`;
-      const value = `<${prefix}v>${numbers.get(row)}</${prefix}v>`;
-      return putCell(content, column, `<${prefix}c${attributes}>${value}</${prefix}c>`);
-    });
-    const changed = sheets.map(({ path }) => {
-      const isOurs = path === this.#path;
-      const xml = isOurs ? forgetResults(filled, constant) : forgetResults(readPart(parts, path));
-      return [path, Buffer.from(xml)];
-    });
-    const workbook = Buffer.from(calculateOnLoad(readPart(parts, 'xl/workbook.xml')));
-    return zipSync({ ...parts, ...Object.fromEntries(changed), 'xl/workbook.xml': workbook });
+  /** The file with numbers in one column, by row. Formulas keep their cached results, unless they depend on these cells. */
+  write(column: number, numbers: ReadonlyMap<number, number>): Uint8Array {
+    const { parts, bytes } = this.#workbook;
+    if (numbers.size === 0) return bytes;
+    const changed = [...numbers.keys()].map((row) => ({ row, column }));
+    const dependents = findDependentCells(parts, this.#sheets, this.#sheet, changed);
+    const files = new Map(parts);
+    for (const sheet of this.#sheets) {
+      const edits = sheet.cells
+        .filter((cell) => dependents.has(cell))
+        .map((cell): Edit => ({ ...cell, xml: clearResult(cell) }));
+      if (sheet === this.#sheet)
+        for (const [row, number] of numbers) edits.push(this.#putNumber(row, column, number));
+      if (edits.length > 0) files.set(sheet.part, Buffer.from(applyEdits(sheet.xml, edits)));
+    }
+    files.set(workbookPath, Buffer.from(calculateOnLoad(readPart(parts, workbookPath))));
+    return zipSync(Object.fromEntries(files));
+  }
+
+  /** Replaces or inserts a cell. Excel rejects a row whose cells are out of order. */
+  #putNumber(row: number, column: number, number: number): Edit {
+    const cells = this.#rows.get(row)!;
+    const next = cells.find((cell) => cell.column >= column);
+    const { prefix, end } = cells.at(-1)!;
+    const style = this.#styleOf(row, column);
+    const attributes = ` r="${formatAddress({ row, column })}"${style ? ` s="${style}"` : ''}`;
+    const xml = `<${prefix}c${attributes}><${prefix}v>${number}</${prefix}v></${prefix}c>`;
+    const start = next?.start ?? end;
+    return { start, end: next?.column === column ? next.end : start, xml };
+  }
+
+  #cellAt(row: number, column: number): StoredCell | undefined {
+    return this.#rows.get(row)?.find((cell) => cell.column === column);
   }
 
   /** A cell that is not stored looks like its row, or else like its column. */
   #styleOf(row: number, column: number): string | undefined {
-    const cell = this.#cells.get(`${row},${column}`);
+    const cell = this.#cellAt(row, column);
     if (cell) return attribute(cell.attributes, 's');
-    const ofRow = this.#rows.get(row) ?? '';
-    if (/^(?:1|true)$/.test(attribute(ofRow, 'customFormat') ?? '')) return attribute(ofRow, 's');
+    const ofRow = this.#rows.get(row)?.[0]?.rowAttributes ?? '';
+    if (isTrue(attribute(ofRow, 'customFormat'))) return attribute(ofRow, 's');
     const ofColumn = this.#columns.find(
       (one) => Number(attribute(one, 'min')) <= column && column <= Number(attribute(one, 'max')),
     );
@@ -103,54 +102,23 @@ export class SheetEditor {
   }
 }
 
-type ChangeRow = (row: number, content: string, attributes: string, prefix: string) => string;
-
-/** A row without a number follows the one before it. */
-function mapRows(xml: string, change: ChangeRow): string {
-  let row = 0;
-  return xml.replace(elements('row'), (whole, prefix, attributes, content = '') => {
-    row = Number(attribute(attributes, 'r') ?? row + 1);
-    const changed = change(row, content, attributes, prefix);
-    if (changed === content) return whole;
-    // `spans` only tells a reader which columns to expect.
-    return `<${prefix}row${withoutAttribute(attributes, 'spans')}>${changed}</${prefix}row>`;
-  });
-}
-
-interface StoredCell {
-  readonly column: number;
+/** Replaces the text between two offsets of a worksheet's XML. */
+interface Edit {
+  readonly start: number;
+  readonly end: number;
   readonly xml: string;
-  readonly attributes: string;
-  readonly content: string;
 }
 
-function mapCells(row: string, change: (cell: StoredCell) => string): string {
-  let column = 0;
-  return row.replace(elements('c'), (xml, _, attributes, content = '') => {
-    const address = attribute(attributes, 'r');
-    column = address ? readAddress(address).column : column + 1;
-    return change({ column, xml, attributes, content });
-  });
-}
-
-/** Excel refuses a row whose cells are not in the order of their columns. */
-function putCell(row: string, column: number, xml: string): string {
-  let isPut = false;
-  const changed = mapCells(row, (cell) => {
-    if (isPut || cell.column < column) return cell.xml;
-    isPut = true;
-    return cell.column === column ? xml : xml + cell.xml;
-  });
-  return isPut ? changed : changed + xml;
-}
-
-function forgetResults(sheet: string, constant: readonly number[] = []): string {
-  return mapRows(sheet, (_, row) =>
-    mapCells(row, ({ column, xml, attributes, content }) => {
-      if (constant.includes(column) || !elements('f').test(content)) return xml;
-      const untyped = xml.replace(attributes, () => withoutAttribute(attributes, 't'));
-      return untyped.replace(elements('v'), '');
-    }),
+function applyEdits(xml: string, edits: Edit[]): string {
+  let edited = '';
+  let offset = 0;
+  for (const edit of edits.sort((a, b) => a.start - b.start || a.end - b.end)) {
+    edited += xml.slice(offset, edit.start) + edit.xml;
+    offset = edit.end;
+  }
+  // `spans` is an optional hint about the columns in a row, which a new cell can make wrong.
+  return (edited + xml.slice(offset)).replace(/<(?:[\w.-]+:)?row\s[^<>]*/g, (tag) =>
+    withoutAttribute(tag, 'spans'),
   );
 }
 
@@ -165,9 +133,4 @@ function calculateOnLoad(workbook: string): string {
   return workbook
     .replace(/<(?:\w+:)?definedNames\s*\/>/, '')
     .replace(beforeCalcPr, (before, prefix) => before + element(prefix));
-}
-
-function isInRange(range: string, row: number, column: number): boolean {
-  const [first, last = first] = range.split(':').map(readAddress);
-  return first!.row <= row && row <= last!.row && first!.column <= column && column <= last!.column;
 }

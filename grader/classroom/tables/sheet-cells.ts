@@ -3,35 +3,95 @@ import {
   attribute,
   contentOf,
   elements,
+  escapeXml,
   type Position,
   readAddress,
   unescapeXml,
+  withoutAttribute,
 } from './sheet-xml.ts';
 
 /** A `<c>` element of a worksheet. */
 export interface StoredCell extends Position {
+  /** Where the element starts and ends in the worksheet's XML. */
+  readonly start: number;
+  readonly end: number;
+  readonly prefix: string;
   readonly attributes: string;
+  readonly rowAttributes: string;
   readonly content: string;
   /** The formula that computes the cell, without its `=`. Shared and array formulas are resolved. */
   readonly formula: string | undefined;
+  /** Undefined for an empty cell, and for a formula that hasn't been calculated. */
+  readonly result: CellResult | undefined;
 }
 
-/** Lists the cells of a worksheet. A row or a cell without an `r` attribute follows the previous one. */
-export function parseCells(xml: string): StoredCell[] {
-  const cells: StoredCell[] = [];
+/** The constant in a cell, or the cached result of its formula. */
+export interface CellResult {
+  /** The cell's `t` attribute, such as `n` for a number and `s` for the index of a shared string. */
+  readonly type: string;
+  readonly xml: string;
+}
+
+/** Yields the cells of a worksheet. A row or a cell without an `r` attribute follows the previous one. */
+export function* parseCells(xml: string): Generator<StoredCell> {
   const resolveFormula = createFormulaResolver();
   let row = 0;
-  for (const [, , rowAttributes, rowContent = ''] of xml.matchAll(elements('row'))) {
-    row = Number(attribute(rowAttributes!, 'r') ?? row + 1);
+  for (const match of xml.matchAll(elements('row'))) {
+    const rowAttributes = match[2]!;
+    row = Number(attribute(rowAttributes, 'r') ?? row + 1);
     let column = 0;
-    for (const [, , attributes = '', content = ''] of rowContent.matchAll(elements('c'))) {
+    for (const cell of match[0].matchAll(elements('c'))) {
+      const [{ length }, prefix = '', attributes = '', content = ''] = cell;
       const address = attribute(attributes, 'r');
       ({ row, column } = address ? readAddress(address) : { row, column: column + 1 });
+      const start = match.index + cell.index;
       const formula = resolveFormula({ row, column }, content);
-      cells.push({ row, column, attributes, content, formula });
+      const result = parseResult(attributes, content);
+      const end = start + length;
+      yield {
+        row,
+        column,
+        start,
+        end,
+        prefix,
+        attributes,
+        rowAttributes,
+        content,
+        formula,
+        result,
+      };
     }
   }
-  return cells;
+}
+
+const previousResult = /<!--previous-result( [^>]*)-->/;
+
+/** An empty `<v>` is a result only if the cell's type is string. */
+function parseResult(attributes: string, content: string): CellResult | undefined {
+  const inline = contentOf(content, 'is');
+  if (inline !== undefined) return { type: 'inlineStr', xml: inline };
+  const type = attribute(attributes, 't') ?? 'n';
+  const xml = contentOf(content, 'v');
+  if (xml || (xml === '' && type === 'str')) return { type, xml };
+  const previous = previousResult.exec(content)?.[1];
+  if (previous === undefined) return undefined;
+  return {
+    type: attribute(previous, 't') ?? 'n',
+    xml: unescapeXml(attribute(previous, 'v') ?? ''),
+  };
+}
+
+/**
+ * The XML of a formula cell whose result is out of date. LibreOffice ignores `fullCalcOnLoad`, and Excel's Protected View
+ * doesn't calculate, so the result has to go. It moves into an XML comment, which only `parseCells` reads: the course still sees
+ * the same roster as before the export. A spreadsheet program drops the comment when it saves the new result.
+ */
+export function clearResult({ prefix, attributes, content, result }: StoredCell): string {
+  const formula = elements('f').exec(content)?.[0] ?? '';
+  const comment = result
+    ? `<!--previous-result t="${escapeXml(result.type)}" v="${escapeXml(result.xml)}"-->`
+    : '';
+  return `<${prefix}c${withoutAttribute(attributes, 't')}>${formula}${comment}</${prefix}c>`;
 }
 
 /** Only the first cell of a shared or an array formula stores its text, so cells must be resolved in order. */
@@ -54,11 +114,4 @@ function createFormulaResolver(): (cell: Position, content: string) => string | 
     }
     return text || (arrays.find(({ range }) => contains(range, cell))?.text ?? (element && ''));
   };
-}
-
-/** Whether a cell is a formula without a cached result. An empty `<v>` is a result only if the cell's type is string. */
-export function isUncalculated({ formula, attributes, content }: StoredCell): boolean {
-  if (formula === undefined) return false;
-  const value = contentOf(content, 'v') ?? contentOf(content, 'is');
-  return value === undefined || (value === '' && attribute(attributes, 't') !== 'str');
 }

@@ -1,19 +1,11 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { readComments } from './cell-comments.ts';
 import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';
 import { decodeFile, isXlsx } from './encoding.ts';
-import { isUncalculated, parseCells, type StoredCell } from './sheet-cells.ts';
-import {
-  attribute,
-  elements,
-  isTrue,
-  listElements,
-  type Position,
-  readAddress,
-  readPart,
-  unpackWorkbook,
-} from './sheet-xml.ts';
+import type { StoredCell } from './sheet-cells.ts';
+import { attribute, listElements, type Position, readAddress } from './sheet-xml.ts';
+import { maxCells, tooLargeError, unpackWorkbook, type Workbook } from './workbook-parts.ts';
+import { readWorksheets, type Worksheet } from './worksheets.ts';
 
 /** A table as CSV text, and how messages name it. */
 export interface Sheet {
@@ -21,6 +13,8 @@ export interface Sheet {
   readonly name: string;
   readonly path: string;
   readonly text: string;
+  /** The spreadsheet program shows no tab for it. */
+  readonly isHidden?: boolean;
   /** In reading order. A text file has none. */
   readonly annotations?: readonly CellAnnotation[];
 }
@@ -36,82 +30,100 @@ export interface CellAnnotation {
   readonly kind: 'comment' | 'struck-through' | 'uncalculated';
   /** The comment without its author, the text of the struck cell, or the formula with its `=`. */
   readonly text: string;
-  /**
-   * Set on an `uncalculated` formula whose result `class export --into` cleared because it depends on the grades, such as a total.
-   * That is expected after an export, so it deserves a question only in a column that grading reads.
-   */
-  readonly dependsOnGrades?: true;
 }
 
 type Cell = StoredCell & CellValue;
 
+const maxCharacters = 32_000_000;
+
 /** The sheets of an .xlsx file, with a line for each row; a text file is one sheet. Throws ClassInputError. */
 export async function readSheets(bytes: Uint8Array, path: string): Promise<Sheet[]> {
   if (!isXlsx(bytes)) return [{ name: '', path, text: decodeFile(bytes, path) }];
-  const { parts, sheets } = unpack(bytes, path);
-  const readCell = createCellReader(parts);
-  return sheets.map((sheet) => {
-    const xml = readPart(parts, sheet.path);
-    const cells = parseCells(xml).map((cell) => ({ ...cell, ...readCell(cell) }));
-    const comments = readComments(parts, sheet.path).map(({ address, text }) =>
-      annotate(readAddress(address), 'comment', text),
-    );
-    return {
-      name: sheet.name,
-      path: `${path}, sheet "${sheet.name}"`,
-      text: formatCsv(fillMergedRows(toRows(cells), xml)),
-      annotations: [...comments, ...cells.flatMap(annotateCell)].sort(
-        (a, b) => a.line - b.line || a.column - b.column,
-      ),
-    };
-  });
+  const workbook = await unpackWorkbook(bytes, path);
+  return toSheets(workbook, readWorksheets(workbook));
 }
 
-function unpack(bytes: Uint8Array, path: string): ReturnType<typeof unpackWorkbook> {
-  try {
-    return unpackWorkbook(bytes);
-  } catch (error) {
-    throw new ClassInputError(
-      `${path} cannot be read as a workbook: ${(error as Error).message}`,
-      'Open it in your spreadsheet program, and save it again as .xlsx or as "CSV UTF-8".',
+/** Converts the worksheets of an unpacked workbook to CSV text. Throws ClassInputError. */
+export function toSheets(workbook: Workbook, worksheets: readonly Worksheet[]): Sheet[] {
+  const readCell = createCellReader(workbook);
+  const size = { cells: 0, characters: 0 };
+  return worksheets.map(({ name, isHidden, part, xml, cells: stored }) => {
+    const path = `${workbook.path}, sheet "${name}"`;
+    const cells = stored
+      .filter(({ result, formula }) => result || formula !== undefined)
+      .map((cell): Cell => ({ ...cell, ...readCell(cell) }));
+    const comments = readComments(workbook.parts, part).map(({ address, text }) =>
+      annotate(readAddress(address), 'comment', text),
     );
-  }
+    const annotations = [...comments, ...cells.flatMap(annotateCell)].sort(
+      (a, b) => a.line - b.line || a.column - b.column,
+    );
+    const rows = fillMergedRows(toRows(cells), xml);
+    checkSize(rows, size, path);
+    return { name, path, isHidden, text: formatCsv(rows), annotations };
+  });
 }
 
 function annotateCell(cell: Cell): CellAnnotation[] {
   if (cell.isStruck) return [annotate(cell, 'struck-through', cell.text)];
-  if (!isUncalculated(cell)) return [];
-  const wasCleared = isTrue(attribute(elements('f').exec(cell.content)?.[2] ?? '', 'ca'));
-  const annotation = annotate(cell, 'uncalculated', `=${cell.formula}`);
-  return [wasCleared ? { ...annotation, dependsOnGrades: true } : annotation];
+  return cell.result ? [] : [annotate(cell, 'uncalculated', `=${cell.formula}`)];
 }
 
 function annotate(cell: Position, kind: CellAnnotation['kind'], text: string): CellAnnotation {
   return { line: cell.row, column: cell.column - 1, address: formatAddress(cell), kind, text };
 }
 
-function toRows(cells: readonly Cell[]): string[][] {
+/** The texts of a sheet by row and column, from 0. Both arrays are sparse. */
+type Rows = (string[] | undefined)[];
+
+/** A row with nothing but errors counts as empty, because formulas are often filled down past the end of a table. */
+function toRows(cells: readonly Cell[]): Rows {
+  const rows: Rows = [];
   const filled = cells.filter(({ text }) => text !== '');
-  const height = filled.reduce((max, { row }) => Math.max(max, row), 0);
-  const width = filled.reduce((max, { column }) => Math.max(max, column), 0);
-  const rows = Array.from({ length: height }, () => Array<string>(width).fill(''));
-  for (const { row, column, text } of filled) rows[row - 1]![column - 1] = text;
+  for (const { row, isError } of filled) if (!isError) rows[row - 1] ??= [];
+  for (const { row, column, text } of filled) if (rows[row - 1]) rows[row - 1]![column - 1] = text;
   return rows;
 }
 
 /** Copies the text of a merged cell to each row that it spans. A row that is otherwise empty stays empty. */
-function fillMergedRows(rows: string[][], xml: string): string[][] {
+function fillMergedRows(rows: Rows, xml: string): Rows {
   for (const merge of listElements(xml, 'mergeCell')) {
     const { first, last } = parseRange(attribute(merge, 'ref') ?? '');
     const text = rows[first.row - 1]?.[first.column - 1];
     if (!text) continue;
-    for (const row of rows.slice(first.row, last.row))
-      if (row.some(Boolean)) row[first.column - 1] = text;
+    for (const row of rows.slice(first.row, last.row)) if (row) row[first.column - 1] = text;
   }
   return rows;
 }
 
-function formatCsv(rows: readonly (readonly string[])[]): string {
-  const quote = (text: string) => `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
-  return rows.map((row) => row.map(quote).join(',')).join('\n');
+function widthOf(rows: Rows): number {
+  return rows.reduce((width, row) => Math.max(width, row?.length ?? 0), 0);
+}
+
+/** Adds a sheet to the workbook's running `size`. A small file can make a huge text, with a distant cell or a repeated string. */
+function checkSize(rows: Rows, size: { cells: number; characters: number }, path: string): void {
+  const filled = rows.filter((row) => row !== undefined);
+  const width = widthOf(filled);
+  size.cells += filled.length * width;
+  const corner = formatAddress({ row: rows.length, column: width });
+  if (size.cells > maxCells)
+    throw tooLargeError(path, `it extends to cell ${corner}`, `${maxCells / 1e6} million cells`);
+  size.characters += filled.flat().reduce((sum, text) => sum + text.length, rows.length);
+  if (size.characters > maxCharacters)
+    throw tooLargeError(
+      path,
+      'its cells hold too much text',
+      `${maxCharacters / 1e6} million characters`,
+    );
+}
+
+/** A run of empty rows becomes one line of empty cells, followed by blank lines, so that every row keeps its number. */
+function formatCsv(rows: Rows): string {
+  const width = widthOf(rows);
+  const quote = (text = '') => `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
+  return Array.from(rows, (row, index) =>
+    row || index === 0 || rows[index - 1]
+      ? Array.from({ length: width }, (_, column) => quote(row?.[column])).join(',')
+      : '',
+  ).join('\n');
 }

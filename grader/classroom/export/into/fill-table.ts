@@ -24,10 +24,15 @@ import {
 } from './grade-column.ts';
 import { fillMoodle } from './moodle.ts';
 import { type OpenTable, openTable } from './open-table.ts';
+import { calculateAdvice, explainUncalculated } from './uncalculated.ts';
 
 /** Why a grade finds no cell, and what to do. */
 const obstacles = {
   missing: ['Not in the table', 'Add their rows, or enter their grades yourself.'],
+  uncalculated: [
+    'Not found, perhaps because some ids or names are formulas without a result',
+    calculateAdvice,
+  ],
   unsure: [
     'Left out, because id and name do not show surely whose row it is',
     'Correct the id or the name there, or add a column with ids.',
@@ -62,11 +67,17 @@ export async function fillTable(
   const opened = await openTable(file, name);
   const own = fillForPlatform(opened.table.header, grades, file, lineNotes);
   if (own) return own;
-  const column = findGradeColumn(opened.table, name, file.column !== undefined);
-  const found = findRows([...grades.rows, ...(file.others ?? [])], opened.table, file, column);
+  const { table, uncalculated } = opened;
+  const aboveRows = uncalculated.filter(({ line }) => line < (table.rows[0]?.line ?? Infinity));
+  const column = explainUncalculated(aboveRows, () =>
+    findGradeColumn(table, name, file.column !== undefined),
+  );
+  const found = explainUncalculated(uncalculated, () =>
+    findRows([...grades.rows, ...(file.others ?? [])], table, file, column),
+  );
   if (found.columns.includes(column))
     throw new ClassInputError(
-      `The column "${opened.table.header[column]}" of ${opened.table.path} has the learners' names.`,
+      `The column "${table.header[column]}" of ${table.path} has the learners' names.`,
       'Choose the column for the grades with --column.',
     );
   return fillColumn({ ...opened, column, found }, grades, file);
@@ -114,7 +125,7 @@ function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Export
   const having = (outcome: string) =>
     grades.rows.filter((row) => outcomeOf(row, file.zeros) === outcome);
   const strangers = [...found.strangers].filter(([place]) => !isRemark(target, place));
-  const filled = exportedWithout(target.write(column, written, found.columns), having('ungraded'), [
+  const filled = exportedWithout(target.write(column, written), having('ungraded'), [
     `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} of this class.`,
     `They are out of ${outOf}, ${source}`,
     `Learners were found by ${[...new Set(found.columns)].map((at) => `"${table.header[at]}"`).join(', ')}.`,
@@ -139,6 +150,8 @@ function findCell(
   const all = found.rows.get(learner.id) ?? [];
   const [place, ...more] = all.filter((one) => !found.unsure.has(one));
   const detail = all.map((one) => `line ${table.rows[one]!.line}`).join(', ');
+  if (all.length === 0 && target.uncalculated.some((cell) => found.columns.includes(cell.column)))
+    return { obstacle: 'uncalculated' };
   if (place === undefined) return { obstacle: all.length > 0 ? 'unsure' : 'missing', detail };
   if (more.length > 0) return { obstacle: 'doubled', detail };
   const { isFormula, isMerged } = target.describe(place, column);

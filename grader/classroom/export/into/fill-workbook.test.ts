@@ -1,79 +1,211 @@
-import { unzipSync, zipSync } from 'fflate';
-import { expect, it } from 'vitest';
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import {
+  buildWorkbook,
+  links,
+  style,
+  textCell,
+  worksheet,
+} from '../../tables/testing/build-workbook.ts';
+import { readSheets } from '../../tables/workbook.ts';
 import { fillTable } from './fill-table.ts';
 import { madeFile, madeGrades } from './testing/made-grades.ts';
 
-const class_ = [
-  { id: 'ann', percent: 75 },
-  { id: 'ben', percent: 100 },
-];
-const text = (at: string, value: string) =>
-  `<c r="${at}" t="inlineStr"><is><t>${value}</t></is></c>`;
-const row = (line: number, ...cells: string[]) => `<row r="${line}">${cells.join('')}</row>`;
+const header = textCell('B3', 'id') + textCell('C3', 'Week 1') + textCell('D3', 'Sum');
 
-/** The table begins at B3. `ann` and `ben` are the cells behind their ids. */
+/** The table begins at B3. `ann` and `ben` are the cells behind their ids, in rows 4 and 6. */
 function sheet(ann = '', ben = '', more = ''): string {
-  const rows = [
-    row(3, text('B3', 'id'), text('C3', 'Week 1'), text('D3', 'Sum')),
-    row(4, text('B4', 'ann'), ann),
-    row(6, text('B6', 'ben'), ben),
-  ];
-  return `<worksheet><sheetData>${rows.join('')}</sheetData>${more}</worksheet>`;
-}
-
-function workbook(sheets: readonly string[]): Uint8Array {
-  const type = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-  const link = (id: string, kind: string) =>
-    `<Relationship Id="${id}" Type="${type}/${kind}" Target="${id}.xml"/>`;
-  const tabs = sheets.map((_, at) => `<sheet name="A&amp;${at}" sheetId="${at}" r:id="s${at}"/>`);
-  const links = [link('styles', 'styles'), ...sheets.map((_, at) => link(`s${at}`, 'worksheet'))];
-  const parts = [
-    ['workbook.xml', `<workbook xmlns:r="${type}"><sheets>${tabs.join('')}</sheets></workbook>`],
-    ['_rels/workbook.xml.rels', `<Relationships>${links.join('')}</Relationships>`],
-    [
-      'styles.xml',
-      '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="2"/><xf numFmtId="9"/></cellXfs></styleSheet>',
-    ],
-    ['chart.xml', '<chart/>'],
-    ...sheets.map((xml, at) => [`s${at}.xml`, xml]),
-  ];
-  return zipSync(Object.fromEntries(parts.map(([path, xml]) => [`xl/${path}`, Buffer.from(xml!)])));
-}
-
-async function fill(sheets: readonly string[], name?: string) {
-  const file = madeFile(class_, workbook(sheets), { sheet: name });
-  const { data, remarks } = await fillTable(madeGrades(class_), file);
-  const parts = unzipSync(data as Uint8Array);
-  const part = (path: string) => Buffer.from(parts[`xl/${path}.xml`]!).toString();
-  return { part, told: remarks.join('\n') };
-}
-
-it('a workbook gets numbers in the style of their cells, and forgets the results of formulas', async () => {
-  const sum = (result: string) => `<c r="D4"><f>C4*2</f>${result}</c>`;
-  const notes = `<worksheet><sheetData>${row(1, text('A1', 'Notes'))}</sheetData></worksheet>`;
-  const { part } = await fill([notes, sheet(sum('<v>0</v>'), '<c r="C6" s="1"/>')]);
-  expect(part('s1')).toBe(
-    sheet(`<c r="C4"><v>7.5</v></c>${sum('')}`, '<c r="C6" s="1"><v>10</v></c>'),
+  return worksheet(
+    ['', '', header, textCell('B4', 'ann') + ann, '', textCell('B6', 'ben') + ben],
+    more,
   );
-  expect([part('s0'), part('chart')]).toEqual([notes, '<chart/>']);
-  expect(part('workbook')).toContain('</sheets><calcPr fullCalcOnLoad="1"/>');
+}
+
+async function fill(
+  bytes: Uint8Array,
+  { name, percent = 75 }: { name?: string; percent?: number } = {},
+) {
+  const learners = [
+    { id: 'ann', percent },
+    { id: 'ben', percent: 100 },
+  ];
+  const { data, remarks } = await fillTable(
+    madeGrades(learners),
+    madeFile(learners, bytes, { sheet: name }),
+  );
+  const filled = data as Uint8Array;
+  const part = (path: string) => strFromU8(unzipSync(filled)[`xl/${path}`]!);
+  return { filled, part, remarks: remarks.join('\n') };
+}
+
+async function readTexts(bytes: Uint8Array): Promise<string[]> {
+  return (await readSheets(bytes, 'g.xlsx')).map(({ text }) => text.replaceAll('"', ''));
+}
+
+it('a workbook gets numbers in the style of their cells, and its other parts stay the same', async () => {
+  const others = { Notes: worksheet([textCell('A1', 'Notes')]), Chart: '<chartsheet/>' };
+  const Grades = sheet(textCell('D4', 'x'), `<c r="C6" ${style.decimal}/>`);
+  const { part } = await fill(buildWorkbook({ ...others, Grades }, { 'vbaProject.bin': 'macros' }));
+  expect(part('s2.xml')).toBe(
+    sheet(
+      `<c r="C4"><v>7.5</v></c>${textCell('D4', 'x')}`,
+      `<c r="C6" ${style.decimal}><v>10</v></c>`,
+    ),
+  );
+  expect(['s0.xml', 's1.xml', 'vbaProject.bin'].map(part)).toEqual([
+    others.Notes,
+    others.Chart,
+    'macros',
+  ]);
+  expect(part('workbook.xml')).toContain('</sheets><calcPr fullCalcOnLoad="1"/>');
 });
 
 it('cells that show percent get fractions', async () => {
-  const { part } = await fill([sheet('<c r="C4" s="2"/>', '<c r="C6" s="2"><v>0.5</v></c>')]);
-  expect(part('s0')).toBe(sheet('<c r="C4" s="2"><v>0.75</v></c>', '<c r="C6" s="2"><v>1</v></c>'));
+  const cell = (address: string, value: number) =>
+    `<c r="${address}" ${style.percent}><v>${value}</v></c>`;
+  const { part } = await fill(
+    buildWorkbook({ A: sheet(`<c r="C4" ${style.percent}/>`, cell('C6', 0.5)) }),
+  );
+  expect(part('s0.xml')).toBe(sheet(cell('C4', 0.75), cell('C6', 1)));
 });
 
 it('formulas and merged cells stay', async () => {
   const merged = '<mergeCells><mergeCell ref="C6:D6"/></mergeCells>';
-  const xml = sheet('<c r="C4"><f>1+1</f><v>2</v></c>', '', merged);
-  const { part, told } = await fill([xml]);
-  expect(part('s0')).toBe(xml);
-  expect(told).toMatch(/formula:\n {2}ann gets 7\.5 \(line 4\).*merged.*ben gets 10/s);
+  const A = sheet('<c r="C4"><f>1+1</f><v>2</v></c>', '', merged);
+  const { part, remarks } = await fill(buildWorkbook({ A }));
+  expect(part('s0.xml')).toBe(A);
+  expect(remarks).toMatch(/formula:\n {2}ann gets 7\.5 \(line 4\).*merged.*ben gets 10/s);
 });
 
 it('of two sheets with the column, the teacher chooses one', async () => {
-  await expect(fill([sheet(), sheet()])).rejects.toThrow(/several sheets/);
-  const { part } = await fill([sheet(), sheet()], 'A&1');
-  expect([part('s0'), part('s1')]).toEqual([sheet(), expect.stringContaining('<v>7.5</v>')]);
+  const bytes = buildWorkbook({ A: sheet(), 'A&amp;B': sheet() });
+  await expect(fill(bytes)).rejects.toThrow(/several sheets/);
+  const { part } = await fill(bytes, { name: 'A&B' });
+  expect([part('s0.xml'), part('s1.xml')]).toEqual([
+    sheet(),
+    expect.stringContaining('<v>7.5</v>'),
+  ]);
+});
+
+it('a hidden copy of the sheet is left alone', async () => {
+  const workbook = `<workbook><sheets><sheet name="Old" state="hidden" r:id="s0.xml"/><sheet name="New" r:id="s1.xml"/></sheets></workbook>`;
+  const { part } = await fill(
+    buildWorkbook({ Old: sheet(), New: sheet() }, { 'workbook.xml': workbook }),
+  );
+  expect([part('s0.xml'), part('s1.xml')]).toEqual([
+    sheet(),
+    expect.stringContaining('<v>7.5</v>'),
+  ]);
+});
+
+it('grades land in the right cells of a sheet with prefixes and without addresses', async () => {
+  const text = (value: string) => `<x:c t="inlineStr"><x:is><x:t>${value}</x:t></x:is></x:c>`;
+  const rows = [
+    text('id') + text('Week 1') + text('Room'),
+    `${text('ann')}<x:c/>${text('5')}`,
+    text('ben'),
+  ];
+  const A = `<x:worksheet><x:sheetData>${rows.map((row) => `<x:row>${row}</x:row>`).join('')}</x:sheetData></x:worksheet>`;
+  const { filled, part } = await fill(buildWorkbook({ A }));
+  expect(await readTexts(filled)).toEqual(['id,Week 1,Room\nann,7.5,5\nben,10,']);
+  expect(part('s0.xml')).toContain('<x:c r="B3"><x:v>10</x:v></x:c></x:row>');
+});
+
+describe('cached results', () => {
+  /** Whether another program still finds a result for this formula in A1 of a second sheet. The grades go into C4 and C6. */
+  async function keepsResult(formula: string): Promise<boolean> {
+    const names = `<definedNames><definedName name="Scores">'Lab A'!$C$4:$C$6</definedName>
+      <definedName name="Ids">'Lab A'!$B$4:$B$6</definedName><definedName name="Moving">'Lab A'!B4</definedName></definedNames>`;
+    const parts = {
+      '_rels/s0.xml.rels': links(['table', 'table.xml']),
+      'table.xml': `<table displayName="Class" ref="B3:E6"><tableColumn name="id"/><tableColumn name="Week 1"/><tableColumn name="Sum"/><tableColumn name="Room"/></table>`,
+    };
+    const sheets = {
+      'Lab A': sheet('<c r="D4"><f>C4*2</f><v>0</v></c>'),
+      Other: worksheet([
+        `<c r="A1"><f>${formula}</f><v>42</v></c><c r="B1"><f>'Lab A'!D4</f><v>0</v></c>`,
+      ]),
+    };
+    const { part } = await fill(buildWorkbook(sheets, parts, names));
+    return part('s1.xml').includes('<v>42</v>');
+  }
+
+  it.each([
+    'C4+7',
+    `'Lab A'!B4&amp;"'Lab A'!C4"`,
+    "'Lab A'!C3",
+    "COUNTA('Lab A'!A:B)",
+    'COUNTA(Ids)',
+    'Class[[#This Row],[id]]',
+    'TODAY()',
+  ])('stay for =%s, which reads no grade', async (formula) => {
+    expect(await keepsResult(formula)).toBe(true);
+  });
+
+  it.each([
+    "'Lab A'!$C$4",
+    "SUM('lab a'!C:C)",
+    "SUM('Lab A'!6:6)",
+    'B1+1',
+    "SUM('Lab A:Other'!C4)",
+    'AVERAGE(scores)',
+    'Moving',
+    'SUM(Class[Week 1])',
+    'SUM(Class[[id]:[Room]])',
+    'SUM(Class)',
+    'INDIRECT(F1)',
+    "SUM('Lab A'!B4:INDEX('Lab A'!E:E,6))",
+  ])('are cleared for =%s, which may read a grade', async (formula) => {
+    expect(await keepsResult(formula)).toBe(false);
+  });
+
+  it('are cleared in every cell of a shared or an array formula that reads a grade', async () => {
+    const A = sheet(
+      '<c r="D4"><f t="shared" si="0" ref="D4:D6">C2</f><v>41</v></c><c r="E4"><f t="array" ref="E4:E6">C4:C6</f><v>42</v></c>',
+      '<c r="D6"><f t="shared" si="0"/><v>43</v></c><c r="E6"><v>44</v></c>',
+    );
+    const { part } = await fill(buildWorkbook({ A }));
+    expect(part('s0.xml').match(/<v>4\d<\/v>/g)).toEqual(['<v>41</v>']);
+  });
+
+  it('read the same to the course, however often the workbook is filled in', async () => {
+    const computed = (address: string, text: string) =>
+      `<c r="${address}" t="str"><f>INDIRECT("Z1")</f><v>${text}</v></c>`;
+    const A = worksheet([
+      computed('A1', 'id') + computed('B1', 'Week 1') + textCell('C1', 'extension'),
+      `${computed('A2', 'ann')}<c r="C2" ${style.date}><f>Z9+7</f><v>46363.5</v></c>`,
+      computed('A3', 'ben') + computed('C3', '--&gt; &amp;amp; _x0041_') + computed('D3', ''),
+    ]);
+    let bytes = buildWorkbook({ A });
+    for (const percent of [10, 20, 30]) {
+      bytes = (await fill(bytes, { percent })).filled;
+      expect(await readTexts(bytes)).toEqual([
+        `id,Week 1,extension\nann,${percent / 10},2026-12-07 12:00:00\nben,10,--> &amp; A`,
+      ]);
+      expect((await readSheets(bytes, 'g.xlsx'))[0]!.annotations).toEqual([]);
+    }
+  });
+});
+
+describe('formulas without results', () => {
+  const formula = (address: string) => `<c r="${address}"><f>Z1</f></c>`;
+  const names = textCell('A1', 'id') + textCell('B1', 'Week 1');
+
+  it.each([
+    ['ids', [names, formula('A2'), formula('A3')], 'A2, A3'],
+    ['headers', [textCell('A1', 'id') + formula('B1'), textCell('A2', 'ann')], 'B1'],
+    ['all cells', [formula('A1'), formula('A2')], 'A1, A2'],
+  ])('are named as the cause when they hide the %s', async (_, rows, addresses) => {
+    await expect(fill(buildWorkbook({ A: worksheet(rows) }))).rejects.toMatchObject({
+      message: expect.stringContaining(`no results for their formulas: ${addresses}.`),
+      fix: expect.stringMatching(/^Open the workbook in your spreadsheet program and save it/),
+    });
+  });
+
+  it('are named as the cause when they hide one learner', async () => {
+    const { remarks } = await fill(
+      buildWorkbook({ A: worksheet([names, textCell('A2', 'ann'), formula('A3')]) }),
+    );
+    expect(remarks).toMatch(/formulas without a result:\n {2}ben gets 10\nOpen the workbook/);
+  });
 });

@@ -5,16 +5,21 @@ import { countColumnNames } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
 import { hasDecimalCommas, writeNumber } from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
-import { readSheets, type Sheet } from '../../tables/workbook.ts';
+import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook.ts';
+import { unpackWorkbook } from '../../tables/workbook-parts.ts';
+import { readWorksheets } from '../../tables/worksheets.ts';
 import type { FilledFile } from './filled-file.ts';
 import { listColumns } from './grade-column.ts';
+import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
 /** A text table or a sheet, into which grades can be written. Rows are given by their places. */
 export interface OpenTable {
   readonly table: Table;
+  /** The formulas that look empty in `table`, because the file has no results for them. */
+  readonly uncalculated: readonly CellAnnotation[];
   describe(place: number, column: number): CellFacts;
-  /** The whole file, with these grades in a column. `people` are the columns that tell learners apart. */
-  write(column: number, grades: ReadonlyMap<number, number>, people: readonly number[]): Uint8Array;
+  /** The whole file, with these grades in a column. */
+  write(column: number, grades: ReadonlyMap<number, number>): Uint8Array;
 }
 
 /** Opens the file, and of a workbook the sheet that has the column `name`. Throws ClassInputError rather than guess. */
@@ -31,14 +36,23 @@ export async function openTable(file: FilledFile, name: string): Promise<OpenTab
     throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Leave out --sheet.');
   }
   const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, countKnown);
-  const sheet = chooseSheet(await readSheets(bytes, path), file, (one) => {
-    const { header } = read(one);
-    return listColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
-  });
-  return openSheet(read(sheet), new SheetEditor(bytes, sheet.name));
+  const workbook = await unpackWorkbook(bytes, path);
+  const worksheets = readWorksheets(workbook);
+  const sheets = toSheets(workbook, worksheets);
+  // A sheet with the column beats one that only lists people. Between equals, a visible sheet beats a hidden one.
+  const rank = (sheet: Sheet) => {
+    const { header } = read(sheet);
+    const fit = listColumns(header, name).length > 0 ? 2 : Math.min(1, countColumnNames(header));
+    return fit - (sheet.isHidden ? 0.5 : 0);
+  };
+  const sheet = explainUncalculated(sheets.flatMap(listUncalculated), () =>
+    chooseSheet(sheets, file, rank),
+  );
+  const editor = new SheetEditor(workbook, worksheets, worksheets[sheets.indexOf(sheet)]!);
+  return { ...openSheet(read(sheet), editor), uncalculated: listUncalculated(sheet) };
 }
 
-/** `rank` is 2 for a sheet with the column, and 1 for one that only lists people. */
+/** Returns the sheet that `--sheet` names, or else the one with the highest rank. */
 function chooseSheet(
   sheets: readonly Sheet[],
   { path, sheet }: FilledFile,
@@ -70,6 +84,7 @@ function openText(table: Table): OpenTable {
   const signs = table.header.map((_, column) => signOf(column));
   return {
     table,
+    uncalculated: [],
     describe: (place, column) => ({
       isFormula: table.rows[place]!.cells[column]!.startsWith('='),
       isMerged: false,
@@ -85,21 +100,18 @@ function openText(table: Table): OpenTable {
   };
 }
 
-function openSheet(table: Table, editor: SheetEditor): OpenTable {
+function openSheet(table: Table, editor: SheetEditor): Omit<OpenTable, 'uncalculated'> {
   const lineOf = (place: number) => table.rows[place]!.line;
   const describe = (place: number, column: number) => editor.describe(lineOf(place), column + 1);
   return {
     table,
     describe,
-    write: (column, grades, people) => {
+    write: (column, grades) => {
       const numbers = [...grades].map(([place, grade]): [number, number] => {
         const stored = describe(place, column).isPercent ? Math.round(grade * 100) / 10_000 : grade;
         return [lineOf(place), stored];
       });
-      const constant = people.map((at) => at + 1);
-      return numbers.length === 0
-        ? editor.bytes
-        : editor.write(column + 1, new Map(numbers), constant);
+      return editor.write(column + 1, new Map(numbers));
     },
   };
 }

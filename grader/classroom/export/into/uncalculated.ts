@@ -1,0 +1,25 @@
+import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { nameSome } from '../../pages/name-some.ts';
+import type { CellAnnotation, Sheet } from '../../tables/workbook.ts';
+
+export const calculateAdvice =
+  'Open the workbook in your spreadsheet program and save it, which stores the results. Then try again.';
+
+export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
+  return annotations.filter(({ kind }) => kind === 'uncalculated');
+}
+
+/** Runs `search`. If it fails, the error also names the formulas without results that may hide what it was looking for. */
+export function explainUncalculated<T>(cells: readonly CellAnnotation[], search: () => T): T {
+  try {
+    return search();
+  } catch (error) {
+    if (!(error instanceof ClassInputError) || cells.length === 0) throw error;
+    const addresses = nameSome(cells.map(({ address }) => address));
+    const explained = new ClassInputError(
+      `${error.message}\nThese cells look empty, because the file has no results for their formulas: ${addresses}.`,
+      `${calculateAdvice}\nIf that doesn't help: ${error.fix}`,
+    );
+    throw Object.assign(explained, { cause: error });
+  }
+}
