@@ -1,3 +1,5 @@
+import { addsTopic, isOtherWork, isPartOfTitle, isSameTitle } from './assignment-title.ts';
+
 /** Whether this is the header of Canvas' own gradebook, in which the column "ID" has Canvas' numbers: lib/gradebook_exporter.rb. */
 export function isCanvasGradebook(header: readonly string[]): boolean {
   const has = (name: string) => header.includes(name);
@@ -23,9 +25,25 @@ export function isTestStudent(cells: readonly string[], header: readonly string[
   );
 }
 
-/** The columns of an assignment: Canvas adds its number to the title, as in `Week 1 (98765)`. */
+/** The columns of an assignment: Canvas adds its number to the title, as in `Week 1 (98765)`. A partial title counts if only one column fits. */
 export function scoreColumns(header: readonly string[], title: string): number[] {
-  const fits = (name: string) =>
-    name === title || name.normalize('NFKC').replace(/ \(\d+\)$/, '') === title;
-  return header.flatMap((name, index) => (fits(name) ? [index] : []));
+  const exact = [...header.keys()].filter(
+    (index) => header[index] === title || assignmentName(header[index]!) === title,
+  );
+  if (exact.length > 0 || header.some((name) => isSameTitle(assignmentName(name), title)))
+    return exact;
+  const partial = listPartialMatches(header, title);
+  return partial.length === 1 && !isOtherWork(header[partial[0]!]!, title) ? partial : [];
+}
+
+/** The columns that have a part of the title, or the title and a topic: `Week 5` and `Week 5: Where a Pod fits`. */
+export function listPartialMatches(header: readonly string[], title: string): number[] {
+  return [...header.keys()].filter((index) => {
+    const name = assignmentName(header[index]!);
+    return isPartOfTitle(name, title) || addsTopic(name, title);
+  });
+}
+
+function assignmentName(column: string): string {
+  return column.normalize('NFKC').replace(/ \(\d+\)$/, '');
 }

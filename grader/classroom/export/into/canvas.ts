@@ -1,7 +1,12 @@
 import { distance } from 'fastest-levenshtein';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
-import { isCanvasRemark, isPointsRow, scoreColumns } from '../../tables/canvas-gradebook.ts';
+import {
+  isCanvasRemark,
+  isPointsRow,
+  listPartialMatches,
+  scoreColumns,
+} from '../../tables/canvas-gradebook.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { hasDecimalCommas, parseNumber, writeNumber } from '../../tables/numbers.ts';
@@ -43,8 +48,14 @@ export function fillCanvas(gradebook: Gradebook, file: FilledFile): Exported {
     if (parseNumber(now) === parseNumber(score)) return [];
     return [{ row: place, column: column.index, text: score }];
   });
-  if (column.worth !== null) return exportedWithout(changeCells(table, changes), ungraded, remarks);
   const { title } = gradebook.rules;
+  if (column.worth !== null) {
+    const isPartial = listPartialMatches(table.header, file.column ?? title).includes(column.index);
+    const chosen = isPartial
+      ? [`The grades are in the column "${table.header[column.index]}".`]
+      : [];
+    return exportedWithout(changeCells(table, changes), ungraded, [...chosen, ...remarks]);
+  }
   const added = `${file.path} has no column "${title}", so one is added. Canvas will make a new assignment of ${gradebook.of} points for it.`;
   return exportedWithout(
     changeCells(
@@ -76,7 +87,8 @@ function findScoreColumn(table: Table, title: string, column: string | undefined
       `Say which one: --column '${header[fits[0]!]}'`,
     );
   if (fits.length === 1) return { index: fits[0]!, worth: pointsPossible(table, fits[0]!) };
-  const near = header.flatMap((name, index) => (isNearly(name, column ?? title) ? [index] : []));
+  const similar = header.flatMap((name, index) => (isNearly(name, column ?? title) ? [index] : []));
+  const near = [...new Set([...similar, ...listPartialMatches(header, column ?? title)])];
   if (near.length > 0 || column !== undefined)
     throw new ClassInputError(
       `${path} has no column "${column ?? title}"${near.length > 0 ? `, but ${named(near)}` : ''}.`,

@@ -1,5 +1,6 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { foldId } from '../../matching/fold.ts';
+import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { parseNumber } from '../../tables/numbers.ts';
 import { columnLetters } from '../../tables/sheet-xml.ts';
@@ -38,26 +39,42 @@ const fullPoints =
 
 const plain = (text: string) => foldId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
 
-/** The columns that have a name: letter for letter, or else but for capitals and signs, or else with something around it. */
+/** The header without each of its decorations in turn. */
+function undecorate(header: string): string[] {
+  let rest = foldId(header);
+  return decorations.map((decoration) => {
+    rest = rest.replace(decoration, '').trim();
+    return rest;
+  });
+}
+
+/**
+ * The columns that have a name. The first rule that any column meets decides: the exact name; the name except for case and
+ * punctuation; the name with decorations or a topic; one part of a name such as `Week 5: Where a Pod fits`.
+ */
 export function listColumns(header: readonly string[], name: string): number[] {
-  const isBare = (text: string) => {
-    let rest = foldId(text);
-    return decorations.some((decoration) => {
-      rest = rest.replace(decoration, '');
-      return plain(rest) === plain(name);
-    });
-  };
+  const isBare = (text: string) => undecorate(text).some((rest) => plain(rest) === plain(name));
   // "Week 1.1" is not "Week 11".
   const numbers = (text: string) => `${text.match(/\d+/g)?.map(Number) ?? ''}`;
   const hasNumbers = (text: string) => `,${numbers(text)},`.includes(`,${numbers(name)},`);
   const isLike = (text: string) => plain(name) !== '' && (!numbers(name) || hasNumbers(text));
+  const isDecorated = (text: string) => isLike(text) && isBare(text);
+  // "Week 4: Where a Pod fits" has the same topic, but is another week.
+  const isPart = (text: string) => {
+    const forms = undecorate(text);
+    const hasOwnLabel = /\d[^:]*:/.test(forms.at(-2)!);
+    return (hasOwnLabel ? forms.slice(0, -1) : forms).some((form) => isPartOfTitle(form, name));
+  };
   const ways = [
     (text: string) => text === name,
     (text: string) => isLike(text) && plain(text) === plain(name),
-    (text: string) => isLike(text) && isBare(text),
+    (text: string) => isDecorated(text) || undecorate(text).some((rest) => addsTopic(rest, name)),
+    isPart,
   ];
   const found = ways.map((fits) => [...header.keys()].filter((at) => fits(header[at]!)));
-  return found.find(({ length }) => length > 0) ?? [];
+  const columns = found.find(({ length }) => length > 0) ?? [];
+  const isOther = (at: number) => !isDecorated(header[at]!) && isOtherWork(header[at]!, name);
+  return columns.every(isOther) ? [] : columns;
 }
 
 /** The column for the grades, by its name, or by its letter if the teacher gave one. Throws ClassInputError rather than guess. */
