@@ -1,5 +1,7 @@
 import { addsTopic, isOtherWork, isPartOfTitle, isSameTitle } from './assignment-title.ts';
 
+const assignmentNumber = / \(\d+\)$/;
+
 /** Whether this is the header of Canvas' own gradebook, in which the column "ID" has Canvas' numbers: lib/gradebook_exporter.rb. */
 export function isCanvasGradebook(header: readonly string[]): boolean {
   const has = (name: string) => header.includes(name);
@@ -33,17 +35,22 @@ export function scoreColumns(header: readonly string[], title: string): number[]
   if (exact.length > 0 || header.some((name) => isSameTitle(assignmentName(name), title)))
     return exact;
   const partial = listPartialMatches(header, title);
-  return partial.length === 1 && !isOtherWork(header[partial[0]!]!, title) ? partial : [];
+  return partial.length === 1 ? partial : [];
 }
 
-/** The columns that have a part of the title, or the title and a topic: `Week 5` and `Week 5: Where a Pod fits`. */
+/** The assignments that have a part of the title, or the title and a topic: `Week 5` and `Week 5: Where a Pod fits`. */
 export function listPartialMatches(header: readonly string[], title: string): number[] {
-  return [...header.keys()].filter((index) => {
+  const matches = [...header.keys()].filter((index) => {
     const name = assignmentName(header[index]!);
-    return isPartOfTitle(name, title) || addsTopic(name, title);
+    // The totals of an assignment group have no number.
+    return (
+      assignmentNumber.test(header[index]!) &&
+      (isPartOfTitle(name, title) || addsTopic(name, title))
+    );
   });
+  return matches.every((index) => isOtherWork(header[index]!, title)) ? [] : matches;
 }
 
 function assignmentName(column: string): string {
-  return column.normalize('NFKC').replace(/ \(\d+\)$/, '');
+  return column.normalize('NFKC').replace(assignmentNumber, '');
 }

@@ -46,6 +46,11 @@ describe('a Canvas gradebook', () => {
     expect(remarks).toEqual([`The grades are in the column "${second}".`]);
   });
 
+  it('gets a new column rather than have a quiz or the total of a group overwritten', () => {
+    const { remarks } = fill('Week 5', 'Week 5: Quiz (1)', 'Week 5: Pods Current Score');
+    expect(remarks.join()).toContain('has no column "Week 5", so one is added');
+  });
+
   it.each([
     [long, 'Week 5 (1)', 'Week 5 (2)'],
     [long, 'Week 5 - Where a Pod fits (1)', 'Week 5 (2)'],
