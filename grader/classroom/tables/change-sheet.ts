@@ -60,10 +60,13 @@ export class SheetEditor {
     if (numbers.size === 0) return bytes;
     const changed = [...numbers.keys()].map((row) => ({ row, column }));
     const dependents = findDependentCells(parts, this.#sheets, this.#sheet, changed);
+    // A formula without a result can still hold a placeholder, which LibreOffice would calculate with.
+    const isOutdated = (cell: StoredCell) =>
+      dependents.has(cell) || (cell.formula !== undefined && !cell.result);
     const files = new Map(parts);
     for (const sheet of this.#sheets) {
       const edits = sheet.cells
-        .filter((cell) => dependents.has(cell))
+        .filter(isOutdated)
         .map((cell): Edit => ({ ...cell, xml: clearResult(cell) }));
       if (sheet === this.#sheet)
         for (const [row, number] of numbers) edits.push(this.#putNumber(row, column, number));
@@ -125,9 +128,10 @@ function applyEdits(xml: string, edits: Edit[]): string {
 /** The schema puts `calcPr` behind the last of these elements. */
 const beforeCalcPr = /^.*<\/(\w+:|)(?:sheets|functionGroups|externalReferences|definedNames)>/s;
 
+/** In manual mode, LibreOffice would show 0 for every cleared result, so that mode is turned off. */
 function calculateOnLoad(workbook: string): string {
   const element = (prefix: string, attributes = '') =>
-    `<${prefix}calcPr${withoutAttribute(attributes, 'fullCalcOnLoad')} fullCalcOnLoad="1"/>`;
+    `<${prefix}calcPr${['fullCalcOnLoad', 'calcMode'].reduce(withoutAttribute, attributes)} fullCalcOnLoad="1"/>`;
   if (elements('calcPr').test(workbook))
     return workbook.replace(elements('calcPr'), (_, prefix, given) => element(prefix, given));
   return workbook

@@ -168,6 +168,14 @@ describe('cached results', () => {
     expect(part('s0.xml').match(/<v>4\d<\/v>/g)).toEqual(['<v>41</v>']);
   });
 
+  it("are cleared if they are XlsxWriter's placeholders, and manual calculation is turned off", async () => {
+    const settings = '<calcPr calcId="124519" calcMode="manual" fullCalcOnLoad="1"/>';
+    const A = sheet('<c r="D4"><f>1+1</f><v>0</v></c>');
+    const { part } = await fill(buildWorkbook({ A }, {}, settings));
+    expect(part('s0.xml')).toContain('<c r="D4"><f>1+1</f></c>');
+    expect(part('workbook.xml')).toContain('<calcPr calcId="124519" fullCalcOnLoad="1"/>');
+  });
+
   it('read the same to the course, however often the workbook is filled in', async () => {
     const computed = (address: string, text: string) =>
       `<c r="${address}" t="str"><f>INDIRECT("Z1")</f><v>${text}</v></c>`;
@@ -198,7 +206,7 @@ describe('formulas without results', () => {
   ])('are named as the cause when they hide the %s', async (_, rows, addresses) => {
     await expect(fill(buildWorkbook({ A: worksheet(rows) }))).rejects.toMatchObject({
       message: expect.stringContaining(`no results for their formulas: ${addresses}.`),
-      fix: expect.stringMatching(/^Open the workbook in your spreadsheet program and save it/),
+      fix: expect.stringMatching(/^Open the workbook in your spreadsheet program, recalculate it/),
     });
   });
 

@@ -3,7 +3,7 @@ import { nameSome } from '../../pages/name-some.ts';
 import type { CellAnnotation, Sheet } from '../../tables/workbook.ts';
 
 export const calculateAdvice =
-  'Open the workbook in your spreadsheet program and save it, which stores the results. Then try again.';
+  'Open the workbook in your spreadsheet program, recalculate it (Ctrl+Shift+F9 in LibreOffice), save it, and try again.';
 
 export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
   return annotations.filter(({ kind }) => kind === 'uncalculated');
