@@ -24,7 +24,10 @@ export async function findRosterSheet(file: RosterFile): Promise<Sheet & Asides>
 function chooseSheet(sheets: readonly Sheet[], { path, sheet }: RosterFile): Sheet {
   if (sheet !== undefined) return findNamed(sheets, sheet, path);
   if (sheets.length === 1) return sheets[0]!;
-  const lists = sheets.filter(listsLearners);
+  const all = sheets.filter(listsLearners);
+  const lists = all.every(({ isHidden }) => isHidden)
+    ? all
+    : all.filter(({ isHidden }) => !isHidden);
   if (lists.length === 1) return lists[0]!;
   if (lists.length === 0)
     throw new ClassInputError(

@@ -2,6 +2,7 @@ import { distance } from 'fastest-levenshtein';
 import { isCanvasRemark, isTestStudent, scoreColumns } from '../tables/canvas-gradebook.ts';
 import { type ColumnKind, findColumn, identities, kindOfColumn } from '../tables/column-kinds.ts';
 import type { TableRow } from '../tables/table.ts';
+import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { type WorksheetRow, worksheetReader } from './moodle-worksheet.ts';
@@ -132,7 +133,7 @@ function refuseUncalculatedIds({ header, rows, path }: RosterTable, { annotation
   if (!formula) return;
   throw new ClassInputError(
     `${path}: cell ${formula.address} has the formula ${formula.text}, but no result is stored for it.`,
-    'Open the workbook in a spreadsheet program and save it, which stores the results.',
+    calculateAdvice,
   );
 }
 

@@ -32,6 +32,10 @@ export interface CellAnnotation {
   readonly text: string;
 }
 
+/** What to do about formulas without a result. */
+export const calculateAdvice =
+  'Open the workbook in your spreadsheet program, recalculate it (Ctrl+Shift+F9 in LibreOffice), save it, and try again.';
+
 type Cell = StoredCell & CellValue;
 
 const maxCharacters = 32_000_000;

@@ -5,6 +5,7 @@ import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { groupBy } from '../group-by.ts';
+import { calculateAdvice } from '../tables/workbook.ts';
 import { describeColumn } from './column.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
 import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
@@ -18,7 +19,7 @@ import {
 import type { UnreadValue } from './unread-value.ts';
 
 const advice: Record<Concern, string> = {
-  formula: 'Or open the workbook in a spreadsheet program and save it, which stores the results.',
+  formula: calculateAdvice,
   struck: 'Or clear the cell if it no longer applies.',
   work: 'Or put the right work into the folder, or set points with `class override`.',
   attempt: 'If another upload counts, or none, first use `class attempt` or `class override`.',

@@ -9,6 +9,7 @@ import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';
 import { parseNumber } from '../../tables/numbers.ts';
+import { calculateAdvice } from '../../tables/workbook.ts';
 import { type Exported, exportedWithout } from '../exported.ts';
 import type { LineNotes } from '../notes.ts';
 import { outcomeOf } from '../outcome.ts';
@@ -24,7 +25,7 @@ import {
 } from './grade-column.ts';
 import { fillMoodle } from './moodle.ts';
 import { type OpenTable, openTable } from './open-table.ts';
-import { calculateAdvice, explainUncalculated } from './uncalculated.ts';
+import { explainUncalculated } from './uncalculated.ts';
 
 /** Why a grade finds no cell, and what to do. */
 const obstacles = {

@@ -1,9 +1,6 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { nameSome } from '../../pages/name-some.ts';
-import type { CellAnnotation, Sheet } from '../../tables/workbook.ts';
-
-export const calculateAdvice =
-  'Open the workbook in your spreadsheet program, recalculate it (Ctrl+Shift+F9 in LibreOffice), save it, and try again.';
+import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
 export function listUncalculated({ annotations = [] }: Sheet): CellAnnotation[] {
   return annotations.filter(({ kind }) => kind === 'uncalculated');
