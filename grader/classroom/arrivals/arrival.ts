@@ -22,6 +22,8 @@ export interface ReadAttempt extends Attempt {
   readonly made: HandInTime | null;
   /** The name of a folder or file that calls it late. */
   readonly lateBy?: string;
+  /** The column or file that the late mark comes from, after the teacher's answer. */
+  readonly markedBy?: string;
   /** When it was handed in; null: nobody knows. */
   readonly time: HandInTime | null;
   readonly work: TakenIn;

@@ -10,6 +10,7 @@ import { askForPartners } from '../unread/partners.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
 import { askForGroups } from './ask-for-groups.ts';
 import { askForEarlyExtensions } from './early-extensions.ts';
+import { askForHistory } from './ask-for-history.ts';
 import { findFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
@@ -33,6 +34,7 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
       ? others.flatMap((one) => askForAttempt(one, exercises))
       : []),
     ...(assignment.late ? others.flatMap(askForTime) : []),
+    ...askForHistory(arrivals, assignment),
     ...askForZones(arrivals, assignment),
     ...askForPartners(arrivals, exercises),
     ...askBesideZeros(arrivals, exercises),

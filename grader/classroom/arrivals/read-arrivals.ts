@@ -24,6 +24,7 @@ import { applyAnswers } from '../unread/apply-answers.ts';
 import { kindOfEnding } from '../unread/kind-of-file.ts';
 import type { Arrival, Arrivals, GroupMeaning, ReadAttempt } from './arrival.ts';
 import { areSections } from './ask-for-groups.ts';
+import { dateByCommits } from './commit-times.ts';
 import { markLate } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
 import { isIgnored, isTeachers, listStrays, readAsNotes } from './strays.ts';
@@ -182,7 +183,10 @@ async function readUploads(
   const beside = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
   const inside = work.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
   const sides = [...inside, ...beside.flat(), ...(asNotes ?? [])];
-  return { whole, uploads: splitUploads(whole, exercises, find), sides, isNotes: asNotes !== null };
+  const uploads = splitUploads(whole, exercises, find).map((one) =>
+    dateByCommits(one, exercises, readText),
+  );
+  return { whole, uploads, sides, isNotes: asNotes !== null };
 }
 
 /** An empty folder is what platforms make for those who hand in nothing. */

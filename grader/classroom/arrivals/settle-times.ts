@@ -42,8 +42,13 @@ function settleTime(
   assignment: Assignment,
   keptMs: number | null,
 ): HandInTime | null {
-  const { time } = attempt;
-  if (person.submittedMs !== null) return { ms: person.submittedMs, source: 'platform' };
+  if (person.submittedMs !== null) {
+    const detail = person.sources?.submittedMs ?? `the roster's "submitted" column`;
+    return { ms: person.submittedMs, source: 'platform', detail };
+  }
+  // The time of an uncommitted file proves nothing, but a late commit underneath it does.
+  const commit = attempt.time?.source === 'files' ? attempt.time.notBefore : undefined;
+  const time = commit && costsPoints(commit.ms, person, assignment) ? commit : attempt.time;
   // Learners choose the times of their files and commits, so these count only where they agree with the school's mark.
   const isMarked = attempt.late !== undefined && time !== null && time.source !== 'platform';
   if (
@@ -52,7 +57,9 @@ function settleTime(
   )
     return null;
   if (isMarked || (time?.source !== 'files' && time?.source !== 'archive')) return time;
-  const kept = keptMs === null ? null : { ms: keptMs, source: time.source };
+  if (keptMs === time.ms) return time;
+  const detail = 'an earlier grading of the same files';
+  const kept = keptMs === null ? null : { ms: keptMs, source: time.source, detail };
   if (kept && !costsPoints(kept.ms, person, assignment)) return kept;
   const isLate = costsPoints(time.ms, person, assignment);
   return time.source === 'files' && isLate ? kept : time;
@@ -94,7 +101,8 @@ function isByFiles({ time }: ReadAttempt): boolean {
   return time?.source === 'files' || time?.source === 'archive';
 }
 
-function costsPoints(
+/** Whether work that a learner submitted at `ms` gets a late penalty. */
+export function costsPoints(
   ms: number,
   { extension }: Arrival['person'],
   { dueMs, late, timeZone }: Assignment,

@@ -18,6 +18,8 @@ export interface RosterLearner {
   readonly entry: string;
   /** True when this assignment does not count for them. */
   readonly excused?: boolean;
+  /** Where `submittedMs`, `extension` and `excused` come from, in words, if not from the roster's column of that name. */
+  readonly sources?: Readonly<Partial<Record<'submittedMs' | 'extension' | 'excused', string>>>;
   /** The lab or course in which they are, where a school has several. */
   readonly section?: string;
   /** All names by which school systems know them, the id first: login, number, e-mail address, GitHub name. */
@@ -37,4 +39,15 @@ export interface Aside {
   readonly text: string;
   /** The text names other learners too. */
   readonly isShared?: boolean;
+}
+
+/** Applies `change` to a learner, and records `source` for each time, extension or excuse in it. */
+export function withSource(
+  learner: RosterLearner,
+  source: string,
+  change: Partial<RosterLearner>,
+): RosterLearner {
+  const keys = (['submittedMs', 'extension', 'excused'] as const).filter((key) => key in change);
+  const sources = { ...learner.sources, ...Object.fromEntries(keys.map((key) => [key, source])) };
+  return { ...learner, ...change, ...(keys.length > 0 && { sources }) };
 }

@@ -162,6 +162,12 @@ function describeLearner(
     submittedMs: isNothing(submitted)
       ? moodle.submittedMs
       : parseWhen(submitted, `${where}: submitted`, timeZone),
+    ...((moodle.submittedMs ?? moodle.extension) !== null && {
+      sources: {
+        ...(isNothing(submitted) && { submittedMs: "Moodle's grading worksheet" }),
+        ...(isNothing(row.one('extension')) && { extension: "Moodle's grading worksheet" }),
+      },
+    }),
     entry: row.one('entry') || id,
     excused: excused || readExcused(row.one('excused'), where),
     section: row.one('section'),

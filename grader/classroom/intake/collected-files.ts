@@ -16,7 +16,16 @@ const namesKept = 50;
 const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submissionText\.html)$/;
 
 /** Where a reader puts what it finds. */
-export type FileSink = Pick<CollectedFiles, 'offer' | 'keep' | 'leaveOut' | 'noteElsewhere'>;
+export type FileSink = Pick<
+  CollectedFiles,
+  'offer' | 'keep' | 'leaveOut' | 'noteElsewhere' | 'noteCommit'
+>;
+
+/** When a file was committed. If it has been modified since, the time is that of the version in HEAD. */
+export interface FileCommit {
+  readonly time: HandInTime;
+  readonly isModified: boolean;
+}
 
 /** A TypeScript file of a repository that is not among those that count. */
 export interface FileElsewhere {
@@ -51,6 +60,8 @@ export class CollectedFiles {
   readonly signatures = new Set<string>();
   /** When the files that were kept or looked into were changed, by path. */
   readonly times = new Map<string, HandInTime>();
+  /** The commits of the kept files that are in a git repository, by path. */
+  readonly commits = new Map<string, FileCommit>();
   /** Names of the archives that hold all the files, each with a `/`: they are no part of the files' paths. */
   wrapper = '';
   /** How many things were found, whatever they are, besides traces of programs. */
@@ -78,6 +89,7 @@ export class CollectedFiles {
       keep: (path, content, time) => this.keep(path, content, time),
       leaveOut: (name, why) => this.leaveOut(`${folder}/${name}`, why),
       noteElsewhere: (file) => this.noteElsewhere(file),
+      noteCommit: (path, commit) => this.noteCommit(path, commit),
     };
   }
 
@@ -171,6 +183,10 @@ export class CollectedFiles {
 
   noteElsewhere(file: FileElsewhere): void {
     this.elsewhere.push(file);
+  }
+
+  noteCommit(path: string, commit: FileCommit): void {
+    this.commits.set(path, commit);
   }
 
   private note(name: string, bytes: number, what: 'note' | 'other' | 'trace' = 'note'): null {

@@ -9,6 +9,12 @@ export type TimeSource = (typeof sources)[number];
 export interface HandInTime {
   readonly ms: number;
   readonly source: TimeSource;
+  /** The source in words, where more is known than its kind: `commit 1cb5461, which changed start/warm-up.ts`. */
+  readonly detail?: string;
+  /** The git history is incomplete, so the work may be older than this commit. */
+  readonly isUpperBound?: boolean;
+  /** For uncommitted changes: the commit on top of which they were made. */
+  readonly notBefore?: HandInTime;
 }
 
 /** Programs that leave out the time of a file write one of 1970 or 1980. */

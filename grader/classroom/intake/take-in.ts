@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FoundAttempt } from './attempt.ts';
 import { caps } from './caps.ts';
-import { CollectedFiles, type FileElsewhere } from './collected-files.ts';
+import { CollectedFiles, type FileCommit, type FileElsewhere } from './collected-files.ts';
 import { kindOfFile } from './entry.ts';
 import { chooseTime, type HandInTime } from './hand-in-time.ts';
 import { IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
@@ -20,6 +20,8 @@ export interface TakenIn {
   readonly time: HandInTime | null;
   /** When its files were changed, by path, as far as the source tells. */
   readonly times: ReadonlyMap<string, HandInTime>;
+  /** When its files were committed, by path, for those that are in a git repository. */
+  readonly commits: ReadonlyMap<string, FileCommit>;
   /** What stands before each path where all files came in one archive: `Version 1/hand-in.zip/`. */
   readonly wrapper: string;
   /** Names of TypeScript files and archives that were left out, and a line on each thing that was. */
@@ -171,6 +173,7 @@ function describeFiles(files: CollectedFiles): Omit<TakenIn, 'time' | 'problem'>
 
 /** What is told of files besides their content. */
 function namesIn(files: CollectedFiles) {
-  const { leftOut, remarks, others, notes, sides, elsewhere, times, wrapper, signatures } = files;
-  return { leftOut, remarks, others, notes, sides, elsewhere, times, wrapper, signatures };
+  const { leftOut, remarks, others, notes, sides, elsewhere, wrapper, signatures } = files;
+  const names = { leftOut, remarks, others, notes, sides, elsewhere, wrapper, signatures };
+  return { ...names, times: files.times, commits: files.commits };
 }

@@ -44,7 +44,7 @@ export interface OddEntry {
 /** Writes a tar.gz archive. */
 export async function writeTarGz(
   path: string,
-  files: Files,
+  files: Readonly<Record<string, string | Buffer>>,
   odd: readonly OddEntry[] = [],
   mtime: Date = new Date(),
 ): Promise<void> {

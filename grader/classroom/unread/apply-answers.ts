@@ -25,7 +25,7 @@ export function applyAnswers(
     for (const { meaning, isListed } of [...implied, ...given]) {
       const results =
         meaning === 'excused' && isListed
-          ? [excuse(learner)]
+          ? [excuse(learner, value)]
           : interpret(meaning, value, learner, assignment);
       if (results.length !== 1 || (value.isShared && meaning !== 'ignore')) continue;
       byId.set(value.learner, results[0]!);

@@ -8,7 +8,7 @@ import { groupBy } from '../group-by.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { describeColumn } from './column.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
-import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import {
   type Candidate,
   type Concern,
@@ -54,7 +54,7 @@ export function askAboutValues(arrivals: Arrivals, assignment: Assignment): Ques
     return own.map(
       ({ value, learner, concern }): Doubt => ({
         subject,
-        question: `${describeSubject(value)} could change these grades`,
+        question: `How should the course read ${describeSource(value)}? The answer could change these grades`,
         learner,
         exercises,
         evidence: describeValue(value) + (learner.attempts.length > 0 ? '' : ' and no work'),
@@ -64,11 +64,6 @@ export function askAboutValues(arrivals: Arrivals, assignment: Assignment): Ques
     );
   });
   return askOnce(doubts);
-}
-
-function describeSubject({ subject, origin, aside }: UnreadValue): string {
-  if (aside) return `The roster's ${subject}`;
-  return origin === 'roster' ? `The roster's column "${subject}"` : `The values in "${subject}"`;
 }
 
 function describeValue({ text, aside }: UnreadValue): string {
@@ -124,7 +119,7 @@ function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
   });
   const decisive = plausible.flatMap((meaning) => {
     const results =
-      meaning === 'excused' ? [excuse(learner)] : interpret(meaning, value, learner, assignment);
+      meaning === 'excused' ? [excuse(learner, value)] : interpret(meaning, value, learner, assignment);
     const isApplicable = results.length === 1 && !value.isShared;
     return results.some(changesGrade) ? { meaning, isApplicable } : [];
   });

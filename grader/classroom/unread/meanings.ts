@@ -4,6 +4,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { findDuration, findUnit, type Unit } from '../assignment/duration.ts';
 import { dueFor, type Extension } from '../assignment/late.ts';
 import { isNothing, isYes } from '../assignment/roster-cells.ts';
+import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { placeInZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';
@@ -42,7 +43,7 @@ export function interpret(
   const deadlines = () =>
     listTimes(value, [endOfDayMs], assignment).map((untilMs) => ({ untilMs }));
   const extend = (...extensions: (Extension | Extension[])[]) =>
-    extensions.flat().map((extension) => withExtension(learner, extension, assignment));
+    extensions.flat().map((extension) => withExtension(learner, value, extension, assignment));
   switch (meaning) {
     case 'submitted':
       return listTimes(value, [0, endOfDayMs - 59_000], assignment).flatMap((ms) =>
@@ -53,7 +54,7 @@ export function interpret(
       const ms = length && dueFor(assignment.dueMs, length, assignment.timeZone);
       if (ms && !isNothing(text)) return withTime(learner, value, ms);
       const late = value.late ?? (isYes(text) || undefined);
-      return late === undefined ? [] : [withAttempt(learner, value, { late })];
+      return late === undefined ? [] : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
     }
     case 'extension':
       return extend(deadlines(), isNothing(text) ? [] : durationIn());
@@ -68,14 +69,24 @@ export function interpret(
     case 'team':
       return peers.length > 1 ? [learner] : [];
     case 'excused':
-      return isExcuse(value, learner) ? [excuse(learner)] : [];
+      return isExcuse(value, learner) ? [excuse(learner, value)] : [];
     case 'ignore':
       return [learner];
   }
 }
 
-export function excuse(learner: Arrival): Arrival {
-  return { ...learner, person: { ...learner.person, excused: true } };
+export function excuse(learner: Arrival, value: UnreadValue): Arrival {
+  return withPerson(learner, value, { excused: true });
+}
+
+/** Names the column or file, as in `the roster's "Status" column`. */
+export function describeSource({ subject, origin, aside }: UnreadValue): string {
+  if (origin !== 'roster') return `the values in "${subject}"`;
+  return aside ? `the roster's ${subject}` : `the roster's "${subject}" column`;
+}
+
+function withPerson(learner: Arrival, value: UnreadValue, change: Partial<RosterLearner>): Arrival {
+  return { ...learner, person: withSource(learner.person, describeSource(value), change) };
 }
 
 /** In a roster column, any value counts. A file lists other learners too, so there the value must be a reason. */
@@ -102,7 +113,7 @@ export function listTimes(
 }
 
 /** An extension never shortens one that the learner already has. */
-function withExtension(learner: Arrival, extension: Extension, assignment: Assignment): Arrival {
+function withExtension(learner: Arrival, value: UnreadValue, extension: Extension, assignment: Assignment): Arrival {
   const { dueMs, timeZone } = assignment;
   const { person } = learner;
   const isDeadline =
@@ -110,15 +121,15 @@ function withExtension(learner: Arrival, extension: Extension, assignment: Assig
   const isShorter =
     person.extension &&
     dueFor(dueMs, extension, timeZone)! <= dueFor(dueMs, person.extension, timeZone)!;
-  return isDeadline || isShorter ? learner : { ...learner, person: { ...person, extension } };
+  return isDeadline || isShorter ? learner : withPerson(learner, value, { extension });
 }
 
 /** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
 function withTime(learner: Arrival, value: UnreadValue, ms: number): Arrival[] {
   if (learner.attempts.length === 0) return [];
   if (value.origin === 'roster')
-    return [{ ...learner, person: { ...learner.person, submittedMs: ms } }];
-  const time = { ms, source: 'platform' } as const;
+    return [withPerson(learner, value, { submittedMs: ms })];
+  const time = { ms, source: 'platform', detail: describeSource(value) } as const;
   return [withAttempt(learner, value, { time, made: time })];
 }
 

@@ -15,7 +15,7 @@ import { ExecaError, execa } from 'execa';
 import { caps } from '../caps.ts';
 import { encodePath } from '../file-name.ts';
 import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
-import { chooseHead, parseRefs, type Ref, readRefs } from './refs.ts';
+import { chooseHead, parseRefs, type Ref, readRefs, readShallow } from './refs.ts';
 
 const timeout = 60_000;
 
@@ -29,8 +29,11 @@ type ObjectFormat = 'sha1' | 'sha256';
 export class GitObjects {
   private readonly dir = mkdtempSync(join(tmpdir(), 'course-git-'));
 
-  /** `refs` are those of the repository. */
-  private constructor(readonly refs: readonly Ref[] = []) {}
+  /** `refs` are those of the repository, and `shallow` lists the commits whose parents it lacks. */
+  private constructor(
+    readonly refs: readonly Ref[],
+    readonly shallow: readonly string[] = [],
+  ) {}
 
   /** Opens a bare repository and gives the commit that counts, which is that of its HEAD. Throws IntakeProblem. */
   static async ofRepository(path: string): Promise<[GitObjects, string]> {
@@ -38,11 +41,12 @@ export class GitObjects {
     const commit = chooseHead(refs);
     if (existsSync(encodePath(join(path, 'objects', 'info', 'alternates'))))
       throw new IntakeProblem('its objects lie in another repository (objects/info/alternates)');
-    const git = new GitObjects(refs);
+    const git = new GitObjects(refs, readShallow(path));
     await git.openRepository(commit.length === 64 ? 'sha256' : 'sha1', async () => {
       const info = join(git.dir, 'objects', 'info');
       mkdirSync(info, { recursive: true });
       writeFileSync(join(info, 'alternates'), encodePath(`${resolve(path, 'objects')}\n`));
+      writeFileSync(join(git.dir, 'shallow'), git.shallow.map((id) => `${id}\n`).join(''));
     });
     return [git, commit];
   }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FileSink } from '../collected-files.ts';
@@ -8,9 +7,11 @@ import { IntakeInterrupted, IntakeProblem } from '../intake-problem.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';
 import { listFolder, readFolder } from './read-folder.ts';
-import { readCommitTime, readGit } from './read-git.ts';
+import { readGit } from './read-git.ts';
+import { readCommitTime } from './read-history.ts';
 import { listTree } from './read-tree.ts';
 import { readRefs } from './refs.ts';
+import { blobIds, noteCommits, recordFiles, type WorkingFile } from './working-copy.ts';
 
 /**
  * Collects the files of a repository's working copy, or those of its commit where nothing was checked out. Gives the commit's time:
@@ -20,16 +21,10 @@ export async function readClone(root: string, files: FileSink): Promise<HandInTi
   const repository = join(root, '.git');
   if (listFolder(root).length === 1)
     return readRefs(repository).length > 0 ? readGit(repository, 'repository', files) : null;
-  const kept: Buffer[] = [];
+  const [sink, kept] = recordFiles(files);
   const newest = readFolder(root, {
-    offer: (name, bytes) => (name === '.git/.' ? null : files.offer(name, bytes)),
-    leaveOut: (name, why) => files.leaveOut(name, why),
-    noteElsewhere: (file) => files.noteElsewhere(file),
-    keep: (path, content, time) => {
-      const isKept = files.keep(path, content, time);
-      if (isKept) kept.push(content);
-      return isKept;
-    },
+    ...sink,
+    offer: (name, bytes) => (name === '.git/.' ? null : sink.offer(name, bytes)),
   });
   try {
     return (await readCommit(root, files, kept)) ?? newest;
@@ -44,14 +39,15 @@ export async function readClone(root: string, files: FileSink): Promise<HandInTi
 async function readCommit(
   root: string,
   files: FileSink,
-  kept: readonly Buffer[],
+  kept: readonly WorkingFile[],
 ): Promise<HandInTime | null> {
   const [git, commit] = await GitObjects.ofRepository(join(root, '.git'));
   try {
     const entries = await listTree(git, commit);
     for (const { path, kind } of entries)
       if (kind === 'submodule' && isEmpty(join(root, path))) files.leaveOut(path, submoduleAdvice);
-    const ids = kept.map(blobIds);
+    const ids = kept.map(({ content }) => blobIds(content));
+    await noteCommits(git, { commit, entries }, kept, files);
     await noteElsewhere(git, files, { commit, entries }, ids.flat());
     const committed = new Set(entries.map(({ id }) => id));
     const isCommitted = ids.every((own) => own.some((id) => committed.has(id)));
@@ -70,15 +66,4 @@ function isEmpty(folder: string): boolean {
   } catch {
     return true;
   }
-}
-
-/** What git can call a file's content. On Windows, it can write other line ends than it keeps. */
-function blobIds(content: Buffer): string[] {
-  const plain = Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
-  return [content, plain].flatMap((bytes) => ['sha1', 'sha256'].map((hash) => blobId(hash, bytes)));
-}
-
-/** https://git-scm.com/book/en/v2/Git-Internals-Git-Objects */
-function blobId(hash: string, content: Buffer): string {
-  return createHash(hash).update(`blob ${content.length}\0`).update(content).digest('hex');
 }

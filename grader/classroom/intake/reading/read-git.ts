@@ -2,6 +2,7 @@ import type { FileSink } from '../collected-files.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { GitObjects } from './git-objects.ts';
 import { noteElsewhere } from './read-elsewhere.ts';
+import { dateBlobs, readCommitTime } from './read-history.ts';
 import { listTree, readContents } from './read-tree.ts';
 
 /** Collects the ordinary files of a bare repository's HEAD or of a bundle. Gives the commit's time. Throws IntakeProblem. */
@@ -20,12 +21,12 @@ export async function readGit(
       const kept = what === 'file' ? files.offer(name, bytes) : null;
       return kept === null ? [] : [{ kept, id }];
     });
-    const contents = await readContents(
-      git,
-      wanted.map(({ id }) => id),
-    );
-    wanted.forEach(({ kept }, index) => {
-      files.keep(kept, contents[index]!);
+    const blobs = wanted.map(({ id }) => id);
+    const contents = await readContents(git, blobs);
+    const times = await dateBlobs(git, commit, blobs);
+    wanted.forEach(({ kept, id }, index) => {
+      if (files.keep(kept, contents[index]!))
+        files.noteCommit(kept, { time: times.get(id)!, isModified: false });
     });
     const ids = entries.map(({ id }) => id);
     await noteElsewhere(git, files, { commit, entries }, ids);
@@ -33,12 +34,6 @@ export async function readGit(
   } finally {
     git.close();
   }
-}
-
-/** When a commit was made. */
-export async function readCommitTime(git: GitObjects, commit: string): Promise<HandInTime> {
-  const seconds = await git.text('show', '-s', '--no-show-signature', '--format=%ct', commit);
-  return { ms: Number(seconds) * 1000, source: 'commit' };
 }
 
 const linkAdvice = 'it is a link or a repository of its own, not an ordinary file';

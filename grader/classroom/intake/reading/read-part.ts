@@ -1,5 +1,5 @@
 import { accessSync, constants, lstatSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
 import type { AttemptPart } from '../attempt.ts';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
@@ -8,6 +8,7 @@ import { encodePath } from '../file-name.ts';
 import type { HandInTime } from '../hand-in-time.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { pathVerdict } from '../safe-path.ts';
+import { ArchivedRepositories } from './archived-repositories.ts';
 import { findPacking } from './find-packing.ts';
 import { readClone } from './read-clone.ts';
 import { listFolder, readFolder, readOne } from './read-folder.ts';
@@ -15,6 +16,7 @@ import { readGit } from './read-git.ts';
 import { readTar } from './read-tar.ts';
 import { readTimestamp } from './read-timestamp.ts';
 import { readZip } from './read-zip.ts';
+import { noteNestedCommits, recordFiles } from './working-copy.ts';
 
 /** Collects the files of one entry. Gives the time of submission where the source tells one. Throws IntakeProblem. */
 export function readPart(
@@ -48,9 +50,15 @@ export async function readArchive(
     throw new IntakeProblem(`it has ${size} bytes, more than ${caps.archiveBytes}`);
   const kind = findPacking(path, named);
   if (kind === 'bundle') return readGit(path, kind, files);
-  const newestMs = await readPacked(path, kind, files, timeZone);
-  // What was packed is never newer than its archive, whatever a clock said.
-  return newestMs === null ? null : { ms: Math.min(newestMs, mtimeMs), source: 'archive' };
+  const repositories = new ArchivedRepositories(files);
+  try {
+    const newestMs = await readPacked(path, kind, repositories.sink, timeZone);
+    const committed = await repositories.read();
+    // What was packed is never newer than its archive, whatever a clock said.
+    return newestMs === null ? committed : { ms: Math.min(newestMs, mtimeMs), source: 'archive' };
+  } finally {
+    repositories.close();
+  }
 }
 
 function readPacked(
@@ -81,14 +89,21 @@ function whyUnknown(path: string): string {
 }
 
 /** A repository can lie alone in the learner's folder. */
-function readLearnersFolder(
-  path: string,
-  files: FileSink,
-): Promise<HandInTime | null> | HandInTime | null {
+async function readLearnersFolder(path: string, files: FileSink): Promise<HandInTime | null> {
   const [only, ...more] = listFolder(path).filter(({ name }) => !name.startsWith('.'));
   const kind = only && more.length === 0 ? kindOf(only.path, only.name) : 'folder';
   if (kind === 'clone') return readClone(only!.path, files);
   if (kind === 'repository') return readGit(only!.path, kind, files);
-  const newest = readFolder(path, files);
+  const [sink, kept] = recordFiles(files);
+  const clones: string[] = [];
+  const newest = readFolder(path, {
+    ...sink,
+    offer(name, bytes) {
+      if (name.endsWith('/.git/.')) clones.push(name.slice(0, -'.git/.'.length));
+      return sink.offer(name, bytes);
+    },
+  });
+  for (const prefix of clones.slice(0, caps.archives))
+    await noteNestedCommits(join(path, prefix, '.git'), prefix, kept, files);
   return readTimestamp(path) ?? newest;
 }

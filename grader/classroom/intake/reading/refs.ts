@@ -26,6 +26,12 @@ export function readRefs(repository: string): Ref[] {
   return objectId.test(commit) ? [{ name: 'HEAD', commit }, ...refs] : refs;
 }
 
+/** Reads the commits at which the history of a shallow clone is cut off. */
+export function readShallow(repository: string): string[] {
+  const lines = (readSmallFile(join(repository, 'shallow')) ?? '').split('\n');
+  return lines.filter((line) => objectId.test(line));
+}
+
 /** Reads lines such as `<commit> refs/heads/main`, as git writes them. */
 export function parseRefs(text: string): Ref[] {
   return text.split('\n').flatMap((line) => {

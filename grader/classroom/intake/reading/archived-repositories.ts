@@ -1,0 +1,105 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { caps } from '../caps.ts';
+import type { FileSink } from '../collected-files.ts';
+import type { HandInTime } from '../hand-in-time.ts';
+import { isPassedOver } from '../safe-path.ts';
+import { readGit } from './read-git.ts';
+import { noteNestedCommits, recordFiles, type WorkingFile } from './working-copy.ts';
+
+/** A file of git's own in `.git/` or in a bare `name.git/`. Captures the directory and the path in it. */
+const gitFile =
+  /^(.*\.git)\/(HEAD|packed-refs|shallow|config|description|(?:objects|refs)\/.+|hooks\/.+\.sample|info\/(?:exclude|refs))$/;
+/** The only paths that are written to disk, so an archive can't plant a config, a hook or an alternate. */
+const unpackedFile =
+  /^(?:HEAD|shallow|objects\/(?:[0-9a-f]{2}\/[0-9a-f]{38,62}|pack\/pack-[0-9a-f]{40,64}\.(?:pack|idx)))$/;
+const refFile = /^(?:packed-refs|refs\/[^\s]+)$/;
+const maxRefBytes = 1024 * 1024;
+
+/** Sets aside the git repositories in an archive while its other files are collected. */
+export class ArchivedRepositories {
+  /** Pass this to the archive's reader. */
+  readonly sink: FileSink;
+  readonly #files: FileSink;
+  readonly #kept: readonly WorkingFile[];
+  /** By the name of the git directory in the archive. */
+  readonly #repositories = new Map<string, { readonly dir: string; refs: string }>();
+  #hasWorkingFiles = false;
+  #bytes = 0;
+  #entries = 0;
+
+  constructor(files: FileSink) {
+    const [sink, kept] = recordFiles(files);
+    this.#files = files;
+    this.#kept = kept;
+    this.sink = {
+      ...sink,
+      offer: (name, bytes) => {
+        if (isGitFile(name)) return this.#wants(name, bytes) ? name : null;
+        this.#hasWorkingFiles ||= !isPassedOver(name);
+        return sink.offer(name, bytes);
+      },
+      keep: (path, content, time) =>
+        isGitFile(path) ? this.#unpack(path, content) : sink.keep(path, content, time),
+    };
+  }
+
+  /**
+   * Records when the collected files were committed. If the archive holds nothing but one repository, collects the files of its
+   * HEAD instead and returns that commit's time. Throws IntakeProblem.
+   */
+  async read(): Promise<HandInTime | null> {
+    if (this.#isTooLarge()) return null;
+    for (const [name, { dir, refs }] of this.#repositories) {
+      writeFileSync(join(dir, 'packed-refs'), refs);
+      if (!this.#hasWorkingFiles && this.#repositories.size === 1)
+        return readGit(dir, 'repository', this.#files);
+      await noteNestedCommits(dir, name.replace(/[^/]*$/, ''), this.#kept, this.#files);
+    }
+    return null;
+  }
+
+  close(): void {
+    for (const { dir } of this.#repositories.values())
+      rmSync(dir, { recursive: true, force: true });
+  }
+
+  #wants(name: string, bytes: number): boolean {
+    const path = gitFile.exec(name)![2]!;
+    if (!unpackedFile.test(path) && !(refFile.test(path) && bytes < maxRefBytes)) return false;
+    this.#bytes += bytes;
+    this.#entries += 1;
+    return !this.#isTooLarge();
+  }
+
+  #isTooLarge(): boolean {
+    return (
+      this.#bytes > caps.archiveBytes ||
+      this.#entries > caps.entries ||
+      this.#repositories.size > caps.archives
+    );
+  }
+
+  #unpack(name: string, content: Buffer): false {
+    const [, gitDir = '', path = ''] = gitFile.exec(name)!;
+    const repository = this.#repositories.get(gitDir) ?? {
+      dir: mkdtempSync(join(tmpdir(), 'course-git-')),
+      refs: '',
+    };
+    this.#repositories.set(gitDir, repository);
+    if (unpackedFile.test(path)) {
+      mkdirSync(dirname(join(repository.dir, path)), { recursive: true });
+      writeFileSync(join(repository.dir, path), content);
+    } else if (path === 'packed-refs') repository.refs += content.toString();
+    // A loose ref overrides a packed one, so it goes first.
+    else repository.refs = `${content.toString().trim()} ${path}\n${repository.refs}`;
+    return false;
+  }
+}
+
+/** Repositories in places such as `node_modules` aren't the learner's. */
+function isGitFile(name: string): boolean {
+  const [, gitDir] = gitFile.exec(name) ?? [];
+  return gitDir !== undefined && !isPassedOver(gitDir);
+}
