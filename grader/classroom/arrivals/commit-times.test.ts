@@ -75,8 +75,8 @@ async function enroll() {
   try {
     await course.enroll(dir, parseAssignment(JSON.stringify(rules), 'a.json', catalog), null);
     const { rows, questions } = await course.gradebook();
-    const { percentOff, time, held = false } = rows[0]!.cells[0]!;
-    return { percentOff, ...time, held, questions: questions.map(({ text }) => text) };
+    const { status, percentOff, time, held = false } = rows[0]!.cells[0]!;
+    return { status, percentOff, ...time, held, questions: questions.map(({ text }) => text) };
   } finally {
     await course.close();
   }
@@ -110,7 +110,7 @@ const forms: Record<string, () => unknown> = {
   },
   'a zipped bare repository': () => {
     run(1, 'clone', '--bare', repo, join(root, 'bare'));
-    return zip(readAll(join(root, 'bare'), 'course.git/'));
+    return zip({ ...readAll(join(root, 'bare'), 'course.git/'), 'README.md': Buffer.from('Hi') });
   },
   'a zipped bundle': () => {
     run(1, 'bundle', 'create', join(root, 'work.bundle'), 'main');
@@ -281,6 +281,12 @@ describe('an incomplete history', () => {
     expect(await enroll()).toMatchObject({ ...committedOn(9), held: false });
   });
 
+  it('holds the grade of a bundle that was made from a shallow clone', async () => {
+    clone('../shallow', '--depth=1');
+    git(join(root, 'shallow'), '', 'bundle', 'create', join(dir, 'ada.bundle'), 'main');
+    expect(await enroll()).toMatchObject(asked);
+  });
+
   it('is enough if it reaches back to the deadline', async () => {
     clone('ada', '--depth=2');
     expect(await enroll()).toMatchObject(committedOn(10));
@@ -292,7 +298,7 @@ describe('an incomplete history', () => {
     expect(await enroll()).toMatchObject(committedOn(16));
   });
 
-  it.each(['HEAD~2', 'HEAD~2^{tree}'])('holds the grade if the object %s is lost', async (name) => {
+  it.each(['HEAD~1', 'HEAD~2^{tree}'])('holds the grade if the object %s is lost', async (name) => {
     const id = execFileSync('git', ['-C', repo, 'rev-parse', name], { encoding: 'utf8' }).trim();
     rmSync(join(repo, '.git/objects', id.slice(0, 2), id.slice(2)));
     await zip(readAll(repo, ''));
@@ -328,6 +334,12 @@ it('a tree with a billion paths in the history is no obstacle', async () => {
   run(14, 'reset', '--soft', write(after, 'hash-object', '-w', '-t', 'commit', '--stdin'));
   await zip(readAll(repo, ''));
   expect(await enroll()).toMatchObject(committedOn(9));
+});
+
+it('a zipped bare repository beside other work is not taken for nothing', async () => {
+  commit(9, { [file]: 'solved;' });
+  await zip({ ...readAll(join(repo, '.git'), 'course.git/'), 'lease.ts': Buffer.from('solved;') });
+  expect(await enroll()).toMatchObject({ status: 'not-gradable' });
 });
 
 it("a zipped repository's configuration and paths have no effect", async () => {

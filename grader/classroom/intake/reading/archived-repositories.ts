@@ -16,6 +16,7 @@ const unpackedFile =
   /^(?:HEAD|shallow|objects\/(?:[0-9a-f]{2}\/[0-9a-f]{38,62}|pack\/pack-[0-9a-f]{40,64}\.(?:pack|idx)))$/;
 const refFile = /^(?:packed-refs|refs\/[^\s]+)$/;
 const maxRefBytes = 1024 * 1024;
+const bareAdvice = 'it belongs to a bare git repository. Unpack the archive, and clone that there';
 
 /** Sets aside the git repositories in an archive while its other files are collected. */
 export class ArchivedRepositories {
@@ -46,15 +47,20 @@ export class ArchivedRepositories {
   }
 
   /**
-   * Records when the collected files were committed. If the archive holds nothing but one repository, collects the files of its
+   * Records when the collected files were committed. If the archive holds one repository and no working copy, collects the files of its
    * HEAD instead and returns that commit's time. Throws IntakeProblem.
    */
   async read(): Promise<HandInTime | null> {
-    if (this.#isTooLarge()) return null;
     for (const [name, { dir, refs }] of this.#repositories) {
+      const isBare = !/(?:^|\/)\.git$/.test(name);
+      const isAlone =
+        this.#repositories.size === 1 &&
+        (isBare ? this.#kept.length === 0 : !this.#hasWorkingFiles);
+      const isReadable = !this.#isTooLarge() && (isAlone || !isBare);
+      if (isBare && !isReadable) this.#files.leaveOut(`${name}/HEAD`, bareAdvice);
+      if (!isReadable) continue;
       writeFileSync(join(dir, 'packed-refs'), refs);
-      if (!this.#hasWorkingFiles && this.#repositories.size === 1)
-        return readGit(dir, 'repository', this.#files);
+      if (isAlone) return readGit(dir, 'repository', this.#files);
       await noteNestedCommits(dir, name.replace(/[^/]*$/, ''), this.#kept, this.#files);
     }
     return null;

@@ -10,7 +10,10 @@ const rewrittenAfterSeconds = 3600;
 
 /** When `head` was committed. Throws IntakeProblem. */
 export async function readCommitTime(git: GitObjects, head: string): Promise<HandInTime> {
-  const seconds = await git.text('show', '-s', '--no-show-signature', '--format=%ct', head);
+  // Unlike `git show`, this doesn't need the commit's parents.
+  const [seconds] = (
+    await git.text('rev-list', '--no-walk', '--timestamp', `${head}^{commit}`)
+  ).split(' ');
   return { ms: Number(seconds) * 1000, source: 'commit' };
 }
 
