@@ -12,6 +12,7 @@ import { tellAttempt, tellInstead } from './arrivals/tell-attempt.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { followNames } from './follow-names.ts';
 import { numberOf } from './gradebook/attempts.ts';
+import { collectEvidence, findSubmissionTime, parseEvidence } from './gradebook/evidence.ts';
 import { extendArrivals, listExtensions } from './gradebook/extensions.ts';
 import { askAgain } from './gradebook/questions.ts';
 import { hashBytes } from './intake/hash-tree.ts';
@@ -67,6 +68,8 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   await input.accept?.({ learners, works, findings });
   await store.queue.put([...jobs.values()]);
   await store.book.enroll(learners, works);
+  const evidence = arrivals.learners.map((one) => [one.person.id, collectEvidence(one, ids)]);
+  await store.book.setFact('evidence', JSON.stringify(evidence));
   await store.book.setFact('unsure times', JSON.stringify(listUnsureTimes(arrivals, assignment)));
   await store.book.setFact('entries', JSON.stringify(arrivals.learners.map(listEntries)));
   await followNames(arrivals.learners, store.book.byHand);
@@ -90,13 +93,17 @@ async function keepQuestions(book: ClassBook, { questions, notMatched }: Finding
 /** When a class has taken in what it holds now. Only a submission that is the same as a whole has the same time. */
 async function readKnownTimes(book: ClassBook): Promise<KnownTime> {
   const learners = new Map((await book.learners()).map((learner) => [learner.id, learner]));
-  const times = new Map(
-    (await book.works()).map((work) => [`${work.learner}\n${numberOf(work)}`, work.submittedMs]),
+  const works = new Map(
+    (await book.works()).map((work) => [`${work.learner}\n${numberOf(work)}`, work]),
   );
+  const evidence = parseEvidence(await book.fact('evidence'));
   return (id, { number, work }) => {
     const learner = learners.get(id);
     if (!learner || learner.tree !== work.tree) return null;
-    return times.get(`${id}\n${number}`) ?? learner.submittedMs;
+    const stored = works.get(`${id}\n${number}`) ?? {};
+    const { ms, source } = findSubmissionTime(stored, learner, evidence.get(id));
+    // A time that the teacher supplied is gone once they take it back.
+    return source === 'teacher' ? null : ms;
   };
 }
 

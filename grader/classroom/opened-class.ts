@@ -7,9 +7,11 @@ import { type Countable, countShare } from '../verdict/rules/count.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { addMarking } from './by-hand/add-marking.ts';
 import { shareByTests } from './gradebook/cell.ts';
+import { parseEvidence } from './gradebook/evidence.ts';
 import { listExtensions } from './gradebook/extensions.ts';
 import { type Gradebook, gradebook } from './gradebook/gradebook.ts';
 import type { GradingRules } from './gradebook/grading-rules.ts';
+import { listPenalties, type Penalties } from './gradebook/penalties.ts';
 import { listStopped, type StoppedWork } from './gradebook/stopped.ts';
 import { fetchTree } from './grading/fetch-tree.ts';
 import type { Override } from './store/by-hand.ts';
@@ -44,6 +46,7 @@ export class OpenedClass {
       overrides,
       ...(unsureTimes && { unsureTimes: JSON.parse(unsureTimes) }),
       questions: JSON.parse((await book.fact('questions')) ?? '[]'),
+      evidence: parseEvidence(await book.fact('evidence')),
       learners: await book.learners(),
       jobs: await book.jobs(),
       decisions: await book.byHand.decisions(),
@@ -60,6 +63,11 @@ export class OpenedClass {
   /** The files that have no points because their tests could not run. */
   listStopped(grades: Gradebook): Promise<StoppedWork[]> {
     return listStopped(this.store.book, grades);
+  }
+
+  /** Who lost points for lateness, got a zero or got no grade, and why. */
+  async listPenalties(grades: Gradebook): Promise<Penalties> {
+    return listPenalties(grades, await this.listStopped(grades));
   }
 
   /** The text of a job's graded file, as it was handed in. */

@@ -21,6 +21,8 @@ import { requireRoomForFolder } from './class-files.ts';
 import { classProgress } from './class-progress.ts';
 import { confirmReplace } from './confirm-replace.ts';
 import { demandBox } from './demand-box.ts';
+import { printPenalties } from './print-penalties.ts';
+import { printWrapped } from './print-wrapped.ts';
 import { listenForStop } from './stop-signal.ts';
 import { tellChanges } from './tell-changes.ts';
 import { tellFindings } from './tell-findings.ts';
@@ -81,11 +83,16 @@ async function gradeClass(
   );
   const finished = await gradeSubmissions(course, assignment, options);
   const grades = await course.gradebook();
-  printText(`${summary(grades)}\n`);
-  if (pages) printText(`The class's page: ${await pages.update()}\n`);
+  printWrapped(`${summary(grades)}\n`);
+  const page = pages && (await pages.update());
+  if (page) printText(`The class's page: ${page}\n`);
   if (finished) await tellChanges(course, preview);
+  printPenalties(await course.listPenalties(grades), page);
   await tellStopped(course, grades);
-  const unsettled = tellFindings({ ...enrolled, questions: grades.questions }, listSettled(grades));
+  // Learners without work are among the penalties. Beside unmatched entries, the teacher needs all their names.
+  const without = enrolled.strangers.length > 0 ? enrolled.without : [];
+  const findings = { ...enrolled, without, questions: grades.questions };
+  const unsettled = tellFindings(findings, listSettled(grades));
   return finished && !unsettled && !hasUngraded(grades) ? exitCode.done : exitCode.notPassed;
 }
 
@@ -133,16 +140,20 @@ async function tellHowToHelp({ store: { database, book } }: CourseClass): Promis
     );
 }
 
+/** Counts people first, and then the exercises of those who submitted something. */
 function summary({ rows }: Gradebook): string {
-  const all = rows.flatMap((row) => row.cells);
+  const expected = rows.filter(({ excused }) => !excused);
+  const submitted = expected.filter(({ cells }) =>
+    cells.some(({ status }) => status !== 'not-submitted'),
+  );
+  const all = submitted.flatMap((row) => row.cells);
   const cells = all.filter(({ held }) => !held);
   const countCells = (status: string) => cells.filter((cell) => cell.status === status).length;
+  const ifAny = (what: string, count: number) => (count > 0 ? `, ${what} ${count}` : '');
   const aside = cells.filter((cell) => cell.aside !== null).length;
   return [
-    `passed ${countCells('passed')}, failed ${countCells('failed')}, out of time ${countCells('timed-out')}, not submitted ${countCells('not-submitted')}, could not be graded ${countCells('not-gradable')}`,
-    ...(all.length > cells.length
-      ? [`Without a grade until you have answered: ${all.length - cells.length}.`]
-      : []),
+    `Learners: submitted ${submitted.length}, not submitted ${expected.length - submitted.length}${ifAny('excused', rows.length - expected.length)}`,
+    `Their exercises: passed ${countCells('passed')}, failed ${countCells('failed')}, out of time ${countCells('timed-out')}, could not be graded ${countCells('not-gradable')}${ifAny('missing', countCells('not-submitted'))}${ifAny('waiting for your answer', all.length - cells.length)}`,
     ...(aside > 0 ? [`Set aside for you to look at: ${aside}; the page says why.`] : []),
   ].join('\n');
 }

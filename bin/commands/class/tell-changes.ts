@@ -1,6 +1,7 @@
 import { countNoun } from '../../../exercises/words.ts';
 import { type CourseClass, type GradeChange, tellMoment } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
+import { printWrapped } from './print-wrapped.ts';
 
 const shown = 20;
 
@@ -16,7 +17,7 @@ export async function tellChanges(course: CourseClass, isPreview: boolean): Prom
   if (changes.length === 0) printText(`\nNo grade ${verb}.\n`);
   else {
     const more = changes.length - shown;
-    printText(
+    printWrapped(
       `\n${countNoun(changes.length, 'grade')} ${verb}:\n${listText(changes.slice(0, shown))}${more > 0 ? `  and ${more} more.\n` : ''}The whole list: ${file}\n`,
     );
   }

@@ -7,7 +7,7 @@ import { courseRoot } from '../../course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { writeFiles, writeZip } from '../testing/made-archives.ts';
+import { makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
 
 const catalog = readCatalog(courseRoot);
 const due = '2026-11-29T23:59:00+01:00';
@@ -75,6 +75,14 @@ it('what the roster, a platform or an archive tells costs points; an archive alo
   expect(notes).toEqual([expect.stringMatching(/^Late only by the times of their files.*: dan\./)]);
 });
 
+it("a time that is removed from the roster isn't kept", async () => {
+  writeFiles(dir, { 'ann/lease.ts': '1' });
+  await writeZip(join(dir, 'ben.zip'), { 'lease.ts': '2' }, {}, new Date('2026-12-01T10:00:00Z'));
+  setTime('ben.zip', '2026-12-02T10:00:00Z');
+  expect((await enroll('id,submitted', 'ann,', 'ben,2026-11-28T10:00:00Z')).lost).toEqual([0, 0]);
+  expect((await enroll('id,submitted', 'ann,', 'ben,')).lost).toEqual([0, 20]);
+});
+
 describe('in a class of a version that took the times of all files for those of submissions', () => {
   /** Sets the times that the class has kept of its learners. */
   async function keepTimes(times: Readonly<Record<string, string>>): Promise<void> {
@@ -101,6 +109,12 @@ describe('in a class of a version that took the times of all files for those of 
       notes: [expect.stringMatching(/^Late only by the times of their files.*: ben\./)],
     });
     writeFiles(dir, { 'ben/lease.ts': '3' });
+    expect((await enroll()).lost).toEqual([0, 0]);
+  });
+
+  it("a kept time doesn't outrank the commit of the graded files", async () => {
+    makeRepository(join(dir, 'ben'), {}, '2026-11-28T10:00:00Z');
+    await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
     expect((await enroll()).lost).toEqual([0, 0]);
   });
 

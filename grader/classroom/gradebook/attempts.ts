@@ -57,6 +57,6 @@ function bestOf(attempts: readonly Attempt[]): Attempt | undefined {
 }
 
 /** An attempt's number; the only one is the first. */
-export function numberOf({ attempt = 1 }: StoredWork): number {
+export function numberOf({ attempt = 1 }: Pick<StoredWork, 'attempt'>): number {
   return attempt;
 }

@@ -4,6 +4,7 @@ import { dueFor, type Lateness, lateness } from '../assignment/late.ts';
 import type { Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Attempt, chooseAttempt, numberOf } from './attempts.ts';
+import { type Evidence, findSubmissionTime, type SubmissionTime } from './evidence.ts';
 import type { GradebookColumn, GradingRules } from './grading-rules.ts';
 import { roundPoints } from './points.ts';
 
@@ -43,7 +44,13 @@ export interface Cell {
   readonly held?: boolean;
   /** A person has finished marking the work that counts. */
   readonly marked?: boolean;
-  /** Of that attempt. */
+  /** The file that counts is the exercise's stub, unchanged. */
+  readonly isStub?: boolean;
+  /** When the attempt that counts was submitted; absent where nothing was. */
+  readonly time?: SubmissionTime;
+  /** Where the best attempt counts: a better one that lost its place to the late penalty. */
+  readonly outscored?: Pick<Cell, 'attempt' | 'time' | 'earned' | 'lateMs' | 'percentOff'>;
+  /** Of the attempt that counts. */
   readonly lateMs: number;
   readonly percentOff: number;
 }
@@ -59,6 +66,7 @@ export interface CellFacts {
   /** The attempt that the teacher chose. */
   readonly chosen: number | null;
   readonly shareOf: ShareOf;
+  readonly evidence?: Evidence | undefined;
 }
 
 /** The share of an exercise's points that a job earns before lateness, from 0 to 1. */
@@ -70,7 +78,7 @@ export type ShareOf = (
 
 /** Makes a cell by the class's rules. */
 export function makeCell(rules: GradingRules, column: GradebookColumn, facts: CellFacts): Cell {
-  const { learner, jobs, works, chosen, shareOf } = facts;
+  const { learner, jobs, works, chosen, shareOf, evidence } = facts;
   const { count = 'tests' } = rules;
   const attempts = works.map((work): Attempt => {
     const job = work.job ? (jobs.get(work.job) ?? null) : null;
@@ -84,6 +92,18 @@ export function makeCell(rules: GradingRules, column: GradebookColumn, facts: Ce
   const earned = roundPoints(shareOf(column.id, job, groups) * column.points);
   const whole = facts.overrides.findLast(({ group }) => !group);
   const given = whole && whole.points !== null ? whole : null;
+  const stubs = counting && evidence?.attempts[numberOf(counting.work) - 1]?.stubs;
+  const isAutomatic = rules.attempts === 'best' && chosen === null && !given && groups.length === 0;
+  const [outscored] = (isAutomatic ? attempts : [])
+    .map((one) => ({
+      attempt: numberOf(one.work),
+      time: findSubmissionTime(one.work, learner, evidence),
+      earned: roundPoints(shareOf(column.id, one.job, []) * column.points),
+      lateMs: one.lateMs,
+      percentOff: one.percentOff,
+    }))
+    .filter((one) => one.earned > earned && one.percentOff > 0)
+    .sort((a, b) => b.earned - a.earned);
   const cut = (points: number) => roundPoints(points * (1 - percentOff / 100));
   return {
     exercise: column.id,
@@ -102,6 +122,9 @@ export function makeCell(rules: GradingRules, column: GradebookColumn, facts: Ce
     aside: job?.aside ?? null,
     attempt: counting ? numberOf(counting.work) : null,
     attempts: works.filter(({ missing }) => missing !== 'not-submitted').length,
+    ...(stubs?.includes(column.id) && { isStub: true }),
+    ...(outscored && { outscored }),
+    ...(counting && { time: findSubmissionTime(counting.work, learner, evidence) }),
     lateMs,
     percentOff,
   };

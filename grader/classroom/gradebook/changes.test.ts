@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { JobSummary, StoredLearner } from '../store/read-rows.ts';
 import { listChanges } from './changes.ts';
 import { type GradebookFacts, gradebook } from './gradebook.ts';
@@ -84,4 +84,60 @@ it('who has the same grade, or is new, is not listed', () => {
   expect(because(facts('b', 6))).toEqual([]);
   const bob = { ...ada, id: 'bob' };
   expect(because({ ...facts('a', 6), learners: [ada, bob] })).toEqual([]);
+});
+
+describe('a changed late penalty', () => {
+  const day = 86_400_000;
+  const due = {
+    dueMs: 0,
+    timeZone: 'UTC',
+    late: { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100 },
+  };
+  const late = { ...facts('a', 10), learners: [{ ...ada, submittedMs: 2 * day }] };
+  const time = { ms: 0, source: 'commit', detail: 'commit 1234567' } as const;
+  const evidence = new Map([
+    ['ada', { attempts: [{ time, stubs: [] }], extension: 'the roster', excused: 'the roster' }],
+  ]);
+
+  it.each<[string, Partial<GradebookFacts>, Partial<GradingRules>]>([
+    [
+      'the submission time changed from 3 Jan 1970, 00:00 UTC to 1 Jan 1970, 00:00 UTC (commit 1234567)',
+      { learners: [ada], evidence },
+      {},
+    ],
+    [
+      'the extension changed from none to 3 Jan 1970, 00:00 UTC (extended by the roster)',
+      { learners: [{ ...late.learners[0]!, extension: { days: 2 } }], evidence },
+      {},
+    ],
+    [
+      'the deadline changed from 1 Jan 1970, 00:00 UTC to 3 Jan 1970, 00:00 UTC',
+      {},
+      { dueMs: 2 * day },
+    ],
+    ['the late rule changed', {}, { late: null }],
+  ])('says that %s', (cause, changed, rule) => {
+    const [change] = listChanges(
+      gradebook({ ...rules, ...due }, late),
+      gradebook({ ...rules, ...due, ...rule }, { ...late, ...changed }),
+      () => jobs.a,
+    );
+    expect(change!.because).toEqual([
+      `etcd/watch: 8 of 10 -> 10 of 10, because ${cause}, so 0 % instead of 20 % are taken off for lateness`,
+    ]);
+  });
+});
+
+it.each<[string, Partial<StoredLearner>]>([
+  ['the team changed from none to "Red"', { group: 'Red' }],
+  ['the submission changed from "ada" to "ada.zip"', { entry: '/in/ada.zip' }],
+])('a change of work says that %s', (cause, changed) => {
+  const [change] = because({ ...facts('b', 8), learners: [{ ...ada, ...changed }] });
+  expect(change!.because[0]).toContain(`because ${cause}, and another file counts`);
+});
+
+it('an excuse names its source', () => {
+  expect(because(facts('a', 6), { excused: ['ada'] })[0]!.because).toEqual([
+    'excused by the assignment',
+  ]);
 });

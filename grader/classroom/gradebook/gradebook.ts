@@ -3,6 +3,7 @@ import { foldId } from '../matching/fold.ts';
 import type { Decision, Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';
+import type { Evidence } from './evidence.ts';
 import { type Extensions, withExtension } from './extensions.ts';
 import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
@@ -21,6 +22,9 @@ export interface GradebookRow {
   readonly excused: boolean;
   /** Why, where the teacher excused them by command; for the teacher alone. */
   readonly excuse?: string;
+  /** Who or what excused them, and gave them their extension, in words; absent where that wasn't recorded. */
+  readonly excusedBy?: string | undefined;
+  readonly extendedBy?: string | undefined;
   /** The attempt that the teacher chose by command, and why. */
   readonly choice?: Pick<Decision, 'value' | 'reason'> | null;
   /** The extension by hand, as the teacher wrote it. The learner has it in place of the roster's. */
@@ -75,6 +79,8 @@ export interface GradebookFacts {
   readonly extensions?: Extensions;
   readonly questions?: readonly AskedQuestion[];
   readonly unsureTimes?: UnsureTimes;
+  /** By learner. */
+  readonly evidence?: ReadonlyMap<string, Evidence>;
   /** Needed where steps or exercises count, or a group has points by hand. */
   readonly shareOf?: ShareOf;
 }
@@ -93,10 +99,12 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
   const rows = facts.learners.map((stored) => {
     const learner = withExtension(stored, facts.extensions);
     const { id } = learner;
+    const evidence = facts.evidence?.get(id);
     const made = rules.exercises.map((column) =>
       makeCell(rules, column, {
         learner,
         jobs,
+        evidence,
         shareOf: facts.shareOf ?? ((_, job) => shareByTests(job)),
         works: works.get(`${id}\n${column.id}`) ?? [],
         overrides: overrides.get(`${id}\n${column.id}`) ?? [],
@@ -110,14 +118,26 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
     const decided = decisions.get(`${id}\nexcused`);
     const excused = Boolean(decided?.value ?? isExcused(learner, rules));
     const choice = decisions.get(`${id}\nattempt`) ?? null;
-    const extended = facts.extensions?.get(id)?.text;
+    const extension = facts.extensions?.get(id);
+    const extended = extension?.text;
     const byHand = { excuse: decided?.reason ?? '', choice, ...(extended && { extended }) };
-    return { ...makeRow(rules, learner, cells, excused), ...byHand };
+    const listedBy = learner.excused ? evidence?.excused : 'the assignment';
+    const sources = {
+      ...(excused && { excusedBy: decided?.value ? nameMarker(decided) : listedBy }),
+      ...(learner.extension && {
+        extendedBy: extension ? nameMarker(extension) : evidence?.extension,
+      }),
+    };
+    return { ...makeRow(rules, learner, cells, excused), ...byHand, ...sources };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
   const unsureTimes = facts.unsureTimes && followExtensions(facts.unsureTimes, rows);
   const questions = asked.filter((question) => isOpen(question, rows));
   return { rules, rows, of, questions, ...(unsureTimes && { unsureTimes }) };
+}
+
+function nameMarker({ author }: Pick<Decision, 'author'>): string {
+  return author ? `${author}, by hand` : 'hand';
 }
 
 /** A learner whom an extension by hand has made punctual is no longer told of as late. */

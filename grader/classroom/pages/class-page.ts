@@ -4,11 +4,13 @@ import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
+import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { Copies } from '../similar/copies.ts';
 import { learnerLink } from './learner-link.ts';
 import { type LookFacts, needsALook } from './needs-a-look.ts';
 import { factsMarkup, page } from './page.ts';
+import { penaltyTables } from './penalty-tables.ts';
 import { sortScript } from './sort-script.ts';
 import { table } from './table.ts';
 import { tellCell, words } from './wording.ts';
@@ -33,13 +35,14 @@ export interface ClassPageFacts extends LookFacts {
 
 /** A class at a glance: what needs a look, each learner, how points are spread, each exercise, each test. */
 export function classPage(facts: ClassPageFacts): string {
-  const { gradebook, exercises, slowest, madeMs, copies = [] } = facts;
+  const { gradebook, exercises, slowest, madeMs, copies = [], stopped = [], links } = facts;
   const { title, count = 'tests' } = gradebook.rules;
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${tellDates(gradebook.rules, madeMs)}</p>
 ${factList(gradebook)}
-<nav class="quiet"><a href="#learners">Learners</a> · ${copies.length > 0 && markup`<a href="#copies">Equal files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
+<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Learners</a> · ${copies.length > 0 && markup`<a href="#copies">Equal files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
 ${needsALook(facts)}
+${penaltyTables(listPenalties(gradebook, stopped), links)}
 <h2 id="learners">Learners</h2>
 ${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${learnerTable(facts)}
 ${copyList(facts)}

@@ -59,7 +59,7 @@ it('the page has the notes of the grading, and the learners before all figures',
   const page = await readPage();
   expect(page).toMatch(/Good to know.*only stubs.*: eve\./);
   const headings = [...page.matchAll(/<h2 id="(\w+)"/g)].map(([, id]) => id);
-  expect(headings.slice(0, 3)).toEqual(['look', 'notes', 'learners']);
+  expect(headings.slice(0, 4)).toEqual(['look', 'notes', 'penalties', 'learners']);
 });
 
 it('"Nothing" is not said while something is open', async () => {

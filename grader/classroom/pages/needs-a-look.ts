@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../report/markup.ts';
 import type { LostComment } from '../by-hand/commented-files.ts';
-import { type Cell, isDecided } from '../gradebook/cell.ts';
+import { isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { StoppedWork } from '../gradebook/stopped.ts';
@@ -80,7 +80,7 @@ function listLines({
 
 /** What the teacher should know of a learner: the exercise it concerns, or none, and a sentence. */
 function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
-  const { learner, cells, excused, excuse, choice } = row;
+  const { learner, cells, excused, choice } = row;
   const aside = cells
     .filter((cell) => cell.aside !== null)
     .map((cell) => [cell.exercise, `Set aside: ${cell.aside}.`] as const);
@@ -104,9 +104,8 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
         ] as const,
     ),
   );
-  if (excused) return [['', words.isExcused(excuse ?? '')]];
+  if (excused) return [];
   const problem = learner.problem ? [['', `Cannot be read: ${learner.problem}.`] as const] : [];
-  const nothing = learner.entry === null ? [['', tellNothing(cells)] as const] : [];
   const empty =
     learner.entry !== null &&
     !learner.problem &&
@@ -115,24 +114,14 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
       : [];
   return [
     ...problem,
-    ...nothing,
     ...empty,
     ...learner.remarks.map((text) => ['', text] as const),
-    ...(cells.some(({ held }) => held)
-      ? [['', 'Has no grade until you have answered the question above.'] as const]
-      : []),
     ...aside,
     ...tellUngraded(row),
     ...overrides,
     ...groups,
     ...(choice?.value ? [['', words.isChosen(choice.value, choice.reason)] as const] : []),
   ];
-}
-
-function tellNothing(cells: readonly Cell[]): string {
-  return cells.some(({ open }) => open)
-    ? 'Nothing was found. It can be among the entries that the roster does not know.'
-    : 'Handed in nothing.';
 }
 
 /** Work without a grade for which no other line gives the cause. */

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import type { Penalties, Penalty } from '../../../grader/index.ts';
+import { formatPenalties } from './print-penalties.ts';
+
+function makePenalties(count: number): Penalties {
+  const make = (reason: string, detail = ''): Penalty[] =>
+    Array.from({ length: count }, (_, at) => {
+      return { learner: { id: `s${at}`, name: `s${at}` } as Penalty['learner'], reason, detail };
+    });
+  const cost = { lost: 2, cost: '2 of 10 points (20%)', deadline: 'on Monday' };
+  return {
+    late: make('By the time of a commit', 'On Wednesday').map((one) => ({ ...one, ...cost })),
+    zero: [...make('Nothing submitted'), ...make('Set by hand', 'Two\nlines')],
+    ungraded: [],
+  };
+}
+
+it('prints everybody in a small class', () => {
+  const text = formatPenalties(makePenalties(4)).join('\n');
+  expect(text).toContain(
+    '    s3: lost 2 of 10 points (20%)\n      On Wednesday\n      Due on Monday\n',
+  );
+  expect(text).toContain('  Nothing submitted:\n    s0, s1, s2, s3\n');
+  expect(text).toContain('s3: Two lines');
+  expect(text).not.toMatch(/more|No grade/);
+});
+
+it('keeps every reason and the counts in a large class, but not more lines', () => {
+  const lines = formatPenalties(makePenalties(300));
+  expect(lines).toHaveLength(formatPenalties(makePenalties(11)).length);
+  expect(lines.join('\n')).toMatch(
+    /\(300 learners\).*s0: lost.*s3 and 296 more.*s2 and 297 more.*Set by hand \(300\)/s,
+  );
+});

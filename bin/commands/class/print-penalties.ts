@@ -1,0 +1,65 @@
+import { pathToFileURL } from 'node:url';
+import { countNoun } from '../../../exercises/words.ts';
+import { groupBy, makeVisible, type Penalties, type Penalty } from '../../../grader/index.ts';
+import { printWrapped } from './print-wrapped.ts';
+
+/** A list up to this long is printed in full. */
+const maxFullList = 10;
+/** Of a longer list, each reason shows the evidence for its first learner, and this many more names. */
+const maxNames = 3;
+const maxDetailLength = 240;
+
+/** Prints who lost points for lateness, who got a zero and who got no grade. `page` is the class's page, which lists them all. */
+export function printPenalties(penalties: Penalties, page: string | null): void {
+  const lines = formatPenalties(penalties);
+  if (lines.length === 0) return;
+  const link = page && `\nAll details: ${pathToFileURL(page)}#penalties\n`;
+  printWrapped(`${lines.join('\n')}\n${link ?? ''}`);
+}
+
+/** The lines of the three lists, grouped by reason. Their number doesn't grow with the class. */
+export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
+  const lateness = late.map((one) => {
+    return { ...one, detail: `lost ${one.cost}\n${one.detail}\nDue ${one.deadline}` };
+  });
+  const shorten = (one: Penalty) => {
+    return { ...one, detail: makeVisible(one.detail.replace(/\s+/g, ' '), maxDetailLength) };
+  };
+  return [
+    ...formatList('Lost points for lateness', lateness),
+    ...formatList('Got a zero', zero.map(shorten)),
+    ...formatList('No grade', ungraded.map(shorten)),
+  ];
+}
+
+function formatList(title: string, penalties: readonly Penalty[]): string[] {
+  if (penalties.length === 0) return [];
+  const learners = new Set(penalties.map(({ learner }) => learner.id)).size;
+  const isShort = penalties.length <= maxFullList;
+  const groups = [...groupBy(penalties, ({ reason }) => reason)];
+  return [
+    `\n${title} (${countNoun(learners, 'learner')}):`,
+    ...groups.flatMap(([reason, group]) => {
+      const explained = group
+        .filter(({ detail }) => detail !== '')
+        .slice(0, isShort ? undefined : 1);
+      const rest = group.filter((one) => !explained.includes(one));
+      const names = rest
+        .slice(0, isShort ? undefined : maxNames)
+        .map(formatName)
+        .join(', ');
+      const more = !isShort && rest.length > maxNames ? ` and ${rest.length - maxNames} more` : '';
+      return [
+        `  ${reason}${isShort ? '' : ` (${group.length})`}:`,
+        ...explained.map(
+          (one) => `    ${formatName(one)}: ${one.detail.replaceAll('\n', '\n      ')}`,
+        ),
+        ...(names === '' ? [] : [`    ${names}${more}`]),
+      ];
+    }),
+  ];
+}
+
+function formatName({ learner: { id, name } }: Penalty): string {
+  return name === id ? id : `${name} (${id})`;
+}

@@ -1,0 +1,13 @@
+import { printText, terminalFacts } from '../../terminal.ts';
+import { line, plainText } from '../../text/line.ts';
+import { wrapLine } from '../../text/wrap.ts';
+
+/** Prints indented lines. On a terminal, long ones wrap below their own indentation; in a pipe they stay whole for `grep`. */
+export function printWrapped(text: string): void {
+  const { interactive, columns } = terminalFacts();
+  const wrap = (_: string, indent: string, rest: string) =>
+    wrapLine(line(rest), columns - indent.length - 2, () => true)
+      .map((part, at) => `${indent}${at > 0 ? '  ' : ''}${plainText(part).trimEnd()}`)
+      .join('\n');
+  printText(interactive ? text.replace(/^( *)(.+)$/gm, wrap) : text);
+}
