@@ -47,10 +47,10 @@ export function collectEvidence(
   };
 }
 
-function describeTime({ time, late, lateBy }: ReadAttempt): SubmissionTime {
+function describeTime({ time, late, lateBy, markedBy }: ReadAttempt): SubmissionTime {
   if (time === null) {
     if (!late) return { ms: null };
-    const detail = lateBy ? `the name "${lateBy}"` : 'a late mark in the download';
+    const detail = lateBy ? `the name "${lateBy}"` : `a late mark in ${markedBy ?? 'the download'}`;
     return { ms: null, source: 'mark', detail };
   }
   // The roster and the teacher's answers rank with a platform, but name themselves.

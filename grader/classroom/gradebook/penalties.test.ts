@@ -167,7 +167,7 @@ it("names the column that a teacher's answer gave a meaning", async () => {
     /^Waiting for your answer \| .*Received/,
   );
   const { late } = await gradeAnother('answer', csv, new Answers({ Received: 'submitted' }));
-  expect(late[0]).toContain(`from the roster's "Received" column, as you answered`);
+  expect(late[0]).toContain(`from the roster's "Received" column`);
 });
 
 it("names Moodle's grading worksheet", async () => {

@@ -119,7 +119,9 @@ function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
   });
   const decisive = plausible.flatMap((meaning) => {
     const results =
-      meaning === 'excused' ? [excuse(learner, value)] : interpret(meaning, value, learner, assignment);
+      meaning === 'excused'
+        ? [excuse(learner, value)]
+        : interpret(meaning, value, learner, assignment);
     const isApplicable = results.length === 1 && !value.isShared;
     return results.some(changesGrade) ? { meaning, isApplicable } : [];
   });

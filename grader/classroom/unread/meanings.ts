@@ -54,7 +54,9 @@ export function interpret(
       const ms = length && dueFor(assignment.dueMs, length, assignment.timeZone);
       if (ms && !isNothing(text)) return withTime(learner, value, ms);
       const late = value.late ?? (isYes(text) || undefined);
-      return late === undefined ? [] : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
+      return late === undefined
+        ? []
+        : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
     }
     case 'extension':
       return extend(deadlines(), isNothing(text) ? [] : durationIn());
@@ -113,7 +115,12 @@ export function listTimes(
 }
 
 /** An extension never shortens one that the learner already has. */
-function withExtension(learner: Arrival, value: UnreadValue, extension: Extension, assignment: Assignment): Arrival {
+function withExtension(
+  learner: Arrival,
+  value: UnreadValue,
+  extension: Extension,
+  assignment: Assignment,
+): Arrival {
   const { dueMs, timeZone } = assignment;
   const { person } = learner;
   const isDeadline =
@@ -127,8 +134,7 @@ function withExtension(learner: Arrival, value: UnreadValue, extension: Extensio
 /** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
 function withTime(learner: Arrival, value: UnreadValue, ms: number): Arrival[] {
   if (learner.attempts.length === 0) return [];
-  if (value.origin === 'roster')
-    return [withPerson(learner, value, { submittedMs: ms })];
+  if (value.origin === 'roster') return [withPerson(learner, value, { submittedMs: ms })];
   const time = { ms, source: 'platform', detail: describeSource(value) } as const;
   return [withAttempt(learner, value, { time, made: time })];
 }
