@@ -40,7 +40,7 @@ const endings: readonly (readonly [string, EntryKind])[] = [
 ];
 
 /** What systems, platforms (Brightspace's list of its download) and this course's own commands leave in folders. */
-const systemFiles =
+export const systemFiles =
   /^(?:\..*|~\$.*|Thumbs\.db|desktop\.ini|__MACOSX|node_modules|Icon\r|index\.html|assignment\.json|submission_metadata\.yml)$/i;
 
 /** Microsoft Teams keeps these beside "Submitted files". */
@@ -112,7 +112,7 @@ export function isOutput(path: string, stat: Stats): boolean {
 }
 
 /** Nothing where the folder cannot be read: whoever takes it in says so. */
-function listNames(folder: string): string[] {
+export function listNames(folder: string): string[] {
   try {
     return readdirSync(encodePath(folder));
   } catch {

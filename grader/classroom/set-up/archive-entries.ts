@@ -1,8 +1,14 @@
-import { createReadStream } from 'node:fs';
-import { pipeline } from 'node:stream';
+import { close, createReadStream, openSync, readSync, statSync } from 'node:fs';
+import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
-import { type Entry, getFileNameLowLevel, openPromise } from 'yauzl';
+import {
+  type Entry,
+  fromRandomAccessReaderPromise,
+  getFileNameLowLevel,
+  RandomAccessReader,
+  type ZipFile,
+} from 'yauzl';
 import { kindOfFile } from '../intake/entry.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 
@@ -26,9 +32,55 @@ export function readEntries(path: string): AsyncGenerator<ArchiveEntry> {
   return kindOfFile(path) === 'zip' ? readZipEntries(path) : readTarEntries(path);
 }
 
+/** The number of entries that a zip archive declares. Returns 0 for a tar archive. */
+export async function countZipEntries(path: string): Promise<number> {
+  if (kindOfFile(path) !== 'zip') return 0;
+  const zip = await openZip(path);
+  zip.close();
+  return zip.entryCount;
+}
+
+function openZip(path: string): Promise<ZipFile> {
+  const file = encodePath(path);
+  const options = { autoClose: false, decodeStrings: false };
+  return fromRandomAccessReaderPromise(new FileReader(file), statSync(file).size, options);
+}
+
+/** Reads a zip's index synchronously. yauzl's own reader makes two trips to the thread pool per entry, which is several times slower. */
+class FileReader extends RandomAccessReader {
+  readonly #fd: number;
+
+  constructor(private readonly file: Buffer) {
+    super();
+    this.#fd = openSync(file, 'r');
+  }
+
+  override read(
+    buffer: Buffer,
+    offset: number,
+    length: number,
+    position: number,
+    done: (error: Error | null) => void,
+  ): void {
+    try {
+      const count = readSync(this.#fd, buffer, offset, length, position);
+      process.nextTick(done, count < length ? new Error('unexpected end of file') : null);
+    } catch (error) {
+      process.nextTick(done, error);
+    }
+  }
+
+  override _readStreamForRange(start: number, end: number): Readable {
+    return createReadStream(this.file, { start, end: end - 1 });
+  }
+
+  override close(done: (error: Error | null) => void): void {
+    close(this.#fd, done);
+  }
+}
+
 async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
-  const options = { lazyEntries: true, autoClose: false, decodeStrings: false };
-  const zip = await openPromise(encodePath(path) as unknown as string, options);
+  const zip = await openZip(path);
   try {
     for await (const entry of zip.eachEntry()) {
       const name = nameOf(entry);

@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { checkSubmissionCount } from '../intake/download-limits.ts';
 import { countOwners } from '../intake/downloads/label-entries.ts';
-import { type ClassEntry, readClassFolder } from '../intake/entry.ts';
+import { type ClassEntry, listNames, readClassFolder } from '../intake/entry.ts';
 import { decodeName } from '../intake/file-name.ts';
 import { learnerFinder } from '../matching/find-learner.ts';
 import { isArchive, readEntries } from './archive-entries.ts';
@@ -17,6 +18,7 @@ export async function findDownload(
   known: readonly string[],
   roster: readonly RosterLearner[] | null,
 ): Promise<string | undefined> {
+  checkSubmissionCount(dir, listNames(dir));
   const { entries } = readClassFolder(dir, known);
   if (entries.length > mostDownloads || !entries.every(({ name }) => isArchive(name))) return;
   const findLearner = learnerFinder(roster);

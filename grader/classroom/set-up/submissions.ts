@@ -24,13 +24,14 @@ export async function openDownload(
   archive: string,
   out: string,
   room: () => string,
+  print?: (line: string) => void,
 ): Promise<Omit<Submissions, 'path'>> {
   const hash = await hashArchive(archive).catch(({ code }) => {
     throw new ClassInputError(`${archive} cannot be read (${code}).`, 'Check the path.');
   });
   const isKept = existsSync(downloadFolder(out, hash));
   const folder = downloadFolder(isKept ? out : room(), hash);
-  if (!isKept) await unpack(archive, folder);
+  if (!isKept) await unpack(archive, folder, print);
   return { dir: findTop(folder, archive), download: { path: archive, hash } };
 }
 

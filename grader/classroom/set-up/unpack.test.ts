@@ -2,7 +2,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { downloadLimits } from '../intake/download-limits.ts';
 import { writeTarGz, writeZip } from '../testing/made-archives.ts';
+import { checkDownload } from './check-download.ts';
+import { findDownload } from './find-download.ts';
 import { unpack } from './unpack.ts';
 
 let root: string;
@@ -54,5 +57,37 @@ it('refuses a small archive that says it holds gigabytes', async () => {
   const packed = readFileSync(at('a.zip'));
   packed.writeUInt32LE(2 ** 31, packed.indexOf('PK\x01\x02') + 24);
   writeFileSync(at('a.zip'), packed);
-  await expect(unpack(at('a.zip'), at('to'))).rejects.toThrow('more than 256 MiB');
+  await expect(unpack(at('a.zip'), at('to'))).rejects.toThrow(
+    /unpacks to at least 2,048 MiB, [\d,]+ times its size, and the limit is 200 times/,
+  );
+  expect(readdirSync(root)).toEqual(['a.zip']);
+});
+
+const tooMany = Array.from({ length: downloadLimits.submissions + 1 }, (_, at) => at);
+const manyFiles = (name: (at: number) => string) =>
+  Object.fromEntries(tooMany.map((at) => [name(at), '']));
+
+it.each([
+  ['a.zip', ''],
+  ['a.tgz', 'Week 1/all/'],
+])('rejects too many submissions in %s/%s before it writes anything', async (name, folder) => {
+  const files = { 'assignment.json': '{}', ...manyFiles((at) => `${folder}${at}.ts`) };
+  await (name === 'a.zip' ? writeZip : writeTarGz)(at(name), files);
+  await expect(unpack(at(name), at('out/to'))).rejects.toThrow(
+    'has 20,001 submissions, and the limit is 20,000',
+  );
+  expect(readdirSync(root)).toEqual([name]);
+});
+
+it.each<[string, (at: number) => string]>([
+  ['2,000 learners on Canvas', (at) => `learner_${1000 + (at % 2000)}_${50_000 + at}_a.ts`],
+  ["one learner's oversized folder", (at) => `ada/${at}.txt`],
+])('does not reject a class for the files of %s', async (_, name) => {
+  await writeTarGz(at('a.tgz'), { ...manyFiles(name), 'ben.ts': '' });
+  expect(await checkDownload(at('a.tgz'))).toBe(tooMany.length + 1);
+});
+
+it('rejects an unpacked folder with too many submissions', async () => {
+  for (const number of tooMany) writeFileSync(at(`${number}.ts`), '');
+  await expect(findDownload(root, [], null)).rejects.toThrow('has 20,001 submissions');
 });

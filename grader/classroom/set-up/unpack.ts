@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { createReadStream, mkdirSync, renameSync, rmSync, utimesSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { caps } from '../intake/caps.ts';
+import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 import { type ArchiveEntry, readEntries } from './archive-entries.ts';
+import { checkDownload } from './check-download.ts';
 
-const mostEntries = 1_000_000;
-const mostBytes = 16 * 1024 ** 3;
+/** Unpacking more entries than this takes long enough to need a progress message. */
+const quietEntries = 5_000;
 
 /** A name for an archive's content. */
 export async function hashArchive(path: string): Promise<string> {
@@ -17,14 +18,22 @@ export async function hashArchive(path: string): Promise<string> {
 }
 
 /** Makes the folder `to` with all that a download holds, and with the times of its files, or makes nothing. Throws ClassInputError. */
-export async function unpack(archive: string, to: string): Promise<void> {
+export async function unpack(
+  archive: string,
+  to: string,
+  print?: (line: string) => void,
+): Promise<void> {
   const unfinished = `${to}.new-${process.pid}`;
   try {
+    const count = await checkDownload(archive);
+    if (count === 0) throw new Error('it is empty');
+    if (count > quietEntries) print?.(`Unpacking ${formatCount(count)} files and folders.`);
     mkdirSync(unfinished, { recursive: true });
     await writeEntries(archive, unfinished);
     renameSync(unfinished, to);
   } catch (error) {
     rmSync(unfinished, { recursive: true, force: true });
+    if (error instanceof ClassInputError) throw error;
     throw new ClassInputError(
       `${archive} cannot be unpacked: ${tellCause(error as Error)}.`,
       'Download it again. Or unpack it yourself, and give the path of the new folder.',
@@ -33,25 +42,18 @@ export async function unpack(archive: string, to: string): Promise<void> {
 }
 
 async function writeEntries(archive: string, to: string): Promise<void> {
-  const packed = statSync(encodePath(archive)).size;
-  const room = Math.min(mostBytes, Math.max(caps.unpackedBytes, packed * caps.ratio));
   // Names are in latin1 here, which keeps each byte.
   const pathOf = (parts: readonly string[]) =>
     Buffer.concat([Buffer.from(`${to}/`), Buffer.from(parts.join('/'), 'latin1')]);
   const folders = new Map<string, number>();
-  let [bytes, count] = [0, 0];
   for await (const entry of readEntries(archive)) {
-    bytes += entry.size;
-    if (bytes > room) throw new Error(`more than ${Math.round(room / 2 ** 20)} MiB come out of it`);
-    if (++count > mostEntries) throw new Error(`it has more than ${mostEntries} files`);
     const parts = splitName(entry);
     const above = entry.kind === 'folder' ? parts : parts.slice(0, -1);
-    mkdirSync(pathOf(above), { recursive: true });
+    if (!folders.has(above.join('/'))) mkdirSync(pathOf(above), { recursive: true });
     if (entry.kind !== 'folder') await writeEntry(entry, pathOf(parts));
     for (const folder of above.map((_, at) => above.slice(0, at + 1).join('/')))
       folders.set(folder, Math.max(folders.get(folder) ?? 0, entry.changed.getTime()));
   }
-  if (count === 0) throw new Error('it is empty');
   // The order of a learner's folders must not depend on the order in which they were unpacked.
   for (const [folder, ms] of folders) utimesSync(pathOf([folder]), new Date(ms), new Date(ms));
 }

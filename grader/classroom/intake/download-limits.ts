@@ -1,0 +1,39 @@
+import { ClassInputError } from '../assignment/class-input-error.ts';
+import { countOwners } from './downloads/label-entries.ts';
+
+/** Limits for a download as a whole. They leave room for 2,000 learners who each submit a whole workspace. */
+export const downloadLimits = {
+  /** Entries side by side in the folder that holds the submissions. */
+  submissions: 20_000,
+  /** Canvas and Blackboard make an entry of each file. This many per learner, on average, count as one submission. */
+  filesPerOwner: 100,
+  /** Files and folders in the archive. */
+  entries: 2_000_000,
+  unpackedBytes: 64 * 2 ** 30,
+  /** Unpacked size divided by packed size. It only applies above `ratioFromBytes`. */
+  ratio: 200,
+  ratioFromBytes: 256 * 2 ** 20,
+} as const;
+
+/** Throws ClassInputError if `names` are too many submissions. Files that a platform labels with the same learner count once. */
+export function checkSubmissionCount(path: string, names: readonly string[]): void {
+  const { submissions } = downloadLimits;
+  if (names.length <= submissions) return;
+  const owners = countOwners(names);
+  const isFromPlatform = owners > 0 && names.length <= owners * downloadLimits.filesPerOwner;
+  const count = isFromPlatform ? owners : names.length;
+  if (count > submissions)
+    throw limitError(path, `has ${formatCount(count)} submissions`, formatCount(submissions));
+}
+
+/** `found` and `limit` are phrases such as "has 30,000 files" and "20,000". */
+export function limitError(path: string, found: string, limit: string): ClassInputError {
+  return new ClassInputError(
+    `${path} ${found}, and the limit is ${limit}. No grade was changed.`,
+    "Check that this is the download of one assignment. If it is, remove what isn't a submission, or split it and grade each part with its own --out.",
+  );
+}
+
+export function formatCount(count: number): string {
+  return count.toLocaleString('en');
+}
