@@ -1,5 +1,8 @@
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import type { Findings } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
+
+const maxAnswers = 10;
 
 /**
  * The list at the end of `course class grade`: what needs the teacher. True when something that was handed in has no grade yet,
@@ -9,7 +12,7 @@ export function tellFindings(
   findings: Findings,
   settled: ReadonlySet<string> = new Set(),
 ): boolean {
-  const { questions, notMatched, strangers, without, notes } = findings;
+  const { questions, notMatched, strangers, ignorable, without, notes } = findings;
   const notGraded = findings.notGraded
     .filter(({ learners }) => learners.some((id) => !settled.has(id)))
     .map(({ text }) => text);
@@ -21,12 +24,23 @@ export function tellFindings(
   tell(
     'Not matched with the roster',
     notMatched,
-    'Write the name of the entry into the column "entry" of the right learner. If none of them is right, move the entry out of the folder. Then run the same command again.',
+    'Write the name of the entry into the column "entry" of the right learner. Then run the same command again.',
   );
   tell(
     'These are not in the roster, so each has a row of its own',
     strangers,
-    `${without.length > 0 ? 'If one is from a learner below, write the name of the entry into the column "entry" of the roster. ' : ''}If one is no submission, add --answer "NAME=ignore".`,
+    without.length > 0
+      ? 'If one is from a learner below, write the name of the entry into the column "entry" of the roster.'
+      : '',
+  );
+  tell(
+    'To leave one of these out, run the command again with its answer',
+    ignorable
+      .slice(0, maxAnswers)
+      .map((names) => names.map((name) => `--answer ${quoteWord(`${name}=ignore`)}`).join(' ')),
+    ignorable.length > maxAnswers
+      ? `The other ${ignorable.length - maxAnswers} work the same way.`
+      : '',
   );
   tell('Without a submission', without);
   tell('Good to know', notes);

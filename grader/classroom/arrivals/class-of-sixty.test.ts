@@ -9,6 +9,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { groupHandIns } from '../intake/hand-in.ts';
+import { createNameClues } from '../matching/find-learner.ts';
 import { seatLearners } from '../matching/seat-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
@@ -144,7 +145,7 @@ describe.each(Object.keys(shapes) as DownloadShape[])('a class of 60 from %s', (
 });
 
 async function listHandIns(top: string) {
-  const places = await findEntries(top);
+  const places = await findEntries(top, [], createNameClues(null, '', []));
   return groupHandIns(
     places.flatMap(({ dir, entries }) => labelEntries(entries, { dir, timeZone: null })),
   );

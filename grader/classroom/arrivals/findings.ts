@@ -25,6 +25,8 @@ export interface Findings {
   readonly notMatched: readonly string[];
   /** Entries that the roster does not know; they are graded, and each has a row of its own. */
   readonly strangers: readonly string[];
+  /** For each of both kinds, the names of its entries, as `--answer` takes them. */
+  readonly ignorable: readonly (readonly string[])[];
   /** Learners of the roster without anything, also nothing that could be theirs. */
   readonly without: readonly string[];
   readonly notes: readonly string[];
@@ -43,6 +45,7 @@ export function listFindings(arrivals: Arrivals, assignment: Assignment): Findin
     questions,
     notMatched: strangers.flatMap(({ perhaps }) => perhaps),
     strangers: strangers.filter(({ perhaps }) => perhaps.length === 0).map(nameEntries),
+    ignorable: strangers.map(({ handIns }) => handIns.flatMap(({ names }) => names)),
     without: known
       .filter(
         ({ attempts, perhaps, person }) =>

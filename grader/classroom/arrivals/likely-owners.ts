@@ -1,4 +1,6 @@
 import { foldId, foldName } from '../matching/fold.ts';
+import type { Seat } from '../matching/seat-learners.ts';
+import { namesIn } from '../matching/shared-name.ts';
 import type { Arrival, ReadAttempt } from './arrival.ts';
 
 /** The learners from whom an entry can be, although it was not given to them. */
@@ -6,21 +8,41 @@ type FindOwners = (stray: ReadAttempt) => readonly Arrival[];
 
 /** Those whose id, whole name or own entry stands between separators in the name of an entry, of something at its top, or in its signature. */
 export function ownersByName(owners: readonly Arrival[]): FindOwners {
-  const known = owners.map(({ person, attempts }) => {
-    const ids = [person.id, person.email.split('@')[0]!, ...(person.logins ?? [])];
-    const entries = attempts.map(({ name }) => stemOf(name));
-    const names = [
-      ...[...ids, ...entries].map((id) => wordsOf(id).join('')),
-      ...foldName(person.name),
-    ];
-    // A short number is that of a week or a copy.
-    return names.filter((name) => !/^\d{0,3}$/.test(name));
-  });
+  const known = owners.map(listAliases);
   return ({ name, work }) => {
     const tops = [...work.files.keys()].map((path) => (work.wrapper + path).split('/')[0]!);
     const runs = new Set([name, ...new Set(tops), ...work.signatures].flatMap(listRuns));
     return owners.filter((_, index) => known[index]!.some((one) => runs.has(one)));
   };
+}
+
+/** The same for a document, where with `allowPartial` a first or last name from the roster is enough. */
+export function ownersOfDocument(
+  owners: readonly Seat[],
+): (name: string, allowPartial: boolean) => Seat[] {
+  const aliases = owners.map(listAliases);
+  const words = owners.map(({ inRoster, person }) => (inRoster ? namesIn(person.name) : []));
+  return (name, allowPartial) => {
+    const runs = new Set(listRuns(name));
+    // Chinese has no spaces between a name and the next word.
+    const isIn = (one: string) =>
+      runs.has(one) || (/^\p{sc=Han}{2}/u.test(one) && name.includes(one));
+    const find = (known: readonly string[][]) =>
+      owners.filter((_, index) => known[index]!.some(isIn));
+    const named = find(aliases);
+    return named.length > 0 || !allowPartial ? named : find(words);
+  };
+}
+
+function listAliases({ person, handIns }: Seat): string[] {
+  const ids = [person.id, person.email.split('@')[0]!, ...(person.logins ?? [])];
+  const entries = handIns.flatMap(({ names, isShared }) => (isShared ? [] : names.map(stemOf)));
+  const names = [
+    ...[...ids, ...entries].map((id) => wordsOf(id).join('')),
+    ...foldName(person.name),
+  ];
+  // A short number is that of a week or a copy.
+  return names.filter((name) => !/^\d{0,3}$/.test(name));
 }
 
 /** Without a roster, each entry is a learner, and only the mark of a copy tells otherwise. */

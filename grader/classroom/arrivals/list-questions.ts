@@ -15,6 +15,7 @@ import { findFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
 import { areNumbered, numbers } from './numbered-attempts.ts';
+import { askForTeamFolders } from './team-folders.ts';
 import { isSurelyNewer } from './upload-order.ts';
 
 /** Asks wherever a grade would rest on a guess. */
@@ -29,6 +30,7 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
     ...ofGroups,
     ...askAboutValues(arrivals, assignment),
     ...askForEarlyExtensions(arrivals, assignment),
+    ...askForTeamFolders(arrivals.learners, exercises),
     ...askForOwners(arrivals, exercises),
     ...(assignment.attempts === 'last'
       ? others.flatMap((one) => askForAttempt(one, exercises))
@@ -48,8 +50,8 @@ function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly str
   );
   const findOwners = hasRoster ? ownersByName(owners) : ownersOfCopy(owners);
   const strays = learners.filter(({ inRoster }) => !inRoster).flatMap(({ attempts }) => attempts);
-  const remedy = (name: string) =>
-    `If it is, put it into one folder with the learner's other work, and call that folder "${name}". If it is not, name it in the column "entry" of the roster, rename it, or move it elsewhere. Then run \`class grade\` again.`;
+  const remedy = (name: string, entry: string) =>
+    `If it is, put it into one folder with the learner's other work, and call that folder "${name}". If it is another learner's, rename it or name it in the column "entry" of the roster. Then run \`class grade\` again. To leave it out, add:\n  --answer ${quoteWord(`${entry}=ignore`)}`;
   return strays.flatMap((stray) =>
     findOwners(stray).flatMap((owner): Question[] => {
       const isNew = (id: string) => {
@@ -63,7 +65,15 @@ function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly str
       const { id } = owner.person;
       const open = exercises.filter(isNew);
       return open.length > 0
-        ? [{ about: 'owner', learners: [id], exercises: open, text, remedy: remedy(id) }]
+        ? [
+            {
+              about: 'owner',
+              learners: [id],
+              exercises: open,
+              text,
+              remedy: remedy(id, stray.name),
+            },
+          ]
         : [];
     }),
   );

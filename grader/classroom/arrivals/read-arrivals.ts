@@ -18,7 +18,7 @@ import { groupHandIns, type HandIn } from '../intake/hand-in.ts';
 import { readSideFiles } from '../intake/reading/read-side-files.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { takeIn } from '../intake/take-in.ts';
-import { learnerFinder } from '../matching/find-learner.ts';
+import { createNameClues } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
 import { applyAnswers } from '../unread/apply-answers.ts';
 import { kindOfEnding } from '../unread/kind-of-file.ts';
@@ -27,7 +27,15 @@ import { areSections } from './ask-for-groups.ts';
 import { dateByCommits } from './commit-times.ts';
 import { markLate } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';
-import { isIgnored, isTeachers, listStrays, readAsNotes } from './strays.ts';
+import {
+  attachDocuments,
+  isDocument,
+  isIgnored,
+  isTeachers,
+  listStrays,
+  readAsNotes,
+} from './strays.ts';
+import { labelSharedWork, shareTeamFolders } from './team-folders.ts';
 
 /** Where a class's work comes from. */
 export interface ArrivalsInput {
@@ -61,25 +69,31 @@ export async function readArrivals(
   for (const handIn of groupHandIns(labels)) {
     for (const one of handIn.attempts)
       read.set(one, await readUploads(one, { ...input, answers }, exercises));
-    const signatures = handIn.attempts.flatMap((one) => [...read.get(one)!.whole.work.signatures]);
-    handIns.push({ ...handIn, signatures: [...new Set(signatures)] });
+    const works = handIn.attempts.map((one) => read.get(one)!.whole.work);
+    handIns.push({
+      ...handIn,
+      signatures: [...new Set(works.flatMap(({ signatures }) => [...signatures]))],
+      files: works.flatMap(({ files }) => [...files.keys()]),
+      isDocument: handIn.attempts.every((one) => read.get(one)!.isDocument),
+    });
   }
   const ownWords = [assignment.title, ...exercises].join(' ');
   const inGroups = seatLearners(handIns, roster, ownWords);
   const assumesSections = !groups && areSections(inGroups);
   const alone = roster?.map((one) => (one.team === 'by-answer' ? one : { ...one, group: '' }));
-  const seats =
-    (assumesSections || groups === 'sections') && alone
-      ? seatLearners(handIns, alone, ownWords)
-      : inGroups;
+  const isAlone = (assumesSections || groups === 'sections') && alone;
+  const seats = attachDocuments(isAlone ? seatLearners(handIns, alone, ownWords) : inGroups);
   const strays = roster ? listStrays(seats, (one) => read.get(one)!.isNotes) : [];
-  const learners = seats
-    .filter((seat) => !strays.includes(seat))
-    .map((seat): Arrival => {
-      const all = attemptsOf(seat).map((one) => read.get(one)!);
-      const attempts = inOrder(all).map((one) => markLate(one, seat));
-      return { ...seat, attempts, sides: all.flatMap(({ sides }) => sides) };
-    });
+  const learners = shareTeamFolders(
+    seats.filter((seat) => !strays.includes(seat)),
+    dir,
+    ({ attempts }) => attempts.map((one) => fingerprint(read.get(one)!, exercises)).join(''),
+    { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
+  ).map((seat): Arrival => {
+    const all = attemptsOf(seat).map((one) => read.get(one)!);
+    const attempts = inOrder(all).map((one) => markLate(one, seat));
+    return { ...seat, attempts, sides: all.flatMap(({ sides }) => sides) };
+  });
   const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
   const used = new Set([...(input.known ?? []), ...ignored, ...entries.map(({ path }) => path)]);
@@ -111,13 +125,14 @@ async function labelAll(
   }: ArrivalsInput & { answers: Answers },
   title: string,
 ): Promise<{ labels: Label[]; passedOver: string[]; ignored: string[] }> {
-  const findLearner = learnerFinder(roster, title);
+  const clues = createNameClues(roster, title, catalog);
+  const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => bareName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
   const labels: Label[] = [];
   const passedOver: string[] = [];
   const ignored: string[] = [];
-  for (const place of await findEntries(top, known, findLearner)) {
+  for (const place of await findEntries(top, known ?? [], clues)) {
     const isWork = (entry: ClassEntry) => {
       if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
       if (!place.doubtful.includes(entry) && !isTeachers(entry.name, roster !== null)) return true;
@@ -132,7 +147,8 @@ async function labelAll(
       rest,
       entries.filter(({ name }) => !logins.has(name)),
     );
-    for (const label of labelEntries(entries, { dir: place.dir, exercises, timeZone, answers }))
+    const own = labelEntries(entries, { dir: place.dir, exercises, timeZone, answers });
+    for (const label of labelSharedWork(own, place, top, clues))
       labels.push({ ...label, row: rows.get(label.entry.name.normalize()) });
     passedOver.push(...place.passedOver, ...rest.map(({ name }) => name));
   }
@@ -150,6 +166,7 @@ interface Uploads {
   readonly sides: readonly SideFile[];
   /** It is only a text without code. */
   readonly isNotes: boolean;
+  readonly isDocument: boolean;
 }
 
 async function readUploads(
@@ -182,11 +199,28 @@ async function readUploads(
   const asNotes = await readAsNotes(attempt);
   const beside = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
   const inside = work.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
-  const sides = [...inside, ...beside.flat(), ...(asNotes ?? [])];
+  const isNotes = asNotes !== null;
+  const hasOnlyDocuments = isDocument(attempt, isNotes);
+  const documents = hasOnlyDocuments
+    ? parts.map(({ entry: { name } }) => ({ name, text: null }))
+    : [];
+  const sides = [...inside, ...beside.flat(), ...(asNotes ?? documents)];
   const uploads = splitUploads(whole, exercises, find).map((one) =>
     dateByCommits(one, exercises, readText),
   );
-  return { whole, uploads, sides, isNotes: asNotes !== null };
+  return { whole, uploads, sides, isNotes, isDocument: hasOnlyDocuments };
+}
+
+function hasWork({ whole: { work }, isNotes, isDocument }: Uploads): boolean {
+  const isUnreadable = work.problem !== null && !isNotes && !isDocument;
+  return work.files.size > 0 || work.leftOut.length > 0 || isUnreadable;
+}
+
+/** Equal for attempts with the same files for these exercises, and empty for an attempt without work. */
+function fingerprint(attempt: Uploads, exercises: readonly string[]): string {
+  const { work, found, path } = attempt.whole;
+  const hashes = exercises.map((id) => work.files.get(found.files.get(id) ?? ''));
+  return hasWork(attempt) ? hashes.join('') || path : '';
 }
 
 /** An empty folder is what platforms make for those who hand in nothing. */
@@ -198,10 +232,7 @@ function isEmpty({ work }: ReadAttempt): boolean {
 
 /** Oldest first. What holds no work, such as a teammate's note, is no attempt beside one that does. */
 function inOrder(attempts: readonly Uploads[]): ReadAttempt[] {
-  const withWork = attempts.filter(
-    ({ whole: { work }, isNotes }) =>
-      work.files.size > 0 || work.leftOut.length > 0 || (work.problem !== null && !isNotes),
-  );
+  const withWork = attempts.filter(hasWork);
   const rest = attempts.filter(({ whole }) => !isEmpty(whole)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)
     .toSorted((a, b) => (a.whole.time?.ms ?? 0) - (b.whole.time?.ms ?? 0))

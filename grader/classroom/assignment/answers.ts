@@ -65,6 +65,11 @@ export class Answers {
     return `${same ? `${same},` : `${meaning}:`}${[...new Set(values.map(abbreviate))].join()}`;
   }
 
+  /** Whether the input had this subject. An answer for another one has no effect. */
+  wasAskedFor(subject: string): boolean {
+    return this.#asked.has(fold(subject));
+  }
+
   #all(subject: string): string[] {
     const key = Object.keys(this.given).findLast((one) => fold(one) === fold(subject));
     this.#asked.set(fold(subject), subject);
@@ -108,7 +113,7 @@ export class Answers {
   refuseUnasked(before: Answers): void {
     for (const [subject, answer] of this.list()) {
       if (subject === '*' || before.#all(subject).includes(answer)) continue;
-      if (!this.#asked.has(fold(subject))) throw this.#unknownSubject(subject);
+      if (!this.wasAskedFor(subject)) throw this.#unknownSubject(subject);
       const [, , values] = withValues.exec(answer) ?? [];
       if (values !== undefined && !this.#matched.has(`${fold(subject)}=${answer}`))
         throw new ClassInputError(

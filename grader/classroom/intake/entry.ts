@@ -47,7 +47,7 @@ export const systemFiles =
 export const drafts = /^(?:working files|arbeitsdateien|fichiers de travail|archivos de trabajo)$/i;
 
 /** Mostly lists of a teacher. */
-const tables = /\.(?:csv|tsv|xlsx?|ods|json|ya?ml)$/i;
+const tables = /\.(?:csv|tsv|xls[xm]?|ods|json|ya?ml)$/i;
 
 /** What iCloud leaves of `1002.zip` while the file is not on the computer: `.1002.zip.icloud`. */
 const placeholder = /^\.(.+)\.icloud$/;

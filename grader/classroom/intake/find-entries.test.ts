@@ -14,7 +14,13 @@ afterEach(() => rmSync(dir, { recursive: true, force: true }));
 /** Names of the entries, where a roster knows some of them. */
 const namesIn = async (...learners: string[]) => {
   const find = ({ stem }: { stem: string }) => learners.find((learner) => learner === stem);
-  return (await findEntries(dir, [], find)).flatMap(({ entries }) =>
+  const clues = {
+    hasRoster: true,
+    findLearner: find,
+    isGeneric: () => false,
+    isWorkspacePart: () => false,
+  };
+  return (await findEntries(dir, [], clues)).flatMap(({ entries }) =>
     entries.map(({ name }) => name),
   );
 };

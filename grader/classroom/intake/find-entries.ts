@@ -1,6 +1,10 @@
+import { basename } from 'node:path';
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { checkSubmissionCount, downloadLimits } from './download-limits.ts';
+import { labelIlias } from './downloads/ilias.ts';
 import { countOwners } from './downloads/label-entries.ts';
-import { type ClassEntry, type ClassFolder, drafts, readClassFolder } from './entry.ts';
+import { type ClassEntry, type ClassFolder, drafts, listNames, readClassFolder } from './entry.ts';
+import { classifyFolder } from './folder-names.ts';
 import { listZip } from './reading/read-zip.ts';
 
 /** A folder in which learners' entries lie side by side. */
@@ -11,86 +15,141 @@ export interface EntryPlace extends ClassFolder {
 /** The id of the learner whose name an entry has; undefined where the roster knows nobody of it. `beside` are all entries of its folder. */
 export type FindLearner = (entry: ClassEntry, beside?: readonly ClassEntry[]) => string | undefined;
 
-/** A download can unpack to a folder, in which there is one for the assignment. */
-const deepest = 3;
+/** What the roster, the assignment and the course know about the names in a download. */
+export interface NameClues {
+  readonly hasRoster: boolean;
+  readonly findLearner: FindLearner;
+  /** Whether a name only says what was submitted, such as "Week 1" or "Submissions". */
+  readonly isGeneric: (name: string) => boolean;
+  /** Whether an entry is an exercise's file or a chapter's folder. */
+  readonly isWorkspacePart: (entry: ClassEntry) => boolean;
+}
+
+interface Search extends NameClues {
+  readonly known: readonly string[];
+}
+
+/** Enough for download, course, assignment, "Submissions", tutorial and team. */
+const maxDepth = 6;
 
 /**
- * Finds the learners' entries: in the folder, or where that has no learner's, in folders of it that hold the work of several, as
- * every download has them that is unpacked with its own folder. Beside a learner's entry a folder is an entry too, and what lies in
- * it is its owner's, whatever names they gave. Throws ClassInputError when a download still lies there as one archive, and when two
- * folders hold work of the same learner.
+ * Finds the folders that hold the learners' entries: `dir`, and the folders below it for an assignment, a tutorial or a team.
+ * Throws ClassInputError if a download is still packed, or if two folders hold work of the same learner.
  */
 export async function findEntries(
   dir: string,
-  known: readonly string[] = [],
-  findLearner: FindLearner = () => undefined,
+  known: readonly string[],
+  clues: NameClues,
 ): Promise<EntryPlace[]> {
-  const top = readPlace(dir, known, findLearner);
+  const search = { ...clues, known };
+  const top = readPlace(dir, search);
   const [only, ...more] = top.entries;
   if (only?.kind === 'zip' && more.length === 0 && countOwners(await listZip(only.path)) > 0)
     throw new ClassInputError(
       `${only.path} holds the submissions of a whole class.`,
       'Unpack it, and give the path of the new folder.',
     );
-  const isLearners = (entry: ClassEntry) =>
-    findLearner(entry, top.entries) !== undefined || countOwners([entry.name]) > 0;
-  if (top.entries.some(isLearners)) return [top];
-  const places = openFolders(top, known, findLearner);
-  refuseTwice(places, findLearner);
+  const places = expand(top, search, 1, true);
+  refuseTwice(places, clues.findLearner);
   return places;
 }
 
-/** The places in and below a folder that has no learner's entry itself. */
-function openFolders(
-  top: EntryPlace,
-  known: readonly string[],
-  findLearner: FindLearner,
-): EntryPlace[] {
-  const folders = top.entries.filter(({ name }) => !drafts.test(name));
-  const open = (entry: ClassEntry, fewest: number) =>
-    openFolder(entry, known, findLearner, { isOnly: top.entries.length === 1, fewest });
-  const learnersIn = (places: readonly (EntryPlace | null)[]) =>
-    places.flatMap(
-      (place) => place?.entries.flatMap((one) => findLearner(one, place.entries) ?? []) ?? [],
-    );
-  const several = folders.map((entry) => open(entry, 2));
-  const seen = new Set(learnersIn(several));
-  const single = folders.map((entry, at) => {
-    const place = several[at] ? null : open(entry, 1);
-    return learnersIn([place]).some((id) => seen.has(id)) ? null : place;
+/** Returns `place` without the folders that hold other learners' entries, followed by the places in those folders. */
+function expand(place: EntryPlace, search: Search, depth: number, isRoot: boolean): EntryPlace[] {
+  const { findLearner, isGeneric } = search;
+  const isOwned = (entry: ClassEntry) =>
+    findLearner(entry, place.entries) !== undefined || countOwners([entry.name]) > 0;
+  const hasOwners = place.entries.some(isOwned);
+  const entries = place.entries.filter(({ name }) => hasOwners || !drafts.test(name));
+  const isOnly = isRoot && entries.filter(({ kind }) => kind !== 'unknown').length === 1;
+  // Beside a learner's entry, an unknown name is probably another learner, who chose the names inside.
+  const mayOpen = (entry: ClassEntry) =>
+    entry.kind === 'folder' &&
+    depth <= maxDepth &&
+    (!hasOwners || ((classifyFolder(entry.name) || isGeneric(entry.name)) && !isOwned(entry))) &&
+    !search.isWorkspacePart(entry) &&
+    (isOnly || listNames(entry.path).length <= downloadLimits.submissions);
+  const direct = new Set(listLearners([place], search));
+  const folders = entries.filter(mayOpen).flatMap((entry) => {
+    const places = expand(readPlace(entry.path, search), search, depth + 1, isOnly);
+    const learners = listLearners(places, search);
+    if (learners.some((id) => direct.has(id))) return [];
+    return [{ entry, places, learners, isSure: holdsSubmissions(entry, places, search, isOnly) }];
   });
+  const seen = new Set(folders.flatMap(({ isSure, learners }) => (isSure ? learners : [])));
+  const singles = folders.filter(
+    ({ isSure, places, learners }) =>
+      !isSure &&
+      learners.length === 1 &&
+      !seen.has(learners[0]!) &&
+      places.every((one) => one.entries.every((entry) => findLearner(entry))),
+  );
   // A folder with one learner in it can be a stranger's, unless the others show that folders hold learners here.
-  const areShelves = seen.size > 0 || new Set(learnersIn(single)).size > folders.length / 2;
-  const below = folders.map((_, at) => several[at] ?? (areShelves ? single[at]! : null));
-  const own = folders.filter((_, at) => !below[at]);
-  return [{ ...top, entries: own }, ...below.filter((place) => place !== null)];
+  const singleLearners = new Set(singles.flatMap(({ learners }) => learners));
+  const openSingles = seen.size > 0 || singleLearners.size > entries.length / 2;
+  const teams = search.hasRoster
+    ? []
+    : findTeams(
+        folders.map(({ places }) => places[0]!),
+        search,
+      );
+  const opened = folders.filter(
+    (one) => one.isSure || teams.includes(one.places[0]!) || (openSingles && singles.includes(one)),
+  );
+  const openedEntries = new Set(opened.map(({ entry }) => entry));
+  const rest = entries.filter((entry) => !openedEntries.has(entry));
+  return [{ ...place, entries: rest }, ...opened.flatMap(({ places }) => places)];
 }
 
-function readPlace(dir: string, known: readonly string[], findLearner: FindLearner): EntryPlace {
-  return { ...readClassFolder(dir, known, (entry) => findLearner(entry) !== undefined), dir };
-}
-
-/** The place in a folder that holds the work of several learners, or of `fewest` and nothing else; null where it is an entry itself. */
-function openFolder(
-  entry: ClassEntry,
-  known: readonly string[],
-  findLearner: FindLearner,
-  rules: { readonly isOnly: boolean; readonly fewest: number },
-  depth = 1,
-): EntryPlace | null {
-  const { isOnly, fewest } = rules;
-  if (entry.kind !== 'folder' || depth > deepest || findLearner(entry) !== undefined) return null;
-  const dir = entry.path;
-  const place = readPlace(dir, known, findLearner);
-  const { entries, passedOver } = place;
+/** Whether a folder holds submissions, rather than being one. `isOnly` means that it wraps the whole download. */
+function holdsSubmissions(
+  { name }: ClassEntry,
+  places: readonly EntryPlace[],
+  search: Search,
+  isOnly: boolean,
+): boolean {
+  const [{ entries, passedOver }, ...below] = places as [EntryPlace, ...EntryPlace[]];
+  const learners = new Set(listLearners(places, search)).size;
+  const owners = countOwners([...entries.map((entry) => entry.name), ...passedOver]);
+  const iliasOwners = labelIlias(entries).filter(Boolean).length;
+  if (learners > 1 || owners > 1) return true;
+  if (classifyFolder(name) && learners + owners + iliasOwners > 0) return true;
+  if (below.length > 0 && (isOnly || (entries.length === 0 && learners === 0))) return true;
+  if (!isOnly) return false;
   const clones = entries.filter(({ kind }) => kind === 'clone' || kind === 'repository');
-  const owners = countOwners([...entries.map(({ name }) => name), ...passedOver]);
-  const learners = new Set(entries.flatMap((one) => findLearner(one, entries) ?? []));
-  if (learners.size > 1 || owners > 1 || (isOnly && (owners > 0 || clones.length > 1)))
-    return place;
-  if (learners.size >= fewest && entries.every((one) => findLearner(one))) return place;
-  const [only, ...more] = entries;
-  return only && more.length === 0 ? openFolder(only, known, findLearner, rules, depth + 1) : null;
+  const groups = entries.filter((entry) => classifyFolder(entry.name));
+  if (owners > 0 || Math.max(iliasOwners, clones.length, groups.length) > 1) return true;
+  return search.isGeneric(name) && entries.length > 1 && !entries.some(search.isWorkspacePart);
+}
+
+/** Without a roster, members' folders stand out because no name occurs in two teams, and a partner's folder is empty. */
+function findTeams(siblings: readonly EntryPlace[], search: Search): EntryPlace[] {
+  const listMembers = ({ entries }: EntryPlace) =>
+    entries.filter(
+      (one) => one.kind === 'folder' && !search.isWorkspacePart(one) && !search.isGeneric(one.name),
+    );
+  const teams = siblings.filter(
+    (one) => classifyFolder(basename(one.dir)) && listMembers(one).length > 0,
+  );
+  const names = teams.flatMap(listMembers).map(({ name }) => name);
+  const hasPartner = teams
+    .map(listMembers)
+    .some(
+      (members) => members.length > 1 && members.some(({ path }) => listNames(path).length === 0),
+    );
+  return hasPartner && new Set(names).size === names.length ? teams : [];
+}
+
+function listLearners(places: readonly EntryPlace[], { findLearner }: Search): string[] {
+  const ids = places.flatMap(({ entries }) =>
+    entries.flatMap((entry) => findLearner(entry, entries) ?? []),
+  );
+  return [...new Set(ids)];
+}
+
+function readPlace(dir: string, { known, findLearner }: Search): EntryPlace {
+  checkSubmissionCount(dir, listNames(dir));
+  return { ...readClassFolder(dir, known, (entry) => findLearner(entry) !== undefined), dir };
 }
 
 /** Throws ClassInputError when work of the same learner lies in two places: one of them can be drafts, or an older download. */

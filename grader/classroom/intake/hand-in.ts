@@ -12,6 +12,12 @@ export interface HandIn {
   readonly attempts: readonly FoundAttempt[];
   /** What lists in the download say of its entries. */
   readonly rows?: readonly string[];
+  /** Whether it belongs to the folder that it is in, such as a team's. */
+  readonly isShared?: boolean;
+  /** Whether it has only documents or notes, once it was read. */
+  readonly isDocument?: boolean;
+  /** The paths of its TypeScript files, once it was read. */
+  readonly files?: readonly string[];
   /** Whose its archives say that they are, once they were read. */
   readonly signatures?: readonly string[];
 }
@@ -27,6 +33,7 @@ export function groupHandIns(labels: readonly Label[]): HandIn[] {
       // Not every label tells the name.
       owners: (own.find(({ owners }) => owners.every(({ name }) => name)) ?? own[0]!).owners,
       names: own.map(({ entry }) => entry.name),
+      ...(own[0]!.isShared && { isShared: true }),
       rows: own.flatMap(({ row }) => row ?? []),
       attempts: attempts.map((attempt, index) => ({ ...attempt, number: index + 1 })),
     };

@@ -1,9 +1,12 @@
+import type { Exercise } from '../../../exercises/catalog.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { ClassEntry } from '../intake/entry.ts';
-import type { FindLearner } from '../intake/find-entries.ts';
+import type { FindLearner, NameClues } from '../intake/find-entries.ts';
+import { bareName } from '../intake/find-work/bare-name.ts';
 import { matchOwner } from './match-owner.ts';
 import { RosterIndex } from './roster-index.ts';
+import { isThing, namesIn } from './shared-name.ts';
 import { TextReader } from './text-reader.ts';
 
 /** Tells of a single entry whose it is, before all entries are known. A group's entry can also hold one for each member. */
@@ -28,4 +31,22 @@ export function learnerFinder(roster: readonly RosterLearner[] | null, title = '
     return match?.clear && match.way !== 'group' ? match.learners[0]!.id : undefined;
   };
   return (entry, beside) => find(entry, alone) ?? (beside && find(entry, readerOf(beside)));
+}
+
+/** Everything that helps to tell learners' entries from the folders around them. */
+export function createNameClues(
+  roster: readonly RosterLearner[] | null,
+  title: string,
+  catalog: readonly Exercise[],
+): NameClues {
+  const titleWords = new Set(namesIn(title));
+  const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(bareName)));
+  return {
+    hasRoster: roster !== null,
+    findLearner: learnerFinder(roster, title),
+    isGeneric: (name) =>
+      /\p{L}{2}/u.test(name) &&
+      namesIn(name).every((word) => titleWords.has(word) || isThing(word)),
+    isWorkspacePart: ({ name }) => parts.has(bareName(name)),
+  };
 }

@@ -1,5 +1,7 @@
 import type { Owner } from '../intake/downloads/label.ts';
+import { classifyFolder } from '../intake/folder-names.ts';
 import type { HandIn } from '../intake/hand-in.ts';
+import { findMentions, splitWords } from './find-mentions.ts';
 import { type Match, matchOwner } from './match-owner.ts';
 import type { RosterIndex } from './roster-index.ts';
 import { settleAccounts } from './settle-accounts.ts';
@@ -20,16 +22,16 @@ export function listClaims(index: RosterIndex, handIns: readonly HandIn[], title
   const reader = new TextReader(
     index,
     title,
-    owners.map((one) => settle(one).name),
+    // Several documents from one learner would make that name look like a common word.
+    handIns.flatMap((one) => (one.isDocument ? [] : one.owners)).map((one) => settle(one).name),
   );
   const listStatements = statementReader(index, handIns, title);
   return handIns.flatMap((handIn) => {
-    const matches = handIn.owners.map((one) =>
-      matchOwner(index, settle(one), handIn.names, reader),
-    );
+    const members = handIn.owners.flatMap((one) => listMembers(index, one, handIn));
+    const matches = members.map((one) => matchOwner(index, settle(one), handIn.names, reader));
     const partners = matches.length > 1 ? matches.flatMap((one) => one?.learners ?? []) : [];
     const statements = listStatements(handIn);
-    return handIn.owners.map((owner, at): Claim => {
+    return members.map((owner, at): Claim => {
       const names = reader.findNames(settle(owner).name || owner.ids.join(' '));
       // One signature does not tell which of several owners is which.
       const own = matches.length > 1 && !matches[at] ? [] : statements;
@@ -40,6 +42,16 @@ export function listClaims(index: RosterIndex, handIns: readonly HandIn[], title
       return { handIn, owner, match };
     });
   });
+}
+
+/** Splits an owner such as "Team 1 - Ann Lee, Ben Ott" into its members. */
+function listMembers(index: RosterIndex, owner: Owner, { names }: HandIn): Owner[] {
+  const kind = classifyFolder(owner.name);
+  if (!kind || kind === 'section' || !owner.ids.includes(owner.name)) return [owner];
+  const isAssigned = [owner.name, ...names].some((name) => index.entries.find(name).size > 0);
+  const members = findMentions(index, splitWords(owner.name)).filter((one) => one.kind === 'name');
+  if (isAssigned || members.length < 2) return [owner];
+  return members.map(({ text }) => ({ ids: [], name: text }));
 }
 
 function statementReader(

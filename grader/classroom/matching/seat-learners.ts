@@ -1,7 +1,9 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { idOfOwner, keyOfOwner, type Owner } from '../intake/downloads/label.ts';
 import type { HandIn } from '../intake/hand-in.ts';
+import { nameSome } from '../pages/name-some.ts';
 import { ways } from './clue.ts';
+import { findMentions, splitWords } from './find-mentions.ts';
 import { type Claim, listClaims } from './list-claims.ts';
 import { findNearNames } from './near-names.ts';
 import { RosterIndex } from './roster-index.ts';
@@ -17,6 +19,8 @@ export interface Seat {
   readonly why: readonly string[];
   /** Entries that could be theirs, each with the reason for the doubt. */
   readonly perhaps: readonly string[];
+  /** The folder that their entry is in, if it is unclear whether that folder is a team. */
+  readonly possibleTeam?: string;
 }
 
 /**
@@ -34,7 +38,10 @@ export function seatLearners(
   const given = new Set([...own.values()].flat());
   const left = claims.filter((claim) => !given.has(claim));
   const without = index.learners.filter((person) => shared(person, own).length === 0);
-  const doubts = left.map((claim) => doubtOf(claim, without));
+  const isOnlyEntry = handIns.filter((one) => !one.isDocument).length === 1 && without.length > 1;
+  const doubts = left.map(
+    (claim) => doubtOfCollection(claim, index, without, isOnlyEntry) ?? doubtOf(claim, without),
+  );
   const seats = index.learners.map((person): Seat => {
     const mine = shared(person, own);
     return {
@@ -56,12 +63,14 @@ export function seatLearners(
 function ownClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] {
   const mine = claims.filter(({ match }) => match?.clear && match.learners.includes(person));
   const ofGroup = mine.filter(({ match }) => match!.way === 'group');
-  const personal = mine.filter(({ match }) => match!.way !== 'group');
+  const others = mine.filter(({ match }) => match!.way !== 'group');
+  // A document never competes with the learner's work.
+  const documents = others.filter(({ handIn }) => handIn.isDocument);
+  const personal = others.filter(({ handIn }) => !handIn.isDocument);
   const surest = ways.find((way) => personal.some(({ match }) => match!.way === way));
   const best = personal.filter(({ match }) => match!.way === surest);
-  const isSure =
-    surest === 'entry' || surest === 'id' || surest === 'inner-id' || best.length === 1;
-  return isSure ? [...ofGroup, ...best] : ofGroup;
+  const isSure = surest === 'entry' || surest === 'id' || surest === 'inner-id' || best.length <= 1;
+  return isSure ? [...ofGroup, ...best, ...documents] : ofGroup;
 }
 
 function shared(person: RosterLearner, own: ReadonlyMap<RosterLearner, Claim[]>): Claim[] {
@@ -73,6 +82,23 @@ interface Doubt {
   /** Whose it could be. */
   readonly learners: readonly RosterLearner[];
   readonly text: string;
+}
+
+/** An unmatched entry may hold the work of many learners, who must not get a zero because of it. */
+function doubtOfCollection(
+  { handIn: { names, files, isDocument }, match }: Claim,
+  index: RosterIndex,
+  without: readonly RosterLearner[],
+  isOnlyEntry: boolean,
+): Doubt | undefined {
+  if (match || isDocument || !files || files.length === 1 || without.length === 0) return undefined;
+  const mentions = files.flatMap((path) => findMentions(index, splitWords(path)));
+  const named = new Set(mentions.flatMap(({ people }) => [...people]));
+  const learners = without.filter((one) => isOnlyEntry || (named.size > 1 && named.has(one)));
+  if (learners.length === 0) return undefined;
+  const people = nameSome(learners.map(({ name }) => name));
+  const text = `${names[0]} may hold the work of several learners (${people}). If so, move their entries out of it, or run the command on that folder or archive`;
+  return { learners, text };
 }
 
 /** Why an entry was given to nobody. `without` are the learners who have nothing. */

@@ -3,7 +3,7 @@ import { foldId } from './fold.ts';
 
 /** Words that tell what was handed in, not by whom. */
 const things =
-  /^(?:week|lab|hw|homework|assignment|exercise|task|submission|solution|final|version|group|team|woche|blatt|abgabe|aufgabe|ubung|uebung|gruppe|losung|loesung|semaine|devoir|groupe|semana|tarea|grupo|entrega)s?$/;
+  /^(?:week|lab|hw|homework|assignment|exercise|task|submission|solution|final|version|group|team|woche|blatt|abgaben?|aufgabe|ubung|uebung|gruppe|losung|loesung|semaine|devoir|groupe|semana|tarea|grupo|entrega)s?$/;
 
 /** Words that `course hand-in`, browsers and clocks put into the names of files. */
 const fileWords = /^(?:hand|in|handin|copy|late|v|am|pm|zip|ts)$/;

@@ -65,7 +65,12 @@ export class TextReader {
 
   #listRest(words: readonly Word[], mentions: readonly Mention[]): Word[] {
     const used = new Set(mentions.flatMap((one) => one.words));
-    return words.filter((one) => !used.has(one) && !/\d/.test(one.text) && !this.#isPlain(one));
+    // The letter of "Group A" is not an initial.
+    const isLabel = (at: number) =>
+      /^[a-z]$/.test(words[at]!.text) && isThing(words[at - 1]?.text ?? '');
+    return words.filter(
+      (one, at) => !used.has(one) && !/\d/.test(one.text) && !this.#isPlain(one) && !isLabel(at),
+    );
   }
 
   #isPlain({ text }: Word): boolean {

@@ -5,6 +5,7 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 import type { GroupMeaning } from '../arrivals/arrival.ts';
 import type { Findings } from '../arrivals/findings.ts';
 import { type Preview, previewClass } from '../arrivals/preview.ts';
+import { teamFolderSubject } from '../arrivals/team-folders.ts';
 import { Answers, type GivenAnswers } from '../assignment/answers.ts';
 import { type Assignment, parseAssignment, wholeCourse } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
@@ -176,7 +177,7 @@ export class Run {
   }
 
   async #findSubmissions(): Promise<void> {
-    const { submissions: named, out } = this.request;
+    const { submissions: named, out, tell } = this.request;
     const path = named === undefined ? this.#before?.submissions : resolve(named);
     if (path === undefined)
       throw new ClassInputError(
@@ -186,7 +187,7 @@ export class Run {
     const kept = named === undefined && findKept(this.#before!);
     const archive =
       !kept && (isFolder(path) ? await findDownload(path, this.#known, this.#roster) : path);
-    const opened = archive && (await openDownload(archive, out, () => this.#makeRoom()));
+    const opened = archive && (await openDownload(archive, out, () => this.#makeRoom(), tell));
     this.#submissions = kept || { path, dir: path, ...opened };
   }
 
@@ -221,7 +222,8 @@ export class Run {
 
   #checkOptions<T extends Findings>(findings: T): T {
     this.#answers.refuseUnasked(new Answers(this.#before?.answers));
-    const notes = checkGroups(this.request.groups, this.#roster, findings);
+    const hasFolders = this.#answers.wasAskedFor(teamFolderSubject);
+    const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
     return { ...findings, notes: [...findings.notes, ...notes] };
   }
 

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import fc from 'fast-check';
@@ -13,6 +13,7 @@ import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
+import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
 import { listPenalties } from './doubts.ts';
 import { readOwnFields } from './read-fields.ts';
@@ -343,6 +344,17 @@ describe("a teacher's notes beside the submissions", () => {
     const files = { ...late, 'todo.txt': 'Ben gets 3 more days, and Cora one' };
     const { counts, asked } = await takeIn(files, { 'todo.txt': 'extension' });
     expect([counts[2], asked]).toEqual(['asked', expect.stringContaining('class extend')]);
+  });
+
+  it('can be a cell comment in a workbook', async () => {
+    const rows = ['id', ...ids].map((id, at) => textCell(`A${at + 1}`, id));
+    const path = join(mkdtempSync(join(root, 'workbook')), 'list.xlsx');
+    const parts = {
+      '_rels/s0.xml.rels': links(['comments', 'notes.xml']),
+      'notes.xml': '<comments><comment ref="A4"><t>Extension: 2 days</t></comment></comments>',
+    };
+    writeFileSync(path, buildWorkbook({ A: worksheet(rows) }, parts));
+    expect((await takeIn(late, {}, berlin, path)).counts).toEqual(['a', 'b', 'asked']);
   });
 
   it('can be a remark in a list of all learners', async () => {

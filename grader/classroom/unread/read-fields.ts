@@ -16,7 +16,7 @@ export interface Field {
 /** The values of any text file. It knows forms of files, and no platform. */
 export function readFields(name: string, text: string): Field[] {
   const fields =
-    (/\.(?:[ct]sv|xlsx)$/i.test(name) && readRows(name, text)) ||
+    (/\.(?:[ct]sv|xls[xm])$/i.test(name) && readRows(name, text)) ||
     ((/\.ya?ml$/i.test(name) || /^\s*[[{]/.test(text)) && readTrees(() => parseTrees(text))) ||
     (/<table/i.test(text) && readHtmlRows(text)) ||
     readLines(/<\/\w+>|\/>/.test(text) ? withoutTags(text) : text);

@@ -41,6 +41,8 @@ export interface Label {
   readonly late?: boolean;
   /** The order in which the system received the files, where it counts them. */
   readonly serial?: number;
+  /** Whether the entry belongs to the folder that it is in, such as a team's. */
+  readonly isShared?: boolean;
   /** What a list in the download says of the entry. */
   readonly row?: string | undefined;
 }

@@ -1,6 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { readSheets } from '../../tables/workbook.ts';
+import { groupBy } from '../../group-by.ts';
+import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { caps } from '../caps.ts';
 import { drafts, isOutput, kindOf } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
@@ -33,6 +34,18 @@ export async function readSideFiles(
 async function readFile(path: string, name: string): Promise<SideFile[]> {
   const bytes = readFileSync(encodePath(path));
   if (bytes.length === 0) return [];
-  if (!/\.xlsx$/i.test(name)) return [{ name, text: textOf(bytes) }];
-  return (await readSheets(bytes, name)).map(({ text }) => ({ name, text }));
+  if (!/\.xls[xm]$/i.test(name)) return [{ name, text: textOf(bytes) }];
+  return (await readSheets(bytes, name)).map((sheet) => ({ name, text: withComments(sheet) }));
+}
+
+/** Adds a last column with each row's cell comments, so that they are searched too. */
+function withComments({ text, annotations = [] }: Sheet): string {
+  const comments = annotations.filter(({ kind }) => kind === 'comment');
+  if (comments.length === 0) return text;
+  const byLine = groupBy(comments, ({ line }) => line);
+  const lines = text.split('\n').map((row, at) => {
+    const words = (byLine.get(at + 1) ?? []).map((comment) => comment.text).join(' ');
+    return row && `${row},"${words.replace(/["\s]+/g, ' ')}"`;
+  });
+  return lines.join('\n');
 }
