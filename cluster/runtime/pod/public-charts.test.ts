@@ -15,7 +15,9 @@ inBothWorlds((walls) => {
     const uid = computer.run({ image: 'ghcr.io/stefanprodan/podinfo:6.7.1', command, env });
     await computer.hear('started');
     expect(await computer.get(uid, 9000, '/api/info')).toContain('"message": "say \\"hi\\""');
-    expect(await computer.get(uid, 9001, '/metrics')).toContain('200 OK');
+    expect(await computer.get(uid, 9001, '/metrics')).toMatch(
+      /200 OK.*version=0\.0\.4.*\n# HELP (\w+) [^\n]+\n# TYPE \1 gauge\n\1 \d+\n/s,
+    );
     await expect.poll(() => computer.log(uid)).toContain('ignores --h2c.');
     const script =
       'for page in healthz readyz; do podcli check http localhost:9000/$page >/dev/null 2>&1; echo $?; done';

@@ -50,6 +50,14 @@ const info: Route = (_, { name, image, flags }) => {
 
 const echo: Route = async (request) => ({ status: 202, body: await text(request) });
 
+const metrics: Route = () => ({
+  type: 'text/plain; version=0.0.4; charset=utf-8',
+  body: `# HELP process_resident_memory_bytes Resident memory size in bytes.
+# TYPE process_resident_memory_bytes gauge
+process_resident_memory_bytes ${process.memoryUsage.rss()}
+`,
+});
+
 /** `N` is a number in the path. */
 const pages: Readonly<Record<string, Route>> = {
   '/': info,
@@ -59,7 +67,7 @@ const pages: Readonly<Record<string, Route>> = {
   '/echo': echo,
   '/env': () => json(Object.entries(process.env).map((pair) => pair.join('='))),
   '/headers': ({ headersDistinct }) => json(headersDistinct),
-  '/metrics': () => ({ body: `process_resident_memory_bytes ${process.memoryUsage.rss()}\n` }),
+  '/metrics': metrics,
   '/panic': () => process.exit(255),
   '/status/N': (_request, _host, status) =>
     json({ status }, status >= 200 && status < 1000 ? status : 400),
