@@ -1,3 +1,5 @@
+import { foldForSearch } from '../text/fold-width.ts';
+
 /** A name that `course/kit` exports: a type, a class, a function or a constant. */
 export interface KitType {
   readonly name: string;
@@ -24,7 +26,7 @@ export function listKitImports(code: string): string[] {
 
 /** The names that contain a word, the shortest first; then those that have a field or a method of that name. */
 export function searchKit(kit: KitTypes, word: string): string[] {
-  const wanted = word.trim().toLowerCase();
+  const wanted = foldForSearch(word).trim();
   const all = [...kit.values()];
   const byName = all
     .filter(({ name }) => name.toLowerCase().includes(wanted))

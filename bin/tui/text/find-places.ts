@@ -1,3 +1,4 @@
+import { foldWidth } from '../../text/fold-width.ts';
 import { type Line, plainText } from '../../text/line.ts';
 import { hasWide } from '../../text/width.ts';
 
@@ -8,12 +9,12 @@ export interface Stretch {
   readonly to: number;
 }
 
-/** Where a query stands in wrapped lines, capitals or not. A word of wide characters can go on in the next row. */
+/** Where a query stands in wrapped lines, ignoring case and width. A word of wide characters can go on in the next row. */
 export function findPlaces(lines: readonly Line[], query: string): Stretch[][] {
   if (!query) return [];
   const pattern = patternOf(query);
-  const rows = lines.map(plainText);
-  const canBeBroken = hasWide(query);
+  const rows = lines.map((each) => foldWidth(plainText(each)));
+  const canBeBroken = hasWideScript(query);
   return rows.flatMap((text, row) => [
     ...Array.from(text.matchAll(pattern), ({ index, 0: found }) => [
       { row, from: index, to: index + found.length },
@@ -26,10 +27,16 @@ export function findPlaces(lines: readonly Line[], query: string): Stretch[][] {
 function patternOf(query: string): RegExp {
   const letters = [...query];
   const source = letters.map((letter, index) => {
-    const isLoose = hasWide(letter + (letters[index + 1] ?? '')) && index < letters.length - 1;
-    return letter.replace(/[\\^$.*+?()[\]{}|]/, '\\$&') + (isLoose ? '[ `]*' : '');
+    const isLoose =
+      hasWideScript(letter + (letters[index + 1] ?? '')) && index < letters.length - 1;
+    return foldWidth(letter).replace(/[\\^$.*+?()[\]{}|]/, '\\$&') + (isLoose ? '[ `]*' : '');
   });
   return new RegExp(source.join(''), 'giu');
+}
+
+/** Full-width letters, digits and spaces only stand for the ASCII ones. */
+function hasWideScript(text: string): boolean {
+  return hasWide(text.replace(/[０-９Ａ-Ｚａ-ｚ\u3000]/g, ''));
 }
 
 function findBroken(rows: readonly string[], row: number, pattern: RegExp): Stretch[][] {

@@ -143,6 +143,17 @@ inBrowsers((stage) => {
     await visitor.waitFor('After a compaction, etcd can use the free space');
   });
 
+  it('the search finds and marks a query in full-width characters', async () => {
+    const visitor = await stage.visit(
+      'search',
+      `search/?q=${encodeURIComponent('Ｐｏｄ　４０９')}`,
+    );
+    await visitor.waitFor(/\d+ results?/);
+    const marks =
+      "[...document.querySelectorAll('mark')].map((mark) => mark.textContent.toLowerCase())";
+    expect(await visitor.tab.read(`[...new Set(${marks})].sort().join()`)).toBe('409,pod');
+  });
+
   async function checkPages(addresses: readonly string[]): Promise<void> {
     const found: string[] = [];
     for (const address of addresses) {

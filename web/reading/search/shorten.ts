@@ -1,9 +1,11 @@
+import { foldForSearch } from '../../../bin/text/fold-width.ts';
+
 const most = { lettersBefore: 70, letters: 240 };
 
 /** The part of a long paragraph around the word, cut between words, also where no blanks part them. */
 export function shorten(paragraph: string, word: string): string {
   if (paragraph.length <= most.letters) return paragraph;
-  const wanted = Math.max(0, paragraph.toLowerCase().indexOf(word) - most.lettersBefore);
+  const wanted = Math.max(0, foldForSearch(paragraph).indexOf(word) - most.lettersBefore);
   const starts = [...new Intl.Segmenter(undefined, { granularity: 'word' }).segment(paragraph)]
     .filter(({ isWordLike }) => isWordLike)
     .map(({ index }) => index);

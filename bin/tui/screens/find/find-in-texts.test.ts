@@ -25,6 +25,13 @@ it('titles come first, then texts, in the order of the course', () => {
   expect(titles('lease')).toEqual(['lease', 'Watching', 'Lessor']);
 });
 
+it('full-width letters, digits, spaces and punctuation match their ASCII forms, and the reverse', () => {
+  expect(titles('Ｃｈａｎｇｅ。　ｗａｔｃｈｅｒ')).toEqual(['Watching']);
+  expect(titles('ｅｔｃｄ／ｌｅｓｓｏｒ')).toEqual(['Lessor']);
+  const chinese = [text('lesson', '冲突', '状态码（４０９）')];
+  for (const query of ['(409)', '（４０９）']) expect(findInTexts(chinese, query)).toHaveLength(1);
+});
+
 it('all words have to stand in one paragraph, in any order and in any capitals', () => {
   expect(titles('Change WATCHER')).toEqual(['Watching']);
   expect(titles('watcher revision')).toEqual([]);

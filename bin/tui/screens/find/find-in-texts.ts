@@ -1,3 +1,4 @@
+import { foldForSearch } from '../../../text/fold-width.ts';
 import { hasWide } from '../../../text/width.ts';
 import type { ItemName, SearchText } from '../../ports.ts';
 import { rememberLast } from '../../text/remember-last.ts';
@@ -34,18 +35,18 @@ function findWords(texts: readonly SearchText[], words: readonly string[]): Foun
 
 /** The words of a script that puts no blanks between them. */
 function segment(query: string): string[] {
-  const parts = new Intl.Segmenter('en', { granularity: 'word' }).segment(query.toLowerCase());
+  const parts = new Intl.Segmenter('en', { granularity: 'word' }).segment(foldForSearch(query));
   return [...parts].filter(({ isWordLike }) => isWordLike).map((part) => part.segment);
 }
 
-/** The words of a query, in small letters. */
+/** The words of a query, in lower case and half-width. */
 export function wordsOf(query: string): string[] {
-  return query.toLowerCase().split(/\s+/).filter(Boolean);
+  return foldForSearch(query).split(/\s+/).filter(Boolean);
 }
 
 function findInText(text: SearchText, words: readonly string[], all: readonly SearchText[]) {
   const paragraphs = paragraphsOf(text);
-  const hits = paragraphs.filter((paragraph) => holdsAll(paragraph.toLowerCase(), words));
+  const hits = paragraphs.filter((paragraph) => holdsAll(foldForSearch(paragraph), words));
   const titled = isNamed(text, words);
   if (hits.length === 0 && !titled) return undefined;
   const excerpt = hits[0] ?? paragraphs[0] ?? '';
@@ -75,7 +76,7 @@ function listMarks(name: string): string[] {
 /** An id counts without its component, unless the query has a slash: `etcd` must not find all that is in etcd. */
 function isNamed({ id, title, names = [] }: SearchText, words: readonly string[]): boolean {
   const name = words.some((word) => word.includes('/')) ? id : id.slice(id.indexOf('/') + 1);
-  return [title, name, ...names].some((each) => holdsAll(each.toLowerCase(), words));
+  return [title, name, ...names].some((each) => holdsAll(foldForSearch(each), words));
 }
 
 function holdsAll(text: string, words: readonly string[]): boolean {

@@ -1,5 +1,6 @@
 import { countNoun } from '../../../../exercises/words.ts';
 import { cutAtWord, cutLine, fillBlock, fillLine } from '../../../text/fill.ts';
+import { foldForSearch } from '../../../text/fold-width.ts';
 import { indentLines, type Line, meaning, pickable, type Span, span } from '../../../text/line.ts';
 import { hasWide, widthOf } from '../../../text/width.ts';
 import { wrapLine } from '../../../text/wrap.ts';
@@ -103,7 +104,7 @@ function signFor({ kind, id }: Found['text'], world: World): Span {
 
 /** The text from a little before the word on, where the word would not be seen else. */
 function beginNearWord(text: string, word: string, room: number): string {
-  const at = text.toLowerCase().indexOf(word);
+  const at = foldForSearch(text).indexOf(word);
   if (at < 0 || widthOf(text.slice(0, at) + word) < room - 4) return text;
   if (hasWide(text)) return `…${text.slice(Math.max(0, at - Math.floor(room / 6)))}`;
   const early = Math.min(at - Math.floor(room / 3), text.length - room);

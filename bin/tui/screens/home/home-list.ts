@@ -1,6 +1,7 @@
 import { minutesOf } from '../../../content/outline.ts';
 import { scoreText } from '../../../plan/assignment-standing.ts';
 import { cutLine, fillLine, spreadLine } from '../../../text/fill.ts';
+import { foldForSearch } from '../../../text/fold-width.ts';
 import { type Line, lineWidth, meaning, pickable, span } from '../../../text/line.ts';
 import { heartSign, signOf } from '../../components/signs.ts';
 import { componentOf, standingText, type World } from '../../session/world.ts';
@@ -40,7 +41,7 @@ const layOutList = rememberLast(
     for (const { title, entries } of sectionsOf({ outline, goals }, all)) {
       line += line === 0 ? 1 : 2;
       for (const item of entries) {
-        const words = `${entryTitle(item)} ${title} ${item.id}`.toLowerCase();
+        const words = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
         const component = item.kind === 'goal' ? title : componentOf(outline, item)!.id;
         items.push({ item, component, line, words });
         line += 1;

@@ -1,3 +1,4 @@
+import { foldForSearch } from '../../../text/fold-width.ts';
 import type { ItemName } from '../../ports.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';
@@ -85,7 +86,7 @@ export function homeEdges(state: HomeState, list: HomeList) {
 
 /** Indexes of the items whose title or component holds the letters. */
 export function matchesOf(query: string, list: HomeList): number[] {
-  const wanted = query.toLowerCase();
+  const wanted = foldForSearch(query);
   if (!wanted) return [];
   return list.items.flatMap(({ words }, index) => (words.includes(wanted) ? [index] : []));
 }
