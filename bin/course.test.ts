@@ -418,6 +418,14 @@ describe('bad input', () => {
     expect(existsSync(join(workspace, '.course', 'progress.json'))).toBe(false);
   });
 
+  it('open starts the editor at the TODO of the first step', async () => {
+    begin();
+    const editor = join(folder, 'vi');
+    writeFileSync(editor, '#!/bin/sh\nsed -n "$(($1))p" "$2" > "$0.line"\n', { mode: 0o755 });
+    await courseHere(folder, ['open', store.id], { VISUAL: editor, PATH: process.env.PATH! });
+    expect(readFileSync(`${editor}.line`, 'utf8')).toContain('TODO step 1');
+  });
+
   it('no editor at all: says how to name one', async () => {
     begin();
     mkdirSync(join(folder, 'bin'));

@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { stepsOf } from '../../grader/index.ts';
 import { findExercise } from '../find-exercise.ts';
+import { lineToEdit } from '../learner/definition-line.ts';
 import { chooseEditor, openInEditor } from '../learner/editor.ts';
 import { restoreEditor } from '../learner/npm-editor.ts';
-import { setCurrent, setPlace } from '../learner/progress/progress-state.ts';
+import { findOpenStep, setCurrent, setPlace } from '../learner/progress/progress-state.ts';
 import { checkLearnerFile, learnerFile } from '../learner/workspace.ts';
 import { openSession } from '../learner-session.ts';
 
@@ -9,7 +12,7 @@ interface OpenOptions {
   readonly workspace?: string;
 }
 
-/** Opens the learner's file of an exercise in their editor; the exercise becomes the current one. */
+/** Opens the learner's file of an exercise in their editor, at the TODO of the current step; the exercise becomes the current one. */
 export async function open(id: string, options: OpenOptions): Promise<void> {
   const { workspace, catalog, progress } = await openSession(options.workspace);
   const exercise = findExercise(catalog, id);
@@ -21,5 +24,7 @@ export async function open(id: string, options: OpenOptions): Promise<void> {
     return setCurrent(opened, { kind: 'exercise', id: exercise.id });
   });
   process.stdout.write(`${path}\n`);
-  await openInEditor(editor, path);
+  const step = findOpenStep(progress.read(), exercise.id, stepsOf(exercise));
+  const line = step && lineToEdit(readFileSync(path, 'utf8'), null, step);
+  await openInEditor(editor, path, line ? { line } : undefined);
 }

@@ -9,7 +9,8 @@ export function definitionLine(text: string, name: string): number | null {
 
 /**
  * The line of a step's TODO: the first one from the definition of `name` on, else the first of all. Without one, it is that
- * definition. A TODO with a title is known by it, because a file from an older stub can have other numbers.
+ * definition. A TODO with a title is known by it, because a file from an older stub can have other numbers. Failing both, it is the TODO of
+ * the earliest step that remains, or the first `NotImplemented`.
  */
 export function lineToEdit(
   text: string,
@@ -17,10 +18,18 @@ export function lineToEdit(
   step: { readonly number: number; readonly title: string } | null,
 ): number | null {
   const defined = name === null ? null : definitionLine(text, name);
-  const todos = text.split('\n').flatMap((line, i) => {
+  const lines = text.split('\n');
+  const todos = lines.flatMap((line, i) => {
     const [, number, title] = /TODO step (\d+)(?:, (.+?)(?: \(|:|\.?\s*$))?/.exec(line) ?? [];
-    const isOwn = step && (title ? title === step.title : Number(number) === step.number);
-    return isOwn ? [i + 1] : [];
+    return number ? [{ line: i + 1, number: Number(number), title }] : [];
   });
-  return todos.find((line) => line >= (defined ?? 0)) ?? todos[0] ?? defined;
+  const own = todos.filter(
+    ({ number, title }) => step && (title ? title === step.title : number === step.number),
+  );
+  const found = own.find(({ line }) => line >= (defined ?? 0)) ?? own[0];
+  const [earliest] = todos
+    .filter(({ number }) => number >= (step?.number ?? 0))
+    .sort((a, b) => a.number - b.number);
+  const unwritten = lines.findIndex((line) => line.includes('throw new NotImplemented(')) + 1;
+  return found?.line ?? defined ?? earliest?.line ?? (unwritten || null);
 }

@@ -5,6 +5,8 @@ it.each([
   ['nano', ['+12,3', 'a.ts']],
   ['/usr/bin/vim', ['+call cursor(12,3)', 'a.ts']],
   ['vi', ['+12', 'a.ts']],
+  ['/usr/bin/vim.basic', ['+call cursor(12,3)', 'a.ts']],
+  ['sensible-editor', ['+12', 'a.ts']],
   ['emacs', ['+12:3', 'a.ts']],
   ['hx', ['a.ts:12:3']],
   ['code', ['--goto', 'a.ts:12:3']],

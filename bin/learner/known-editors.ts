@@ -19,14 +19,23 @@ const editors: Readonly<Record<string, KnownEditor>> = {
   nano: terminal('nano', (path, { line, column }) => [`+${line},${column}`, path]),
   vim: terminal('Vim', atCursor),
   nvim: terminal('Neovim', atCursor),
-  vi: terminal('vi', (path, { line }) => [`+${line}`, path]),
+  vi: terminal('vi', atLine),
+  // Debian's names. The tiny Vim has no functions, so it can't go to a column.
+  'vim.basic': terminal('Vim', atCursor),
+  'vim.nox': terminal('Vim', atCursor),
+  'vim.gtk3': terminal('Vim', atCursor),
+  'vim.tiny': terminal('Vim', atLine),
+  editor: terminal('editor', atLine),
+  'sensible-editor': terminal('sensible-editor', atLine),
+  pico: terminal('pico', atLine),
+  mcedit: terminal('mcedit', atLine),
   emacs: terminal('Emacs', atLineColon),
   emacsclient: terminal('Emacs', atLineColon),
   micro: terminal('micro', (path, { line, column }) => [`+${line}:${column}`, path]),
   hx: terminal('Helix', colons),
   helix: terminal('Helix', colons),
   kak: terminal('Kakoune', atLineColon),
-  joe: terminal('joe', (path, { line }) => [`+${line}`, path]),
+  joe: terminal('joe', atLine),
   code: window('VS Code', gotoColons),
   'code-insiders': window('VS Code Insiders', gotoColons),
   codium: window('VSCodium', gotoColons),
@@ -67,6 +76,10 @@ function window(name: string, at: At): KnownEditor {
 
 function opener(at: At): KnownEditor['open'] {
   return (path, place) => (place ? at(path, { column: 1, ...place }) : [path]);
+}
+
+function atLine(path: string, { line }: EditorPlace): string[] {
+  return [`+${line}`, path];
 }
 
 function atCursor(path: string, { line, column }: Required<EditorPlace>): string[] {

@@ -124,6 +124,16 @@ export function workedSteps(
   return exerciseProgress(progress, exercise).steps;
 }
 
+/** The first of these steps that has never worked; undefined after a pass. */
+export function findOpenStep<Step extends { readonly title: string }>(
+  progress: Progress,
+  exercise: string,
+  steps: readonly Step[],
+): Step | undefined {
+  const worked = workedSteps(progress, exercise, steps);
+  return steps.find(({ title }) => !worked.includes(title));
+}
+
 /** A grading happened. Our own trouble (`error`, `not-gradable`) is no attempt and changes nothing. */
 export function recordGrading(progress: Progress, verdict: Verdict, now: number): Progress {
   if (verdict.status === 'error' || verdict.status === 'not-gradable') return progress;

@@ -107,9 +107,9 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     footer: ({ done }) => ({ rank: done ? 6 : 2, word: 'edit' }),
     blocked: ({ editor }) =>
       !editor && 'No editor was found; set VISUAL or EDITOR, for example EDITOR=vim.',
-    press: (state) => ({
+    press: (state, world) => ({
       state,
-      effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state) }],
+      effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, world) }],
     }),
   },
   hintKey,

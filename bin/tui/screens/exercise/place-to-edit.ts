@@ -1,5 +1,7 @@
-import { stepWaitedFor } from '../../../../grader/index.ts';
+import { stepsOf, stepWaitedFor } from '../../../../grader/index.ts';
+import { findOpenStep } from '../../../learner/progress/progress-state.ts';
 import type { FilePlace, StepName, TestResult } from '../../ports.ts';
+import { lookUpExercise, type World } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';
 import { stepAtHand } from './step-at-hand.ts';
 import { groupFold, isSelected } from './verdict/fold-page.ts';
@@ -12,7 +14,7 @@ export interface PlaceToEdit {
 }
 
 /** At what is selected, if it knows a place; else at what stopped the grading, else at the work of its step. */
-export function placeToEdit(state: ExerciseState): PlaceToEdit {
+export function placeToEdit(state: ExerciseState, { outline, progress }: World): PlaceToEdit {
   const { record, folds, steps } = state;
   const selected = (record?.tests ?? []).filter(
     (test) =>
@@ -26,7 +28,9 @@ export function placeToEdit(state: ExerciseState): PlaceToEdit {
     !step || (stepWaitedFor(test)?.startsWith(`step ${step.number}:`) ?? true);
   const known = step?.standing === 'later' ? [] : selected;
   const at = known.find((test) => test.at && isOwn(test))?.at ?? record?.problem?.at ?? null;
-  return { at, name: findLastCall(selected[0]), step };
+  // Until tests have run, only the stored progress knows the step.
+  const stored = findOpenStep(progress, state.id, stepsOf(lookUpExercise(outline, state.id)!));
+  return { at, name: findLastCall(selected[0]), step: step ?? stored };
 }
 
 /** `store.put("a") -> 2` is `put`. */
