@@ -55,7 +55,12 @@ export function printText(text: string, stream: NodeJS.WritableStream = process.
 
 /** The same for a text with the course's own colors. */
 export function printPainted(text: string): void {
-  process.stdout.write(inKnownSigns(makePaintedVisible(text)));
+  process.stdout.write(formatPainted(text));
+}
+
+/** What `printPainted` writes, for a caller that writes it itself. */
+export function formatPainted(text: string): string {
+  return inKnownSigns(makePaintedVisible(text));
 }
 
 let isCommandNamed = false;
@@ -75,6 +80,11 @@ export function knowsOnlyAscii(env: Readonly<Record<string, string | undefined>>
   if (env.COURSE_ASCII) return env.COURSE_ASCII !== '0';
   const locale = env.LC_ALL || env.LC_CTYPE || env.LANG || 'UTF-8';
   return !/utf-?8/i.test(locale);
+}
+
+/** Whether the user has said that a screen reader reads the terminal. */
+export function isScreenReader(env: Readonly<Record<string, string | undefined>>): boolean {
+  return env.ACCESSIBLE === '1' || env.INK_SCREEN_READER === 'true';
 }
 
 /** The program that shows a long text page by page. */

@@ -4,6 +4,7 @@ import { type ExitCode, exitCode } from '../exit-code.ts';
 import { gradeExercise, typeCheck, withTypeErrors } from '../grading/grade-exercise.ts';
 import { watchGrading } from '../grading/watch-grading.ts';
 import { hangUp } from '../hang-up.ts';
+import { isInBackground } from '../job-control.ts';
 import { learnerFile } from '../learner/workspace.ts';
 import type { LearnerSession } from '../learner-session.ts';
 import { printData, printPainted } from '../terminal.ts';
@@ -24,7 +25,8 @@ export async function gradeOnSaves(
   const paint = verdictPaint();
   let code: ExitCode = exitCode.notPassed;
   const show = (text: string, print = printPainted) => {
-    if (process.stdout.isTTY) process.stdout.write(clearScreen);
+    const { stdout } = process;
+    if (stdout.isTTY && !isInBackground(stdout.fd)) stdout.write(clearScreen);
     print(`${text}\n${paint('quiet', `Watching ${path}. Ctrl+C ends.`)}\n`);
   };
   const showRecord = (record: ResultRecord) =>

@@ -16,6 +16,7 @@ import {
 import type { ProgressFile } from '../learner/progress/progress.ts';
 import { answerQuestion } from '../learner/progress/progress-state.ts';
 import { openSession } from '../learner-session.ts';
+import { handleSuspend } from '../suspend-prompt.ts';
 import { pageStyle, printPainted, printText } from '../terminal.ts';
 import type { PageStyle } from '../text/print-lines.ts';
 import { UsageError } from '../usage-error.ts';
@@ -44,6 +45,7 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
   }
   const { progress } = await openSession(workspace);
   const lines = createInterface({ input: process.stdin, output: process.stdout });
+  handleSuspend(lines);
   try {
     await askAll(lesson, progress, style, (prompt) => lines.question(prompt));
   } finally {

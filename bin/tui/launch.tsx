@@ -1,5 +1,6 @@
 import { constants } from 'node:os';
 import { isWindows } from '../../exercises/windows.ts';
+import { isScreenReader } from '../terminal.ts';
 import type { Ports, ResultRecord } from './ports.ts';
 import type { Destination } from './session/addresses.ts';
 import { Session } from './session/session.ts';
@@ -34,7 +35,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  */
 export async function openCourse(ports: Ports, around?: Surroundings): Promise<ExitSummary> {
   const { stdin, stdout, env } = process;
-  const spoken = env.ACCESSIBLE === '1' || env.INK_SCREEN_READER === 'true';
+  const spoken = isScreenReader(env);
   const still = spoken || (env.REDUCED_MOTION ?? '0') !== '0';
   const mouse = !spoken && env.COURSE_MOUSE !== '0';
   const theme = themeFor(env);
@@ -57,7 +58,7 @@ export async function openCourse(ports: Ports, around?: Surroundings): Promise<E
   );
   const restoreConsole = sendConsoleToLog((text) => ports.log.write(text));
   const stopListening = listen(stage, session, (reason) => ending.reach(reason), crash);
-  stage.open(session);
+  stage.openInForeground(session).catch(crash);
   session.begin();
   around?.attend(session);
   const reason = await ending.whenReached;
@@ -90,7 +91,7 @@ function listen(
   };
   const endBySignal = (_: NodeJS.Signals, signal: number) => end({ signal });
   const wakeUp = () => {
-    stage.retake(session);
+    stage.retake(session).catch(crash);
     handleResize();
   };
   // A terminal that was closed takes nothing any more, and says so.

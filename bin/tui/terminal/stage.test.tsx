@@ -53,7 +53,7 @@ function keyboard() {
     unref: () => {},
     pause: () => {},
     read: () => null,
-  }) as unknown as NodeJS.ReadStream;
+  }) as unknown as typeof process.stdin;
 }
 
 it('the course is played on the second screen, and the first one comes back', () => {

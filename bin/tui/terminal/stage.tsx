@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { type Instance, render } from 'ink';
 import { isWindows } from '../../../exercises/windows.ts';
+import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { App, type AppSource } from '../app.tsx';
 import type { Paper } from '../components/paper.ts';
 import type { Size } from '../session/world.ts';
@@ -13,7 +14,7 @@ import { quietInput } from './quiet-input.ts';
 import { SpokenWriter } from './spoken-writer.ts';
 
 export interface StageFacts {
-  readonly stdin: NodeJS.ReadStream;
+  readonly stdin: NodeJS.ReadStream & { readonly fd: number };
   readonly stdout: NodeJS.WriteStream;
   readonly theme: Theme;
   /** A screen reader reads: no second screen, and only what is new is written. */
@@ -23,6 +24,9 @@ export interface StageFacts {
   readonly lastWill: LastWill | null;
 }
 
+/** SIGTTIN is left out: with a handler, a read from the background would be retried forever instead of stopping the job. */
+const stopSignals = isWindows ? [] : (['SIGTSTP', 'SIGTTOU'] as const);
+
 /** Where the app is played: the terminal is taken, lent, and given back as it was. */
 export class Stage {
   private readonly screen: AlternateScreen;
@@ -30,6 +34,10 @@ export class Stage {
   private instance: Instance | null = null;
   /** Is the terminal somebody else's for a while? */
   private lent = false;
+  private isClosed = false;
+  /** Counts the SIGCONT signals. */
+  private resumes = 0;
+  private onStop = () => {};
 
   constructor(
     private readonly facts: StageFacts,
@@ -48,6 +56,8 @@ export class Stage {
 
   open(source: AppSource): void {
     const { stdin, stdout, theme, spoken } = this.facts;
+    this.onStop = () => void this.suspend(source);
+    for (const signal of stopSignals) process.on(signal, this.onStop);
     if (!spoken) this.screen.enter();
     this.paper.forget();
     this.instance = render(<App source={source} theme={theme} paper={this.paper} />, {
@@ -69,40 +79,54 @@ export class Stage {
 
   /** Gives the terminal back as it was. */
   close(): void {
-    this.instance?.unmount();
-    this.instance = null;
-    this.screen.leave();
-    this.facts.lastWill?.tearUp();
+    this.isClosed = true;
+    this.release();
+  }
+
+  /** Opens as soon as this job is in the foreground. Until then, it writes nothing. */
+  async openInForeground(source: AppSource): Promise<void> {
+    const { fd } = this.facts.stdin;
+    this.lent = true;
+    if (isInBackground(fd)) await waitForForeground(fd, () => this.isClosed);
+    this.lent = false;
+    if (!this.isClosed) this.open(source);
   }
 
   /** Takes the terminal again after somebody stopped this process and the shell had it meanwhile. */
-  retake(source: AppSource): void {
-    if (this.lent) return;
-    this.close();
-    this.open(source);
+  async retake(source: AppSource): Promise<void> {
+    this.resumes += 1;
+    if (!this.lent) await this.lend(source, async () => {});
   }
 
   /** Goes to sleep as Ctrl+Z effects, until the shell's `fg`. Windows has no such sleep. */
   async suspend(source: AppSource): Promise<void> {
-    if (isWindows) return;
+    if (isWindows || this.lent) return;
+    const { resumes } = this;
     await this.lend(source, async () => {
-      process.kill(0, 'SIGTSTP');
-      // The signal may take a moment; what waits here waits on when the process goes on.
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      // If `npx` stopped first, the shell has the terminal, and leaving raw mode has already stopped us until `fg`.
+      if (this.resumes === resumes) await stopJob('SIGTSTP');
     });
   }
 
   /** Gives the terminal to a program; afterwards the app goes on where it was. */
   async lend(source: AppSource, use: () => Promise<void>): Promise<void> {
     this.lent = true;
-    this.close();
+    this.release();
     await quietInput(this.facts.stdin);
     try {
       await use();
     } finally {
-      this.lent = false;
-      this.open(source);
+      await this.openInForeground(source);
     }
+  }
+
+  private release(): void {
+    for (const signal of stopSignals) process.off(signal, this.onStop);
+    // The screen comes first, because leaving raw mode stops a job that is in the background.
+    this.screen.leave();
+    this.instance?.unmount();
+    this.instance = null;
+    this.facts.lastWill?.tearUp();
   }
 }
 

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -86,6 +87,18 @@ async function expectUsableShell(word: string, ended = true): Promise<void> {
   await terminal.waitFor(new RegExp(`echo ${word}\\n[\\s\\S]*${word}\\n`));
 }
 
+/** The first letter of the job's state in `ps`: T while it is stopped, and nothing once it is gone. */
+function readJobState(): string {
+  const args = ['-o', 'stat=', '-p', terminal.children().join()];
+  return spawnSync('ps', args, { encoding: 'utf8' }).stdout.trim().slice(0, 1);
+}
+
+/** Sends what `bg` sends, and waits until the job has stopped again. */
+async function continueInBackground(): Promise<void> {
+  for (const pid of terminal.children()) process.kill(-pid, 'SIGCONT');
+  await expect.poll(readJobState).toBe('T');
+}
+
 async function expectReturnTo(place: string): Promise<void> {
   terminal.send('clear', 'Enter', launch, 'Enter');
   expect(await terminal.waitFor(bodyOf(place))).toContain(bodyOf(place));
@@ -129,6 +142,45 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     terminal.send('Escape');
     await terminal.waitFor(/0 of \d+ built/);
     expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
+  });
+
+  it.each(['Ctrl+Z', 'SIGTSTP', 'SIGTTOU'])('after %s and bg, until fg', async (stop) => {
+    const place = await openLesson();
+    if (stop === 'Ctrl+Z') terminal.send('C-z');
+    else for (const pid of terminal.children()) process.kill(pid, stop);
+    await terminal.waitFor('Stopped');
+    await expectUsableShell('stopped', false);
+    await continueInBackground();
+    await expectUsableShell('between', false);
+    terminal.send('fg', 'Enter');
+    await terminal.waitFor(bodyOf(place));
+    expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
+  });
+
+  it('after a stopped job is killed', async () => {
+    await openLesson();
+    terminal.send('C-z');
+    await terminal.waitFor('Stopped');
+    for (const pid of terminal.children())
+      for (const signal of ['SIGTERM', 'SIGCONT']) process.kill(pid, signal);
+    await expect.poll(readJobState).toMatch(/^Z?$/);
+    await expectUsableShell('after', false);
+  });
+
+  it('after Ctrl+Z in a quiz that a wrapper such as npx has started', async () => {
+    writeFileSync(
+      join(folder, 'run'),
+      `${launch.replace(/launch$/, 'quiz etcd/revisions')}\nexit\n`,
+    );
+    await terminal.waitFor('shell>');
+    terminal.send('sh ./run', 'Enter');
+    await terminal.waitFor('Your answer');
+    terminal.send('C-z');
+    await terminal.waitFor('Stopped');
+    terminal.send('clear; fg', 'Enter');
+    await terminal.waitFor(/^(?![\s\S]*Stopped)[\s\S]*Your answer/);
+    terminal.send('z', 'Enter');
+    await terminal.waitFor('"z" is not one of the choices');
   });
 
   it('after a crash inside a screen, which says where the log is', async () => {
@@ -186,7 +238,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
 
   it('not an editor that lives in the terminal', async () => {
     const editor = join(folder, 'editor');
-    writeFileSync(editor, '#!/bin/sh\nprintf "EDITING %s\\n" "$1"\nread -r line\n');
+    writeFileSync(editor, '#!/bin/sh\nprintf "EDITING %s\\n" "$*"\nread -r line\n');
     chmodSync(editor, 0o755);
     await terminal.waitFor('shell>');
     terminal.send(`EDITOR='${editor}' ${launch}`, 'Enter');
@@ -194,7 +246,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('Verdict');
     terminal.send('e');
-    await terminal.waitFor(/EDITING .*etcd\/mvcc-store\.ts/);
+    await terminal.waitFor(/EDITING \+\d+ .*etcd\/mvcc-store\.ts/);
     expect(terminal.modes()).toEqual({ secondScreen: false, cursor: true, mouse: false });
     terminal.send('written', 'Enter');
     const back = await terminal.waitFor('Verdict');

@@ -1,0 +1,51 @@
+import { execFileSync } from 'node:child_process';
+import { fstatSync, readFileSync } from 'node:fs';
+import { isWindows } from '../exercises/windows.ts';
+
+const signalMs = 50;
+
+/** Waits long enough for a signal that was just sent to arrive, and for the handlers of pending signals to run. */
+export function waitForSignals(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, signalMs));
+}
+
+/** Whether the shell has given the terminal at this descriptor to another job. False wherever the system doesn't say. */
+export function isInBackground(fd: number): boolean {
+  try {
+    const [group = 0, foreground = 0] = isWindows ? [] : readProcessGroups(fd);
+    return group > 0 && foreground > 0 && group !== foreground;
+  } catch {
+    return false;
+  }
+}
+
+/** The id of our process group, and that of the terminal's foreground group. */
+function readProcessGroups(fd: number): number[] {
+  const terminal = fstatSync(fd);
+  if (!terminal.isCharacterDevice()) return [];
+  if (process.platform !== 'linux') {
+    const args = ['-o', 'pgid=', '-o', 'tpgid=', '-p', String(process.pid)];
+    return execFileSync('ps', args, { stdio: 'pipe' }).toString().trim().split(/\s+/).map(Number);
+  }
+  const stat = readFileSync('/proc/self/stat', 'utf8');
+  const [, , group, , device, foreground] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return Number(device) === terminal.rdev ? [Number(group), Number(foreground)] : [];
+}
+
+/** Stops the whole job, because the shell only notices when `npx` above us stops too. Resolves after `fg` or `bg`. */
+export async function stopJob(signal: 'SIGTSTP' | 'SIGTTOU'): Promise<void> {
+  process.kill(0, signal);
+  await waitForSignals();
+}
+
+/** Stops the job again after each `bg`, as Vim does, until it has the terminal or `isEnding`, as after `kill %1`. */
+export async function waitForForeground(fd: number, isEnding = () => false): Promise<void> {
+  while (!isEnding() && isInBackground(fd)) await stopJob('SIGTTOU');
+  if (isEnding() && isInBackground(fd)) process.once('exit', terminate);
+}
+
+/** On an ordinary exit, Node resets the terminal, which would stop a background job once more. */
+function terminate(): void {
+  process.removeAllListeners('SIGTERM');
+  process.kill(process.pid, 'SIGTERM');
+}
