@@ -198,6 +198,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
   )
     .helpGroup(clusterGroups.use)
     .option('--hint', 'the next hint')
+    .option('--solution', 'show the model solution')
     .option('--check', 'check whether you have reached it: exit code 0, or 1 for not yet')
     .option('--no-wait', 'set it up, and do not wait until you have reached it')
     .option('--leave', 'remove the goal from your cluster; your own objects stay')

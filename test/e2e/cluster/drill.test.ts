@@ -10,6 +10,7 @@ import { readGoals } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { hasTmux, openTerminal } from '../../support/tmux.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-drill-'));
 const cwd = join(folder, 'my-cluster');
@@ -65,3 +66,25 @@ it.runIf(kubectl)('the shell follows to a throwaway cluster, and a goal there co
   expect(existsSync(join(cwd, '.course', 'throwaway', 'kubeconfig'))).toBe(false);
   expect(listNamespaces()).toContain('kube-system');
 });
+
+it.runIf(kubectl && hasTmux() && !lacking.includes('bubblewrap'))(
+  'the checklist updates in place, so the task stays on a 24-row screen',
+  async () => {
+    const command = [process.execPath, ...words(...drillOf('bank'))].map((word) => `'${word}'`);
+    const terminal = openTerminal(80, 24, cwd, command.join(' '));
+    onTestFinished(() => terminal.close());
+    await terminal.waitFor(/○ All other Pods.*hint, skip or stop/s);
+    const policy = JSON.stringify({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'deny-all' },
+      spec: { podSelector: {} },
+    });
+    type(`echo '${policy}' | "${kubectl}" -n bank create -f -\n`, 'shell');
+    const screen = await terminal.waitFor(/✓ All other Pods.*hint, skip or stop/s);
+    expect(screen).toContain('Goal 1 of 1');
+    expect(screen.match(/Not yet/g)).toHaveLength(1);
+    terminal.send('stop', 'Enter');
+    await terminal.waitFor('ended with 1');
+  },
+);

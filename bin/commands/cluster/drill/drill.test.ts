@@ -104,6 +104,7 @@ describe('a drill', () => {
     const ports: DrillPorts = {
       player: {
         tell: (text) => (seen.told += text),
+        showMissing: () => {},
         showClock: (text) => seen.clocks.add(text),
         takeLine: () => (lines[0] && lines[0].at <= Date.now() ? lines.shift()?.act : undefined),
         hasLeft: () => has('!leave'),

@@ -1,7 +1,7 @@
 import type { Goal } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Look, type Pace, watchGoal } from '../goal/follow-goal.ts';
-import { hintText, missingText } from '../goal/wording.ts';
+import { hintText } from '../goal/wording.ts';
 import type { Outcome, Round, Turn } from './drill-state.ts';
 import type { Player } from './player.ts';
 import { clockText, roundEndText, roundText, troubleText, unknownLineText } from './wording.ts';
@@ -83,10 +83,10 @@ async function followRound(
   };
   player.tell(roundText(goal, turn));
   try {
-    const tellMissing = (missing: string) => player.tell(missingText(missing));
-    await watchGoal(look, { tellMissing }, runClock(), pace);
+    await watchGoal(look, { tellMissing: player.showMissing }, runClock(), pace);
   } finally {
     outcome ??= 'reached';
+    player.showMissing('');
     player.showClock('');
   }
   return { goal, outcome, ms: Math.min(pace.now() - begun, turn.msLeft), hints };

@@ -2,7 +2,7 @@ import { type Domain, type Exam, type Goal, isInDomain } from '../../../../clust
 import { countNoun } from '../../../../exercises/words.ts';
 import { makeVisible } from '../../../../grader/index.ts';
 import type { UsageError } from '../../../usage-error.ts';
-import { asCode, namespaceText, setPage } from '../goal/wording.ts';
+import { asCode, namespaceText, setPage, solutionOffer } from '../goal/wording.ts';
 import type { Drill, DrillWish, LeftOut, Outcome, Round, Turn } from './drill-state.ts';
 
 const shellCommand = 'npx course cluster shell --drill';
@@ -86,7 +86,9 @@ export function resultText(drill: Drill, rounds: readonly Round[]): string {
   const ms = rounds.reduce((sum, round) => sum + round.ms, 0);
   const widest = Math.max(...rounds.map(({ goal }) => goal.name.length));
   return [
-    ...reached.map(({ goal }) => page(`## What happened in ${goal.name}`, goal.explanation)),
+    ...reached.map(({ goal }) =>
+      page(`## What happened in ${goal.name}`, goal.explanation, solutionOffer(goal.name)),
+    ),
     page(
       `# Result: ${reached.length} of ${countNoun(rounds.length, 'goal')} reached in ${timeText(ms)}`,
     ),

@@ -7,7 +7,8 @@ import { waitForInterrupt } from '../../grade-watch.ts';
 export type Look = () => Promise<string | undefined>;
 
 interface Listener {
-  tellMissing(missing: string): void;
+  /** `before` is what was missing until now, or '' at first. */
+  tellMissing(missing: string, before: string): void;
   /** The player has pressed Enter. */
   wantsHint(): void;
   /** The player has typed a command here, where nothing reads it. */
@@ -54,7 +55,7 @@ export async function watchGoal(
     const missing = await Promise.race([leaving, lookOnce(look)]);
     if (hasLeft) break;
     if (missing === undefined) return true;
-    if (missing !== told) listener.tellMissing(missing);
+    if (missing !== told) listener.tellMissing(missing, told);
     told = missing;
   }
   return false;

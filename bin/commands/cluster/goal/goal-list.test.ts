@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Goal } from '../../../../cluster/index.ts';
 import { markGoalReached, noProgress } from '../../../learner/progress/progress-state.ts';
-import { goalList } from './goal-list.ts';
+import { goalList, nextText } from './goal-list.ts';
 
 const texts = {
   order: 0,
@@ -49,6 +49,16 @@ it('shows level, domain and what is reached, in 80 columns', () => {
 
 it('offers next a goal that this computer can play', () => {
   expect(list()).toContain('1 of 3 reached. Next: npx course cluster goal ferry');
+});
+
+it('suggests the goal after the one just played, and wraps around at the end', () => {
+  const fresh = { progress: noProgress, lacking: [] };
+  expect(goals.map((played) => nextText(goals, fresh, played).split(' ').at(-1))).toEqual([
+    'inn',
+    'ferry',
+    'mill',
+  ]);
+  expect(nextText(goals, player, goals[0])).toContain('ferry');
 });
 
 it('lists one domain of either exam, and refuses an unknown one', () => {

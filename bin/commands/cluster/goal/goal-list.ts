@@ -50,9 +50,12 @@ export function goalList(
   return table + setPage(ending.join('\n\n'));
 }
 
-/** The first goal that is open, and that the player's computer can play. */
-export function nextText(goals: readonly Goal[], player: Player): string {
-  const open = goals.filter((goal) => !isReached(goal, player.progress));
+/** The first goal that is open, and that the player's computer can play. The search starts after `played` and wraps around. */
+export function nextText(goals: readonly Goal[], player: Player, played?: Goal): string {
+  const start = goals.findIndex(({ name }) => name === played?.name) + 1;
+  const open = [...goals.slice(start), ...goals.slice(0, start)].filter(
+    (goal) => !isReached(goal, player.progress),
+  );
   const next = open.find((goal) => lacksOf(goal, player).length === 0) ?? open[0];
   return next ? `Next: npx course cluster goal ${next.name}` : 'You can play each goal again.';
 }

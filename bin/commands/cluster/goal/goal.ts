@@ -34,12 +34,14 @@ import {
   leftText,
   missingText,
   reachedText,
+  solutionText,
   taskText,
   wrongTerminalText,
 } from './wording.ts';
 
 interface GoalOptions extends ClusterOptions {
   readonly hint?: boolean;
+  readonly solution?: boolean;
   readonly check?: boolean;
   readonly wait?: boolean;
   readonly leave?: boolean;
@@ -51,12 +53,17 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const goals = readGoals(courseRoot);
   const wanted = name === undefined ? undefined : findGoal(goals, name);
   if (options.leave) return leaveGoal(options);
-  if (!wanted && options.check)
+  const flag = (['check', 'solution'] as const).find((each) => options[each]);
+  if (!wanted && flag)
     throw new UsageError(
-      '--check needs the name of a goal.',
-      'For example: npx course cluster goal bakery --check',
+      `--${flag} needs the name of a goal.`,
+      `For example: npx course cluster goal bakery --${flag}`,
     );
   if (!wanted) return listGoals(goals, options);
+  if (options.solution) {
+    print(solutionText(wanted));
+    return exitCode.done;
+  }
   const progress = openProgress(
     findWorkspace({ from: process.cwd(), flag: options.workspace, courseVersion }),
   );
@@ -71,7 +78,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (!isReached) return exitCode.notPassed;
   progress.update((before) => markGoalReached(before, wanted.name, Date.now()));
   const player = { progress: progress.read(), lacking: await findLacking(goals) };
-  print(reachedText(wanted, nextText(goals, player)));
+  print(reachedText(wanted, nextText(goals, player, wanted)));
   return exitCode.done;
 }
 
@@ -128,7 +135,7 @@ async function playGoal(
   if (!wait && wanted.throwaway) (await throwawayOf(findRoot(options))).keep();
   if (!wait) return undefined;
   const isReached = await followGoal(() => rules.check(cluster), {
-    tellMissing: (missing) => print(missingText(missing)),
+    tellMissing: (missing, before) => print(missingText(missing, before)),
     wantsHint: () => giveHint(wanted, progress),
     missesShell: () => print(wrongTerminalText(cd)),
   });

@@ -19,10 +19,14 @@ export function taskText(goal: Goal, stays: boolean, cd: string): string {
 const throwawayAdvice =
   'This goal runs on a throwaway cluster, so your own cluster stays as it is. Only a new shell reaches it. Open one in a second terminal:';
 
-/** What is still missing. */
-export function missingText(missing: string): string {
-  const [reason, ...demands] = makeVisible(missing).split('\n');
-  return [`Not yet: ${reason}`, ...demands].map(setPage).join('');
+/** What is still missing, without the lines that `before` already had. */
+export function missingText(missing: string, before = ''): string {
+  const linesOf = (text: string) => `Not yet: ${makeVisible(text)}`.split('\n');
+  const known = linesOf(before);
+  return linesOf(missing)
+    .filter((line) => !known.includes(line))
+    .map(setPage)
+    .join('');
 }
 
 /** A further paragraph that says where the objects of a goal are; '' if it has none. */
@@ -57,9 +61,19 @@ export function hintText({ name, hints, lesson }: Goal, number: number): string 
   return `\n${setPage(`${title}\n\n${hints[number - 1]}${more}`)}\n`;
 }
 
+/** A goal's last hint is its model solution. */
+export function solutionText({ name, hints }: Goal): string {
+  return `\n${setPage(`**${name}, model solution**\n\n${hints.at(-1)}`)}\n`;
+}
+
+/** Markdown that says how to see the model solution. */
+export function solutionOffer(name: string): string {
+  return `Compare your solution with the model solution:\n\n${asCode(`npx course cluster goal ${name} --solution`)}`;
+}
+
 /** What a player reads who has reached a goal. `next` says what to play then. */
 export function reachedText(
-  { explanation, exercises, lesson, source, throwaway }: Goal,
+  { name, explanation, exercises, lesson, source, throwaway }: Goal,
   next: string,
 ): string {
   const builds = exercises.map((id) => `npx course brief ${id}`);
@@ -68,6 +82,7 @@ export function reachedText(
     '## What happened',
     explanation,
     ...(source && !explanation.includes(source) ? [`This goal retells an outage: ${source}`] : []),
+    solutionOffer(name),
     'A lesson explains more, and you can build these parts yourself:',
     asCode([`npx course read ${lesson}`, ...builds].join('\n')),
     throwaway

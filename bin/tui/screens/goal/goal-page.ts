@@ -32,7 +32,7 @@ export function drawGoal(state: GoalState, world: World): Line[] {
 
 function textsOf(state: GoalState, world: World): string[] {
   const { goal, standing } = state;
-  if (standing === 'reached') return [words.happened(goal)];
+  if (standing === 'reached') return [words.happened(goal), words.solution(goal)];
   if (standing !== 'playing') return [goal.task];
   const how = [
     goal.throwaway && words.throwaway,

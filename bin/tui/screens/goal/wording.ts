@@ -22,6 +22,7 @@ export const words = {
   hint: (number: number, { hints }: Goal) => `**Hint ${number} of ${hints.length}.**`,
   happened: ({ explanation, source }: Goal) =>
     `## What happened\n\n${explanation}${source && !explanation.includes(source) ? `\n\nThis goal retells an outage: ${source}` : ''}`,
+  solution: ({ hints }: Goal) => `## Model solution\n\n${hints.at(-1)}`,
   lesson: (title: string) => `\`l\` opens the lesson “${title}”.`,
   next: (next: Goal | undefined) =>
     next ? `\`Enter\` opens the next goal: ${next.title}` : 'You have reached all goals.',
