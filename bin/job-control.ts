@@ -6,7 +6,8 @@ const signalMs = 50;
 
 /** Waits long enough for a signal that was just sent to arrive, and for the handlers of pending signals to run. */
 export function waitForSignals(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, signalMs));
+  // A timer that expired during a stop fires before the signal handlers do, hence the extra turn.
+  return new Promise((resolve) => setTimeout(() => setImmediate(resolve), signalMs));
 }
 
 /** Whether the shell has given the terminal at this descriptor to another job. False wherever the system doesn't say. */
@@ -34,6 +35,7 @@ function readProcessGroups(fd: number): number[] {
 
 /** Stops the whole job, because the shell only notices when `npx` above us stops too. Resolves after `fg` or `bg`. */
 export async function stopJob(signal: 'SIGTSTP' | 'SIGTTOU'): Promise<void> {
+  process.off('exit', terminateInBackground).on('exit', terminateInBackground);
   process.kill(0, signal);
   await waitForSignals();
 }
@@ -41,11 +43,11 @@ export async function stopJob(signal: 'SIGTSTP' | 'SIGTTOU'): Promise<void> {
 /** Stops the job again after each `bg`, as Vim does, until it has the terminal or `isEnding`, as after `kill %1`. */
 export async function waitForForeground(fd: number, isEnding = () => false): Promise<void> {
   while (!isEnding() && isInBackground(fd)) await stopJob('SIGTTOU');
-  if (isEnding() && isInBackground(fd)) process.once('exit', terminate);
 }
 
-/** On an ordinary exit, Node resets the terminal, which would stop a background job once more. */
-function terminate(): void {
+/** On an ordinary exit, Node resets the terminal, which would stop a killed background job once more. */
+function terminateInBackground(): void {
+  if (!isInBackground(process.stdin.fd)) return;
   process.removeAllListeners('SIGTERM');
   process.kill(process.pid, 'SIGTERM');
 }
