@@ -32,6 +32,13 @@ it.each([
   },
 );
 
+it('a released flow control that starves a long queue passes with advice', async () => {
+  const file = 'accepted/shuffle-sharding-and-fair-queuing.ts';
+  const { record } = await gradeFile('apiserver/flow-control', file);
+  expect([record.status, record.points]).toEqual(['passed', 100]);
+  expect(listAdvice(record)).toEqual([expect.stringMatching(/Rule 9: crawler was busy/)]);
+});
+
 it.each(['garbage-collector', 'informer-workqueue'])(
   'the reference of %s gets no advice',
   async (id) => {

@@ -47,7 +47,7 @@ export function describeFailure(
     received: remark.received,
     ...(remark.differences && { differences: remark.differences }),
     message: remark.message,
-    stack,
+    stack: stack ?? session.stackOf((cause as Error | undefined)?.cause) ?? null,
     output: session.printed,
     random: takeSeedAsked() || error instanceof PropertyFailure,
     replay: error instanceof PropertyFailure ? takeReplay() : null,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { countLeft, countLooks } from './count-work.ts';
+import { countLeft, countLooks, findLeak } from './count-work.ts';
 
 class Phonebook {
   readonly #numbers = new Map<string, string>();
@@ -33,6 +33,12 @@ it('counts the entries that a call goes through', () => {
 it('counts what many calls leave behind', () => {
   expect(countLeft(new Phonebook(), [['add', 'Ada', '1']], 50)).toBe(1);
   expect(countLeft(new Phonebook(), [['call', 'Ada']], 50)).toBe(50);
+});
+
+it('finds the line that fills the largest collection', () => {
+  const { size, cause } = findLeak(new Phonebook(), [['call', 'Ada']], 50);
+  expect(size).toBe(50);
+  expect((cause as Error).stack).toContain('Phonebook.call');
 });
 
 it('leaves the language as it was, also if a call throws', () => {

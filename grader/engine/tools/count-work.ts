@@ -9,12 +9,31 @@ type Call = readonly [method: string, ...args: unknown[]];
  * after somebody has listened to it.
  */
 export function countLooks(target: object, call: Call): number {
-  return runBeside(target, watchCalls, 'looks', target as Methods, [call], 1);
+  return runBeside(target, watchCalls, 'looks', target as Methods, [call], 1)[0];
 }
 
 /** Makes these calls so many times. Gives how many entries the largest array, map or set has in the end that they put something into. */
 export function countLeft(target: object, calls: readonly Call[], times: number): number {
-  return runBeside(target, watchCalls, 'left', target as Methods, calls, times);
+  return findLeak(target, calls, times).size;
+}
+
+/** The largest collection that some calls leave behind. */
+export interface Leak {
+  readonly size: number;
+  /** Make this the `cause` of a failure to show the line that fills the collection. Missing if it has few entries. */
+  readonly cause?: unknown;
+}
+
+/** Like `countLeft`, but also finds the line of the learner's code that fills the collection. */
+export function findLeak(target: object, calls: readonly Call[], times: number): Leak {
+  const [size, rethrow] = runBeside(target, watchCalls, 'left', target as Methods, calls, times);
+  try {
+    // A stack leaves the sandbox only with an error that is thrown.
+    rethrow();
+    return { size };
+  } catch (cause) {
+    return { size, cause };
+  }
 }
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
@@ -27,10 +46,12 @@ function watchCalls(
   target: Methods,
   calls: readonly Call[],
   times: number,
-): number {
+): [count: number, rethrow: () => void] {
   const { apply } = Reflect;
-  const { add } = Set.prototype;
-  const filled = new Set<Entries>();
+  const { set } = Map.prototype;
+  // A stack is costly, so only a collection of this size gets one.
+  const large = 20;
+  const filled = new Map<Entries, Error | undefined>();
   const usual: [Methods, string | symbol, Method][] = [];
   let looks = 0;
 
@@ -63,7 +84,10 @@ function watchCalls(
     listen(Array.prototype, [...searches, ...walks], all);
   };
   const listenToFilling = () => {
-    const fill = (on: Entries) => void apply(add, filled, [on]);
+    const fill = (on: Entries) => {
+      const origin = filled.get(on) ?? (sizeOf(on) >= large ? new Error('it grows') : undefined);
+      apply(set, filled, [on, origin]);
+    };
     listen(Map.prototype, ['set'], fill);
     listen(Array.prototype, ['push', 'unshift'], fill);
     listen(Set.prototype, ['add'], fill);
@@ -78,5 +102,9 @@ function watchCalls(
   } finally {
     for (let i = 0; i < usual.length; i++) usual[i]![0][usual[i]![1]] = usual[i]![2];
   }
-  return what === 'looks' ? looks : Math.max(0, ...[...filled].map(sizeOf));
+  const [largest = {}, origin] = [...filled].sort(([a], [b]) => sizeOf(b) - sizeOf(a))[0] ?? [];
+  const rethrow = () => {
+    if (origin) throw origin;
+  };
+  return [what === 'looks' ? looks : sizeOf(largest), rethrow];
 }

@@ -12,7 +12,7 @@ export { quiet } from '../../boundary/quiet.ts';
 export { FakeCluster, type ToldEvent, type Worker } from '../../fake-cluster/fake-cluster.ts';
 export { readyPod } from '../../fake-cluster/kubelets.ts';
 export type { PlannedFailure, Write } from '../../fake-cluster/recording-client.ts';
-export { countLeft, countLooks } from './count-work.ts';
+export { countLeft, countLooks, findLeak } from './count-work.ts';
 export { runBeside } from './run-beside.ts';
 export { shown } from './shown.ts';
 

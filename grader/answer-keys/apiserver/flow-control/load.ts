@@ -9,6 +9,8 @@ export interface Sender {
   readonly takesMs: number;
   /** Only a quiet client has it: so many other requests finish before it sends again. */
   readonly pause?: number;
+  /** Does it send one more whenever any request finishes, however many it has open? */
+  readonly isUnthrottled?: true;
   /** Is each request a flow of its own, with its id at the end of the name? */
   readonly hasManyNames?: true;
 }
@@ -54,8 +56,20 @@ export function play(
   const running: Sent[] = [];
   let [now, lastId, ends] = [0, 0, 0];
 
+  // JSON would drop `undefined` and turn `NaN` into null. `formatAnswer` removes the marker again.
+  const keepValue = (_key: string, value: unknown) =>
+    value === undefined || Number.isNaN(value) ? `\0${value}` : value;
+  // Nearly every answer is empty or a single start, and this is much faster for those.
+  const record = (answer: FlowDecision[]) => {
+    const count = isArray(answer) ? answer.length : -1;
+    if (count === 0) return '[]';
+    const id = count === 1 && answer[0]?.do === 'start' && answer[0].id;
+    if (Number.isInteger(id)) return `[{"id":${id},"do":"start"}]`;
+    return stringify(answer, keepValue) ?? '"\\u0000a function"';
+  };
+
   const obey = (decisions: FlowDecision[]) => {
-    if (!onPhase) answers.push(stringify(decisions) ?? '"undefined"');
+    if (!onPhase) answers.push(record(decisions));
     if (!isArray(decisions)) return;
     for (const decision of decisions) {
       const sent = waiting.get(decision?.id);
@@ -66,12 +80,16 @@ export function play(
       else running.splice(running.findLastIndex((it) => it.endsAt <= sent.endsAt) + 1, 0, sent);
     }
   };
-  const send = ({ flow, level, keeps, takesMs, pause = 0, hasManyNames }: Sender) => {
+  const tallyOf = ({ flow, level, pause = 0 }: Sender) => {
     const key = `${level}/${flow}`;
-    const tally = tallies.get(key) ?? { open: 0, lastEnd: -pause };
-    tallies.set(key, tally);
+    if (!tallies.has(key)) tallies.set(key, { open: 0, lastEnd: -pause });
+    return tallies.get(key)!;
+  };
+  const send = (sender: Sender, tally: Tally) => {
+    const { flow, level, keeps, takesMs, pause = 0, isUnthrottled, hasManyNames } = sender;
     if (ends < tally.lastEnd + pause && running.length > 0) return;
-    for (let missing = keeps - tally.open; missing > 0; missing--) {
+    const count = Math.max(keeps - tally.open, isUnthrottled ? 1 : 0);
+    for (let missing = count; missing > 0; missing--) {
       const id = ++lastId;
       tally.open++;
       waiting.set(id, { id, tally, takesMs, endsAt: 0 });
@@ -95,10 +113,14 @@ export function play(
       if (phase.afterIdleMs) drain(lastId);
       now += phase.afterIdleMs ?? 0;
       onPhase?.(phase);
-      phase.senders.forEach(send);
+      const own = phase.senders.map(tallyOf);
+      const sendAll = () => {
+        for (let i = 0; i < own.length; i++) send(phase.senders[i]!, own[i]!);
+      };
+      sendAll();
       for (let left = phase.lasts; left > 0 && running.length > 0; left--) {
         finishNext();
-        phase.senders.forEach(send);
+        sendAll();
       }
     }
     drain(40);
@@ -109,4 +131,15 @@ export function play(
     };
     return [`[${answers}]`, rethrow];
   }
+}
+
+/** Formats a recorded answer, or a part of it, the way it would appear in code. */
+export function formatAnswer(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatAnswer).join(', ')}]`;
+  if (typeof value === 'string' && value.startsWith('\0')) return value.slice(1);
+  if (typeof value !== 'object' || value === null) return String(JSON.stringify(value));
+  const fields = Object.entries(value).map(
+    ([key, item]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${formatAnswer(item)}`,
+  );
+  return fields.length > 0 ? `{ ${fields.join(', ')} }` : '{}';
 }

@@ -34,6 +34,12 @@ export const mutants: Mutant[] = [
     fails: ['Seats > a request waits until a seat is free'],
   },
   {
+    name: 'starts-a-request-without-its-id',
+    find: "return { id, do: 'start' };",
+    replace: "return { id: level.id, do: 'start' };",
+    fails: ['Seats > a request waits until a seat is free'],
+  },
+  {
     name: 'lets-one-more-of-a-flow-wait',
     find: 'queue.length >= level.maxWaitingPerFlow',
     replace: 'queue.length > level.maxWaitingPerFlow',
@@ -94,6 +100,32 @@ export const mutants: Mutant[] = [
     ],
   },
   {
+    name: 'sends-a-flow-to-the-back-on-each-arrival',
+    find: 'queue.push(id);',
+    replace: 'queue.push(id);\n    level.queues.delete(flow);',
+    fails: ['Fair to flows > a flow that sends faster than it is served still gets its turns'],
+  },
+  {
+    name: 'sends-a-flow-to-the-back-when-it-is-full',
+    find: 'if (queue.length >= level.maxWaitingPerFlow) return [refuse(id)];',
+    replace:
+      'if (queue.length >= level.maxWaitingPerFlow) {\n      if (level.queues.delete(flow)) level.queues.set(flow, queue);\n      return [refuse(id)];\n    }',
+    fails: ['Fair to flows > a flow that sends faster than it is served still gets its turns'],
+  },
+  {
+    name: 'counts-a-refusal-as-a-turn',
+    find: 'if (queue.length === 1) level.queues.delete(flow);',
+    replace: 'level.queues.delete(flow);\n  if (queue.length > 1) level.queues.set(flow, queue);',
+    fails: ['Fair to flows > a flow that sends faster than it is served still gets its turns'],
+  },
+  {
+    name: 'lets-a-flow-save-up-while-others-compete',
+    find: 'const [flow, queue] = level.queues.entries().next().value!;',
+    replace:
+      'const [flow, queue] = [...level.queues].sort((a, b) => (a[1].turns ?? 0) - (b[1].turns ?? 0))[0];\n  if (level.queues.size > 1) queue.turns = (queue.turns ?? 0) + 1;',
+    fails: ['Fair to flows > a flow saves up nothing while other flows compete'],
+  },
+  {
     name: 'always-prefers-more-shares',
     find: '.sort((a, b) => a.used - b.used)',
     replace: '.sort((a, b) => b.shares - a.shares)',
@@ -138,6 +170,27 @@ export const mutants: Mutant[] = [
       'Fair to levels > a level saves up nothing while it is idle',
       'Fair to levels > a level owes nothing for the time when it was alone',
     ],
+  },
+  {
+    name: 'lets-a-level-save-up-while-others-compete',
+    find: 'const level = this.#nextLevel();',
+    replace:
+      'const busy = this.#levels.filter((it) => it.waiting > 0);\n    const load = (it) => it.running / it.shares;\n    const [level] = busy.sort((a, b) => load(a) - load(b) || (a.turns ?? 0) - (b.turns ?? 0));\n    if (busy.length > 1 && level.running === 0) level.turns = (level.turns ?? 0) + 1 / level.shares;',
+    fails: ['Fair to levels > a level saves up nothing while other levels compete'],
+  },
+  {
+    name: 'lets-an-idle-account-go-negative-while-others-compete',
+    find: 'Math.max(0, level.used - least)',
+    replace:
+      'Math.max(this.#levels.filter((it) => it.waiting > 0).length > 1 ? -Infinity : 0, level.used - least)',
+    fails: ['Fair to levels > a level saves up nothing while other levels compete'],
+  },
+  {
+    name: 'charges-a-level-for-its-refusals',
+    find: 'if (queue.length >= level.maxWaitingPerFlow) return [refuse(id)];',
+    replace:
+      'if (queue.length >= level.maxWaitingPerFlow) {\n      charge(level, 10);\n      return [refuse(id)];\n    }',
+    fails: ['Fair to levels > a level that sends faster than it is served still gets its seats'],
   },
   {
     name: 'charges-nothing-for-instant-requests',

@@ -1,14 +1,14 @@
 // The rules of the brief, judged after each call.
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
 import { countNoun } from '../../../../exercises/words.ts';
-import type { Phase, Sender } from './load.ts';
+import { formatAnswer, type Phase, type Sender } from './load.ts';
 
 /** A failed assertion without values to compare: its sentence says all. */
 export class BrokenRule extends Error {
   override readonly name = 'AssertionError';
 
-  constructor(rule: number, sentence: string) {
-    super(`Rule ${rule}: ${sentence}`);
+  constructor(rule: number, sentence: string, options?: ErrorOptions) {
+    super(`Rule ${rule}: ${sentence}`, options);
   }
 }
 
@@ -47,6 +47,8 @@ export class Judge {
   readonly #starts = new Map<string, number>();
   #phase: Phase | undefined;
   #running = 0;
+  /** Has a flow run out of waiting requests in this phase? Then it was not busy all the time. */
+  #hasFlowPaused = false;
 
   constructor({ seats, levels }: FlowLimits) {
     this.#seats = seats;
@@ -55,9 +57,11 @@ export class Judge {
 
   /** Judges the phase that ends, and begins the next. */
   begin(phase: Phase | undefined): void {
-    if (this.#phase?.busy === 'flows') this.#judgeBusyFlows(this.#phase.senders);
+    if (this.#phase?.busy === 'flows' && !this.#hasFlowPaused)
+      this.#judgeBusyFlows(this.#phase.senders);
     if (this.#phase?.busy === 'levels') this.#judgeBusyLevels(this.#phase.senders);
     this.#starts.clear();
+    this.#hasFlowPaused = false;
     this.#phase = phase;
   }
 
@@ -78,14 +82,15 @@ export class Judge {
   finish(id: number, now: number, answer: unknown): void {
     this.#requests.get(id)!.level.running--;
     this.#running--;
-    this.#judgeAnswer(answer, now);
+    const decided = this.#judgeAnswer(answer, now);
+    this.#hasFlowPaused ||= decided.some(({ level, flow }) => !level.flows.has(flow));
   }
 
-  #judgeAnswer(answer: unknown, now: number): void {
+  #judgeAnswer(answer: unknown, now: number): Request[] {
     if (!isDecisions(answer))
       throw new BrokenRule(
         3,
-        `You return ${answer === 'undefined' ? answer : JSON.stringify(answer)}. Return a list of decisions, each with an id, and with do: 'start' or 'refuse'. The list can be empty.`,
+        `You return ${formatAnswer(answer)}. Return a list of decisions, each with an id, and with do: 'start' or 'refuse'. The list can be empty.`,
       );
     const decided = answer.map((decision) => this.#apply(decision));
     if (this.#running > this.#seats)
@@ -100,6 +105,7 @@ export class Judge {
       const left = [...this.#requests.values()].find((request) => !request.fate)!;
       throw new BrokenRule(2, `A seat is free, but ${nameOf(left)} still waits.`);
     }
+    return decided;
   }
 
   #apply(decision: FlowDecision): Request {
@@ -169,7 +175,7 @@ export class Judge {
       if (got < least)
         throw new BrokenRule(
           9,
-          `${sender.flow} was busy all the time, but got only ${got} of ${all} starts. As one of ${senders.length} busy flows, it must get at least ${least}.`,
+          `${sender.flow} was busy all the time, but got only ${got} of ${all} starts. As one of ${senders.length} busy flows, it must get at least ${least}.${explainUnthrottled(sender)}`,
         );
     }
   }
@@ -186,7 +192,7 @@ export class Judge {
       if (got < least)
         throw new BrokenRule(
           11,
-          `Level ${sender.level} was busy all the time, but got only ${got}% of the seat time. It has ${sharesOf(sender)} of the ${allShares} shares of the busy levels, so its part is ${Math.round(part)}%, and it must get at least ${least}%.`,
+          `Level ${sender.level} was busy all the time, but got only ${got}% of the seat time. It has ${sharesOf(sender)} of the ${allShares} shares of the busy levels, so its part is ${Math.round(part)}%, and it must get at least ${least}%.${explainUnthrottled(sender)}`,
         );
     }
   }
@@ -198,6 +204,12 @@ export function isDecisions(answer: unknown): answer is FlowDecision[] {
     Array.isArray(answer) &&
     answer.every((it) => typeof it?.id === 'number' && (it.do === 'start' || it.do === 'refuse'))
   );
+}
+
+function explainUnthrottled({ flow, isUnthrottled }: Sender): string {
+  return isUnthrottled
+    ? ` ${flow} sends faster than it is served. Check whether an arrival or a refusal pushes back its next turn.`
+    : '';
 }
 
 function judgeLimits({ level, flow }: Request): void {
@@ -217,12 +229,12 @@ function judgeLimits({ level, flow }: Request): void {
 function judgeHttp({ id, code, headers }: FlowDecision & { do: 'refuse' }): void {
   const refusal = `The refusal of request ${id} has`;
   if (code !== 429)
-    throw new BrokenRule(6, `${refusal} the code ${JSON.stringify(code)}, but it must be 429.`);
+    throw new BrokenRule(6, `${refusal} the code ${formatAnswer(code)}, but it must be 429.`);
   const seconds = headers?.['Retry-After'];
   if (typeof seconds !== 'string' || !/^[1-9]\d*$/.test(seconds))
     throw new BrokenRule(
       6,
-      `${refusal} the headers ${JSON.stringify(headers)}. It needs Retry-After, with whole seconds as text, at least "1".`,
+      `${refusal} the headers ${formatAnswer(headers)}. It needs Retry-After, with whole seconds as text, at least "1".`,
     );
 }
 

@@ -83,10 +83,11 @@ function tellPhase(phase: Phase | undefined, place: number): string[] {
 }
 
 function tellSender(sender: Sender, goesOn: boolean): string {
-  const { flow, level, keeps, takesMs, pause, hasManyNames } = sender;
+  const { flow, level, keeps, takesMs, pause, isUnthrottled, hasManyNames } = sender;
   const requests = `${countNoun(keeps, 'request')} of ${takesMs} ms`;
   const names = hasManyNames ? ', each as a new flow' : '';
   if (!goesOn) return `${flow} (${level}) sends ${requests}${names}.`;
+  if (isUnthrottled) return `${flow} (${level}) sends ${requests}, and 1 more after every finish.`;
   if (pause) return `${flow} (${level}) is quiet: it sends ${requests} now and then.`;
   return `${flow} (${level}) keeps ${requests} open${names}.`;
 }

@@ -2,7 +2,7 @@
 import { type PriorityLevel, seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
 import { FlowControl } from '#exercise/apiserver/flow-control';
-import { attachCalls, countLeft } from '#suite';
+import { advise, attachCalls, findLeak } from '#suite';
 import type { Load, Phase, Sender } from './load.ts';
 import { BrokenRule } from './rules.ts';
 import { check } from './story.ts';
@@ -36,6 +36,8 @@ const quiet = (flow: string, level: string, takesMs = 10): Sender => ({
   pause: 13,
 });
 const manyNames = (it: Sender): Sender => ({ ...it, hasManyNames: true });
+const unthrottled = (it: Sender): Sender => ({ ...it, isUnthrottled: true });
+const shopAndBlog = (keeps: number) => [sender('shop', apps, keeps), sender('blog', apps, keeps)];
 const shop = quiet('shop', apps);
 const lease = quiet('node-1', nodes);
 
@@ -113,12 +115,23 @@ describe('Fair to flows', () => {
   });
 
   it('a flow that sends more does not get more', () => {
-    run(2, three, busyFlows(crawler(100), sender('shop', apps, 12), sender('blog', apps, 12)));
+    run(2, three, busyFlows(crawler(100), ...shopAndBlog(12)));
+    adviseOnShortQueues();
+  });
+
+  it('a flow that sends faster than it is served still gets its turns', () => {
+    // The flood's queue keeps growing, or hits the limit of its flow, or that of its level.
+    for (const room of [level(apps, 100, 800, 700), level(apps, 100, 60, 16), level(apps, 100, 48)])
+      run(1, [room], busyFlows(...shopAndBlog(12), unthrottled(crawler(12))));
   });
 
   it('a flow saves up nothing while it is idle', () => {
     const before = [once(crawler(1)), lasting(80, sender('shop', apps, 3))];
     run(1, three, ...before, afterAnHour(lasting(60, crawler(60), shop)));
+  });
+
+  it('a flow saves up nothing while other flows compete', () => {
+    run(1, three, lasting(700, ...shopAndBlog(4)), busyFlows(...shopAndBlog(4), crawler(4)));
   });
 
   it('a flow owes nothing for the time when it was alone', () => {
@@ -157,9 +170,20 @@ describe('Fair to levels', () => {
     run(8, three, busyLevels(900, sender('ann', users, 30, 100), leases));
   });
 
+  it('a level that sends faster than it is served still gets its seats', () => {
+    const levels = [level(apps, 100), level(users, 100, 8, 8)];
+    run(1, levels, busyLevels(600, crawler(4), unthrottled(sender('ann', users, 4))));
+  });
+
   it('a level saves up nothing while it is idle', () => {
     const before = [once(crawler(1)), lasting(100, sender('node-1', nodes, 3))];
     run(1, three, ...before, afterAnHour(lasting(100, crawler(100), lease)));
+  });
+
+  it('a level saves up nothing while other levels compete', () => {
+    const rivals = [sender('node-1', nodes, 4), sender('ann', users, 4)];
+    run(1, three, lasting(100, ...rivals), afterAnHour(lasting(60, crawler(4), lease)));
+    run(1, three, lasting(200, ...rivals), busyLevels(600, ...rivals, crawler(4)));
   });
 
   it('a level owes nothing for the time when it was alone', () => {
@@ -206,6 +230,18 @@ describe('A bad day', () => {
   });
 });
 
+/** A released solution breaks rule 9 under this load, so it only earns advice. */
+function adviseOnShortQueues(): void {
+  try {
+    run(1, three, busyFlows(...shopAndBlog(4), crawler(30)));
+  } catch (error) {
+    if (!(error instanceof BrokenRule)) throw error;
+    advise(
+      `Your flow control is unfair when shop and blog each keep 4 requests open, and crawler keeps 30. ${error.message} Check whether a flow with a short queue can keep jumping ahead.`,
+    );
+  }
+}
+
 type Call = readonly [string, ...unknown[]];
 
 function arrival(id: number): Call {
@@ -217,9 +253,13 @@ function checkLeft(fate: string, callsFor: (id: number) => Call[]): void {
   const control = new FlowControl({ seats: 1, levels: [level(apps, 100, 4, 2)] });
   const calls = Array.from({ length: 600 }, (_, i) => callsFor(i + 2)).flat();
   attachCalls(() => ['The apiserver has 1 seat.', `600 flows send one request each. ${fate}`]);
-  const left = countLeft(control, [arrival(1), ...calls], 1);
-  if (left >= 500)
-    throw new BrokenRule(12, `One of your maps, sets or arrays still has ${left} entries.`);
+  const { size, cause } = findLeak(control, [arrival(1), ...calls], 1);
+  if (size >= 500)
+    throw new BrokenRule(
+      12,
+      `The line below fills a map, set or array that still has ${size} entries.`,
+      { cause },
+    );
 }
 
 /** The same day for each learner, so that a verdict does not depend on luck. No client is quiet or busy, so rules 1 to 7 count. */
