@@ -72,7 +72,8 @@ class Printer {
     const fields = isFields(beside) ? beside : {};
     const property = ([key, item]: [string, unknown]) =>
       `${this.key(key)}: ${inner(item, fields[key])}`;
-    const entries = isFields(beside) ? entriesBeside(value, beside) : Object.entries(value);
+    const isAligned = isFields(beside) && printMatcher(beside) === null;
+    const entries = isAligned ? entriesBeside(value, beside) : Object.entries(value);
     return this.bracket('', '{}', entries, property, indent);
   }
 

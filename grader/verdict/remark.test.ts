@@ -54,6 +54,18 @@ describe('what is said of a failed expectation', () => {
     expect(remark(() => expect(1).toBeUndefined())).toMatchObject({ received: '1' });
   });
 
+  it.each([
+    ['toEqual', { id: 1 }, '1'],
+    ['toMatchObject', { id: 1 }, '1'],
+    ['toEqual', expect.objectContaining({ id: 1 }), '1'],
+    ['toStrictEqual', {}, null],
+  ] as const)('shows a property that is undefined: %s(%o)', (matcher, wanted, expected) => {
+    expect(remark(() => expect({ id: undefined })[matcher](wanted))).toMatchObject({
+      received: '{ id: undefined }',
+      differences: [{ at: 'id', expected, received: 'undefined' }],
+    });
+  });
+
   it('an error that did not come', () => {
     expect(remark(() => expect(() => 1).toThrow(/compacted/))).toMatchObject({
       expected: 'an error',

@@ -147,11 +147,19 @@ function compareBoth({ expected, actual }: Assertion, operator: string): Partial
   const differences = otherComparison.test(operator)
     ? []
     : tellDifferences(expected, actual, isPart);
+  // Side by side, a field that is undefined in one value and missing in the other is left out. Here it is the difference.
+  const isUnsetField = differences.some((each) => [each.expected, each.received].every(isUnset));
+  const print = (value: unknown, beside: unknown) =>
+    printValue(value, isUnsetField ? shown : { ...shown, beside });
   return {
-    expected: printValue(expected, { ...shown, beside: actual }),
-    received: printValue(actual, { ...shown, beside: expected }),
+    expected: print(expected, actual),
+    received: print(actual, expected),
     ...(differences.length > 0 && { differences }),
   };
+}
+
+function isUnset(printed: string | null): boolean {
+  return printed === null || printed === 'undefined';
 }
 
 /** Two values that should be equal speak for themselves; of other comparisons the matcher's own sentence is given. */

@@ -67,12 +67,15 @@ function* compareFields(
   compare: Compare,
   { strict, isPart }: Comparison,
 ): Iterable<Difference> {
-  const read = (from: ReadonlyMap<string, unknown>, key: string) => {
-    const value = from.get(key);
-    return value === undefined && !(strict && from.has(key)) ? missing : value;
-  };
-  for (const key of new Set([...expected.keys(), ...(isPart ? [] : received.keys())]))
-    yield* compare(fieldAt(at, key), read(expected, key), read(received, key));
+  const read = (from: ReadonlyMap<string, unknown>, key: string) =>
+    from.has(key) ? from.get(key) : missing;
+  for (const key of new Set([...expected.keys(), ...(isPart ? [] : received.keys())])) {
+    const isUnset = expected.get(key) === undefined && received.get(key) === undefined;
+    if (isUnset && !strict) continue;
+    // Suites write `undefined` for a field that must not be set.
+    const wanted = expected.get(key) === undefined && !isUnset ? missing : read(expected, key);
+    yield* compare(fieldAt(at, key), wanted, read(received, key));
+  }
 }
 
 /** One of vitest's asymmetric matchers, such as expect.any(Number). */
@@ -101,7 +104,11 @@ function* compareMatcher(
   else
     for (const [key, wanted] of Object.entries(sample)) {
       const came = (received as Record<string, unknown>)[key];
-      yield* compare(fieldAt(at, key), wanted, came === undefined ? missing : came);
+      yield* compare(
+        fieldAt(at, key),
+        wanted,
+        came === undefined && !(key in received) ? missing : came,
+      );
     }
 }
 
