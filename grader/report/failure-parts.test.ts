@@ -46,6 +46,13 @@ it('a rule that says what the differing field is comes first, also if the test n
   expect(failureText(test)).toContain('size in item 3 of the list');
 });
 
+it('quotes only the rule that the remark blames, even if another one names the field', () => {
+  const all = readRules('**Get**\n1. `size` is a sum.\n2. An empty list has no result.');
+  const differences = [{ at: 'size', expected: null, received: '0' }];
+  const test = { ...failing('works (rules 1, 2)', 'Rule 2: an empty list.'), differences };
+  expect(splitFailure(test, all).rules.map(({ number }) => number)).toEqual([2]);
+});
+
 it('the lines that led to a place follow it', () => {
   const at = { file: 'a.ts', line: 6, column: 1 };
   const test = { ...failing('works', ''), at, calledFrom: [9, 12] };

@@ -36,7 +36,9 @@ export function splitFailure(test: TestResult, all: readonly Rule[]): FailurePar
   const [remark, input] = [rest.slice(0, end).trim(), rest.slice(end)];
   if (all.length === 0) return { name: test.name, cause, rules: [], nearest: [], remark, input };
   const named = cause ? [] : findRules(test, remark, all);
-  const nearest = cause ? [] : rankRules(test, named, all);
+  // A remark that names rules has diagnosed this very case, so no other rule may join them.
+  const isDiagnosed = beforeRemark.test(remark) || behindRemark.test(remark);
+  const nearest = cause ? [] : rankRules(test, named, isDiagnosed ? named : all);
   return {
     name: test.name.replace(inName, ''),
     cause,

@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, batch, quiet } from '#suite';
 import { comparable, type Expected } from './actions.ts';
+import { findBrokenRules } from './broken-rules.ts';
 import { argumentsOf, isProbed, type Scene, told } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
@@ -33,8 +34,9 @@ export function expectActions(cases: readonly Case[]): void {
     }
     try {
       const actions = one.value as PodActions;
-      const rule = findBrokenRule(scene, actions, expected);
-      const remark = rule ? `Rule ${rule}: ${told(scene)}` : told(scene);
+      const rules = findBrokenRules(scene, actions, expected);
+      const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.toSorted().join(' and ')}`;
+      const remark = rules.length > 0 ? `${label}: ${told(scene)}` : told(scene);
       expect(comparable(actions, expected), remark).toEqual(comparable(expected, actions));
     } catch (failure) {
       if (isProbed(scene)) computePodActions(...argumentsOf(scene));
@@ -42,24 +44,4 @@ export function expectActions(cases: readonly Case[]): void {
       throw failure;
     }
   }
-}
-
-const ruleOfReason: Readonly<Record<string, number>> = {
-  SpecChanged: 6,
-  LivenessProbe: 7,
-  StartupProbe: 7,
-};
-
-/** The rule that a wrong answer breaks, where the answer shows it. The cases of one test can be about several rules. */
-function findBrokenRule(
-  { init = {} }: Scene,
-  actions: Expected,
-  expected: Expected,
-): number | undefined {
-  if (expected.killPod && actions.killPod) {
-    if (!expected.createSandbox !== !actions.createSandbox) return 10;
-    if (expected.createSandbox) return actions.attempt === (expected.attempt ?? 0) ? 9 : 8;
-  }
-  if (Object.keys(init).length > 0 || expected.killPod || actions.killPod) return undefined;
-  return expected.kill?.length ? undefined : ruleOfReason[actions.kill?.[0]?.reason ?? ''];
 }
