@@ -204,8 +204,9 @@ export async function playUnfinished(
   scene: Scene,
   root: string,
   signal: AbortSignal,
+  onEvent: (event: SceneEvent) => void,
 ): Promise<SceneEvent[]> {
-  return (await import('./scenes/rehearse-scene.ts')).playUnfinished(scene, root, signal);
+  return (await import('./scenes/rehearse-scene.ts')).playUnfinished(scene, root, signal, onEvent);
 }
 
 /** Plays the scene of an exercise on a simulated cluster, and says what is wrong with it. */

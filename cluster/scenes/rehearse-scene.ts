@@ -11,7 +11,7 @@ import { CoreProcess } from '../supervisor/core-process.ts';
 import { LoneFiles } from './lone-file.ts';
 import { castScene, type StandingIn } from './scene-cast.ts';
 import type { SceneEvent } from './scene-event.ts';
-import { simulateScene, type Theater } from './simulate-scene.ts';
+import { type OnEvent, simulateScene, type Theater } from './simulate-scene.ts';
 
 /** A loop is to end itself, with its line, before its box is ended. */
 const patience = 3;
@@ -28,15 +28,16 @@ export async function rehearseScene(scene: Scene, own: readonly string[]): Promi
   }
 }
 
-/** The same with the file that the workspace `root` has now, however far it is. Rejects only after the signal. */
+/** The same with the file that the workspace `root` has now, however far it is. `onEvent` gets the events before the end as soon as they are known. Rejects only after the signal. */
 export async function playUnfinished(
   scene: Scene,
   root: string,
   signal?: AbortSignal,
+  onEvent?: OnEvent,
 ): Promise<SceneEvent[]> {
   const own = Object.keys(scene.listens);
   try {
-    return await playInBoxes(scene, { root, own, standing: 'unwritten', signal });
+    return await playInBoxes(scene, { root, own, standing: 'unwritten', signal, onEvent });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     const text = `Your file cannot be read: ${error.message.split('\n')[0]}`;
@@ -60,10 +61,11 @@ interface Wish {
   readonly standing: StandingIn;
   readonly hasPassed?: boolean;
   readonly signal?: AbortSignal | undefined;
+  readonly onEvent?: OnEvent | undefined;
 }
 
 async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
-  const { root, own, standing, hasPassed, signal } = wish;
+  const { root, own, standing, hasPassed, signal, onEvent } = wish;
   // The story has all parts. `partNames` would bring the cluster's code into the site's page.
   const ids = [...simulationParts(storyId), ...own];
   const mine = await castScene(root, ids, own, standing);
@@ -91,14 +93,14 @@ async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
   };
   signal?.addEventListener('abort', close);
   try {
-    const events = await simulateScene(scene, {
-      ...mine,
-      open,
-      hasPassed,
-      ...(standing === 'unwritten' && { openAlone }),
+    const events: SceneEvent[] = [];
+    const production = { ...mine, open, hasPassed, ...(standing === 'unwritten' && { openAlone }) };
+    const end = await simulateScene(scene, production, (event) => {
+      events.push(event);
+      if (!signal?.aborted) onEvent?.(event);
     });
     signal?.throwIfAborted();
-    return events;
+    return [...events, end];
   } finally {
     close();
   }

@@ -12,9 +12,11 @@ import { type Prompted, prompt, prompterModule } from './stand-in.ts';
 export type StandingIn = 'none' | 'unwritten' | 'all';
 
 /** The files of a scene's box. */
-export interface PromptedCast extends CoreCast, Pick<Prompted, 'standIns' | 'isUnwritten'> {}
+export interface PromptedCast
+  extends CoreCast,
+    Pick<Prompted, 'standIns' | 'isUnwritten' | 'firstTask'> {}
 
-const unprompted = { standIns: new Map(), isUnwritten: false };
+const unprompted = { standIns: new Map(), isUnwritten: false, firstTask: '' };
 
 /** The exercises `ids` for a box. Those of `own` have a tap, and are the files of the workspace `root`. Throws SubmissionProblem. */
 export async function castScene(
@@ -46,6 +48,7 @@ export async function castScene(
     ...cast,
     standIns: prompted.standIns,
     isUnwritten: prompted.isUnwritten,
+    firstTask: prompted.firstTask,
     place: (stack) =>
       cast.place(
         stack.replace(/([^\s(]+):(\d+):(\d+)/g, (frame, file, line, column) =>

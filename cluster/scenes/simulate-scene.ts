@@ -17,7 +17,7 @@ export interface Theater extends Pick<Beginning, 'now' | 'nodes'>, Pick<SceneCon
 }
 
 /** What stays the same when a scene is played a second time. */
-export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten'> {
+export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten' | 'firstTask'> {
   /** Starts a cluster. With `isReference`, the reference takes the place of the whole file, and has its tap. */
   open(isReference: boolean): Promise<Theater>;
   /** The same without a cluster. Given this, a scene that has `alone` plays only that. */
@@ -32,44 +32,83 @@ export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten'> {
 const webPort = 8080;
 /** The dice show each of so many values once, and then begin again. */
 const throws = 24;
-const onlyReference =
-  'All went as the scene wanted, but only the reference has decided. Write the first step, and watch again.';
+
+/** Receives each event of a scene except its end. */
+export type OnEvent = (event: SceneEvent) => void;
 
 /**
- * Plays a scene on a simulated cluster, and gives all events. It needs nothing of a computer. If the file comes to a step for which
- * nobody can stand in, the reference plays the scene as a whole, and is shown from that step on.
+ * Plays a scene on a simulated cluster, and returns its end. It needs nothing of a computer.
+ *
+ * A scene never fails at a step that isn't written yet. The reference fills in for single functions where it can. Where that
+ * isn't enough, it takes over the whole file from the current act on.
  */
-export async function simulateScene(scene: Scene, production: Production): Promise<SceneEvent[]> {
-  if (production.hasPassed) return simulatePassed(scene, production);
+export async function simulateScene(
+  scene: Scene,
+  production: Production,
+  onEvent: OnEvent,
+): Promise<SceneEnd> {
+  if (production.hasPassed) return simulatePassed(scene, production, onEvent);
+  const { standIns, isUnwritten, firstTask } = production;
+  const takeOver = async (reason: string, actsShown: number, next: string) => {
+    const text = `${reason}, so the reference plays this scene${actsShown > 0 ? ' from here' : ''}.`;
+    onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
+    let act = 0;
+    const { end } = await attempt(scene, production, true, (event) => {
+      if (event.kind === 'step' ? ++act > actsShown : act >= actsShown) onEvent(asReference(event));
+    });
+    return end.outcome === 'right' ? unfinishedEnd(next) : end;
+  };
+  if (isUnwritten) return takeOver(`You haven't written ${firstTask} yet`, 0, firstTask);
+
+  const { end, stack, acts, lastAct } = await playOwnFile(scene, production, onEvent);
+  const steps = [...standIns.values()].flat();
+  const thrown = /not implemented yet: (step \d+|.*)/.exec(stack ?? '')?.[1];
+  const blamed = end.outcome === 'wrong' ? findSteps(end.text) : [];
+  const isGap = blamed.length > 0 && blamed.every((step) => steps.includes(step));
+  const missing = thrown ?? (isGap ? `step ${blamed[0]}` : undefined);
+  const open = [...steps, ...findSteps(missing ?? '')];
+  const next = open.length > 0 ? `step ${Math.min(...open)}` : missing;
+  if (missing) return takeOver(`You haven't written ${missing} yet`, acts, next!);
+  for (const event of lastAct) onEvent(event);
+  return next && end.outcome === 'right' ? unfinishedEnd(next) : end;
+}
+
+/** Passes on each act once the next one begins. The last act is held back, because the reference may have to replay it. */
+async function playOwnFile(scene: Scene, production: Production, onEvent: OnEvent) {
   const standIns = [...production.standIns.keys()];
   const how = scene.alone && production.openAlone ? 'as it is' : 'on a simulated cluster';
   const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference stands in for ${nameSteps(standIns, production)}.` : ''}`;
-  const cast: SceneEvent = { kind: 'preparing', text, cast: { standIns } };
-  const own = await attempt(scene, production, false);
-  const unwritten = /not implemented yet: (.*)/.exec(own.stack ?? '')?.[1];
-  if (production.isUnwritten && standIns.length > 0 && own.end.outcome === 'right')
-    return [cast, ...own.events.map(asReference), { ...own.end, text: onlyReference }];
-  if (!unwritten) return [cast, ...own.events, own.end];
-  const whole = await attempt(scene, production, true);
-  const step = Math.max(0, listSteps(own.events).length - 1);
-  const reason = `Your file has come to "${unwritten}", which is not written yet.`;
-  return [
-    cast,
-    ...own.events.slice(0, listSteps(own.events)[step] ?? 0),
-    { kind: 'preparing', text: `${reason} The reference plays on.`, cast: { standIns: 'all' } },
-    ...whole.events.slice(listSteps(whole.events)[step]).map(asReference),
-    { ...own.end, text: `${reason} So the reference has played in its place.` },
-  ];
+  onEvent({ kind: 'preparing', text, cast: { standIns } });
+  const lastAct: SceneEvent[] = [];
+  let acts = 0;
+  const played = await attempt(scene, production, false, (event) => {
+    lastAct.push(event);
+    if (event.kind !== 'step') return;
+    acts++;
+    for (const each of lastAct.splice(0)) onEvent(each);
+  });
+  return { ...played, acts, lastAct };
 }
 
-async function simulatePassed(scene: Scene, production: Production): Promise<SceneEvent[]> {
-  const { events, end, sentence } = await attempt(scene, production, false);
+async function simulatePassed(
+  scene: Scene,
+  production: Production,
+  onEvent: OnEvent,
+): Promise<SceneEnd> {
   const text = 'Your code runs on a simulated cluster. Its machines are made up.';
-  return [
-    { kind: 'preparing', text, cast: { standIns: [] } },
-    ...events,
-    { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text },
-  ];
+  onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
+  const { end, sentence } = await attempt(scene, production, false, onEvent);
+  return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
+}
+
+function unfinishedEnd(next: string): SceneEnd {
+  const text = `The reference filled in for the code that you haven't written yet. Write ${next}, then watch again.`;
+  return { kind: 'end', ok: false, outcome: 'right', text };
+}
+
+/** The numbers of the exercise's steps that a text names. */
+function findSteps(text: string): number[] {
+  return [...text.matchAll(/\bstep (\d+)/g)].map(([, number]) => Number(number));
 }
 
 /** `steps 2, 3 and 7`, or `steps 2 to 7`. A function that names no step is called by its name. */
@@ -95,13 +134,17 @@ function tellStop(stack: string, production: Production): SceneEnd {
   return { kind: 'end', ok: false, outcome: 'stopped', text };
 }
 
-async function attempt(scene: Scene, production: Production, isReference: boolean) {
-  const events: SceneEvent[] = [];
+async function attempt(
+  scene: Scene,
+  production: Production,
+  isReference: boolean,
+  onEvent: OnEvent,
+) {
   let backend: SimulatedBackend<SceneMachine> | undefined;
   const tell = (event: SceneEvent) => {
     if (event.kind === 'call' && Array.isArray(event.stoodIn))
       event.stoodIn = [nameSteps(event.stoodIn, production)];
-    events.push(event);
+    onEvent(event);
   };
   const perform = async () => {
     if (scene.alone && production.openAlone)
@@ -120,10 +163,10 @@ async function attempt(scene: Scene, production: Production, isReference: boolea
       ? 'All went as the scene wanted. The tests ask for more.'
       : tellMismatch(last);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
-    return { events, end, sentence: isRight ? last : undefined };
+    return { end, sentence: isRight ? last : undefined };
   } catch (error) {
     const stack = backend?.faults[0]?.error ?? tellStack(error as Error);
-    return { events, end: tellStop(stack, production), stack };
+    return { end: tellStop(stack, production), stack };
   }
 }
 
@@ -160,10 +203,6 @@ function connect(backend: SimulatedBackend<SceneMachine>, theater: Theater): Sce
       return pods.find(({ status }) => status?.podIP === dial.address)?.metadata?.name;
     },
   };
-}
-
-function listSteps(events: readonly SceneEvent[]): number[] {
-  return events.flatMap(({ kind }, index) => (kind === 'step' ? [index] : []));
 }
 
 /** Nothing in it is the learner's. */

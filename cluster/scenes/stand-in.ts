@@ -23,8 +23,10 @@ export interface Prompted {
   readonly prompter: string;
   /** The functions and methods for which the reference answers, each with the numbers of its steps. */
   readonly standIns: ReadonlyMap<string, readonly number[]>;
-  /** Has the learner written none of the steps? */
+  /** Has the learner written none of the steps? Never true for a stub that runs as it is. */
   readonly isUnwritten: boolean;
+  /** What to write first: `step 1`, or a name if the stub has no steps. */
+  readonly firstTask: string;
 }
 
 /** A loop is endless after so many turns in one exchange. One with slow turns is after so many milliseconds. */
@@ -42,7 +44,10 @@ const name = '$prompter';
 export function prompt({ own, reference, stub, source }: Versions): Prompted {
   const [mine, theirs, given] = [new Code(own), new Code(reference), new Code(stub)];
   const todos = new Code(source, 'ts');
-  const tasks = [...todos.functions.keys()].filter((path) => todos.bodyOf(path).includes('TODO'));
+  const tasks = [...todos.functions.keys()].filter((path) =>
+    /TODO|NotImplemented/.test(todos.bodyOf(path)),
+  );
+  const thrown = /NotImplemented\('(.+?)'/.exec(source)?.[1];
   const isUntouched = (path: string) => squeeze(mine.bodyOf(path)) === squeeze(given.bodyOf(path));
   // A class with a blank method does nothing. Its other untouched tasks were made to fit that method, so they are replaced with it.
   const idle = tasks.filter((path) => isUntouched(path) && blank.test(mine.bodyOf(path)));
@@ -69,8 +74,11 @@ export function prompt({ own, reference, stub, source }: Versions): Prompted {
     const caught = `}catch($e){${name}().standIn($e,${JSON.stringify(shown)});return ${answer}(...arguments)}`;
     const opening = throws ? 'try{' : 'try{throw{name:"NotImplemented"};';
     inserts.push({ at: body.from + 1, text: opening }, { at: body.to - 1, text: caught });
-    const steps = (throws ? mine : todos).bodyOf(path).match(/(?<=(TODO |["'])step )\d+/g) ?? [];
-    standIns.set(shown, steps.map(Number));
+    // A function that still throws for one step is also missing its later steps.
+    const thrownSteps = listSteps(mine.bodyOf(path));
+    const first = throws ? Math.min(...thrownSteps) : 0;
+    const later = listSteps(todos.bodyOf(path)).filter((step) => step > first);
+    standIns.set(shown, [...thrownSteps, ...later]);
   }
   let code = own;
   for (const { at, text } of inserts.sort((a, b) => b.at - a.at))
@@ -79,7 +87,10 @@ export function prompt({ own, reference, stub, source }: Versions): Prompted {
     own: `${code}\nfunction ${name}(){return ${name}.known??=${prompter}}`,
     prompter: writePrompter(reference, theirs.names),
     standIns,
-    isUnwritten: tasks.every((path) => isUntouched(path) || onlyThrows.test(mine.bodyOf(path))),
+    firstTask: source.includes('TODO step 1') ? 'step 1' : (thrown ?? ''),
+    isUnwritten:
+      thrown !== undefined &&
+      tasks.every((path) => isUntouched(path) || onlyThrows.test(mine.bodyOf(path))),
     columnBefore(line, column) {
       const start = own.split('\n', line - 1).reduce((sum, row) => sum + row.length + 1, 0);
       let before = start + column - 1;
@@ -88,6 +99,10 @@ export function prompt({ own, reference, stub, source }: Versions): Prompted {
       return before - start + 1;
     },
   };
+}
+
+function listSteps(body: string): number[] {
+  return (body.match(/(?<=(TODO |["'])step )\d+/g) ?? []).map(Number);
 }
 
 function squeeze(code: string): string {

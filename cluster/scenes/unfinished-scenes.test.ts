@@ -1,21 +1,79 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import { publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/index.ts';
 import { loadScene } from './load-scene.ts';
 import { playUnfinished } from './rehearse-scene.ts';
-import { unfinishedFiles } from './testing/unfinished-files.ts';
+import type { SceneEvent } from './scene-event.ts';
+import type { OnEvent } from './simulate-scene.ts';
+import { unfinished, unfinishedFiles } from './testing/unfinished-files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'course-unfinished-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-it.each(unfinishedFiles)('$id with $name', { timeout: 120_000 }, async ({ id, write, ends }) => {
+async function play(id: string, text: string, signal?: AbortSignal, onEvent?: OnEvent) {
   const path = join(root, `${id}.ts`);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, await write(id));
-  const end = (await playUnfinished(await loadScene(id), root)).at(-1)!;
-  const text = end.kind === 'end' ? end.text : '';
+  writeFileSync(path, text);
+  return playUnfinished(await loadScene(id), root, signal, onEvent);
+}
+
+function endOf(events: readonly SceneEvent[]): string {
+  const end = events.at(-1)!;
+  return end.kind === 'end' ? end.text : '';
+}
+
+it.each(unfinishedFiles)('$id with $name', async ({ id, write, ends }) => {
+  const file = await write(id);
+  const text = endOf(await play(id, file));
   const line = Number(/line (\d+)/.exec(text)?.[1]);
-  const quoted = readFileSync(path, 'utf8').split('\n')[line - 1]?.trim();
+  const quoted = file.split('\n')[line - 1]?.trim();
   expect(quoted ? `${text} ${quoted}` : text).toMatch(ends);
+});
+
+// The warm-up's stub has no gaps: it is a complete function with a bug, which its scene shows.
+const exercises = readCatalog(courseRoot)
+  .filter(({ hasScene }) => hasScene)
+  .map(({ id, dir, answerKey }) => ({
+    id,
+    stub: readFileSync(join(dir, publicFiles.stub), 'utf8'),
+    reference: readFileSync(join(answerKey, secretFiles.reference), 'utf8'),
+  }))
+  .filter(({ stub }) => stub.includes('NotImplemented'));
+
+describe.each(exercises)('$id', ({ id, stub, reference }) => {
+  it('lets the reference play for an untouched stub', async () => {
+    const events = await play(id, stub);
+    expect(endOf(events)).toMatch(unfinished('(step 1|FlowControl)'));
+    expect(events.at(-1)).toMatchObject({ ok: false, outcome: 'right' });
+    const callers = events.flatMap((event) => (event.kind === 'call' ? [event.stoodIn] : []));
+    expect(new Set(callers)).toEqual(new Set(['all']));
+  });
+
+  it('ends the same way if only the last function is missing, and plays each act once', async () => {
+    const [, message, step, name] = [
+      ...stub.matchAll(/NotImplemented\('((?:(step \d+): )?(.+?))'\)/g),
+    ].at(-1)!;
+    const opening = new RegExp(`^(export )?(function|  ) ?${name}(<.*>)?\\([^]*?\\{$`, 'm');
+    const body = reference.replace(opening, `$& throw new NotImplemented('${message}');`);
+    const events = await play(id, `import { NotImplemented } from 'course/kit';\n${body}`);
+    expect(endOf(events)).toMatch(unfinished(step ?? name!));
+    const acts = events.flatMap((event) => (event.kind === 'step' ? [event.text] : []));
+    expect(acts).toEqual([...new Set(acts)]);
+  });
+});
+
+it('reports the first picture before the rest of the scene is computed', async () => {
+  const { id, stub } = exercises.find((each) => each.id === 'controllers/replicaset')!;
+  const stop = new AbortController();
+  const pictures: SceneEvent[] = [];
+  const playing = play(id, stub, stop.signal, (event) => {
+    if (!event.picture) return;
+    pictures.push(event);
+    stop.abort();
+  });
+  await expect(playing).rejects.toThrow(/abort/);
+  expect(pictures).toMatchObject([{ kind: 'step' }]);
 });

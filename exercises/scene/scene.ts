@@ -21,7 +21,10 @@ export interface Scene {
   play(stage: Stage): Promise<string | Mismatch>;
 }
 
-/** It is told as "The scene wanted 3 Pods, but your controller has created 6." */
+/**
+ * It is told as "The scene wanted 3 Pods, but your controller has created 6." Name the step at fault in either part, as `step 4`.
+ * If the learner hasn't written that step yet, the reference takes over and the scene doesn't fail.
+ */
 export interface Mismatch {
   readonly wanted: string;
   readonly came: string;

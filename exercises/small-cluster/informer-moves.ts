@@ -21,6 +21,4 @@ export interface InformerOutcome {
   queue: string[];
   /** The keys that `get` has given in the last move, or that `sync` was called with. */
   taken: string[];
-  /** Where the last move has stopped: `step 2: #apply`. */
-  unwritten?: string;
 }

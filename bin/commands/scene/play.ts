@@ -53,11 +53,7 @@ async function play(
   tell(words.checking(exercises));
   const failing = await findFailing(root, exercises, signal);
   if (failing && exercises.length > 1) return words.notPassing(failing);
-  if (failing) {
-    const events = await playUnfinished(scene, root, signal);
-    for (const event of events.slice(0, -1)) tell(event);
-    return events.at(-1)!;
-  }
+  if (failing) return (await playUnfinished(scene, root, signal, tell)).at(-1)!;
   if (!(await findCluster(root))) {
     tell(words.starting);
     const { own } = chooseOwnParts(theCluster, catalog, { workspace: root });

@@ -69,16 +69,11 @@ export function rigInformer(file: ClusterParts['controllers/informer-workqueue']
         now += 1000;
       };
 
-      try {
-        for (const move of moves) {
-          [outcome.heard, outcome.taken] = [[], []];
-          make(move);
-        }
-        outcome.queue = takeAll();
-      } catch (error) {
-        if ((error as Error | undefined)?.name !== 'NotImplemented') throw error;
-        outcome.unwritten = (error as Error).message.replace(/^.*yet: /, '');
+      for (const move of moves) {
+        [outcome.heard, outcome.taken] = [[], []];
+        make(move);
       }
+      outcome.queue = takeAll();
       // A controller finds only what is under its right key.
       outcome.cache = informer
         .list()

@@ -45,6 +45,11 @@ function files(id: string, rows: [name: string, ends: RegExp, write?: Write][]):
 
 const right = /^All went as the scene wanted/;
 
+/** How every scene ends if all that the learner has written works, and `next` is still missing. */
+export function unfinished(next: string): RegExp {
+  return new RegExp(`^The reference filled in for .* Write ${next}, then watch again\\.$`);
+}
+
 /** Right files of other designs. */
 function accepted(id: string): UnfinishedFile[] {
   return readdirSync(keyOf(id, 'accepted')).map((name) => ({
@@ -89,6 +94,13 @@ const storeStep1 = [
   ),
   written('step 1: #at', 'return this.#history.findLast((each) => each.key === key);'),
 ];
+const storeStep2: [string, string][] = [
+  [
+    'return this.#history.findLast((each) => each.key === key);',
+    `const last = this.#history.findLast((each) => each.key === key && each.modRevision <= revision);
+    return last?.version ? last : undefined;`,
+  ],
+];
 const hubStep1: [string, string][] = [
   ['  constructor(', '  #all = [];\n  constructor('],
   written('step 1: watch', 'return this.#all.push({ key, seen: this.#history.revision }) - 1;'),
@@ -116,7 +128,7 @@ const registryStep1 = [
   ),
 ];
 
-/** For each scene: the stub, a half-done file, and natural mistakes. */
+/** For each scene: a half-done file, and natural mistakes. */
 export const unfinishedFiles: readonly UnfinishedFile[] = [
   ...files('start/warm-up', [
     ['the stub', /web-1 went to a node that is not ready/, stub()],
@@ -135,7 +147,6 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['a syntax error', /cannot be read: start\/warm-up.ts:\d+/, stub([firstNode, 'return (;'])],
   ]),
   ...files('scheduler/node-resources-fit', [
-    ['the stub', /only the reference has decided/, stub()],
     ['step 1', /pair to wait, but .* 5 of 4 CPUs.* step 2/, stub(fitting)],
     ['knows-no-sidecars', /mesh to wait, but .* step 3/],
     ['forgets-overhead', /vm to wait, but .* step 3/],
@@ -144,28 +155,37 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['prefers-full-nodes', /web-2 on an empty node.* step 4/],
   ]),
   ...files('controllers/replicaset', [
-    ['the stub', /only the reference has decided/, stub()],
+    ['step 1', unfinished('step 2'), stub([active, 'return !pod.metadata?.deletionTimestamp;'])],
     [
-      'step 1',
-      /^All went as the scene wanted\./,
-      stub([active, 'return !pod.metadata?.deletionTimestamp;']),
+      'a wrong step 1',
+      /none came while the old one was ending.* isActive \(step 1/,
+      stub([active, 'return true;']),
     ],
-    ['a wrong step 1', /none came while the old one was ending/, stub([active, 'return true;'])],
-    ['a-terminating-pod-counts', /none came while the old one was ending/],
-    ['only-running-pods-count', /wanted 3 Pods to be created, but .* created/],
-    ['step 3', /wanted 3 Pods to be created, but .* created [4-9]/, stub([creating, create])],
-    ['does-not-expect-creations', /wanted 3 Pods to be created, but .* created [4-9]/],
+    ['a-terminating-pod-counts', /none came while the old one was ending.* isActive \(step 1/],
+    ['only-running-pods-count', /wanted 3 Pods to be created, but .* isActive \(step 1/],
+    [
+      'step 3',
+      /3 Pods to be created, but .* created [4-9].* sync and #adjust \(step 4/,
+      stub([creating, create]),
+    ],
+    ['does-not-expect-creations', /created [4-9].* sync and #adjust \(step 4/],
     [
       'step 4',
-      /wanted 1 Pod, but .* are 3/,
+      /wanted 1 Pod, but .* are 3.* #adjust \(step 6/,
       stub(
         ['mayAct = true', 'mayAct = expectations.satisfied(key)'],
         [creating, `if (pods.length < replicaSet.spec!.replicas!) { ${expecting} ${create} }`],
       ),
     ],
     [
+      'a claimOf that counts no Pod',
+      /created [4-9].* claimOf \(step 2/,
+      async (id) =>
+        edit(keyOf(id, 'reference.ts'), [["isSelected ? 'count' : 'release'", "'leave'"]]),
+    ],
+    [
       'a runaway',
-      /wanted 3 Pods to be created/,
+      /wanted 3 Pods to be created.* #adjust \(step 3/,
       stub([creating, 'this.#control.create(replicaSet, 20);']),
     ],
     [
@@ -175,29 +195,26 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
   ]),
   ...files('etcd/mvcc-store', [
-    ['the stub', /step 4.*in place of "2: too old"/, stub()],
     ['step 1', /step 2.*"2: green" in place of "2: blue"/, stub(...storeStep1)],
+    ['steps 1 and 2', unfinished('step 3'), stub(...storeStep1, ...storeStep2)],
     ['removes-a-key-from-the-past-too', /step 3.*"2: no key" in place of "2: blue"/],
     ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" in place of "4: green"/],
   ]),
   ...files('etcd/watch', [
-    ['the stub', /"step 1: watch", which is not written yet/, stub()],
     ['step 1', /step 2.*"3: a=w" did not come/, stub(...hubStep1)],
     ['tells-the-last-revision-twice', /step 1.*"5: a=x" came twice/],
     ['looks-for-the-previous-value-in-the-present', /step 3.*in place of "8: del a, was z"/],
   ]),
   ...files('apiserver/registry', [
-    ['the stub', right, stub()],
-    ['step 1', right, stub(...registryStep1)],
+    ['step 1', unfinished('step 2'), stub(...registryStep1)],
     ['last-write-wins', /no update is lost.*"replicas 1" in place of "replicas 3"/],
     ['writes-its-old-decision-again', /step 2.*"ready 1" did not come/],
   ]),
   ...['etcd/mvcc-store', 'etcd/watch', 'apiserver/registry'].flatMap(accepted),
   ...files('kubelet/compute-pod-actions', [
-    ['the stub', /"end the Pod" for Pod job .* "do nothing"/, stub()],
     [
       'step 1',
-      /stop app, start app" for Pod web .*old image.* "do nothing"/,
+      /stop app, start app" for Pod web .*old image.* "do nothing".* step 2/,
       stub(
         ["throw new NotImplemented('step 1: compare');", comparing],
         ['// TODO step 1, Containers (rule 4).', ending],
@@ -208,10 +225,9 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['goes-on-after-a-failed-init-container', /"start setup" for Pod stuck .* "start app"/],
   ]),
   ...files('controllers/informer-workqueue', [
-    ['the stub', /"step 1: #fill" is not written yet/, stub()],
     [
-      'step 1',
-      /"step 2: #apply" is not written yet. Step 1 works/,
+      'half of step 1',
+      unfinished('step 1'),
       stub(["throw new NotImplemented('step 1: #fill');", filling]),
     ],
     ['misses-deletions', /cache still has web-3 v1.* 2 Pods/],
@@ -219,7 +235,11 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['drops-what-fails', /queue is empty.* 2 Pods/],
   ]),
   ...files('apiserver/flow-control', [
-    ['the stub', /"FlowControl", which is not written yet/, stub()],
+    [
+      'only a constructor',
+      unfinished('arrive'),
+      stub(["throw new NotImplemented('FlowControl');", '']),
+    ],
     [
       'a file that starts all',
       /at most 2 requests to run, but 3 run/,
@@ -230,12 +250,18 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
     ['serves-a-level-in-order-of-arrival', /quiet request to start soon.* behind the whole flood/],
     ['lets-one-more-of-a-flow-wait', /at most 24 requests of a flow to wait, but 25 wait/],
-    ['refuses-with-503', /refusal with 429/],
+    ['refuses-with-503', /refusal with 429, but request 27 got do: "refuse", code: 503/],
+    ['sends-a-flow-to-the-back-on-each-arrival', /100 of 600 starts \(rule 9\), but loud got \d\./],
+    ['sends-a-flow-to-the-back-when-it-is-full', /100 of 600 starts \(rule 9\), but loud got/],
+    ['lets-a-level-save-up-while-others-compete', /at most 40 other requests .* \(rule 10\)/],
   ]),
   ...accepted('apiserver/flow-control'),
   ...files('proxy/service-proxy', [
-    ['the stub', right, stub()],
-    ['step 1', right, stub([usable, 'return endpoints.filter((each) => each.ready);'])],
+    [
+      'step 1',
+      unfinished('step 2'),
+      stub([usable, 'return endpoints.filter((each) => each.ready);']),
+    ],
     ['gives-every-endpoint-the-same-dice', /25 % to .* 42 % to/],
     ['sends-to-the-port-of-the-service', /100 % to port 18080/],
     ['always-drops', /refuse at once/],

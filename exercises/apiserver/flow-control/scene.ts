@@ -1,11 +1,9 @@
-import type { FlowDecision, FlowLimits } from 'course/kit';
-import { type Answer, Board, type LoneStage, type Mismatch, type Scene } from '#scene';
+import type { FlowLimits } from 'course/kit';
+import type { LoneStage, Mismatch, Scene } from '#scene';
+import { exercise, type Flow, Server } from './scene/server.ts';
 
-const exercise = 'apiserver/flow-control';
-const you = 'your flow control';
 /** More than rule 8 lets start before a quiet client. */
 const mostOfOne = 24;
-const mostDrawn = 8;
 const limits: FlowLimits = {
   seats: 2,
   levels: [
@@ -13,17 +11,12 @@ const limits: FlowLimits = {
     { name: 'users', shares: 20, maxWaiting: 32, maxWaitingPerFlow: mostOfOne },
   ],
 };
-const levels = { loud: 'users', quiet: 'users', lease: 'nodes' } as const;
+/** What rule 10 allows before a lease: 10 * 160 / 40. */
+const mostBeforeLease = 40;
+/** Rule 9 is measured over `most` starts. An act that looks fair after a round ends there. */
+const measured = { round: 60, most: 600 };
 
-type Flow = keyof typeof levels;
-
-interface Sent {
-  readonly id: number;
-  readonly flow: Flow;
-  state: 'waits' | 'runs' | 'refused' | 'done';
-}
-
-/** One client floods an apiserver with two seats. Then a quiet client and a node's lease come. */
+/** One client floods an apiserver with two seats. Then a quiet client and a node's lease come. Two longer loads look for starvation. */
 export const scene: Scene = {
   listens: { [exercise]: [] },
   alone,
@@ -33,8 +26,14 @@ export const scene: Scene = {
 };
 
 async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
-  const server = new Server(new Board(stage, exercise, [{ name: you, mine: true }]));
-  return server.board.play([() => flood(server), () => joinIn(server), () => drain(server)]);
+  const server = new Server(stage, limits, ['loud', 'quiet', 'lease']);
+  return server.board.play([
+    () => flood(server),
+    () => joinIn(server),
+    () => drain(server),
+    () => keepFlooding(stage),
+    () => wakeIdleLevel(new Server(stage, oneSeat(16), ['lease', 'shop', 'job'])),
+  ]);
 }
 
 async function flood(server: Server): Promise<Mismatch | undefined> {
@@ -42,7 +41,7 @@ async function flood(server: Server): Promise<Mismatch | undefined> {
   await server.board.stage.step(
     `A loud client sends ${count} requests. There are ${limits.seats} seats, and ${mostOfOne} requests of one flow can wait.`,
   );
-  await server.board.ask('server.open', limits);
+  await server.open();
   for (let number = 1; number <= count; number++) {
     const mismatch = await server.arrive('loud', number === 1 || number === count);
     if (mismatch) return mismatch;
@@ -66,111 +65,81 @@ async function drain(server: Server): Promise<Mismatch | undefined> {
         wanted: `the ${late.flow} request to start soon`,
         came: 'it has waited behind the whole flood',
       };
-    const mismatch = await server.finish();
+    // Show the first finish, and those that hand a seat to another flow than the loud one.
+    const mismatch = await server.finish(
+      () => server.list('done').length === 1 || server.list('runs').at(-1)?.flow !== 'loud',
+    );
     if (mismatch) return mismatch;
   }
   return undefined;
 }
 
-/** Carries out the file's decisions, and draws the seats and the queues. */
-class Server {
-  readonly board: Board;
-  readonly #sent: Sent[] = [];
-  /** In the order of their starts. */
-  readonly #running: Sent[] = [];
-  #now = 0;
+/** Limits for the acts in which clients keep sending. Each flow has this much room. */
+function oneSeat(room: number): FlowLimits {
+  const levels = Object.entries({ nodes: 40, users: 20, jobs: 100 }).map(([name, shares]) => ({
+    name,
+    shares,
+    maxWaiting: 3 * room,
+    maxWaitingPerFlow: room,
+  }));
+  return { seats: 1, levels };
+}
 
-  constructor(board: Board) {
-    this.board = board;
-    this.#draw(false);
-  }
+async function keepFlooding(stage: LoneStage): Promise<Mismatch | undefined> {
+  const createServer = (room: number) => new Server(stage, oneSeat(room), ['shop', 'blog', 'loud']);
+  const roomy = createServer(700);
+  await stage.step(
+    'Now there is one seat. Two clients keep 12 requests open, and the loud one sends faster than it is served.',
+  );
+  return (
+    (await findStarvedFlow(roomy, 'while its queue grows')) ??
+    findStarvedFlow(createServer(16), 'while its queue is full')
+  );
+}
 
-  list(state: Sent['state'], flow?: Flow): Sent[] {
-    return this.#sent.filter((each) => each.state === state && (!flow || each.flow === flow));
-  }
-
-  async arrive(flow: Flow, isTold: boolean): Promise<Mismatch | undefined> {
-    const sent: Sent = { id: this.#sent.length + 1, flow, state: 'waits' };
-    this.#sent.push(sent);
-    const request = { id: sent.id, level: levels[flow], flow };
-    const answer = await this.board.ask<FlowDecision[]>('server.arrive', request, this.#now);
-    return this.#carryOut(answer, `arrive(${nameOf(sent)})`, sent, () => isTold);
-  }
-
-  /** Tells the first end, and those that give a seat to another flow than the loud one. */
-  async finish(): Promise<Mismatch | undefined> {
-    const sent = this.#running.shift()!;
-    sent.state = 'done';
-    this.#now += 10;
-    const answer = await this.board.ask<FlowDecision[]>('server.finish', sent.id, this.#now);
-    const isTold = () => this.list('done').length === 1 || this.#running.at(-1)?.flow !== 'loud';
-    return this.#carryOut(answer, `finish(${nameOf(sent)})`, sent, isTold);
-  }
-
-  async #carryOut(
-    answer: Answer<FlowDecision[]>,
-    asked: string,
-    sent: Sent,
-    isTold: () => boolean,
-  ): Promise<Mismatch | undefined> {
-    if (!Array.isArray(answer.value))
-      return { wanted: 'a list of decisions', came: `${asked} gave no list` };
-    const told: string[] = [];
-    let travels = { from: you, to: queueOf(sent.flow), label: nameOf(sent) };
-    for (const decision of answer.value) {
-      const chosen = this.list('waits').find(({ id }) => id === decision?.id);
-      if (!chosen)
-        return {
-          wanted: 'decisions about requests that wait',
-          came: `${asked} decided on request ${decision?.id}, which does not wait`,
-        };
-      const starts = decision.do === 'start';
-      chosen.state = starts ? 'runs' : 'refused';
-      if (starts) this.#running.push(chosen);
-      told.push(`${starts ? 'start' : 'refuse'} ${nameOf(chosen)}`);
-      travels = { from: you, to: starts ? 'seats' : 'refused', label: nameOf(chosen) };
-    }
-    this.#draw(answer.mine);
-    const mismatch = this.#judge(answer.value);
-    const answered = told.join(', ') || 'no decision';
-    if (mismatch || isTold())
-      await this.board.tell(answer, { asked, answered, meaning: '', travels });
-    return mismatch;
-  }
-
-  #judge(decisions: readonly FlowDecision[]): Mismatch | undefined {
-    const [running, loud] = [this.#running.length, this.list('waits', 'loud').length];
-    const refused = this.list('refused').find(({ flow }) => flow !== 'loud');
-    if (running > limits.seats)
-      return { wanted: `at most ${limits.seats} requests to run`, came: `${running} run` };
-    if (running < limits.seats && this.list('waits').length > 0)
-      return { wanted: 'no free seat while a request waits', came: 'a seat is free' };
-    if (loud > mostOfOne)
-      return { wanted: `at most ${mostOfOne} requests of a flow to wait`, came: `${loud} wait` };
-    if (refused)
-      return { wanted: `the ${refused.flow} request to get a seat`, came: 'it was refused' };
-    const odd = decisions.find((each) => each.do !== 'start' && each.code !== 429);
-    return odd && { wanted: 'a start, or a refusal with 429', came: `${JSON.stringify(odd)} came` };
-  }
-
-  #draw(mine: boolean): void {
-    const set = (name: string, list: readonly Sent[], tell = nameOf) =>
-      this.board.set({
-        name,
-        items: list.slice(0, mostDrawn).map((each) => ({ text: tell(each), mine })),
-        ...(list.length > mostDrawn && { note: `${list.length} in all` }),
-      });
-    set('seats', this.#running);
-    for (const flow of Object.keys(levels) as Flow[])
-      set(queueOf(flow), this.list('waits', flow), ({ id }) => `${id}`);
-    set('refused', this.list('refused'));
+async function findStarvedFlow(server: Server, when: string): Promise<Mismatch | undefined> {
+  await server.open();
+  const wanted = () => ({ shop: 12, blog: 12, loud: Math.max(12, server.countOpen('loud') + 1) });
+  const countServed = (flow: Flow) => server.list('done', flow).length;
+  for (let all = measured.round; ; all += measured.round) {
+    const mismatch = await server.serve(measured.round, wanted);
+    if (mismatch) return mismatch;
+    const least = all / server.flows.length / 2;
+    const starved = server.flows.find((flow) => countServed(flow) < least);
+    if (!starved || all === measured.round || all === measured.most)
+      server.board.stage.seen(
+        `The loud client gets ${countServed('loud')} of ${all} starts ${when}.`,
+      );
+    if (!starved) return undefined;
+    if (all === measured.most)
+      return {
+        wanted: `each busy flow to get at least ${least} of ${all} starts (rule 9)`,
+        came: `${starved} got ${countServed(starved)}`,
+      };
   }
 }
 
-function nameOf({ id, flow }: Sent): string {
-  return `${flow} ${id}`;
-}
-
-function queueOf(flow: Flow): string {
-  return `${flow} waits`;
+async function wakeIdleLevel(server: Server): Promise<Mismatch | undefined> {
+  const { stage } = server.board;
+  await stage.step('Two levels compete for the seat, while the level of the jobs is idle.');
+  await server.open();
+  const early =
+    (await server.serve(measured.round, () => ({ lease: 4, shop: 4 }))) ??
+    (await server.serve(8, () => ({})));
+  if (early) return early;
+  stage.seen('The jobs have used no seat time so far.');
+  await stage.step('A job floods the apiserver, and a node renews its lease.');
+  const sent = (await server.fill({ job: 8 })) ?? (await server.arrive('lease', false));
+  if (sent) return sent;
+  for (let others = 0; others <= mostBeforeLease; others++) {
+    const mismatch = await server.serve(1, () => ({ job: 8 }));
+    if (mismatch) return mismatch;
+    if (server.list('waits', 'lease').length === 0)
+      return void stage.seen('The lease gets the seat.');
+  }
+  stage.seen('The lease is still waiting.');
+  return {
+    wanted: `at most ${mostBeforeLease} other requests to start before the lease (rule 10)`,
+    came: 'the jobs keep getting the seat. An idle level must not save up turns',
+  };
 }

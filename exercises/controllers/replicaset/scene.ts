@@ -16,15 +16,18 @@ import {
   webSpec,
 } from '#scene';
 
+const exercise = 'controllers/replicaset';
 const you = 'your controller';
 /** The deleted Pod needs so many seconds to end. After so many looks, even a late cache has shown that it does. */
 const ending = { seconds: 6, looks: 22 };
+/** The controller's cache shows each change to a Pod this late. A sync within the first `looks` can't have seen it. */
+const lag = { ms: 2000, looks: 4 };
 
 /** A Deployment is created, loses a Pod, and shrinks. */
 export const scene: Scene = {
-  listens: { 'controllers/replicaset': ['ReplicaSetController.sync'] },
+  listens: { [exercise]: ['ReplicaSetController.sync'] },
   // Without expectations, a controller creates the same Pods again meanwhile.
-  lags: { pods: 2000 },
+  lags: { pods: lag.ms },
   async play(stage) {
     drawCount(stage, 3);
     await stage.step('The scene creates a Deployment that wants 3 Pods.', createWebCommand(3));
@@ -73,11 +76,13 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
   const done = { create: 0, delete: 0 };
   const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
   const findExcess = () => verbs.find((verb) => done[verb] > needed[verb]);
-  let [count, waited] = [from, 0];
+  let [count, waited, looks] = [from, 0, 0];
+  let overshoot: Overshoot | undefined;
   const isLate = () => waited >= ending.looks;
   const isDone = (plain: ClusterPicture) => {
     const pods = listPods(plain);
     count = countActive(plain);
+    looks++;
     const isSettled = pods.every(({ state }) => state === 'running' || state === 'leaving');
     if (count < to && pods.length > count) waited++;
     return findExcess() !== undefined || isLate() || (count === to && isSettled);
@@ -87,6 +92,8 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
     const verb = verbs.find((each) => podsWritten(call, each).length > 0);
     if (!verb) return undefined;
     const pods = podsWritten(call, verb).map(shortName);
+    if (findExcess())
+      overshoot ??= pods.length > needed[verb] ? 'at once' : looks < lag.looks ? 'early' : 'late';
     const label = `${verb} ${countNoun(pods.length, 'Pod')}`;
     return {
       asked: 'sync(the ReplicaSet of web)',
@@ -95,17 +102,59 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
       travels: { from: you, to: pods[0]!, label },
     };
   });
+  const blame = async (wanted: string, came: string, suspects: string) => ({
+    wanted,
+    came: `${came}. Look at ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
+  });
   const excess = findExcess();
   if (excess)
-    return {
-      wanted: `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
-      came: `your controller has ${excess}d ${done[excess]}`,
-    };
+    return blame(
+      `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
+      `your controller has ${excess}d ${done[excess]}`,
+      overshootSuspects[excess][overshoot!],
+    );
   if (isLate())
-    return { wanted: 'a new Pod at once', came: 'none came while the old one was ending' };
+    return blame(
+      'a new Pod at once',
+      'none came while the old one was ending',
+      'claimOf (step 2), and at #podCreated and #podDeleted (step 7)',
+    );
   if (count === to) return undefined;
-  const came = `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`;
-  return { wanted: countNoun(to, 'Pod'), came };
+  return blame(
+    countNoun(to, 'Pod'),
+    `after ten seconds there ${count === 1 ? 'is' : 'are'} ${count || 'none'}`,
+    `#adjust (step ${count < to ? 3 : 6})`,
+  );
+}
+
+/** When a controller did too much: in a single sync, in a later one before its cache caught up, or after that. */
+type Overshoot = 'at once' | 'early' | 'late';
+
+const overshootSuspects = {
+  create: {
+    'at once': '#adjust (step 3)',
+    early: 'the expectations in sync and #adjust (step 4)',
+    late: 'claimOf (step 2)',
+  },
+  delete: {
+    'at once': 'podsToDelete (step 5) and #adjust (step 6)',
+    early: 'the expectations in #adjust (step 6)',
+    late: 'claimOf (step 2)',
+  },
+} as const;
+
+/** Every count depends on `isActive`, so a failing scene asks it directly about the kinds of Pods that it has used. */
+async function isActiveWrong(stage: Stage): Promise<boolean> {
+  const deletionTimestamp = '2025-01-01T00:00:00Z';
+  for (const [metadata, phase, expected] of [
+    [{ name: 'web' }, 'Pending', true],
+    [{ name: 'web' }, 'Running', true],
+    [{ name: 'web', deletionTimestamp }, 'Running', false],
+  ] as const) {
+    const pod = { metadata, spec: webSpec(), status: { phase } };
+    if (Boolean((await stage.call(exercise, 'isActive', pod)).result) !== expected) return true;
+  }
+  return false;
 }
 
 const verbs = ['create', 'delete'] as const;

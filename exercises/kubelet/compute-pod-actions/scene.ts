@@ -20,7 +20,7 @@ function endingRole(
   const spec = { restartPolicy, containers: [ending('app', code)] };
   const turn = `app ended with ${code}`;
   const runs = deeds === 'start app' ? 2 : 1;
-  return { name, spec, turn, runs, wants: { ...starting, [turn]: deeds } } satisfies Role;
+  return { name, spec, step: 1, turn, runs, wants: { ...starting, [turn]: deeds } } satisfies Role;
 }
 
 const endings: Role[] = [
@@ -32,6 +32,7 @@ const endings: Role[] = [
 
 const web: Role = {
   name: 'web',
+  step: 2,
   spec: { containers: [app] },
   wants: { ...starting, 'app runs an old image': 'stop app, start app' },
   turn: 'app runs an old image',
@@ -42,6 +43,7 @@ const web: Role = {
 const preparations: Role[] = [
   {
     name: 'ready',
+    step: 4,
     spec: { initContainers: [ending('setup', 0)], containers: [app] },
     wants: {
       ...preparing,
@@ -54,6 +56,7 @@ const preparations: Role[] = [
   },
   {
     name: 'stuck',
+    step: 4,
     spec: { initContainers: [ending('setup', 1)], containers: [app] },
     wants: { ...preparing, 'setup ended with 1': 'start setup' },
     turn: 'setup ended with 1',
@@ -64,6 +67,7 @@ const preparations: Role[] = [
 
 const pair: Role = {
   name: 'pair',
+  step: 5,
   spec: { initContainers: [{ ...ending('side', 1), restartPolicy: 'Always' }], containers: [app] },
   wants: {
     new: 'create a sandbox, start side',

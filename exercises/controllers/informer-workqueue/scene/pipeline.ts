@@ -112,7 +112,7 @@ export class Pipeline {
     };
     const [from, to, label] = travels;
     const mismatch = this.#judge(wanted);
-    if (asked && !last.unwritten) {
+    if (asked) {
       const [row, items] = this.step < 4 ? ['cache', last.cache] : ['queue', last.queue];
       const words = { asked, answered: `the ${row} ${tell(items)}`, meaning: '' };
       await stage.show('pipeline.play', ({ args }: Call<[Move[]]>) =>
@@ -120,17 +120,13 @@ export class Pipeline {
           ? { ...words, travels: { from, to, label } }
           : undefined,
       );
-    } else if (!last.unwritten) stage.seen(`The ${to} gets "${label}".`, { from, to, label });
+    } else stage.seen(`The ${to} gets "${label}".`, { from, to, label });
     if (mismatch) throw new Stop(await this.#showHarm(mismatch));
   }
 
   #judge(wanted: Wanted): Mismatch | undefined {
-    const { cache, heard, queue, taken, unwritten } = this.#last;
+    const { cache, heard, queue, taken } = this.#last;
     const isOff = (row: ItemPicture[]) => row.some(({ state }) => state);
-    const done =
-      ['', '. Step 1 works', '. Steps 1 and 2 work'][this.step - 1] ??
-      `. Steps 1 to ${this.step - 1} work`;
-    if (unwritten) return { wanted: 'to go on', came: `"${unwritten}" is not written yet${done}` };
     if (isOff(this.#rows.cache)) {
       const stale = cache.filter((each) => !this.#listStored().includes(each));
       const missing = this.#listStored().filter((each) => !cache.includes(each));
@@ -156,16 +152,16 @@ export class Pipeline {
 
   /** The controller believes the cache and the queue. With a queue, each worker that gets the lost Pod's key replaces it. */
   async #showHarm({ wanted, came }: Mismatch): Promise<Mismatch> {
-    const { cache, heard, queue, taken, unwritten } = this.#last;
+    const { cache, heard, queue, taken } = this.#last;
     const held = this.step === 4 ? this.#moves.filter((move) => move.do === 'get').length : 0;
     const workers =
       queue.filter((key) => key === this.#lost).length +
       (this.#lost && taken.length === 0 ? held : 0);
     const isWoken = heard.length > 0;
     const count = this.step < 4 ? (isWoken ? replicas - cache.length : 0) : workers;
-    if (!unwritten) for (let made = 0; made < count; made++) await this.create();
+    for (let made = 0; made < count; made++) await this.create();
     const { size } = this.#pods;
-    const isHarmed = !unwritten && size !== replicas;
+    const isHarmed = size !== replicas;
     if (isHarmed) this.#note = `${countNoun(replicas, 'Pod')} wanted, ${size} there`;
     await this.settle();
     return {

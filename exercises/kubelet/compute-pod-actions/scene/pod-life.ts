@@ -11,11 +11,14 @@ import type { ItemPicture } from '#simulation';
 /** The learner's function. */
 export const you = 'computePodActions';
 const part = 'your function';
+const sandboxStep = 3;
 
 /** A Pod of the scene. */
 export interface Role {
   readonly name: string;
   readonly spec: PodSpec;
+  /** The step of the exercise that decides about this Pod once it has a sandbox. */
+  readonly step: number;
   /** What the brief demands, by what the kubelet finds. Nothing else is judged. */
   readonly wants: Readonly<Record<string, string>>;
   /** The finding that the scene waits for. */
@@ -65,7 +68,7 @@ export class PodLife {
 
   /** Gives words for the call at the turn, and for the first mistake. */
   hear(call: ActionsCall): CallWords | undefined {
-    const { name, wants, turn, means } = this.role;
+    const { name, wants, turn, means, step } = this.role;
     for (const run of call.args[1].containers.toReversed()) {
       const mine = (this.#items.get(run.id) ?? { mine: this.#mine.get(run.name) }).mine;
       this.#items.set(run.id, { text: tellRun(run, call), mine });
@@ -84,7 +87,7 @@ export class PodLife {
     this.#mark(deeds, wanted === 'do nothing' ? [] : wanted.split(', '));
     this.mistake = {
       wanted: `"${wanted}" for Pod ${name} (${finding})`,
-      came: `your function says "${answered}"`,
+      came: `your function says "${answered}". Look at step ${finding === 'new' ? sandboxStep : step}`,
     };
     return { ...words, meaning: '' };
   }
