@@ -195,6 +195,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
   ]),
   ...files('etcd/mvcc-store', [
+    ['the stub', unfinished('step 1'), stub()],
     ['step 1', /step 2.*"2: green" in place of "2: blue"/, stub(...storeStep1)],
     ['steps 1 and 2', unfinished('step 3'), stub(...storeStep1, ...storeStep2)],
     ['removes-a-key-from-the-past-too', /step 3.*"2: no key" in place of "2: blue"/],
