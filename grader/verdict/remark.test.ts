@@ -60,7 +60,8 @@ describe('what is said of a failed expectation', () => {
     ['toEqual', expect.objectContaining({ id: 1 }), '1'],
     ['toStrictEqual', {}, null],
   ] as const)('shows a property that is undefined: %s(%o)', (matcher, wanted, expected) => {
-    expect(remark(() => expect({ id: undefined })[matcher](wanted))).toMatchObject({
+    const assertion = expect({ id: undefined });
+    expect(remark(() => assertion[matcher as 'toEqual'](wanted))).toMatchObject({
       received: '{ id: undefined }',
       differences: [{ at: 'id', expected, received: 'undefined' }],
     });
