@@ -215,6 +215,13 @@ it('files that are imported at run time count, and other imports do not', async 
   });
 });
 
+it('an imported file counts even if it exports the same names as the exercise', async () => {
+  commit(9, { [file]: "export { chooseNode } from './impl.js';" });
+  commit(12, { 'start/impl.ts': 'export function chooseNode() {}' });
+  clone();
+  expect(await enroll()).toMatchObject(committedOn(12));
+});
+
 it('a change that is made in a merge commit counts', async () => {
   run(9, 'switch', '--create', 'solution');
   commit(9, { [file]: 'solved;' });

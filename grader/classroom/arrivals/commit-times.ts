@@ -8,9 +8,13 @@ import type { ReadAttempt } from './arrival.ts';
 
 type ReadText = (path: string) => string;
 
-/** Dates work from a git repository by the last change to its graded files. A platform's time takes precedence. */
+/**
+ * Dates work from a git repository by the last change to its graded files. A platform's time takes precedence. `whole` is the
+ * entry that holds the attempt, because imports can reach all of it.
+ */
 export function dateByCommits(
   attempt: ReadAttempt,
+  whole: TakenIn,
   exercises: readonly string[],
   readText: ReadText,
 ): ReadAttempt {
@@ -18,7 +22,7 @@ export function dateByCommits(
   if (time === null || time.source === 'platform' || work.commits.size === 0) return attempt;
   const commits: HandInTime[] = [];
   const edits: HandInTime[] = [];
-  for (const path of listGradedFiles(attempt, exercises, readText)) {
+  for (const path of listGradedFiles({ ...attempt, work: whole }, exercises, readText)) {
     const commit = findCommit(work, path);
     if (commit) {
       const role = commit.time.isUpperBound ? 'the oldest one available with' : 'which changed';

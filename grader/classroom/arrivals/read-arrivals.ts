@@ -206,7 +206,7 @@ async function readUploads(
     : [];
   const sides = [...inside, ...beside.flat(), ...(asNotes ?? documents)];
   const uploads = splitUploads(whole, exercises, find).map((one) =>
-    dateByCommits(one, exercises, readText),
+    dateByCommits(one, work, exercises, readText),
   );
   return { whole, uploads, sides, isNotes, isDocument: hasOnlyDocuments };
 }

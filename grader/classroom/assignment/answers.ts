@@ -61,7 +61,7 @@ export class Answers {
     const wouldReplace = meaning === 'ignore' ? earlier.length > 0 : this.textFor(subject);
     // Only some values of a status mean that a learner gets no grade.
     if (meaning !== 'excused' && !wouldReplace) return meaning;
-    const same = earlier.find((answer) => answer.startsWith(`${meaning}:`));
+    const same = earlier.find((answer) => meaning === 'excused' && answer.startsWith('excused:'));
     return `${same ? `${same},` : `${meaning}:`}${[...new Set(values.map(abbreviate))].join()}`;
   }
 
@@ -135,9 +135,10 @@ export class Answers {
   }
 }
 
-/** A general answer replaces the earlier one, and a list of values replaces the list for its meaning. `ignore` replaces everything. */
+/** Lists of values add up, except that there is only one of those who are excused. Plain `ignore` replaces every answer. */
 function addAnswer(earlier: string[], answer: string): string[] {
-  const slot = (text: string) => withValues.exec(text)?.[1];
+  const slot = (text: string) =>
+    text.startsWith('excused:') ? 'excused' : withValues.test(text) ? text : 'general';
   return [...earlier.filter((one) => answer !== 'ignore' && slot(one) !== slot(answer)), answer];
 }
 

@@ -29,7 +29,8 @@ export function addAsides(
   const columns = new Map<string, [column: string, text: string][]>();
   const addText = (kind: Aside['kind'], text: string) => {
     const ids = search.inProse([text]);
-    for (const id of ids) addTo(asides, id, { kind, text, isShared: ids.length > 1 });
+    const isShared = ids.length > 1 && ids.length < learners.length;
+    for (const id of ids) addTo(asides, id, { kind, text, isShared });
   };
   const addAnnotations = (
     all: readonly CellAnnotation[],

@@ -25,7 +25,7 @@ const participant =
   /^(?:participant|teilnehmer\/?in|participante|partecipante|deelnemer|deltagare|partaidea|dalyvis|katılımcı|συμμετέχων|участник|учасник|参加者|参与人|참가자) ?(\d+)$/i;
 
 const sums =
-  /^(?:sum|sums|total|totals|count|summe|gesamt|insgesamt|anzahl|somme|nombre|suma|totale|somma|totaal|aantal|antal|soma|итого|всего|合計|总计)\s*[:=]?\s*\d*$/i;
+  /^(?:sum|sums|total|totals|count|average|median|summe|gesamt|insgesamt|anzahl|somme|nombre|suma|totale|somma|totaal|aantal|antal|soma|итого|всего|合計|总计)\s*[:=]?\s*\d*$/i;
 
 /** Whether a row only counts those above it. */
 export function isSum(cells: readonly string[]): boolean {
@@ -35,8 +35,10 @@ export function isSum(cells: readonly string[]): boolean {
 
 /** Whether a cell is a caption rather than an id or a name: "Signature:", "Printed on 22 Dec 2026", "共 30 人". */
 export function isCaption(text: string): boolean {
-  const isPhrase = text.split(' ').length > 2 && /\d/.test(text) && /\p{L}/u.test(text);
-  return isPhrase || /[:：]|^共.*人$/.test(text);
+  const words = text.split(' ').length;
+  const isDated = words > 2 && /\d/.test(text) && /\p{L}/u.test(text);
+  const isSentence = words > 3 && /(?: \p{Ll}+|\p{L}{3}[.!?])$/u.test(text);
+  return isDated || isSentence || /[:：。]|^共.*人$/.test(text);
 }
 
 const labels =

@@ -18,19 +18,22 @@ function words(...alternatives: string[]): RegExp {
 /** Every word that the classroom looks for in headers, cells, files and names, by topic. */
 const vocabulary = {
   extension: prefixes(
-    '(?<!file |name |code |lint |editor )extensions?\\b(?!/)|extended (?:to|until|by)|(?:deadline|date) (?:is |was )?extended|grace (?:period|day|hour)|accommodat|(?:extra|more) (?:time|day|hour)',
+    '(?<!file |name |code |lint |editor |\\.[a-z]+ )extensions?\\b(?!/)|extended (?:to|until|by)|(?:deadline|date) (?:is |was )?extended|grace (?:period|day|hour)|accommodat|(?:extra|more) (?:time|day|hour)',
+    '(?:without|no) (?:a )?(?:late )?penalty|penalty waive',
     '\\p{L}*verläng|nachteil|prolong|pr[oó]r+og|uitstel|продлен|延期|延长|延長|연장',
   ),
   deadline: prefixes(
     'exten[ds]|due\\b|deadline|until|grace|\\p{L}*frist(?!gerecht)|fällig|délai|échéance|plazo|prazo|срок|截止',
   ),
   /** Time that a learner may spend, or has spent. */
-  allowance: prefixes('late ?(?:day|hour|token|pass)|slip\\b|delay\\b'),
+  allowance: prefixes('late ?(?:day|hour|token|pass)|^tokens?$|slip\\b|delay\\b'),
   approval: words('approved|granted|agreed|ok|okay|genehmigt'),
   apology: words('sorry|apolog\\p{L}+|work'),
-  everyone: words('every(?:one|body)|all students|whole class|für alle|全体|所有人'),
+  everyone: words(
+    'every(?:one|body)|all students|whole class|deadline (?:is |was )?(?:moved|postponed|extended)|new deadline|für alle|全体|所有人',
+  ),
   submitted: prefixes(
-    'submi|^timestamp$|handed|turned in|upload|receiv|abgabe|abgegeben|eingereicht|eingang|rendu|remis|dépôt|entreg|consegn|ingeleverd|сда[чн]|提交|提出|제출',
+    'submi|^timestamp$|handed|turned in|sent\\b|gesendet|upload|receiv|abgabe|abgegeben|eingereicht|eingang|rendu|remis|dépôt|entreg|consegn|ingeleverd|сда[чн]|提交|提出|제출',
   ),
   /** Times that programs record. They may be the time of submission, but never a deadline. */
   modified: prefixes('creat|modif|updat|commit|push|(?:time)?stamp'),
@@ -46,7 +49,7 @@ const vocabulary = {
     'вовремя|按时|准时|準時|期限内',
   ),
   excused: prefixes(
-    '(?<!not )(?:excus|exempt|waive)|^ex$|entschuldigt|befreit|dispens|(?<!避)免(?!费)',
+    '(?<!not )(?:excus|exempt|(?<!penalty )waive)|do(?:n.t| not) grade|^ex$|entschuldigt|befreit|dispens|(?<!避)免(?!费)',
   ),
   /** Reasons why somebody on the roster might not get a grade. */
   noGrade: prefixes(
@@ -66,7 +69,7 @@ const vocabulary = {
   team: prefixes('\\p{L}*team|equip[eo]|squadra|pair|binôme|tandem|команд|チーム|队|팀'),
   group: prefixes('\\p{L}*grup|gro[eu]p|partner|partenaire|collab|member|групп|组|グループ'),
   section: prefixes(
-    'tut|section|seminar|recitation|discussion|übung|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri)(?:day)?\\b|montag|dienstag|mittwoch|donnerstag|freitag',
+    'tut|td\\d*\\b|section|seminar|recitation|discussion|übung|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri)(?:day)?\\b|montag|dienstag|mittwoch|donnerstag|freitag',
   ),
   /** A lab can be a section or a pair. */
   lab: words('lab'),
@@ -78,7 +81,7 @@ const vocabulary = {
     'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country|language|sprache',
     'program|major|degree|stud(?:y|ies|ien)|school|college|facult|department|institution|campus|course|class\\b|lecture|level|year|\\p{L}*semester|term\\b|credit|专业|院系|学院|班级',
     '(?:enrol|regist)\\p{L}* (?:date|time|on|at)|date (?:of )?(?:enrol|regist)|anmeldedatum|last (?:seen|activ)|access(?:ed)?\\b|log ?in|letzter zugriff|dernier accès|último acceso',
-    'score|points|pts|mark(?:s|ed)?\\b|grad(?:e[ds]?\\b|ing)|bewert|total|sum\\b|average|quiz|exam|midterm|attendance|punkte|分数|成绩|end of line|integration|root account',
+    'score|points|pts|mark(?:s|ed)?\\b|grad(?:e[ds]?\\b|ing)|bewert|total|sum\\b|average|quiz|exam|midterm|attendance|absences|punkte|分数|成绩|end of line|integration|root account',
     'releas|export|download|generated|closes?\\b|opens?\\b|(?:un)?lock|runtime|execution|elapsed|timeout',
   ),
 } as const;

@@ -61,7 +61,6 @@ export class NameSearch {
   inProse(cells: readonly string[]): string[] {
     const text = cells.join(' ').slice(0, maxSearchedLength);
     const isGrant = mentions(text, 'extension', 'excused');
-    if (isGrant && mentions(text, 'everyone')) return idsOf(this.#index.learners);
     const taken = new Set(
       this.#mentions(text).flatMap(({ words }) => words.map((one) => one.text)),
     );
@@ -81,7 +80,9 @@ export class NameSearch {
       const byFirstName = this.#byFirstName.get(foldId(word));
       return byFirstName ?? (isGrant ? idsOf(this.#index.words.find(word)) : []);
     });
-    return [...new Set([...this.inRow(cells), ...this.inCell(text), ...byName])];
+    const ids = [...new Set([...this.inRow(cells), ...this.inCell(text), ...byName])];
+    const isForAll = mentions(text, 'everyone') && (isGrant || mentions(text, 'deadline'));
+    return ids.length === 0 && isForAll ? idsOf(this.#index.learners) : ids;
   }
 
   #byId(text: string): string[] {

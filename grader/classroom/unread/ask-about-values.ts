@@ -117,19 +117,21 @@ function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
       ? ['days', 'hours']
       : [meaning];
   });
-  const decisive = plausible.flatMap((meaning) => {
+  const trials = plausible.map((meaning) => {
     const results =
       meaning === 'excused'
         ? [excuse(learner, value)]
         : interpret(meaning, value, learner, assignment);
     const isApplicable = results.length === 1 && !value.isShared;
-    return results.some(changesGrade) ? { meaning, isApplicable } : [];
+    return { meaning, isApplicable, isDecisive: results.some(changesGrade) };
   });
-  const offers = decisive.flatMap(({ meaning, isApplicable }) => (isApplicable ? meaning : []));
-  if (offers.length > 0) return [{ value, learner, offers }];
+  const decisive = trials.filter(({ isDecisive }) => isDecisive);
+  // The true meaning may be one that changes nothing, so those are offered too.
+  const offers = trials.flatMap(({ meaning, isApplicable }) => (isApplicable ? meaning : []));
+  if (decisive.some(({ isApplicable }) => isApplicable)) return [{ value, learner, offers }];
   const fallback = decisive[0]?.meaning === 'excused' ? 'excuse' : decisive[0] && 'time';
   const concern = findConcern(candidate) ?? fallback;
-  return concern ? [{ value, learner, offers, concern }] : [];
+  return concern ? [{ value, learner, offers: [], concern }] : [];
 }
 
 /** Mere words in a file need no question if a more specific question or answer covers that learner in the same file. */

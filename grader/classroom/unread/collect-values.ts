@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { type Arrival, type Arrivals, hasWork, type ReadAttempt } from '../arrivals/arrival.ts';
 import { keyOfAttempt } from '../arrivals/name-learner.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -9,6 +10,7 @@ import { groupBy } from '../group-by.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
 import { foldId } from '../matching/fold.ts';
 import type { NameSearch } from '../matching/name-search.ts';
+import { listUngraded } from './beside-zero.ts';
 import { kindOfName } from './kind-of-file.ts';
 import { type Field, readFields, readOwnFields, rowOf } from './read-fields.ts';
 import { thresholds } from './thresholds.ts';
@@ -95,9 +97,10 @@ function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
     const ids = [search.inRow(field.around[0] ?? []), inRow(row)].findLast((some) => some.length);
     const outer = ids ? row : [...field.around, [name]].find((one) => search.inRow(one).length > 0);
     const people = (ids ?? search.inRow(outer ?? [])).map((id) => byId.get(id)!);
-    const isShared = new Set(people.map(({ attempts }) => attempts[0]?.path)).size > 1;
+    const entries = new Set(people.map(({ attempts }) => attempts[0]?.path));
     // Outside any row, a value among many learners describes the whole list.
-    if (isShared && !ids) return [];
+    if (entries.size > 1 && !ids) return [];
+    const isShared = entries.size > 1 && people.length < byId.size;
     return people.flatMap((learner) => {
       const value = readField(name, field, learner, people, context, outer);
       const isKept = value && (isRecognized(value, field.label) || (isGeneral && !isNotes && ids));
@@ -146,7 +149,13 @@ function readSubmission(learner: Arrival, context: Context): UnreadValue[] {
       return found?.isNearDeadline ? { ...found, ...change } : [];
     }),
   );
-  return [...inFiles, ...inNames];
+  // The course can't read "extension-approved.pdf", but its name says enough.
+  const documents = listUngraded(learner).flatMap(({ name }) => {
+    const field = { label: '', value: basename(name), around: [] };
+    const isLetter = mentions(field.value, 'extension') && !name.endsWith('.ts');
+    return (isLetter && readField(fileNames, field, learner, [], context)) || [];
+  });
+  return [...inFiles, ...inNames, ...documents];
 }
 
 function readField(

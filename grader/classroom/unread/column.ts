@@ -38,7 +38,7 @@ export function describeColumn(
   );
   const teams = shared.filter(([first]) => !isNoGroup(first!.text));
   const isFew =
-    count(filled) <= thresholds.sparseCount ||
+    count(filled) <= Math.max(thresholds.sparseCount, learners.length * thresholds.sparseShare) ||
     count(withWork(filled)) <= working.size * thresholds.sparseShare;
   return {
     isSparse: isFew && count(filled) < learners.length,

@@ -150,6 +150,11 @@ describe('a time that no reader has used', () => {
     },
   );
 
+  it('can be an extension in a document that only its name describes', async () => {
+    const files = { ...late, 'ccruz/extension-approved.pdf': '%PDF\0' };
+    expect((await takeIn(files)).counts[2]).toBe('asked');
+  });
+
   it('is not applied where it does not tell the hour', async () => {
     const files = { ...all, 'list.csv': 'id,Submitted\naabel,2020-12-11\nccruz,2020-12-15' };
     expect((await takeIn(files, { 'list.csv: Submitted': 'submitted' })).counts).toEqual([
@@ -206,6 +211,7 @@ describe('a zero', () => {
     ['names in hand-ins', { 'aabel/README.md': '# Lease\n\nWritten with Cruz, Cora.' }],
     ['names in hand-ins', { 'aabel/lease.ts': '// Authors: aabel, ccruz@uni.example\na' }],
     ['names in hand-ins', { 'aabel/Report Ada Abel, Cora Cruz.pdf': '%PDF\0' }],
+    ['pairs.txt: names', { 'pairs.txt': 'Ada & Cora\nBen' }],
     ['teams.csv: names', { 'teams.csv': 'Team,First,Second\nred,aabel,ccruz' }],
     ['teams.csv: names', { 'teams.csv': 'id,team\naabel,red\nbberg,blue\nccruz,red' }],
     [

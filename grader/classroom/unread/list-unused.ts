@@ -16,8 +16,9 @@ export function listUnused(
   exercises: readonly string[],
   questions: readonly Question[],
 ): string[] {
-  const settled = new Set(unread.filter(({ isSettled }) => isSettled).map(({ source }) => source));
   const isAsked = (subject: string) => questions.some((question) => question.subject === subject);
+  const covered = unread.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
+  const settled = new Set(covered.map(({ source }) => source));
   const columns = unread
     .filter(({ origin, text }) => origin === 'roster' && !isNothing(text))
     .map(({ subject }) => subject);
@@ -37,7 +38,7 @@ export function listUnused(
   );
   const lists = {
     'in the roster': [...new Set(columns)]
-      .filter((name) => !settled.has(name) && !isAsked(name))
+      .filter((name) => !settled.has(name))
       .map((name) => `"${name}"`),
     'beside the submissions': countKinds(loose.map(({ name }) => [name, name])),
     'in the submissions': countKinds(

@@ -44,6 +44,7 @@ export function interpret(
     listTimes(value, [endOfDayMs], assignment).map((untilMs) => ({ untilMs }));
   const extend = (...extensions: (Extension | Extension[])[]) =>
     extensions.flat().map((extension) => withExtension(learner, value, extension, assignment));
+  if (contradicts(value, meaning)) return [];
   switch (meaning) {
     case 'submitted':
       return listTimes(value, [0, endOfDayMs - 59_000], assignment).flatMap((ms) =>
@@ -75,6 +76,14 @@ export function interpret(
     case 'ignore':
       return [learner];
   }
+}
+
+/** A value's own words outrank an answer for its column: "2 days late" is no extension, and "extension until 3 May" no upload. */
+function contradicts({ text, late }: UnreadValue, meaning: Meaning): boolean {
+  const isExtension = mentions(text, 'extension', 'deadline');
+  const isSubmission = late !== undefined || mentions(text, 'submitted');
+  if (meaning === 'submitted' || meaning === 'late') return isExtension && !isSubmission;
+  return /^(?:extension|until|days|hours)$/.test(meaning) && isSubmission && !isExtension;
 }
 
 export function excuse(learner: Arrival, value: UnreadValue): Arrival {

@@ -34,8 +34,11 @@ export function findPartners(
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   // To search all lines of a large class for all learners would take minutes.
   const words = new Set(absent.flatMap(listWords));
-  const find = (texts: readonly string[]) =>
-    splitWords(texts.join(' ')).some(({ text }) => words.has(text)) ? search.inRow(texts) : [];
+  const mayNameAbsent = (texts: readonly string[]) =>
+    splitWords(texts.join(' ')).some(({ text }) => words.has(text));
+  // A teacher's list may have first names only.
+  const findInList = (row: readonly string[]) =>
+    search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
   const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
     const working = team.filter(({ attempts }) => attempts.length > 0);
@@ -57,7 +60,10 @@ export function findPartners(
     ];
     return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
-      return pair('names in hand-ins', line, [person.id, ...find(parts)]);
+      return pair('names in hand-ins', line, [
+        person.id,
+        ...(mayNameAbsent(parts) ? search.inRow(parts) : []),
+      ]);
     });
   });
   const inLists = loose.flatMap((file) =>
@@ -65,7 +71,7 @@ export function findPartners(
       pair(
         `${kindOfName(file.name)}: names`,
         rows.flat().join(', '),
-        rows.some((row) => find(row).length > 0) ? rows.flatMap((row) => search.inRow(row)) : [],
+        rows.some(mayNameAbsent) ? rows.flatMap(findInList) : [],
       ),
     ),
   );

@@ -206,6 +206,10 @@ describe('a column that the course does not know', () => {
 
 it.each<[string, ...Column[]]>([
   ['10 0 10 10', ['Extension (days)', '|-|3|0']],
+  ['10 0 ? 10', ['Xyz', '1|0|2|0']],
+  ['10 0 ? 10', ['Penalty waived', 'yes||yes|']],
+  ['? 0 8 10', ['Notes', 'do not grade|||']],
+  [usual, ['Groupe TD', 'TD1|TD1|TD1|TD2']],
   ['10 0 ? 10', ['extension', '||1h|'], ['Extension (days)', '||3|']],
   ['10 10 8 10', ['group', '-|||'], ['team', 'Red|Red||']],
   [
@@ -408,6 +412,7 @@ describe('an answer', () => {
     [['late', 'excused:Excused'], '9 - 8 10'],
     [['excused:Excused', 'late'], '9 - 8 10'],
     [['excused:Excused', 'ignore:Turned in late'], '10 - 8 10'],
+    [['ignore:Excused', 'ignore:Turned in late'], usual],
     [['excused:Excused', 'ignore'], usual],
   ])('settles only the values that it explains: %j', async (answers, totals) => {
     expect((await grade(status, { Status: answers })).totals).toBe(totals);
@@ -416,6 +421,8 @@ describe('an answer', () => {
   it.each<[Column, string, string]>([
     [['Days', '||some|'], 'days', '10 0 ? 10'],
     [['When', '21/11 at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
+    [['Status', '2 days late||extension until 23.11.2020|'], 'extension', '? 0 10 10'],
+    [['Status', '2 days late||extension of 2 days|'], 'late', '8 0 ? 10'],
     [['Notes', 'Tom Obi|in hospital||'], 'partner', '10 ? 8 10'],
   ])('leaves a value that it cannot read open: %j', async (column, answer, totals) => {
     expect((await grade(rosterWith(column), { [column[0]]: answer })).totals).toBe(totals);
@@ -458,6 +465,11 @@ describe('a workbook', () => {
   it.each([
     ['cell comments=extension', annotate(4, 1, 'comment', 'Until 2020-11-23 23:59'), '10 0 10 10'],
     ['cell comments=extension', annotate(1, 2, 'comment', 'Rin gets 2 more days'), '10 0 10 10'],
+    [
+      'cell comments=extension',
+      annotate(1, 0, 'comment', 'Deadline moved to 23 Nov'),
+      '10 0 10 10',
+    ],
     ['cell comments=excused:in hospital', annotate(3, 3, 'comment', 'in hospital'), '10 - 8 10'],
     ['struck-through rows=excused:tobi', annotate(5, 0, 'struck-through', 'tobi'), '10 0 8 -'],
     ['struck-through cells=ignore', annotate(4, 2, 'struck-through', '2d'), usual],
@@ -487,6 +499,8 @@ it.each([
   ['a footer', `${shape('No.,id,name', '1,ID,FIRST LAST')}\nPrinted on 22 November 2020,,`],
   ['a footer among the ids', `${rosterWith()}\nPrinted on 22 November 2020,`],
   ['a line to sign', `${rosterWith()}\n任课教师签字：,日期：\n共 4 人,`],
+  ['an average without values', `${rosterWith()}\n,Average`],
+  ['a sentence', `${rosterWith()}\nPlease return this list to the office.,`],
   ['a heading', shape('No.,id,name\nLab A,,', '1,ID,FIRST LAST')],
   ["Canvas' test student", `${rosterWith()}\n9001,"Student, Test"`],
   ["Blackboard's preview user", `${rosterWith()}\nklee_previewuser,Kim Lee`],

@@ -120,11 +120,14 @@ export function listLinked(
       ? team.filter((one) => !hasWork(one)).map((one) => [meaning, one])
       : [];
   };
+  const words = `${label} ${text}`;
   const canBeTeam =
     peers.length <= thresholds.maxTeamSize &&
     !isNoGroup(text) &&
     !/^\d+[.,]\d+$/.test(text) &&
-    (column.hasTeams || mentions(`${label} ${text}`, 'team', 'group'));
+    (column.hasTeams ||
+      mentions(words, 'team') ||
+      (mentions(words, 'group') && !mentions(words, 'section')));
   return [
     ...link('partner', [learner.person.id, ...named]),
     ...link('team', canBeTeam ? peers : []),

@@ -5,7 +5,7 @@ export const thresholds = {
   daysAfterDeadline: 180,
   /** Spreadsheets and platforms drop the seconds, so times this close are the same. */
   sameTimeMs: 60_000,
-  /** A column is sparse if at most this share of the learners with work have a value in it... */
+  /** A column is sparse if at most this share of the learners, or of those with work, have a value in it... */
   sparseShare: 0.5,
   /** ...or, in a small class, at most this many learners. */
   sparseCount: 2,

@@ -13,7 +13,7 @@ export interface UnreadValue extends Content {
   /** The column or the kind of file. */
   readonly source: string;
   /**
-   * A `list` lies beside the submissions. A `receipt` is inside most submissions, so the platform added it. A `note` is the
+   * A `list` is beside the submissions. A `receipt` is inside most submissions, so the platform added it. A `note` is the
    * learner's own.
    */
   readonly origin: 'roster' | 'list' | 'receipt' | 'note';

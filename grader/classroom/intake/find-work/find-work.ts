@@ -108,7 +108,9 @@ function nameOf(exercise: Exercise): string {
 function importedNames(texts: readonly string[]): ReadonlySet<string> {
   return new Set(
     texts.flatMap((text) =>
-      [...text.matchAll(/['"`]\.{1,2}\/([^'"`\n]+)['"`]/g)].map(([, path]) => bareName(path!)),
+      [...text.matchAll(/['"`]\.{1,2}\/([^'"`\n]+)['"`]/g)].map(([, path]) =>
+        bareName(path!.replace(/\.js$/, '')),
+      ),
     ),
   );
 }
