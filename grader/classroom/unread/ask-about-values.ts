@@ -138,7 +138,8 @@ function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
 function dropRedundant(findings: readonly Finding[], { unread, partners }: Arrivals): Finding[] {
   const key = ({ source }: UnreadValue, learner: string) => `${source}\n${learner}`;
   const isVague = ({ value, concern, offers }: Finding) =>
-    value.origin === 'list' && (concern === 'remark' || offers.join() === 'excused');
+    value.origin === 'list' &&
+    (concern === 'remark' || concern === 'excuse' || offers.join() === 'excused');
   const covered = new Set([
     ...unread.filter((one) => one.isSettled && !one.isSentence).map((one) => key(one, one.learner)),
     ...findings.filter((one) => !isVague(one)).map((one) => key(one.value, one.learner.person.id)),

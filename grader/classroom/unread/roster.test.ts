@@ -512,6 +512,7 @@ it.each([
   ['Rin may hand in on Monday', '10 0 ? 10'],
   ['Everyone gets an extension of one day', '10 0 ? 10'],
   ['Piet is in hospital', '10 ? 8 10'],
+  ['Rin has until Monday; Piet is in hospital.', '10 ? ? 10'],
   ['Instructor: Dr. Sato', usual],
 ])('reads the footer "%s"', async (line, totals) => {
   expect((await grade(`${shape('No.,id,name', '1,ID,FIRST LAST')}\n${line},,`)).totals).toBe(

@@ -100,7 +100,7 @@ function explainsAbsence({ value, column }: Candidate): boolean {
   const { label, text, origin, aside } = value;
   if (saysExcused(value) || mentions(text, 'noGrade')) return true;
   if (mentions(`${label} ${text}`, 'noWork') || mentions(text, 'team', 'hasWork')) return false;
-  if (column.valuesWithWork.has(text) || column.isConstant) return false;
+  if (!value.isShared && (column.valuesWithWork.has(text) || column.isConstant)) return false;
   if (isNothing(text) && isNothing(column.usual ?? '')) return false;
   if (origin === 'roster' && mentions(label, 'status')) return true;
   if (origin === 'roster' && !aside && (isOtherTopic(label) || saysExtension(value))) return false;
