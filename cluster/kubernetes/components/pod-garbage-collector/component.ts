@@ -2,7 +2,7 @@ import { keyOf } from 'course/kit';
 import { follow, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
-import { isOutOfService, LostPods } from './lost-pods.ts';
+import { isOutOfService, LostPods, unscheduledKey } from './lost-pods.ts';
 
 export const component = defineController({
   name: 'pod garbage collector',
@@ -18,7 +18,8 @@ export const component = defineController({
   start({ client, clock, queue, informer }) {
     const [nodes, pods] = [informer('nodes'), informer('pods')];
     follow(nodes, (node) => queue.add(keyOf(node)));
-    follow(pods, ({ spec }) => {
+    follow(pods, ({ metadata, spec }) => {
+      if (!spec?.nodeName && metadata.deletionTimestamp) queue.add(unscheduledKey);
       if (!spec?.nodeName) return;
       const node = nodes.get('', spec.nodeName);
       if (!node || isOutOfService(node)) queue.add(spec.nodeName);

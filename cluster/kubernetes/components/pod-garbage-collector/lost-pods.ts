@@ -8,6 +8,9 @@ import {
 /** A node that is made again within this time keeps its Pods. */
 const patienceMs = 40_000;
 
+/** The key for Pods that have no node yet. No node can have this name. */
+export const unscheduledKey = '<none>';
+
 /** Whether a node is not ready, and a person has said that its machine is off. */
 export function isOutOfService({ spec, status }: Node): boolean {
   return (
@@ -25,8 +28,9 @@ export interface LostPodsParts {
 }
 
 /**
- * Deletes the Pods of nodes that do not exist, and the terminating Pods of nodes that are out of service, because no kubelet reports
- * their end. A key is the name of a node. Settled by kubernetes pkg/controller/podgc/gc_controller.go, gcOrphaned and gcTerminating.
+ * Fails and deletes the Pods whose end no kubelet will report: those on a node that doesn't exist, and terminating Pods that are
+ * unscheduled or on a node that is out of service. A key is the name of a node, or `unscheduledKey`.
+ * Upstream: kubernetes pkg/controller/podgc/gc_controller.go, gcOrphaned, gcTerminating and gcUnscheduledTerminating.
  */
 export class LostPods implements Controller {
   readonly #parts: LostPodsParts;
@@ -39,11 +43,12 @@ export class LostPods implements Controller {
 
   sync(node: string): SyncResult {
     const { clock, nodes, pods } = this.#parts;
-    const lost = pods.list().filter(({ spec }) => spec?.nodeName === node);
+    const lost = pods.list().filter(({ spec }) => (spec?.nodeName || unscheduledKey) === node);
     const found = nodes.get('', node);
-    if (found && isOutOfService(found))
+    const isUnscheduled = node === unscheduledKey;
+    if (isUnscheduled || (found && isOutOfService(found)))
       for (const pod of lost) if (pod.metadata.deletionTimestamp) this.#delete(pod);
-    if (lost.length === 0 || found) {
+    if (lost.length === 0 || found || isUnscheduled) {
       this.#missing.delete(node);
       return undefined;
     }

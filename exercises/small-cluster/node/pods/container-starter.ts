@@ -48,6 +48,12 @@ export class ContainerStarter {
     return Math.min(this.#lack?.until ?? Number.POSITIVE_INFINITY, ...times);
   }
 
+  /** Drops all pending retries, because the Pod has been stopped for good. */
+  cancel(): void {
+    this.obstacles.clear();
+    this.#lack = undefined;
+  }
+
   /** Whether a container is on its way. A real kubelet waits for it before it looks what to do next. */
   awaits({ metadata }: Stored<Pod>): boolean {
     const { containers } = this.#runtime.podStatus(metadata.uid);

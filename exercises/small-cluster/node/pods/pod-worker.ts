@@ -9,6 +9,7 @@ import { ContainerStarter } from './container-starter.ts';
 import { failLate, findDeadline, hasFailedLate } from './deadline.ts';
 import { observedPod } from './observed-pod.ts';
 import { PodSync } from './pod-sync.ts';
+import { terminateWaitingContainers } from './terminal-status.ts';
 
 /** Asks a container one question; throws when it could not be asked, or has not answered yet. */
 export type Ask = (type: ProbeType, container: Container) => ProbeAnswer;
@@ -73,17 +74,27 @@ export class PodWorker {
       ? this.#sync.end(pod, over)
       : this.#sync.sync(pod, this.#probes.results, now);
     const ended = over !== undefined && !this.#sync.runs(pod);
-    const status = this.#tell(pod, now, ended);
+    const status = ended ? this.#finalStatus(pod, now) : this.#tell(pod, now);
     const { startsAt } = this.#starter;
     const told = isLate && ended ? failLate(status) : status;
     return { status: told, ended, events: [...news, ...probes, ...deeds], startsAt };
   }
 
   /** While a container is on its way in place of one that was stopped, the Pod is not over, as it would seem. */
-  #tell(pod: Stored<Pod>, now: number, ended: boolean): PodStatus {
-    const status = this.#parts.status.nextStatus(this.#observed(pod, now), now, ended);
-    const isReplaced = isOver(status) && !ended && this.#starter.awaits(pod);
+  #tell(pod: Stored<Pod>, now: number): PodStatus {
+    const status = this.#parts.status.nextStatus(this.#observed(pod, now), now, false);
+    const isReplaced = isOver(status) && this.#starter.awaits(pod);
     return isReplaced ? (this.#last?.status ?? status) : status;
+  }
+
+  /** A stopped Pod always reaches a terminal phase, even if it never started. Its Job may be waiting for that. */
+  #finalStatus(pod: Stored<Pod>, now: number): PodStatus {
+    this.#starter.cancel();
+    const { nextStatus } = this.#parts.status;
+    const observed = this.#observed(pod, now);
+    const status = nextStatus(observed, now, true);
+    const failed = { ...observed, status: { ...observed.status, phase: 'Failed' } };
+    return terminateWaitingContainers(isOver(status) ? status : nextStatus(failed, now, true));
   }
 
   #observed(pod: Stored<Pod>, now: number): Stored<Pod> {
