@@ -33,7 +33,10 @@ export const component = defineController({
     followOwners(queue, 'Job', jobs, pods);
     follow(pods, (pod) => {
       const key = orphans.keyFor(pod);
-      const isAdoptable = jobs.list(pod.metadata.namespace).some((job) => isMeant(job, pod));
+      const { namespace, deletionTimestamp } = pod.metadata;
+      const isAdoptable =
+        !deletionTimestamp &&
+        jobs.list(namespace).some((job) => !job.metadata.deletionTimestamp && isMeant(job, pod));
       if (key && !isAdoptable) queue.add(key);
     });
     const { JobController } = parts['controllers/job'];

@@ -49,7 +49,7 @@ export class IndexedPods extends RelayClient {
     const job = owner && findObject(this.#server, 'jobs', namespace, owner.name);
     if (!job || !isIndexed(job)) return pod;
     const done = readRanges(job.status?.completedIndexes ?? '');
-    const present = this.#podsOf(job).filter((each) => podOutcome(each) !== 'failed');
+    const present = this.#podsOf(job).filter((each) => !podOutcome(each));
     const taken = new Set([...done, ...present.map(indexOf)]);
     let index = 0;
     while (taken.has(index)) index += 1;
@@ -69,10 +69,15 @@ export class IndexedPods extends RelayClient {
 
   #tell(job: Job): Job {
     if (!isIndexed(job)) return job;
+    // A deleted Pod that has been counted as failed may still succeed. Its index has to run again.
+    const { succeeded = [] } = job.status?.uncountedTerminatedPods ?? {};
     const done = this.#podsOf(job as Stored<Job>)
-      .filter((pod) => podOutcome(pod) === 'succeeded')
+      .filter(({ metadata }) => succeeded.includes(metadata.uid))
       .map(indexOf);
-    const before = readRanges(job.status?.completedIndexes ?? '');
+    // The controller's new status lacks the field, and the Pods of earlier indexes may be gone.
+    const { namespace = '', name = '' } = job.metadata ?? {};
+    const stored = findObject(this.#server, 'jobs', namespace, name);
+    const before = readRanges(stored?.status?.completedIndexes ?? '');
     const completedIndexes = writeRanges([...new Set([...before, ...done])]);
     return { ...job, status: { ...job.status, ...(completedIndexes && { completedIndexes }) } };
   }

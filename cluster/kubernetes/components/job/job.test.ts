@@ -177,3 +177,58 @@ describe('with a podFailurePolicy', () => {
     expect(ends()?.at(-1)).toEqual(['Failed', 'BackoffLimitExceeded']);
   });
 });
+
+describe.each([
+  { podReplacementPolicy: 'Failed' },
+  {
+    podFailurePolicy: {
+      rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [42] } }],
+    },
+  },
+])('a Job that waits for deleted Pods to fail: %j', (policy) => {
+  const main = { name: 'sum', image: 'busybox' };
+
+  it('counts and replaces a deleted Pod that was never scheduled', () => {
+    const spec = { restartPolicy: 'Never', containers: [main], nodeSelector: { disk: 'none' } };
+    start({ ...policy, template: { spec } });
+    const { name } = test.pods[0]!.metadata;
+    test.you.delete('pods', 'default', name);
+    test.pass(15);
+    expect(test.pods.map(({ metadata }) => metadata.name)).not.toContain(name);
+    expect(job().status).toMatchObject({ failed: 1, active: 1, terminating: 0 });
+  });
+});
+
+it('an Indexed Job reruns an index whose Pod succeeded after it was deleted and counted as failed', () => {
+  start({ completions: 1, completionMode: 'Indexed' });
+  const { name, finalizers = [] } = running()[0]!.metadata;
+  const held = { metadata: { finalizers: [...finalizers, 'example.com/hold'] } };
+  test.you.patch('pods', 'default', name, { type: 'merge', patch: held });
+  test.you.delete('pods', 'default', name);
+  test.pass(3);
+  const pod = test.you.get('pods', 'default', name);
+  test.you.updateStatus('pods', { ...pod, status: { ...pod.status, phase: 'Succeeded' } });
+  test.pass(15);
+  expect(running().map(({ spec }) => spec?.hostname)).toEqual(['sum-0']);
+  expect(job().status?.completedIndexes).toBeUndefined();
+});
+
+it('a Pod that loses its owner while it is terminating is released from the finalizer', () => {
+  start();
+  const { name } = running()[0]!.metadata;
+  test.you.delete('pods', 'default', name);
+  const patch = { metadata: { ownerReferences: null } };
+  test.you.patch('pods', 'default', name, { type: 'merge', patch });
+  test.pass(40);
+  expect(test.pods.map(({ metadata }) => metadata.name)).not.toContain(name);
+});
+
+it('an Indexed Job remembers a completed index after its Pod is deleted', () => {
+  start({ completions: 3, completionMode: 'Indexed' });
+  const first = running()[0]!;
+  end(first, 0);
+  test.you.delete('pods', 'default', first.metadata.name);
+  end(running()[0]!, 0);
+  expect(running().map(({ spec }) => spec?.hostname)).toEqual(['sum-2']);
+  expect(job().status?.completedIndexes).toBe('0-1');
+});
