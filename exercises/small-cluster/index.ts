@@ -74,4 +74,5 @@ export {
   referTo,
 } from './workloads/own-pods.ts';
 export { restoringPatch } from './workloads/restoring-patch.ts';
+export { makeClaims } from './workloads/statefulset/claims.ts';
 export { StatefulSetController } from './workloads/statefulset/statefulset-controller.ts';

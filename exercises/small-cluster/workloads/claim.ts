@@ -8,7 +8,7 @@ import { referTo } from './own-pods.ts';
  */
 export function claim(
   client: Client,
-  resource: 'pods' | 'replicasets',
+  resource: 'pods' | 'replicasets' | 'controllerrevisions',
   workload: Stored,
   objects: readonly Stored[],
   finalizer?: string,

@@ -141,3 +141,14 @@ it('says why it has no Pods', () => {
   expect(event).toMatchObject({ type: 'Warning', reason: 'FailedCreate' });
   expect(event?.message).toMatch(/^Error creating: pods "agent-\w+" is forbidden: exceeded quota/);
 });
+
+it('a recreated DaemonSet adopts the revisions and Pods that were orphaned', () => {
+  start();
+  const names = () => test.pods.map(({ metadata }) => metadata.name).sort();
+  const before = names();
+  test.you.delete('daemonsets', 'default', 'agent', { propagationPolicy: 'Orphan' });
+  test.pass(5);
+  start();
+  expect(status()).toMatchObject({ currentNumberScheduled: 2, updatedNumberScheduled: 2 });
+  expect(names()).toEqual(before);
+});

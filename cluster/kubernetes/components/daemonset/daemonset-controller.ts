@@ -1,6 +1,7 @@
 import { type Controller, deepEqual, type SyncResult, splitKey } from 'course/kit';
 import { claim, findObject, keepRevision, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
+import { adoptRevisions } from '../adopt-revisions.ts';
 import { DaemonPods, type DaemonPodsOptions } from './daemon-pods.ts';
 import { daemonSetStatus } from './daemonset-status.ts';
 import { FailedPodBackOff } from './failed-pod-back-off.ts';
@@ -30,6 +31,7 @@ export class DaemonSetController implements Controller {
     if (!set?.spec || set.metadata.deletionTimestamp) return undefined;
     const { template, updateStrategy } = set.spec;
     claim(client, 'pods', set, client.list('pods', namespace).items);
+    adoptRevisions(client, set);
     const { metadata } = keepRevision(client, set);
     // Revisions of an older course have no label, and their Pods have their names.
     const revision = metadata.labels?.[revisionLabel] ?? metadata.name;

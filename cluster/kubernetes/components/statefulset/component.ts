@@ -1,6 +1,9 @@
-import { StatefulSetController, tellPod } from '#small-cluster';
+import { keyOf, splitKey } from 'course/kit';
+import { findObject, StatefulSetController, tellPod } from '#small-cluster';
 import { defineController } from '../../component.ts';
+import { adoptRevisions } from '../adopt-revisions.ts';
 import { allow, controllerRole, read } from '../roles.ts';
+import { restoreClaims } from './restore-claims.ts';
 
 export const component = defineController({
   name: 'statefulset controller',
@@ -17,15 +20,31 @@ export const component = defineController({
   ),
   tells: { pods: tellPod },
   start({ parts, client, clock, events, queue, informer }) {
+    const statefulSets = informer('statefulsets');
+    informer('persistentvolumeclaims').addEventHandler({
+      onDelete(gone) {
+        const { namespace } = ('lastKnown' in gone ? gone.lastKnown : gone).metadata;
+        for (const set of statefulSets.list(namespace)) queue.add(keyOf(set));
+      },
+    });
     const controller = new StatefulSetController({
       client,
       clock,
       events,
       queue,
       planner: parts['controllers/statefulset'],
-      statefulSets: informer('statefulsets'),
+      statefulSets,
       pods: informer('pods'),
     });
-    return { controller };
+    const sync = (key: string) => {
+      const { namespace, name } = splitKey(key);
+      const set = findObject(client, 'statefulsets', namespace, name);
+      if (!set || set.metadata.deletionTimestamp) return undefined;
+      adoptRevisions(client, set);
+      const result = controller.sync(key);
+      restoreClaims(client, set);
+      return result;
+    };
+    return { controller: { sync } };
   },
 });

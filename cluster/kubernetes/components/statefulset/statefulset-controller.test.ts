@@ -129,3 +129,31 @@ it('says why it has no Pods', () => {
     /^create Pod web-0 in StatefulSet web failed error: pods "web-0" is forbidden: exceeded quota/,
   );
 });
+
+it('a recreated StatefulSet adopts the revisions and Pods that were orphaned', () => {
+  start({ replicas: 1 });
+  test.pass(5);
+  const { uid } = test.pods[0]!.metadata;
+  test.you.delete('statefulsets', 'default', 'web', { propagationPolicy: 'Orphan' });
+  test.pass(5);
+  start({ replicas: 2 });
+  test.pass(10);
+  expect(status()).toMatchObject({ readyReplicas: 2, updatedReplicas: 2 });
+  expect(test.pods[0]!.metadata.uid).toBe(uid);
+});
+
+it('a StatefulSet recreates the deleted claim of a pending Pod', () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  test.pass(3);
+  test.you.patch('nodes', '', 'node-1', {
+    type: 'merge',
+    patch: { spec: { unschedulable: true } },
+  });
+  start({ replicas: 1, volumeClaimTemplates: [{ metadata: { name: 'www' }, spec }] });
+  test.pass(5);
+  test.you.delete('persistentvolumeclaims', 'default', 'www-web-0');
+  test.pass(5);
+  expect(test.you.list('persistentvolumeclaims').items).toMatchObject([
+    { metadata: { name: 'www-web-0' } },
+  ]);
+});
