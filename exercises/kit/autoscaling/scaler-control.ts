@@ -9,6 +9,7 @@ import type {
   LabelSelector,
   Stored,
 } from '../kubernetes.ts';
+import { replicaSetOf } from '../replicaset/replication-controller.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { formatTime } from '../time.ts';
 import { unlessGone } from '../unless-gone.ts';
@@ -51,6 +52,7 @@ export interface ScalerView {
 const scalable = {
   Deployment: 'deployments',
   ReplicaSet: 'replicasets',
+  ReplicationController: 'replicationcontrollers',
   StatefulSet: 'statefulsets',
 } as const;
 
@@ -147,7 +149,10 @@ export class ScalerControl {
           message: `no matches for kind "${kind}" that can be scaled`,
         });
       const resource = scalable[kind as keyof typeof scalable];
-      return this.#parts.client.get(resource, namespace, name) as Scalable;
+      const { client } = this.#parts;
+      if (resource === 'replicationcontrollers')
+        return replicaSetOf(client.get(resource, namespace, name));
+      return client.get(resource, namespace, name) as Scalable;
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 404) throw error;
       const what = "get the target's current scale";

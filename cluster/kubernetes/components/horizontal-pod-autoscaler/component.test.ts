@@ -89,3 +89,16 @@ it('a workload that is scaled to 0 stays there', () => {
   test.pass(60);
   expect(replicas()).toBe(0);
 });
+
+it('an autoscaler scales a ReplicationController by the load of its own Pods', () => {
+  const { template } = test.you.get('deployments', 'default', 'web').spec!;
+  test.you.delete('deployments', 'default', 'web');
+  test.you.create('replicationcontrollers', { metadata: { name: 'web' }, spec: { template } });
+  const scaleTargetRef = { apiVersion: 'v1', kind: 'ReplicationController', name: 'web' };
+  const patch = { spec: { scaleTargetRef } };
+  test.you.patch('horizontalpodautoscalers', 'default', 'web', { type: 'merge', patch });
+  test.deploy('other', 1);
+  load = 1000;
+  test.pass(20);
+  expect(test.you.get('replicationcontrollers', 'default', 'web').spec?.replicas).toBe(2);
+});

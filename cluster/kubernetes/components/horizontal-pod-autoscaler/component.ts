@@ -17,6 +17,8 @@ export const component = defineController({
     allow(['update'], 'autoscaling', 'horizontalpodautoscalers/status'),
     allow(['get'], 'apps', 'deployments', 'replicasets', 'statefulsets'),
     allow(['patch'], 'apps', 'deployments/scale', 'replicasets/scale', 'statefulsets/scale'),
+    allow(['get'], '', 'replicationcontrollers'),
+    allow(['patch'], '', 'replicationcontrollers/scale'),
     allow(['list'], '', 'pods'),
   ),
   tells: { deployments: tellScaling, replicasets: tellScaling, statefulsets: tellScaling },
