@@ -1,0 +1,17 @@
+import { it } from 'vitest';
+import { simulateCluster } from '../client/testing/simulate-cluster.ts';
+import { runScenario } from './testing/convergence/run-scenario.ts';
+import { TimedMachine } from './testing/convergence/timed-machine.ts';
+import { loadReferences } from './testing/references.ts';
+
+const range = process.env.CONVERGENCE_SEEDS ?? '1-8';
+const [first = 0, last = first] = range.split('-').map(Number);
+if (!/^\d+(-\d+)?$/.test(range) || last < first)
+  throw new Error(
+    `CONVERGENCE_SEEDS is "${range}". Set it to a seed or a range, such as 17 or 1-300.`,
+  );
+const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+
+it.each(seeds)('the cluster converges once random faults are lifted: seed %i', async (seed) => {
+  await runScenario(simulateCluster(await loadReferences(), TimedMachine), seed);
+});

@@ -1,0 +1,231 @@
+import { deepEqual, isPodReady, type ResourceName } from 'course/kit';
+import type { Json } from '../../../client/cluster-client.ts';
+import { namespaces } from './chaos.ts';
+import { nameOf, type Session } from './session.ts';
+
+/** The objects of a cluster at one moment, by resource. */
+type Snapshot = Record<string, Json[]>;
+
+/** What must hold for one object: for each fact, the actual value and the expected one. */
+type Facts = Record<string, readonly [actual: unknown, expected: unknown]>;
+
+const invariants = {
+  nodes: ({ spec, status }) => ({
+    taints: [spec.taints ?? [], []],
+    Ready: [hasCondition(status, 'Ready'), true],
+  }),
+  namespaces: () => ({}),
+  configmaps: () => ({}),
+  controllerrevisions: () => ({}),
+  endpointslices: () => ({}),
+  endpoints: () => ({}),
+  pods: (pod) => ({
+    finalizers: [pod.metadata.finalizers ?? [], []],
+    ...(isFinished(pod)
+      ? { 'running containers': [countRunning(pod), 0], Ready: [isPodReady(pod), false] }
+      : {
+          phase: [pod.status.phase, 'Running'],
+          Ready: [isPodReady(pod), true],
+          'still running its task': [pod.spec.restartPolicy !== 'Always', false],
+        }),
+  }),
+  replicationcontrollers: (owner, all) => replicaFacts(owner, activePods(owner, all)),
+  replicasets: (owner, all) => replicaFacts(owner, activePods(owner, all)),
+  deployments(owner, all) {
+    const pods = dependents(owner, all.replicasets!).flatMap((set) => activePods(set, all));
+    return {
+      ...replicaFacts(owner, pods),
+      ...statusFacts(owner, { updatedReplicas: pods.length, unavailableReplicas: 0 }),
+      Available: [hasCondition(owner.status, 'Available'), true],
+    };
+  },
+  statefulsets(owner, all) {
+    const { metadata, spec, status } = owner;
+    const pods = dependents(owner, all.pods!);
+    const names = Array.from({ length: spec.replicas }, (_, index) => `${metadata.name}-${index}`);
+    const updated = pods.filter((pod) => revisionOf(pod) === status?.updateRevision);
+    const { partition = spec.replicas } = spec.updateStrategy.rollingUpdate ?? {};
+    const outdated = names.slice(partition).filter((name) => !namesOf(updated).includes(name));
+    return {
+      ...replicaFacts(owner, pods),
+      ...statusFacts(owner, { updatedReplicas: updated.length }),
+      Pods: [namesOf(pods), names],
+      'outdated Pods': [outdated, []],
+    };
+  },
+  daemonsets(owner, all) {
+    const pods = dependents(owner, all.pods!);
+    const count = all.nodes!.length;
+    return {
+      nodes: [pods.map(({ spec }) => spec.nodeName).sort(), namesOf(all.nodes!)],
+      ...statusFacts(owner, {
+        observedGeneration: owner.metadata.generation,
+        desiredNumberScheduled: count,
+        currentNumberScheduled: count,
+        numberReady: count,
+        numberAvailable: count,
+        numberMisscheduled: 0,
+        ...(owner.spec.updateStrategy.type !== 'OnDelete' && { updatedNumberScheduled: count }),
+      }),
+    };
+  },
+  jobs(job, all) {
+    const { spec, status = {} } = job;
+    const isComplete = hasCondition(status, 'Complete');
+    const { completions = 1 } = spec;
+    return {
+      'either Complete or Failed': [isComplete !== hasCondition(status, 'Failed'), true],
+      'active Pods': [namesOf(activePods(job, all)), []],
+      'uncounted Pods': [Object.values(status.uncountedTerminatedPods ?? {}).flat(), []],
+      ...statusFacts(job, { active: 0, ready: 0, terminating: 0 }),
+      ...(isComplete && { 'enough successes': [status.succeeded >= completions, true] }),
+      ...(isComplete &&
+        spec.completionMode === 'Indexed' &&
+        statusFacts(job, { succeeded: completions, completedIndexes: `0-${completions - 1}` })),
+    };
+  },
+  cronjobs: ({ status }) => ({ 'status.active': [status?.active ?? [], []] }),
+  services(service, all) {
+    const { name } = service.metadata;
+    const ready = selectPods(service, service.spec.selector, all).filter(isPodReady);
+    const expected = ready.map(({ status }) => status.podIP).sort();
+    const inSlices = dependents(service, all.endpointslices!)
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap(({ addresses }) => addresses);
+    const inEndpoints = neighbors(service, all.endpoints!)
+      .filter(({ metadata }) => metadata.name === name)
+      .flatMap(({ subsets }) => subsets ?? [])
+      .flatMap(({ addresses }) => addresses ?? [])
+      .map(({ ip }) => ip);
+    return {
+      EndpointSlices: [inSlices.sort(), expected],
+      Endpoints: [inEndpoints.sort(), expected],
+    };
+  },
+  poddisruptionbudgets(budget, all) {
+    const pods = selectPods(budget, budget.spec.selector.matchLabels, all);
+    return statusFacts(budget, {
+      currentHealthy: pods.filter(isPodReady).length,
+      disruptedPods: 0,
+    });
+  },
+  resourcequotas(quota, all) {
+    const pods = neighbors(quota, all.pods!).filter((pod) => !isFinished(pod));
+    return { 'status.used.pods': [quota.status?.used?.pods, String(pods.length)] };
+  },
+  horizontalpodautoscalers(autoscaler, all) {
+    const { scaleTargetRef, minReplicas, maxReplicas } = autoscaler.spec;
+    const targets = neighbors(autoscaler, all[`${scaleTargetRef.kind.toLowerCase()}s`]!);
+    const target = targets.find(({ metadata }) => metadata.name === scaleTargetRef.name);
+    // An autoscaler leaves zero replicas alone.
+    if (!target?.spec.replicas) return {};
+    const { replicas } = target.spec;
+    return {
+      replicas: [replicas, Math.min(Math.max(replicas, minReplicas), maxReplicas)],
+      ...statusFacts(autoscaler, { currentReplicas: replicas }),
+    };
+  },
+  persistentvolumeclaims: () => ({}),
+  persistentvolumes: (volume) => statusFacts(volume, { phase: 'Bound' }),
+} satisfies Partial<Record<ResourceName, (object: Json, all: Snapshot) => Facts>>;
+
+/** Describes every way in which the cluster hasn't converged yet. */
+export async function findViolations(session: Session): Promise<string[]> {
+  const all: Snapshot = {};
+  for (const resource of Object.keys(invariants) as ResourceName[])
+    all[resource] = (await session.list(resource)).filter(
+      ({ metadata }) => !metadata.namespace || namespaces.includes(metadata.namespace),
+    );
+  const uids = new Set(Object.values(all).flatMap((list) => list.map((each) => each.metadata.uid)));
+  const violations = Object.entries(invariants).flatMap(([resource, getFacts]) =>
+    all[resource]!.flatMap((object) => {
+      const { deletionTimestamp, finalizers = [], ownerReferences = [] } = object.metadata;
+      const subject = `${resource} ${nameOf(object)}`;
+      if (deletionTimestamp) return [`${subject} is Terminating, with finalizers [${finalizers}]`];
+      const missing = ownerReferences.filter(({ uid }: Json) => !uids.has(uid));
+      return formatViolations(subject, {
+        'missing owners': [missing, []],
+        ...getFacts(object, all),
+      });
+    }),
+  );
+  const onMachines = Object.entries(session.backend.machines).flatMap(([node, { running }]) => {
+    const pods = all.pods!.filter(({ spec }) => spec.nodeName === node);
+    const reported = pods.reduce((sum, pod) => sum + countRunning(pod), 0);
+    return formatViolations(node, { 'running containers': [running.length, reported] });
+  });
+  return [...violations, ...onMachines];
+}
+
+function formatViolations(subject: string, facts: Facts): string[] {
+  return Object.entries(facts)
+    .filter(([, [actual, expected]]) => !deepEqual(actual, expected))
+    .map(
+      ([fact, [actual, expected]]) =>
+        `${subject}: ${fact} is ${JSON.stringify(actual)}, expected ${JSON.stringify(expected)}`,
+    );
+}
+
+function replicaFacts(owner: Json, pods: readonly Json[]): Facts {
+  return {
+    'number of Pods': [pods.length, owner.spec.replicas],
+    ...statusFacts(owner, {
+      observedGeneration: owner.metadata.generation,
+      replicas: pods.length,
+      readyReplicas: pods.length,
+      availableReplicas: pods.length,
+    }),
+  };
+}
+
+/** A field that is absent counts as 0. */
+function statusFacts({ status }: Json, expected: object): Facts {
+  return Object.fromEntries(
+    Object.entries(expected).map(([field, value]) => [
+      `status.${field}`,
+      [status?.[field] ?? 0, value],
+    ]),
+  );
+}
+
+function dependents(owner: Json, objects: readonly Json[]): Json[] {
+  return objects.filter(({ metadata }) =>
+    metadata.ownerReferences?.some(({ uid }: Json) => uid === owner.metadata.uid),
+  );
+}
+
+function neighbors(object: Json, objects: readonly Json[]): Json[] {
+  return objects.filter(({ metadata }) => metadata.namespace === object.metadata.namespace);
+}
+
+function activePods(owner: Json, all: Snapshot): Json[] {
+  return dependents(owner, all.pods!).filter((pod) => !isFinished(pod));
+}
+
+function selectPods(object: Json, { app }: Json, all: Snapshot): Json[] {
+  return neighbors(object, all.pods!).filter(({ metadata }) => metadata.labels?.app === app);
+}
+
+function namesOf(objects: readonly Json[]): string[] {
+  return objects.map(({ metadata }) => metadata.name).sort();
+}
+
+function revisionOf({ metadata }: Json): string | undefined {
+  return metadata.labels?.['controller-revision-hash'];
+}
+
+function isFinished({ status }: Json): boolean {
+  return status.phase === 'Succeeded' || status.phase === 'Failed';
+}
+
+function countRunning({ status }: Json): number {
+  const { initContainerStatuses = [], containerStatuses = [] } = status;
+  return [...initContainerStatuses, ...containerStatuses].filter(({ state }) => state.running)
+    .length;
+}
+
+function hasCondition(status: Json, type: string): boolean {
+  return (
+    status?.conditions?.some((each: Json) => each.type === type && each.status === 'True') ?? false
+  );
+}

@@ -1,0 +1,76 @@
+import type { ClusterClient } from '../../../client/cluster-client.ts';
+import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
+import { Chance } from './chance.ts';
+import { Chaos, namespaces } from './chaos.ts';
+import { findViolations } from './invariants.ts';
+import { type Workload, workloadSpecs } from './manifests.ts';
+import { Session } from './session.ts';
+import type { TimedMachine } from './timed-machine.ts';
+
+const actionCount = 60;
+/** The steps between two actions, in seconds. Most actions interrupt the previous one. The longest pause gets a node declared lost. */
+const pauses = [
+  [],
+  [],
+  [],
+  [0.1],
+  [0.1],
+  [1],
+  [0.1, 1],
+  [0.1, 1, 2],
+  [1, 1, 2, 5],
+  [5, 10, 10, 10, 10, 10],
+];
+/** Longer than the longest backoff, which is the 1,000 seconds of a work queue. */
+const timeoutSeconds = 1800;
+const pollSeconds = 50;
+const stepSeconds = 10;
+
+/** Disturbs a new cluster at random, lifts the faults and deletes the namespaces. Throws unless the cluster converges both times. */
+export async function runScenario(
+  client: ClusterClient<SimulatedBackend<TimedMachine>>,
+  seed: number,
+): Promise<void> {
+  const session = new Session(client);
+  const chance = new Chance(seed);
+  // A scenario with few kinds of workloads hits each of them more often. Consecutive seeds cover all kinds.
+  const kinds = Object.keys(workloadSpecs) as Workload[];
+  const chaos = new Chaos(session, chance, [kinds[seed % kinds.length]!, chance.pick(kinds)]);
+  try {
+    await chaos.setUp();
+    for (let count = 0; count < actionCount; count++) {
+      await chaos.act();
+      for (const seconds of chance.pick(pauses)) await session.step(seconds);
+    }
+    session.note('LIFT ALL FAULTS');
+    await chaos.liftFaults();
+    await waitForConvergence(session);
+    for (const name of namespaces) await session.delete('namespaces', { metadata: { name } });
+    await waitForConvergence(session);
+  } catch (cause) {
+    const message = `Seed ${seed} failed. To run it again, set CONVERGENCE_SEEDS=${seed}.`;
+    const report = [message, (cause as Error).message, '', 'Actions:', ...session.log];
+    throw new Error(report.join('\n'), { cause });
+  }
+}
+
+async function waitForConvergence(session: Session): Promise<void> {
+  let violations: string[] = [];
+  for (let waited = 0; waited < timeoutSeconds; waited += pollSeconds) {
+    for (let step = 0; step < pollSeconds / stepSeconds; step++) await session.step(stepSeconds);
+    await releaseDeletedClaims(session);
+    const [fault] = session.backend.faults;
+    if (fault) throw new Error(`${fault.component} crashed: ${fault.error}`);
+    violations = await findViolations(session);
+    if (violations.length === 0) return;
+  }
+  throw new Error([`After ${timeoutSeconds} seconds:`, ...violations].join('\n'));
+}
+
+/** As in Kubernetes, a deleted claim stays until somebody deletes the Pod that uses it. */
+async function releaseDeletedClaims(session: Session): Promise<void> {
+  for (const { metadata } of await session.list('persistentvolumeclaims')) {
+    const pod = { namespace: metadata.namespace, name: metadata.name.replace(/^data-/, '') };
+    if (metadata.deletionTimestamp) await session.delete('pods', { metadata: pod });
+  }
+}
