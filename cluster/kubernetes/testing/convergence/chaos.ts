@@ -32,10 +32,15 @@ export class Chaos {
   }
 
   async setUp(): Promise<void> {
-    for (const node of nodes) this.#repairMachine(node);
+    this.#session.note('no node can pull web:2');
+    for (const node of nodes) {
+      this.#repairMachine(node);
+      this.#session.backend.machines[node]!.images.delete('web:2');
+    }
     for (const name of namespaces) await this.#session.create('namespaces', named(name));
     await this.#session.create('priorityclasses', { ...named('urgent'), value: 1000 });
     await this.#session.create('configmaps', settings('red'));
+    for (let count = 0; count < 3; count++) await this.#createWorkload();
   }
 
   /** Performs one random action. */
@@ -46,13 +51,13 @@ export class Chaos {
       [3, () => this.#scale()],
       [4, () => this.#rollOut()],
       [2, () => this.#changePolicy()],
-      [2, () => this.#suspend()],
+      [1, () => this.#suspend()],
       [8, () => this.#deletePod()],
-      [4, () => this.#deleteWorkload()],
+      [3, () => this.#deleteWorkload()],
       [2, () => this.#deleteDependency()],
       [2, () => this.#detachPod()],
       [2, () => this.#holdPod()],
-      [1, () => this.#toggleNamespace()],
+      [1, () => this.#session.delete('namespaces', named('blue'))],
       [1, () => this.#preempt()],
       [4, () => this.#disturbMachine()],
       [4, () => this.#disturbNode()],
@@ -100,6 +105,7 @@ export class Chaos {
     const spec = this.#chance.pick([fresh, this.#specs.get(key) ?? fresh]);
     if ((await this.#session.list(resource)).some((each) => nameOf(each) === key)) return;
     this.#specs.set(key, spec);
+    if (namespace === 'blue') await this.#session.create('namespaces', named(namespace));
     await this.#session.create(resource, {
       metadata: { namespace, name, labels: { app: name } },
       spec,
@@ -192,14 +198,6 @@ export class Chaos {
     return this.#withAny(resources, (resource, object) => this.#session.delete(resource, object));
   }
 
-  async #toggleNamespace(): Promise<void> {
-    const namespace = named(this.#chance.pick(namespaces));
-    const existing = await this.#session.list('namespaces');
-    if (existing.some(({ metadata }) => metadata.name === namespace.metadata.name))
-      await this.#session.delete('namespaces', namespace);
-    else await this.#session.create('namespaces', namespace);
-  }
-
   /** Creates a Pod that needs a whole node. */
   #preempt(): Promise<void> {
     const containers = [{ name: 'main', image: 'web:1', resources: { requests: { cpu: '4' } } }];
@@ -238,7 +236,8 @@ export class Chaos {
 
   #disturbNode(): Promise<void> {
     const session = this.#session;
-    const node = this.#chance.pick(nodes);
+    // With both nodes down most of the time, few Pods would ever start.
+    const node = this.#chance.pick(['node-1', 'node-2', 'node-2', 'node-2']);
     const taint = (key: string, effect: string) => () =>
       session.patch('nodes', named(node), { spec: { taints: [{ key, effect }] } });
     return this.#chance.pick([

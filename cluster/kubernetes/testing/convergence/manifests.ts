@@ -99,7 +99,7 @@ function jobSpec(chance: Chance, app: string): object {
     'podFailurePolicy' in failureHandling ? 'Never' : chance.pick(['Never', 'OnFailure']);
   return {
     template: { metadata: { labels: { app } }, spec: podSpec(chance, restartPolicy) },
-    backoffLimit: chance.pick([0, 2, 6]),
+    backoffLimit: chance.pick([0, 2, 6, 6]),
     ...chance.pick([{}, { completions: 3 }, { completions: 3, completionMode: 'Indexed' }]),
     ...failureHandling,
     ...policies.jobs(chance),

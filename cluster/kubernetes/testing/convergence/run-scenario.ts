@@ -7,7 +7,8 @@ import { type Workload, workloadSpecs } from './manifests.ts';
 import { Session } from './session.ts';
 import type { TimedMachine } from './timed-machine.ts';
 
-const actionCount = 60;
+/** Long scenarios reach rare states. In short ones, later actions are less likely to hide a bug. */
+const actionCounts = [10, 15, 25, 60];
 /** The steps between two actions, in seconds. Most actions interrupt the previous one. The longest pause gets a node declared lost. */
 const pauses = [
   [],
@@ -35,13 +36,18 @@ export async function runScenario(
   const chance = new Chance(seed);
   // A scenario with few kinds of workloads hits each of them more often. Consecutive seeds cover all kinds.
   const kinds = Object.keys(workloadSpecs) as Workload[];
-  const chaos = new Chaos(session, chance, [kinds[seed % kinds.length]!, chance.pick(kinds)]);
+  // Jobs come up most often, because only their Pods have finalizers.
+  const second = chance.pick(['jobs', chance.pick(kinds)]);
+  const chaos = new Chaos(session, chance, [kinds[seed % kinds.length]!, second]);
   try {
     await chaos.setUp();
-    for (let count = 0; count < actionCount; count++) {
+    for (let left = chance.pick(actionCounts); left > 0; left--) {
       await chaos.act();
       for (const seconds of chance.pick(pauses)) await session.step(seconds);
     }
+    // A later action often frees a stuck Pod by accident. Nothing comes after these deletions.
+    for (const pod of await session.list('pods'))
+      if (chance.pick([true, false])) await session.delete('pods', pod);
     session.note('LIFT ALL FAULTS');
     await chaos.liftFaults();
     await waitForConvergence(session);
