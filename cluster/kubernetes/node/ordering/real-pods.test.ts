@@ -224,3 +224,13 @@ it('a Pod that is deleted while its container is on its way ends, and nothing is
     'remove-pod',
   ]);
 });
+
+it("a Pod that never restarts fails if its image is changed to one that can't be pulled", () => {
+  const node = new Node({}, { restartPolicy: 'Never' });
+  node.pass(5);
+  const { pod } = node;
+  const containers = [{ name: 'app', image: 'typo' }];
+  node.cluster.server.update('pods', { ...pod, spec: { ...pod.spec, containers } });
+  node.pass(10);
+  expect(node.pod.status?.phase).toBe('Failed');
+});

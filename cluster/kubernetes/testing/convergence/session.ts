@@ -66,9 +66,9 @@ export class Session {
     );
   }
 
-  async interfere(deed: Interference): Promise<void> {
-    this.note(Object.values(deed).join(' '));
-    await this.backend.ask({ deed }, 'done');
+  async interfere(action: Interference): Promise<void> {
+    this.note(Object.values(action).join(' '));
+    await this.backend.ask({ deed: action }, 'done');
   }
 
   /** A random request may hit a quota, a budget, or a name that is missing or taken. Any other error fails the test. */

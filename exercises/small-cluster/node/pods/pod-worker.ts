@@ -60,8 +60,9 @@ export class PodWorker {
     const isSame = this.#pod.text === this.#seen.pod && runtime === this.#seen.runtime;
     const dueAt = Math.min(this.#probes.dueAt, this.#starter.dueAt, findDeadline(pod));
     if (this.#last && isSame && now < dueAt) return { ...this.#last, events: [] };
-    this.#seen = { pod: this.#pod.text, runtime };
     this.#last = this.#look(pod, now, ask);
+    // A start that fails leaves the runtime as it was before, so the failure would look like no change.
+    this.#seen = { pod: this.#pod.text, runtime: this.#starter.awaits(pod) ? '' : runtime };
     return this.#last;
   }
 
