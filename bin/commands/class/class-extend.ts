@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../exercises/quote-word.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 
@@ -17,13 +18,15 @@ export async function classExtend(
     const text = time === 'none' ? null : time;
     const { id, deadline } = await course.extend({ learner, text, reason });
     const { rows } = await course.gradebook();
-    const { learner: own, percentOff } = rows.find((row) => row.learner.id === id)!;
+    const { learner: own, percentOff, cells } = rows.find((row) => row.learner.id === id)!;
     const team = rows.filter((row) => own.group !== '' && row.learner.group === own.group);
     const others = team.map((row) => row.learner.id).filter((other) => other !== id);
     return [
       `The deadline of ${id} is ${deadline ?? 'none'}.`,
       percentOff > 0 && `The work came later, so ${percentOff} % are taken off.`,
       `${id} has ${await tellTotal(course, id)}.`,
+      cells.some(({ held }) => held) &&
+        `If this settles the open question, run: npx course class grade --out ${quoteWord(out)}`,
       others.length > 0 && `This changes nothing for the rest of the team: ${others.join(', ')}.`,
     ];
   });

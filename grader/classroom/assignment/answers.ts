@@ -35,6 +35,10 @@ export class Answers {
     return this.#all(subject).findLast((answer) => !withValues.test(answer));
   }
 
+  has(subject: string): boolean {
+    return this.#all(subject).length > 0;
+  }
+
   /** The answers that could apply to one value, the most specific first. Throws ClassInputError for one that isn't a choice. */
   forValue<Meaning extends string>(
     subject: string,

@@ -2,6 +2,7 @@ import { addTo } from '../group-by.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { TableRow } from '../tables/table.ts';
 import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
+import type { Answers } from './answers.ts';
 import { isPersonal, readRosterTable } from './roster-header.ts';
 import type { Aside, RosterLearner } from './roster-learner.ts';
 import { isHarmlessField } from './vocabulary.ts';
@@ -23,6 +24,7 @@ export function addAsides(
   learners: readonly RosterLearner[],
   own: { readonly header: readonly string[]; readonly rows: readonly TableRow[] },
   { sheets = [], prose = [], annotations = [] }: Asides,
+  answers: Answers,
 ): RosterLearner[] {
   const search = new NameSearch(learners.map((person) => ({ person })));
   const asides = new Map<string, Aside[]>();
@@ -59,12 +61,11 @@ export function addAsides(
     for (const { line, cells } of rows) {
       const personal = cells.filter((_, at) => !rest.includes(at)).join(' ');
       const ids = personal.trim() ? search.inCell(personal, true) : search.inProse(cells);
-      const entries = rest
-        .filter((at) => cells[at] && !isHarmlessField(header[at]!, cells[at]))
-        .map((at): [string, string] => [
-          `${sheet.name}: ${header[at] || `column ${at + 1}`}`,
-          cells[at]!,
-        ]);
+      const entries = rest.flatMap((at): [string, string][] => {
+        const column = `${sheet.name}: ${header[at] || `column ${at + 1}`}`;
+        const isRelevant = answers.has(column) || !isHarmlessField(header[at]!, cells[at]);
+        return cells[at] && isRelevant ? [[column, cells[at]]] : [];
+      });
       if (rest.length === 0) entries.push([sheet.name, 'listed']);
       for (const id of ids) for (const entry of entries) addTo(columns, id, entry);
       if (ids.length > 0) owners.set(line, ids);

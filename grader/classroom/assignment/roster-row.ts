@@ -37,7 +37,7 @@ export function nameColumns(
     const isSecond = singleKinds.includes(kinds[at]) && kinds.indexOf(kind) < at;
     // In English, "Note" is no grade.
     const isUsed = kind !== undefined && !isSecond && !/^note$/i.test(title);
-    return { title, name, kind, isUsed, isAnswered: !isUsed && !!answers.textFor(name) };
+    return { title, name, kind, isUsed, isAnswered: !isUsed && answers.has(name) };
   });
 }
 

@@ -87,10 +87,8 @@ export function parseRoster(
     const moodle = readWorksheet(cells);
     return { ...describeLearner(id, row, { excused, timeZone, moodle }), ...groupOf(cells) };
   });
-  // An answer about a column that is empty this week is no typo.
-  for (const { name, isUsed } of header) if (!isUsed) answers.textFor(name);
   const around = { ...asides, prose: [...table.above, ...captions, ...prose] };
-  return formTeams(addAsides(learners, { header: table.header, rows }, around), answers);
+  return formTeams(addAsides(learners, { header: table.header, rows }, around, answers), answers);
 }
 
 /** Separates the learners from the rows that gradebooks and printed lists add: remarks, sums, repeated headers and captions. */
@@ -200,7 +198,7 @@ function chooseIdentity({ header, path }: RosterTable, rows: readonly TableRow[]
 function refuseMisspelled({ header, path }: RosterTable, answers: Answers): void {
   const known = new Set(header.map(kindOfColumn));
   for (const name of header) {
-    if (kindOfColumn(name) || answers.textFor(name)) continue;
+    if (kindOfColumn(name) || answers.has(name)) continue;
     const meant = columns.find(
       (column) =>
         column.length > 4 &&

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { type Arrival, type Arrivals, hasWork, type ReadAttempt } from '../arrivals/arrival.ts';
 import { keyOfAttempt } from '../arrivals/name-learner.ts';
+import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { dueFor } from '../assignment/late.ts';
 import { isNothing } from '../assignment/roster-cells.ts';
@@ -34,16 +35,17 @@ interface Context {
   readonly byId: ReadonlyMap<string, Arrival>;
   readonly search: NameSearch;
   readonly assignment: Assignment;
+  readonly answers: Answers;
 }
 
 /** Gathers the values that no reader has used: from the roster, from files beside the submissions, and from the submissions. */
 export function collectValues(
-  { learners, loose }: Pick<Arrivals, 'learners' | 'loose'>,
+  { learners, loose, answers }: Pick<Arrivals, 'learners' | 'loose' | 'answers'>,
   search: NameSearch,
   assignment: Assignment,
 ): UnreadValue[] {
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
-  const context = { byId, search, assignment };
+  const context = { byId, search, assignment, answers };
   const inSubmissions = keepLatest(learners.flatMap((one) => readSubmission(one, context)));
   return [
     ...readRoster(learners, context),
@@ -93,17 +95,19 @@ function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
   const inRow = (row: readonly string[]) => (isNotes ? search.inProse(row) : search.inRow(row));
 
   const values = fields.flatMap((field) => {
+    // The nearest texts that name somebody: the field's row, the records around it, or the file's name.
     const row = rowOf(field);
-    const ids = [search.inRow(field.around[0] ?? []), inRow(row)].findLast((some) => some.length);
-    const outer = ids ? row : [...field.around, [name]].find((one) => search.inRow(one).length > 0);
-    const people = (ids ?? search.inRow(outer ?? [])).map((id) => byId.get(id)!);
+    const find = (texts: readonly string[]) => (texts === row ? inRow(row) : search.inRow(texts));
+    const nearest = [...field.around, [name]].find((texts) => find(texts).length > 0) ?? [];
+    const people = find(nearest).map((id) => byId.get(id)!);
     const entries = new Set(people.map(({ attempts }) => attempts[0]?.path));
     // Outside any row, a value among many learners describes the whole list.
-    if (entries.size > 1 && !ids) return [];
+    if (entries.size > 1 && nearest !== row) return [];
     const isShared = entries.size > 1 && people.length < byId.size;
+    const keepsWords = isGeneral && !isNotes && nearest === row;
     return people.flatMap((learner) => {
-      const value = readField(name, field, learner, people, context, outer);
-      const isKept = value && (isRecognized(value, field.label) || (isGeneral && !isNotes && ids));
+      const value = readField(name, field, learner, people, context, nearest);
+      const isKept = value && (isRecognized(value, field.label) || keepsWords);
       return isKept ? { ...value, origin: 'list' as const, isShared } : [];
     });
   });
@@ -163,14 +167,15 @@ function readField(
   { label, value: text }: Field,
   learner: Arrival,
   owners: readonly Arrival[],
-  { search, assignment }: Context,
+  { search, assignment, answers }: Context,
   row: readonly string[] = [],
 ): UnreadValue | null {
-  if (isHarmlessField(label, text)) return null;
   const source = kindOfName(file, owners);
   const key = search.inCell(label).length > 0 ? '' : label;
+  const subject = key ? `${source}: ${key}` : source;
+  if (!answers.has(subject) && isHarmlessField(label, text)) return null;
   return {
-    subject: key ? `${source}: ${key}` : source,
+    subject,
     source,
     origin: 'note',
     label: key || source.replace(/\.\w+$/, ''),

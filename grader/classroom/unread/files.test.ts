@@ -164,6 +164,11 @@ describe('a time that no reader has used', () => {
     ]);
   });
 
+  it('counts after an answer, even if its label looks harmless', async () => {
+    const files = { ...all, 'list.csv': `id,Exam\nccruz,${times[2]}` };
+    expect((await takeIn(files, { 'list.csv: Exam': 'submitted' })).counts[2]).toBe('c -20');
+  });
+
   it('is ignored for a script that says so', async () => {
     const files = { ...all, 'ccruz/.stamp': times[2]! };
     expect((await takeIn(files, { '*': 'ignore' })).counts).toEqual(['a', 'b', 'c']);

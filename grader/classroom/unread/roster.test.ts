@@ -194,6 +194,8 @@ describe('a column that the course does not know', () => {
   it('is read after an answer, even if it looks harmless', async () => {
     const { totals } = await grade(rosterWith(['Credit', '||1|']), { credit: 'days' });
     expect(totals).toBe('10 0 9 10');
+    const excused = await grade(rosterWith(['Level', 'a|b|a|a']), { Level: 'excused:b' });
+    expect(excused.totals).toBe('10 - 8 10');
   });
 
   it.each([
