@@ -13,11 +13,11 @@ export interface Guide {
 
 /** The headings of a guide, in their order. */
 export const guideSections: readonly string[] = [
-  '## Your names and theirs',
-  '## Read it',
-  '## What the real one also does',
-  '## A question',
-  '## The answer',
+  '## Upstream names',
+  '## Reading the source',
+  '## What else upstream does',
+  '## Question',
+  '## Answer',
 ];
 
 /** Undefined where the exercise has none. */

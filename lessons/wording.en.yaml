@@ -20,13 +20,13 @@ phrases:
   "Was: ": "Was: "
   "Now: ": "Now: "
   "Picture: ": "Picture: "
-  The real source: The real source
+  Upstream source: Upstream source
   Out of scope: Out of scope
-  Your names and theirs: Your names and theirs
-  Read it: Read it
-  What the real one also does: What the real one also does
-  A question: A question
-  The answer: The answer
+  Upstream names: Upstream names
+  Reading the source: Reading the source
+  What else upstream does: What else upstream does
+  Question: Question
+  Answer: Answer
   Try it on your cluster.: Try it on your cluster.
   " The first line opens its shell.": " The first line opens its shell."
   Practise on a cluster: Practise on a cluster

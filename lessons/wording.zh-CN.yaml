@@ -17,13 +17,13 @@ phrases:
   "Was: ": 过去：
   "Now: ": 现在：
   "Picture: ": 图：
-  The real source: 真实的源码
+  Upstream source: 真实的源码
   Out of scope: 不在本练习范围内
-  Your names and theirs: 名称对照
-  Read it: 读源码
-  What the real one also does: 真实的实现还做了什么
-  A question: 一个问题
-  The answer: 答案
+  Upstream names: 名称对照
+  Reading the source: 读源码
+  What else upstream does: 真实的实现还做了什么
+  Question: 一个问题
+  Answer: 答案
   Try it on your cluster.: 在你的集群上试一试。
   " The first line opens its shell.": 第一行命令会打开集群的 shell。
   Practise on a cluster: 在集群上练习

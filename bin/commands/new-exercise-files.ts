@@ -62,7 +62,7 @@ greet('etcd')   // 'hello, etcd'
 
 What is not asked for.
 
-## The real source
+## Upstream source
 
 The upstream file that does this, as a link to the file at its tag.`;
 

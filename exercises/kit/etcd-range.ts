@@ -19,7 +19,7 @@ export function isInRange(key: string, first: string, rangeEnd?: string): boolea
 
 /**
  * The answer to a range that has found these key-values, in any order: sorted, cut and stripped as `options` ask.
- * `revision` is that of the store. Settled by: etcd 3.4, etcdserver/apply.go, Range.
+ * `revision` is that of the store. Upstream: etcd 3.4, etcdserver/apply.go, Range.
  */
 export function answerRange(
   found: readonly KeyValue[],

@@ -16,7 +16,7 @@ const maxOps = 128;
 /**
  * Does a condition hold for what its key holds now? `kv` is absent when the key does not exist.
  *
- * Settled by: etcd 3.4, etcdserver/apply.go, applyCompare and compareKV.
+ * Upstream: etcd 3.4, etcdserver/apply.go, applyCompare and compareKV.
  */
 export function conditionHolds(compare: Compare, kv?: KeyValue): boolean {
   if (compare.target === 'value')
@@ -55,7 +55,7 @@ function numberOf(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): n
  * Refuses what can be refused without looking into the store. It checks both branches, because nobody knows yet which will
  * run. Throws EtcdError `TooManyOps`, `EmptyKey`, `DuplicateKey`.
  *
- * Settled by: etcd 3.4, etcdserver/api/v3rpc/key.go, checkTxnRequest and checkIntervals.
+ * Upstream: etcd 3.4, etcdserver/api/v3rpc/key.go, checkTxnRequest and checkIntervals.
  */
 export function checkTxnRequest({ compare, success, failure }: TxnRequest): void {
   const longest = Math.max(compare.length, success.length, failure.length);

@@ -333,7 +333,7 @@ describe('a guide', () => {
   });
 
   it.each([
-    ['another heading', whole.replace('The answer', 'Answer')],
+    ['another heading', whole.replace('Answer', 'Solution')],
     ['an empty section', whole.replace('Text.', '')],
     ['a section after the answer', `${whole}\n## More\n\nText.\n`],
   ])('is refused with %s', (_, text) => {

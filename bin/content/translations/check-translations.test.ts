@@ -157,7 +157,7 @@ it.each<[string, string, string | RegExp, string, string]>([
   ['a translated group', hints, 'Granting', '授予', ':3: this heading ## has "## 授予"'],
   ['a lost hint', hints, '3. Three\n', '', ': lacks the list item of hints.md:5'],
   ['a hint at another rule', hints, 'rules 1 and 2', '规则 1 和 3', ':5: this paragraph lacks a number of "rules 1 and 2"'],
-  ['an answer that is not hidden', guide, 'The answer', '答案', ':5: this heading ## has "## 答案"'],
+  ['an answer that is not hidden', guide, 'Answer', '答案', ':5: this heading ## has "## 答案"'],
   ['a lost entry', glossary, /watch.*\n/, '', ': lacks the key "watch" of glossary.en.yaml:2'],
   ['an entry without its term', glossary, 'term: watch,', '', ': watch.term is'],
   ['an unknown phrase', wording, '  More:', '  Less: x\n  More:', ':6: this key "phrases.Less" is not in wording.en.yaml'],

@@ -24,7 +24,7 @@ export interface Piece {
 
 /** What programs find in a text. In a brief, bold words at the beginning of a line name the tests of the rules below. */
 const keywords: Partial<Record<Translation['kind'], RegExp>> = {
-  brief: /^## (?:The real source|Out of scope)$|^\*\*.+?\*\*(?: \(step \d+:?)?/gm,
+  brief: /^## (?:Upstream source|Out of scope)$|^\*\*.+?\*\*(?: \(step \d+:?)?/gm,
   hints: /^## .*/gm,
   guide: /^## .*/gm,
 };

@@ -79,7 +79,7 @@ export class ClusterDns {
   /**
    * Answers one question. `name` has no dot at its end, and `type` is `A`, `AAAA`, `SRV`, `CNAME` or any other type.
    *
-   * Settled by: kubernetes/dns, docs/specification.md.
+   * Upstream: kubernetes/dns, docs/specification.md.
    * https://github.com/kubernetes/dns/blob/1.26.0/docs/specification.md
    */
   answer(name: string, type: string): DnsAnswer {
@@ -157,7 +157,7 @@ export function searchList(namespace: string): string[] {
 /**
  * The names for which a Pod of this namespace asks until one of them exists, in this order. They have no dot at their end.
  *
- * Settled by: resolv.conf(5), `search` and `ndots`; the kubelet writes `options ndots:5`.
+ * Upstream: resolv.conf(5), `search` and `ndots`; the kubelet writes `options ndots:5`.
  */
 export function namesToTry(name: string, namespace: string): string[] {
   // TODO step 5, Short names (rules 14 to 16).

@@ -11,7 +11,7 @@ import {
 /**
  * The value that a text behind `=` means.
  *
- * Settled by: helm pkg/strvals/parser.go, typedVal.
+ * Upstream: helm pkg/strvals/parser.go, typedVal.
  * https://github.com/helm/helm/blob/v4.2.0/pkg/strvals/parser.go
  */
 export function readValue(text: string): unknown {
@@ -22,7 +22,7 @@ export function readValue(text: string): unknown {
 /**
  * A copy of `place` in which `value` is where the path leads. You can call it again for the rest of the path.
  *
- * Settled by: helm pkg/strvals/parser.go, key and listItem.
+ * Upstream: helm pkg/strvals/parser.go, key and listItem.
  * https://github.com/helm/helm/blob/v4.2.0/pkg/strvals/parser.go
  */
 export function putValue(place: unknown, path: SettingPath, value: unknown): unknown {
@@ -47,7 +47,7 @@ export function applySettings(values: JsonObject, text: string, asText = false):
 /**
  * The values of `lower` with those of `upper` over them.
  *
- * Settled by: helm pkg/chart/common/util/coalesce.go, MergeTables.
+ * Upstream: helm pkg/chart/common/util/coalesce.go, MergeTables.
  * https://github.com/helm/helm/blob/v4.2.0/pkg/chart/common/util/coalesce.go
  */
 export function layValues(lower: JsonObject, upper: JsonObject): JsonObject {
@@ -58,7 +58,7 @@ export function layValues(lower: JsonObject, upper: JsonObject): JsonObject {
 /**
  * The values with which a chart and its subcharts are rendered. `values` are those of the user.
  *
- * Settled by: helm pkg/chart/common/util/coalesce.go, CoalesceValues.
+ * Upstream: helm pkg/chart/common/util/coalesce.go, CoalesceValues.
  * https://github.com/helm/helm/blob/v4.2.0/pkg/chart/common/util/coalesce.go
  */
 export function chartValues(chart: Chart, values: JsonObject): JsonObject {
@@ -69,7 +69,7 @@ export function chartValues(chart: Chart, values: JsonObject): JsonObject {
 /**
  * What an upgrade must do. `installed` are the objects of the last release, `wanted` are those of the new one.
  *
- * Settled by: helm pkg/kube/client.go (update) and pkg/kube/resource.go (isMatchingInfo).
+ * Upstream: helm pkg/kube/client.go (update) and pkg/kube/resource.go (isMatchingInfo).
  * https://github.com/helm/helm/blob/v4.2.0/pkg/kube/client.go
  * https://github.com/helm/helm/blob/v4.2.0/pkg/kube/resource.go
  */

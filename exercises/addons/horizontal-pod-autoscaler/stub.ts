@@ -21,7 +21,7 @@ export interface Bounds {
 /**
  * How many replicas the ratio asks for. `ratio` is usage / target, and `count` is the number of Pods that it was measured on.
  *
- * Settled by: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/replica_calculator.go
  */
 export function replicasForRatio(current: number, count: number, ratio: number): number {
@@ -32,7 +32,7 @@ export function replicasForRatio(current: number, count: number, ratio: number):
 /**
  * How many replicas one metric asks for, undefined if nothing is known.
  *
- * Settled by: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
+ * Upstream: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/replica_calculator.go
  */
 export function replicasForMetric(
@@ -47,7 +47,7 @@ export function replicasForMetric(
 /**
  * How many replicas all metrics together ask for, undefined if that is unknown.
  *
- * Settled by: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
  */
 export function replicasForAll(
@@ -61,7 +61,7 @@ export function replicasForAll(
 /**
  * What was wanted in the last minutes. Times are in milliseconds.
  *
- * Settled by: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
+ * Upstream: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
  */
 export class ScaleDownWindow {
@@ -82,7 +82,7 @@ export class ScaleDownWindow {
 /**
  * How many replicas there can be now.
  *
- * Settled by: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
+ * Upstream: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
  */
 export function limitReplicas(

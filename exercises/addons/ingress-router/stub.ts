@@ -61,7 +61,7 @@ function rulesOf(ingress: Ingress): Rule[] {
 /**
  * Does the host of a rule fit the header `Host` of a request?
  *
- * Settled by: the Kubernetes documentation, Ingress, "Hostname wildcards".
+ * Upstream: the Kubernetes documentation, Ingress, "Hostname wildcards".
  */
 export function fitsHost(ruleHost: string, requestHost: string): boolean {
   // TODO step 1, Hosts (rules 1 to 3).
@@ -71,7 +71,7 @@ export function fitsHost(ruleHost: string, requestHost: string): boolean {
 /**
  * Does the path of a rule fit the path of a request?
  *
- * Settled by: the Kubernetes documentation, Ingress, "Path types" and "Examples".
+ * Upstream: the Kubernetes documentation, Ingress, "Path types" and "Examples".
  */
 export function fitsPath(pathType: string, rulePath: string, requestPath: string): boolean {
   // TODO step 2, Paths (rules 4 to 6).
@@ -81,7 +81,7 @@ export function fitsPath(pathType: string, rulePath: string, requestPath: string
 /**
  * The most specific of the rules that fit the request, or undefined if none fits.
  *
- * Settled by: the Kubernetes documentation, Ingress, "Multiple matches", and the Gateway API for the order of the questions.
+ * Upstream: the Kubernetes documentation, Ingress, "Multiple matches", and the Gateway API for the order of the questions.
  */
 export function findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined {
   // TODO step 3, The most specific rule (rules 7 to 9). `byAge` of the kit puts the oldest object first.

@@ -15,7 +15,7 @@ export type ObjectRequest = AdmissionRequest & { readonly object: Unstructured }
 /**
  * Gives the object as the plugins want it. Throws what they throw.
  *
- * Settled by: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
+ * Upstream: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/chain.go
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/plugin/webhook/mutating/dispatcher.go
  */
@@ -32,7 +32,7 @@ export function changeObject(
 /**
  * Has the plugins check a request. Throws what they throw.
  *
- * Settled by: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
+ * Upstream: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/chain.go
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/plugin/webhook/validating/dispatcher.go
  */

@@ -23,7 +23,7 @@ import {
  * knows, or undefined if none of them has anything to say. Throws CredentialError if nobody knows the user and at least
  * one of them says that the credential is wrong.
  *
- * Settled by: apiserver v0.32, pkg/authentication/request/union/union.go.
+ * Upstream: apiserver v0.32, pkg/authentication/request/union/union.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/authentication/request/union/union.go
  */
 export function union<Credential>(
@@ -39,7 +39,7 @@ export function union<Credential>(
  * Who makes this request? Gives the user that `authenticators` know, or `system:anonymous` if `anonymous` allows it.
  * Throws `unauthorized()`, an ApiError 401.
  *
- * Settled by: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
+ * Upstream: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubeapiserver/authenticator/config.go
  */
 export function authenticate(
@@ -55,7 +55,7 @@ export function authenticate(
 /**
  * Looks for a bearer token in the headers and asks `authenticators` about it. Throws CredentialError if none knows it.
  *
- * Settled by: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
+ * Upstream: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/authentication/request/bearertoken/bearertoken.go
  */
 export function authenticateBearer(
@@ -82,7 +82,7 @@ export interface ServiceAccountTokens {
  * Looks at a token of a service account: its signature, its times, and for whom it is meant. Gives undefined for a token
  * that is not ours to judge. Throws CredentialError for a wrong one.
  *
- * Settled by: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
+ * Upstream: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/serviceaccount/jwt.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/serviceaccount/claims.go
  */

@@ -14,7 +14,7 @@ import {
 /**
  * Do these labels meet all requirements? The requirements are well formed.
  *
- * Settled by: apimachinery pkg/labels/selector.go, Requirement.Matches.
+ * Upstream: apimachinery pkg/labels/selector.go, Requirement.Matches.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/labels/selector.go
  */
 export function matches(
@@ -28,7 +28,7 @@ export function matches(
 /**
  * Reads one requirement, and leaves the comma after it to the caller.
  *
- * Settled by: apimachinery pkg/labels/selector.go, parseRequirement.
+ * Upstream: apimachinery pkg/labels/selector.go, parseRequirement.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/labels/selector.go
  */
 function readRequirement(reader: SelectorReader): SelectorRequirement {
@@ -40,7 +40,7 @@ function readRequirement(reader: SelectorReader): SelectorRequirement {
 /**
  * The requirements of a selector object, sorted by key. Undefined if there is no selector, which matches nothing.
  *
- * Settled by: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
+ * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/apis/meta/v1/helpers.go
  */
 export function fromLabelSelector(

@@ -10,7 +10,7 @@ import {
 /**
  * A copy of the target with a JSON merge patch in it.
  *
- * Settled by: RFC 7386, section 2.
+ * Upstream: RFC 7386, section 2.
  */
 export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
   // TODO step 1, Merge patch (rules 1 to 4).
@@ -20,7 +20,7 @@ export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
 /**
  * A copy of the object with the fields of a strategic merge patch in it. `schema` says what the API knows about the fields.
  *
- * Settled by: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/util/strategicpatch/patch.go
  */
 function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema): JsonObject {
@@ -32,7 +32,7 @@ function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema)
  * The entries of a list after a patch of this list. Entries with the same value in the field `mergeKey` are the same entry.
  * `schema` is for the fields of the entries.
  *
- * Settled by: apimachinery pkg/util/strategicpatch/patch.go, mergeSlice.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeSlice.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/util/strategicpatch/patch.go
  */
 function mergeEntries(

@@ -31,7 +31,7 @@ export interface RbacListers {
 /**
  * Does this rule, by itself, allow the request?
  *
- * Settled by: pkg/apis/rbac/v1/evaluation_helpers.go and RuleAllows in plugin/pkg/auth/authorizer/rbac/rbac.go.
+ * Upstream: pkg/apis/rbac/v1/evaluation_helpers.go and RuleAllows in plugin/pkg/auth/authorizer/rbac/rbac.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/apis/rbac/v1/evaluation_helpers.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/plugin/pkg/auth/authorizer/rbac/rbac.go
  */
@@ -46,7 +46,7 @@ export function ruleAllows(rule: PolicyRule, request: RequestInfo): boolean {
  * Is the user meant by this subject of a binding?
  * `bindingNamespace` is the namespace of a RoleBinding, '' for a ClusterRoleBinding.
  *
- * Settled by: appliesToUser in pkg/registry/rbac/validation/rule.go.
+ * Upstream: appliesToUser in pkg/registry/rbac/validation/rule.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/registry/rbac/validation/rule.go
  */
 export function subjectMatches(subject: Subject, user: User, bindingNamespace: string): boolean {
@@ -65,7 +65,7 @@ export class RbacAuthorizer {
   /**
    * Every binding that counts for this user in this namespace, with the role that it names. '' is no namespace.
    *
-   * Settled by: VisitRulesFor in pkg/registry/rbac/validation/rule.go.
+   * Upstream: VisitRulesFor in pkg/registry/rbac/validation/rule.go.
    * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/registry/rbac/validation/rule.go
    */
   #grantsOf(user: User, namespace: string): RoleGrant[] {
@@ -77,7 +77,7 @@ export class RbacAuthorizer {
   /**
    * Can this user do this? `reason` says which binding allows it, or what is wrong with the user's bindings.
    *
-   * Settled by: RBACAuthorizer.Authorize in plugin/pkg/auth/authorizer/rbac/rbac.go.
+   * Upstream: RBACAuthorizer.Authorize in plugin/pkg/auth/authorizer/rbac/rbac.go.
    * https://github.com/kubernetes/kubernetes/blob/v1.32.0/plugin/pkg/auth/authorizer/rbac/rbac.go
    */
   authorize(attributes: RequestAttributes): Decision {
@@ -94,7 +94,7 @@ export class RbacAuthorizer {
    * Given: what the user would give away without having it, by writing or binding a role with these rules in the namespace.
    * If it is empty, the user can write or bind the role.
    *
-   * Settled by: ConfirmNoEscalation in pkg/registry/rbac/validation/rule.go.
+   * Upstream: ConfirmNoEscalation in pkg/registry/rbac/validation/rule.go.
    * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/registry/rbac/validation/rule.go
    */
   missingRules(user: User, namespace: string, rules: readonly PolicyRule[]): PolicyRule[] {

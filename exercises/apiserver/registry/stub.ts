@@ -59,7 +59,7 @@ interface Target {
 /**
  * All requests about one resource. It keeps nothing itself: what it knows is in etcd.
  *
- * Settled by: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
+ * Upstream: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/registry/generic/registry/store.go
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/storage/etcd3/store.go
  */

@@ -14,7 +14,7 @@ export type PathNames = Pick<RequestInfo, 'namespace' | 'resource' | 'name' | 's
 /**
  * Reads the part of a path that follows the version: `['pods', 'web']`.
  *
- * Settled by: apiserver v0.32, pkg/endpoints/request/requestinfo.go, NewRequestInfo.
+ * Upstream: apiserver v0.32, pkg/endpoints/request/requestinfo.go, NewRequestInfo.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/endpoints/request/requestinfo.go
  */
 export function readNames(names: readonly string[]): PathNames {
@@ -50,7 +50,7 @@ export function findRow(
 /**
  * The way of `kubectl`: which path means this word? Undefined if there is none. `namespace` and `name` can be ''.
  *
- * Settled by: client-go v0.32, restmapper/shortcut.go and restmapper/discovery.go.
+ * Upstream: client-go v0.32, restmapper/shortcut.go and restmapper/discovery.go.
  * https://github.com/kubernetes/client-go/blob/v0.32.0/restmapper/shortcut.go
  * https://github.com/kubernetes/client-go/blob/v0.32.0/restmapper/discovery.go
  */

@@ -45,7 +45,7 @@ export interface DaemonPod {
 /**
  * Answers both questions about a node.
  *
- * Settled by: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
+ * Upstream: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/daemon/daemon_controller.go
  */
 export function judgeNode(node: DaemonNode): NodeVerdict {
@@ -57,7 +57,7 @@ export function judgeNode(node: DaemonNode): NodeVerdict {
  * The Pods that must leave a node, in any order. `pods` are all Pods that the DaemonSet has there, and `canStay` says whether
  * one of them can stay.
  *
- * Settled by: the same file, podsShouldBeOnNode.
+ * Upstream: the same file, podsShouldBeOnNode.
  */
 export function findSurplus(pods: readonly Stored<Pod>[], canStay: boolean): Stored<Pod>[] {
   // TODO step 2, One too many (rules 4 to 7). `byAge` compares two Pods for `sort`, the oldest first.
@@ -67,7 +67,7 @@ export function findSurplus(pods: readonly Stored<Pod>[], canStay: boolean): Sto
 /**
  * Compares the nodes of the cluster with the Pods of the DaemonSet.
  *
- * Settled by: the same file, manage.
+ * Upstream: the same file, manage.
  */
 export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
   // TODO step 3, All nodes (rules 8 to 10). `targetNode(pod)` gives the name of the Pod's node.
@@ -77,7 +77,7 @@ export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod
 /**
  * The affinity of a new Pod that the scheduler can only place on this node. `affinity` is that of the template, if it has one.
  *
- * Settled by: pkg/controller/daemon/util/daemonset_util.go, ReplaceDaemonSetPodNodeNameNodeAffinity.
+ * Upstream: pkg/controller/daemon/util/daemonset_util.go, ReplaceDaemonSetPodNodeNameNodeAffinity.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/daemon/util/daemonset_util.go
  */
 export function pinToNode(affinity: Affinity | undefined, node: string): Affinity {
@@ -88,7 +88,7 @@ export function pinToNode(affinity: Affinity | undefined, node: string): Affinit
 /**
  * The old Pods that are deleted now, in any order. `pods` has one Pod for each node that has any.
  *
- * Settled by: pkg/controller/daemon/update.go, rollingUpdate.
+ * Upstream: pkg/controller/daemon/update.go, rollingUpdate.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/daemon/update.go
  */
 export function podsToReplace(pods: readonly DaemonPod[], maxUnavailable: number): Stored<Pod>[] {

@@ -57,7 +57,7 @@ export interface DeploymentControllerOptions {
 /**
  * The two numbers that bound every step, from `spec.strategy`.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/util/deployment_util.go
  */
 export function fencePosts(deployment: Deployment): FencePosts {
@@ -68,7 +68,7 @@ export function fencePosts(deployment: Deployment): FencePosts {
 /**
  * The size that the new ReplicaSet should have now. `newSet` is undefined if it does not exist yet.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/rolling.go
  */
 export function newReplicaSetSize(
@@ -83,7 +83,7 @@ export function newReplicaSetSize(
 /**
  * The sizes that the old ReplicaSets should have now, so that enough Pods stay available.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/rolling.go
  */
 export function oldReplicaSetSizes(
@@ -98,7 +98,7 @@ export function oldReplicaSetSizes(
 /**
  * Takes each Deployment one step on, by the sizes of its ReplicaSets. It never touches a Pod.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/deployment_controller.go
  */
 export class DeploymentController implements Controller {

@@ -15,7 +15,7 @@ export type OwnerState = 'solid' | 'waiting' | 'absent';
 /**
  * Is this object being deleted in the foreground? Then it waits until its dependents are gone.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph_builder.go
  */
 export function isWaiting(object: KubernetesObject): boolean {
@@ -26,7 +26,7 @@ export function isWaiting(object: KubernetesObject): boolean {
 /**
  * What has become of the owner in this reference. `found` is the object that has its kind and name now, if there is one.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/garbagecollector.go
  */
 export function ownerState(
@@ -40,7 +40,7 @@ export function ownerState(
 /**
  * Who owns whom, by uid. An owner can be in it before anybody has seen the owner.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph_builder.go
  */
@@ -67,7 +67,7 @@ export class OwnershipGraph {
 /**
  * Deletes objects that have lost all their owners.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/garbagecollector.go
  */
 export class GarbageCollector implements Controller {

@@ -28,7 +28,7 @@ export interface WorkResult {
 /**
  * A cache of all objects of a resource. It tells handlers what has changed.
  *
- * Settled by: client-go v0.32, tools/cache/delta_fifo.go (Replace), controller.go (processDeltas), shared_informer.go.
+ * Upstream: client-go v0.32, tools/cache/delta_fifo.go (Replace), controller.go (processDeltas), shared_informer.go.
  * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/delta_fifo.go
  * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/controller.go
  * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/shared_informer.go
@@ -99,7 +99,7 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
 /**
  * Keys that wait, in order, and keys that a worker has. RateLimitingQueue, at the end of this file, uses it.
  *
- * Settled by: client-go v0.32, util/workqueue/queue.go.
+ * Upstream: client-go v0.32, util/workqueue/queue.go.
  * https://github.com/kubernetes/client-go/blob/v0.32.0/util/workqueue/queue.go
  */
 class KeyQueue implements PlainQueue {
@@ -129,7 +129,7 @@ class KeyQueue implements PlainQueue {
 /**
  * Gives a handler that puts the key of each changed object into the queue, and does nothing else.
  *
- * Settled by: client-go v0.32, tools/cache/controller.go, DeletionHandlingMetaNamespaceKeyFunc.
+ * Upstream: client-go v0.32, tools/cache/controller.go, DeletionHandlingMetaNamespaceKeyFunc.
  * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/controller.go
  */
 export function enqueueKeys(queue: WorkQueue): ResourceEventHandler {
@@ -140,7 +140,7 @@ export function enqueueKeys(queue: WorkQueue): ResourceEventHandler {
 /**
  * Takes one key from the queue and calls the controller with it. Gives undefined if it took no key.
  *
- * Settled by: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, processNextWorkItem.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, processNextWorkItem.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
  */
 export function processNextWorkItem(

@@ -74,7 +74,7 @@ function readyByZone(nodes: readonly Node[]): Map<string, (string | undefined)[]
 /**
  * What you know of a node after this look at it and at its Lease.
  *
- * Settled by: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
+ * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/nodelifecycle/node_lifecycle_controller.go
  */
 export function observe(
@@ -96,7 +96,7 @@ export function isSilent(node: Node, sighting: Sighting, now: number): boolean {
 /**
  * How bad it is in a zone, by the status of `Ready` of each of its nodes, undefined for a node without that condition.
  *
- * Settled by: node_lifecycle_controller.go, ComputeZoneState.
+ * Upstream: node_lifecycle_controller.go, ComputeZoneState.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/nodelifecycle/node_lifecycle_controller.go
  */
 export function zoneState(statuses: readonly (string | undefined)[]): ZoneState {
@@ -113,7 +113,7 @@ function isCutOff(nodes: readonly Node[]): boolean {
 /**
  * How many nodes a second can get an eviction taint, by zone.
  *
- * Settled by: node_lifecycle_controller.go, handleDisruption, setLimiterInZone, ReducedQPSFunc.
+ * Upstream: node_lifecycle_controller.go, handleDisruption, setLimiterInZone, ReducedQPSFunc.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/nodelifecycle/node_lifecycle_controller.go
  */
 export function evictionRates(nodes: readonly Node[]): Record<string, number> {
@@ -124,7 +124,7 @@ export function evictionRates(nodes: readonly Node[]): Record<string, number> {
 /**
  * The names of nodes that wait for their eviction taint. One of them gets its turn every 1/rate seconds.
  *
- * Settled by: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, with a token bucket of burst 1.
+ * Upstream: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, with a token bucket of burst 1.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go
  */
 export class TaintQueue {

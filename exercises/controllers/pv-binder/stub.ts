@@ -37,7 +37,7 @@ function modesOf({ spec }: PersistentVolume | PersistentVolumeClaim): readonly s
 /**
  * Whether a volume can do what a claim asks for. It does not matter here if the volume is free.
  *
- * Settled by: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim.
+ * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/volume/persistentvolume/pv_controller.go
  */
 export function canServe(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
@@ -48,7 +48,7 @@ export function canServe(volume: PersistentVolume, claim: PersistentVolumeClaim)
 /**
  * Whether a volume belongs to this claim, or waits for it.
  *
- * Settled by: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, IsVolumeBoundToClaim.
+ * Upstream: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, IsVolumeBoundToClaim.
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/storage/volume/pv_helpers.go
  */
 export function isReservedFor(
@@ -63,7 +63,7 @@ export function isReservedFor(
  * The volume that a claim gets; undefined if there is none for it. `waits` is true if no Pod uses the claim yet, and its
  * StorageClass wants to wait for one.
  *
- * Settled by: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume;
+ * Upstream: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume;
  * pkg/controller/volume/persistentvolume/index.go, findByClaim.
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/storage/volume/pv_helpers.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/volume/persistentvolume/index.go
@@ -81,7 +81,7 @@ export function findVolume(
 /**
  * Gives each claim a volume.
  *
- * Settled by: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim, bind and
+ * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim, bind and
  * syncVolume.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/volume/persistentvolume/pv_controller.go
  */

@@ -42,7 +42,7 @@ export interface ReplicaSetDependencies {
 /**
  * Whether a Pod counts at all: one that has ended or is being deleted does not.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_utils.go
  */
 export function isActive(pod: Pod): boolean {
@@ -53,7 +53,7 @@ export function isActive(pod: Pod): boolean {
 /**
  * What the ReplicaSet does with a Pod of its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_ref_manager.go
  */
 function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
@@ -65,7 +65,7 @@ function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
  * The `count` Pods to delete, the first to go first; all of them when there are not more. `related` are the Pods that
  * share their nodes' load with these, `now` is in milliseconds.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
  * pkg/controller/replicaset/replica_set.go, getPodsToDelete.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_utils.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
@@ -83,7 +83,7 @@ export function podsToDelete<T extends Pod>(
 /**
  * Keeps as many Pods of each ReplicaSet as it asks for.
  *
- * Settled by: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
  */
 export class ReplicaSetController implements Controller {

@@ -41,7 +41,7 @@ function revisionOf({ metadata }: Stored<Pod>): string | undefined {
 /**
  * The number at the end of a Pod's name, -1 if there is none.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_utils.go, getParentNameAndOrdinal.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_utils.go, getParentNameAndOrdinal.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/statefulset/stateful_set_utils.go
  */
 export function ordinalOf(pod: Stored<Pod>): number {
@@ -58,7 +58,7 @@ export function wantedOrdinals(set: StatefulSet): number[] {
 /**
  * What a wanted ordinal needs now. `pod` is undefined if the ordinal has no Pod.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, processReplica.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, processReplica.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/statefulset/stateful_set_control.go
  */
 export function needOf(set: StatefulSet, pod: Stored<Pod> | undefined, now: number): Need {
@@ -94,7 +94,7 @@ export function revisionFor(set: StatefulSet, ordinal: number, updateRevision: s
  * Given: what the controller does now. It asks your functions in this order, and takes the first plan that it gets.
  * `pods` are those that the StatefulSet controls.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/statefulset/stateful_set_control.go
  */
 export function planPods(

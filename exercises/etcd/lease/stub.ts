@@ -35,7 +35,7 @@ interface Lease {
 /**
  * Owns the leases of one etcd server. It has no clock, so each caller gives it the time: `now`, in milliseconds.
  *
- * Settled by: etcd 3.4, lease/lessor.go.
+ * Upstream: etcd 3.4, lease/lessor.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/lease/lessor.go
  */
 export class Lessor implements Leases {
@@ -147,7 +147,7 @@ export class Lessor implements Leases {
 /**
  * A store whose puts can name a lease. It tells the lessor which key is on which lease.
  *
- * Settled by: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
+ * Upstream: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
  * https://github.com/etcd-io/etcd/blob/v3.4.23/etcdserver/apply.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore_txn.go
  */

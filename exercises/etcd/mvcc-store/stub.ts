@@ -19,7 +19,7 @@ import {
 /**
  * The store at the heart of etcd: every change makes a revision, and every revision can be read until it is compacted.
  *
- * Settled by: etcd 3.4, mvcc/kvstore.go, mvcc/kvstore_txn.go, mvcc/key_index.go.
+ * Upstream: etcd 3.4, mvcc/kvstore.go, mvcc/kvstore_txn.go, mvcc/key_index.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore_txn.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/key_index.go

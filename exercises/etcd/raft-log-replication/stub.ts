@@ -14,7 +14,7 @@ import {
 /**
  * The highest index that a majority of the voters has reached. `match` says how far each of them is.
  *
- * Settled by: etcd raft, quorum/majority.go (CommittedIndex).
+ * Upstream: etcd raft, quorum/majority.go (CommittedIndex).
  * https://github.com/etcd-io/etcd/blob/v3.4.23/raft/quorum/majority.go
  */
 export function committedIndex(
@@ -37,7 +37,7 @@ interface Progress {
  * The log of a Raft node: a follower takes over what the leader sends, and the leader sends, counts and commits.
  * The other half of the node, the election, decides who leads.
  *
- * Settled by: the Raft paper, sections 5.3 and 5.4; etcd raft, raft.go, log.go, tracker/progress.go.
+ * Upstream: the Raft paper, sections 5.3 and 5.4; etcd raft, raft.go, log.go, tracker/progress.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/raft/raft.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/raft/log.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/raft/tracker/progress.go

@@ -12,7 +12,7 @@ import {
 /**
  * Tells watchers what changes in a store: every change of their keys, in order, once.
  *
- * Settled by: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
+ * Upstream: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/watchable_store.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/watcher_group.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/etcdserver/api/v3rpc/watch.go

@@ -3,7 +3,7 @@ import type { EndpointPort, Pod, Service, ServicePort } from '../kubernetes.ts';
 /**
  * On which ports a Pod serves the ports of a Service. A port whose name the Pod does not know is left out.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, getEndpointPorts and FindPort.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, getEndpointPorts and FindPort.
  */
 export function endpointPorts({ spec }: Service, pod: Pod): EndpointPort[] {
   const served = spec?.ports?.flatMap((servicePort) => {

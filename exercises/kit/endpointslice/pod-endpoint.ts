@@ -5,7 +5,7 @@ import { type AddressType, familyOf } from './address-type.ts';
  * How a Pod is listed in slices of one family: its addresses, name, node, zone and hostname. Its conditions are missing.
  * `node` is where it runs, if that is known. What is absent or empty is left out.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  */
 export function podEndpoint(
   { metadata, spec, status }: Stored<Pod>,

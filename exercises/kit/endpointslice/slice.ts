@@ -10,7 +10,7 @@ const controllerName = 'endpointslice-controller.k8s.io';
 /**
  * The labels of a Service's slices: its own, and three that it cannot overrule.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, setEndpointSliceLabels.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, setEndpointSliceLabels.
  */
 export function sliceLabels({ metadata, spec }: Stored<Service>): StringMap {
   const { [headless]: _, ...labels } = metadata.labels ?? {};

@@ -26,7 +26,7 @@ const longestPath = 31;
 /**
  * Splits `a.b=1,c[0]={x,y}` into its settings. A backslash takes the meaning from the sign behind it. Throws SettingError.
  *
- * Settled by: helm pkg/strvals/parser.go.
+ * Upstream: helm pkg/strvals/parser.go.
  */
 export function readSettings(text: string): Setting[] {
   const reader = new SettingReader(text);

@@ -4,7 +4,7 @@ import type { WeightedServer } from './weighted-round-robin.ts';
  * The ipvs scheduler `sh`: the address of a client says which server it gets, as long as the list stays the same. The
  * servers take the buckets in turn, each as many as it weighs. One with weight 0 has a bucket, too, whose clients get nobody.
  *
- * Settled by: linux, net/netfilter/ipvs/ip_vs_sh.c.
+ * Upstream: linux, net/netfilter/ipvs/ip_vs_sh.c.
  */
 export function chooseBySource(
   servers: readonly WeightedServer[],
@@ -17,12 +17,12 @@ export function chooseBySource(
   return server?.weight ? server.address : undefined;
 }
 
-/** Which of the 256 buckets of the source hash a client belongs to. Settled by: linux ip_vs_sh.c, ip_vs_sh_hashkey. */
+/** Which of the 256 buckets of the source hash a client belongs to. Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey. */
 export function sourceBucket(client: string): number {
   return Math.imul(ipNumber(client), 0x61c88647) >>> 24;
 }
 
-/** Which of the 256 buckets of the kernel's table of virtual servers a Service is in. Settled by: linux ip_vs_ctl.c, ip_vs_svc_hashkey. */
+/** Which of the 256 buckets of the kernel's table of virtual servers a Service is in. Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey. */
 export function serviceBucket(service: string): number {
   const port = Number(service.split(':')[1]);
   return (ipNumber(service) ^ (port >> 8) ^ port) & 255;

@@ -7,7 +7,7 @@ export interface WeightedServer {
 /**
  * The ipvs scheduler `wrr`: in a full turn, each server is chosen as often as it weighs, the heavy ones first.
  *
- * Settled by: linux, net/netfilter/ipvs/ip_vs_wrr.c.
+ * Upstream: linux, net/netfilter/ipvs/ip_vs_wrr.c.
  */
 export class WeightedRoundRobin {
   /** The place of the last choice; -1 is before the front of the list. */

@@ -4,7 +4,7 @@ import type { ServicePortInfo } from './service-port.ts';
 /**
  * One endpoint of one port of a Service, as a proxy on one node sees it.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/endpoint.go and endpointslicecache.go.
+ * Upstream: kubernetes v1.32, pkg/proxy/endpoint.go and endpointslicecache.go.
  */
 export interface EndpointInfo {
   /** `10.180.0.1:80` */

@@ -10,7 +10,7 @@ export interface ProxyRules {
  * The text that `iptables-restore` takes, from the rules for the Services: with the lines that are the same in every
  * cluster, and with a declaration for each chain that has rules.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/iptables/proxier.go, iptablesJumpChains and syncProxyRules.
+ * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, iptablesJumpChains and syncProxyRules.
  */
 export function restoreInput(rules: ProxyRules): string {
   checkRules(rules);

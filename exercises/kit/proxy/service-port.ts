@@ -3,7 +3,7 @@ import type { Service, ServicePort } from '../kubernetes.ts';
 /**
  * One port of one Service, with what a proxy wants to know.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/serviceport.go, BaseServicePortInfo.
+ * Upstream: kubernetes v1.32, pkg/proxy/serviceport.go, BaseServicePortInfo.
  */
 export interface ServicePortInfo {
   /** `namespace/service:port`; without the colon when the port has no name. */

@@ -11,7 +11,7 @@ import {
 /**
  * The name with nothing left out: `nginx` is `docker.io/library/nginx:latest`. `image` is a valid name.
  *
- * Settled by: distribution/reference normalize.go, ParseDockerRef.
+ * Upstream: distribution/reference normalize.go, ParseDockerRef.
  * https://github.com/distribution/reference/blob/v0.6.0/normalize.go
  */
 export function fullName(image: string): string {
@@ -22,7 +22,7 @@ export function fullName(image: string): string {
 /**
  * Gets the image for a container that is about to start. `images` are those that the node has. `now` is in milliseconds.
  *
- * Settled by: kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
+ * Upstream: kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/images/image_manager.go
  */
 export function ensureImage(
@@ -39,7 +39,7 @@ export function ensureImage(
 /**
  * The files that a container sees. The first layer is the lowest.
  *
- * Settled by: the OCI image specification, layer.md.
+ * Upstream: the OCI image specification, layer.md.
  */
 export function mergeLayers(layers: readonly ImageFiles[]): ImageFiles {
   // TODO step 4, One file system (rules 10 to 13).
@@ -55,7 +55,7 @@ export function diskUsage(images: readonly StoredImage[]): number {
 /**
  * The digests of the images to remove, in the order in which they go. `inUse` has the digests of the images that containers use.
  *
- * Settled by: kubernetes pkg/kubelet/images/image_gc_manager.go, GarbageCollect.
+ * Upstream: kubernetes pkg/kubelet/images/image_gc_manager.go, GarbageCollect.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/images/image_gc_manager.go
  */
 export function imagesToRemove(

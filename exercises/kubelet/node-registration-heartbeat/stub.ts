@@ -52,7 +52,7 @@ export const mostTries = 5;
 /**
  * The conditions with the fresh one among them. `now` is in milliseconds.
  *
- * Settled by: kubernetes pkg/kubelet/nodestatus/setters.go, ReadyCondition and MemoryPressureCondition.
+ * Upstream: kubernetes pkg/kubelet/nodestatus/setters.go, ReadyCondition and MemoryPressureCondition.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/nodestatus/setters.go
  */
 export function withCondition(
@@ -67,7 +67,7 @@ export function withCondition(
 /**
  * Remembers which pressures are seen now, and gives those that the kubelet reports, in any order.
  *
- * Settled by: kubernetes pkg/kubelet/eviction/helpers.go, nodeConditionsLastObservedAt and nodeConditionsObservedSince.
+ * Upstream: kubernetes pkg/kubelet/eviction/helpers.go, nodeConditionsLastObservedAt and nodeConditionsObservedSince.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/eviction/helpers.go
  */
 export function observePressures(
@@ -82,7 +82,7 @@ export function observePressures(
 /**
  * Does the second status say anything new?
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_node_status.go, nodeStatusHasChanged.
+ * Upstream: kubernetes pkg/kubelet/kubelet_node_status.go, nodeStatusHasChanged.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_node_status.go
  */
 export function statusHasChanged(before: NodeStatus | undefined, after: NodeStatus): boolean {
@@ -94,7 +94,7 @@ export function statusHasChanged(before: NodeStatus | undefined, after: NodeStat
  * Tells the apiserver that a node exists, how it is, and that it is still there.
  * No method throws an ApiError. Each gives true if it has reached its goal.
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_node_status.go; component-helpers apimachinery/lease/controller.go.
+ * Upstream: kubernetes pkg/kubelet/kubelet_node_status.go; component-helpers apimachinery/lease/controller.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_node_status.go
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/apimachinery/lease/controller.go
  */

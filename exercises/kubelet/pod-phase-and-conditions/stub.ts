@@ -26,7 +26,7 @@ function stageOf(status: ContainerStatus | undefined): Stage {
  * The phase, from the Pod's spec and the statuses of its containers. The phase that the Pod had does not matter.
  * `ended`: the kubelet has stopped the Pod for good, and starts nothing in it again.
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_pods.go
  */
 export function podPhase(pod: Pod, ended: boolean): PodPhase {
@@ -45,7 +45,7 @@ export function podPhase(pod: Pod, ended: boolean): PodPhase {
 /**
  * The condition on which Services rely: can the Pod answer requests? `phase` is the Pod's new phase.
  *
- * Settled by: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
+ * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/status/generate.go
  */
 export function podReady(pod: Pod, phase: PodPhase): PodCondition {
@@ -56,7 +56,7 @@ export function podReady(pod: Pod, phase: PodPhase): PodCondition {
 /**
  * The status that the kubelet sends to the apiserver. `now` is in milliseconds since 1970. The arguments are not changed.
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
  * and pkg/kubelet/status/status_manager.go, updateLastTransitionTime.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_pods.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/status/status_manager.go

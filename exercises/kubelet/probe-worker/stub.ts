@@ -16,7 +16,7 @@ export type Answer = 'success' | 'failure';
 /**
  * Asks one question about one container, again and again. Each new container with the same name is asked, too.
  *
- * Settled by: kubernetes pkg/kubelet/prober/worker.go, doProbe.
+ * Upstream: kubernetes pkg/kubelet/prober/worker.go, doProbe.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/prober/worker.go
  */
 export class ProbeWorker {
@@ -63,7 +63,7 @@ export class ProbeWorker {
 /**
  * The status with `started` and `ready` as the probes have found.
  *
- * Settled by: kubernetes pkg/kubelet/prober/prober_manager.go, UpdatePodStatus and isContainerStarted.
+ * Upstream: kubernetes pkg/kubelet/prober/prober_manager.go, UpdatePodStatus and isContainerStarted.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/prober/prober_manager.go
  */
 export function withProbeResults(

@@ -75,7 +75,7 @@ interface Kept {
 /**
  * Whether a Pod is in the slices at all.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/util/controller_utils.go, ShouldPodBeInEndpoints.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/util/controller_utils.go, ShouldPodBeInEndpoints.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/util/controller_utils.go
  */
 export function isListed(pod: Pod): boolean {
@@ -86,7 +86,7 @@ export function isListed(pod: Pod): boolean {
 /**
  * What a slice says about the state of a Pod.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/utils.go
  */
 function conditionsOf(pod: Stored<Pod>, service: Stored<Service>): Required<EndpointConditions> {
@@ -98,7 +98,7 @@ function conditionsOf(pod: Stored<Pod>, service: Stored<Service>): Required<Endp
  * Finds out which Pods stay in which slice. `existing` are the slices, `endpoints` are the Pods that there are now.
  * A slice without endpoints would look like `empty`.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, steps 1 and 2.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, steps 1 and 2.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
  */
 function keepPods(
@@ -113,7 +113,7 @@ function keepPods(
 /**
  * Finds a slice for each new Pod. A slice can have `max` endpoints.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, step 3.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, step 3.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
  */
 function placePods(
@@ -128,7 +128,7 @@ function placePods(
 /**
  * Updates slices that would be deleted to what new ones would be. `unused` are to be deleted, `create` to be created.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, finalize.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, finalize.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
  */
 function reuseSlices(
@@ -168,7 +168,7 @@ export function packSlices(
  * All that must be written for one family. Pods with different ports need different slices. A Service without Pods has one
  * empty slice. Slices of an older Service with the same name are deleted.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByAddressType.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByAddressType.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
  */
 export function planSlices(
@@ -203,7 +203,7 @@ export function planSlices(
 /**
  * Keeps the slices of each Service as its Pods are.
  *
- * Settled by: kubernetes v1.32, pkg/controller/endpointslice/endpointslice_controller.go, syncService.
+ * Upstream: kubernetes v1.32, pkg/controller/endpointslice/endpointslice_controller.go, syncService.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/endpointslice/endpointslice_controller.go
  */
 export class EndpointSliceController implements Controller {

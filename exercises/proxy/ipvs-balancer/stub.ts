@@ -24,7 +24,7 @@ export interface RealServer {
   readonly inactiveConn: number;
 }
 
-/** What kube-proxy can ask of the kernel for one virtual server. Settled by: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
+/** What kube-proxy can ask of the kernel for one virtual server. Upstream: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
 // https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/ipvs/util/ipvs.go
 export interface RealServers {
   /** A new array each time. */
@@ -50,7 +50,7 @@ interface Connection {
   active: boolean;
 }
 
-/** One address and port of a Service, and the real servers behind it. Settled by: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
+/** One address and port of a Service, and the real servers behind it. Upstream: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
 // https://github.com/torvalds/linux/blob/v6.6/net/netfilter/ipvs/ip_vs_core.c
 export class VirtualServer implements RealServers {
   readonly #scheduler: Scheduler;
@@ -142,7 +142,7 @@ export class VirtualServer implements RealServers {
 /**
  * Brings the list of real servers to these endpoints, as kube-proxy does after each change and once a minute.
  *
- * Settled by: kubernetes pkg/proxy/ipvs/proxier.go, syncEndpoint; graceful_termination.go, GracefulDeleteRS.
+ * Upstream: kubernetes pkg/proxy/ipvs/proxier.go, syncEndpoint; graceful_termination.go, GracefulDeleteRS.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/ipvs/proxier.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/ipvs/graceful_termination.go
  */

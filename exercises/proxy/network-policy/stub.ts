@@ -47,7 +47,7 @@ export type Verdict =
  * Does `policy` isolate `pod` in this direction? An isolated Pod has only the connections that a rule allows.
  * `matchesLabelSelector(selector, labels)` of the kit compares a selector with labels.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/api/networking/v1/types.go, NetworkPolicySpec.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/api/networking/v1/types.go, NetworkPolicySpec.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/api/networking/v1/types.go
  */
 export function isolates(policy: NetworkPolicy, pod: Pod, direction: Direction): boolean {
@@ -59,7 +59,7 @@ export function isolates(policy: NetworkPolicy, pod: Pod, direction: Direction):
  * Does one item of a rule's `from` or `to` match this end? `policyNamespace` is the namespace of the rule's policy.
  * `isInNetwork('10.1.2.3', '10.0.0.0/8')` of the kit says whether an address is in a range.
  *
- * Settled by: the same file, NetworkPolicyPeer and IPBlock.
+ * Upstream: the same file, NetworkPolicyPeer and IPBlock.
  */
 export function matchesPeer(peer: NetworkPolicyPeer, end: End, policyNamespace: string): boolean {
   // TODO step 2, Peers (rules 4 to 7).
@@ -69,7 +69,7 @@ export function matchesPeer(peer: NetworkPolicyPeer, end: End, policyNamespace: 
 /**
  * Does one item of a rule's `ports` match this connection?
  *
- * Settled by: the same file, NetworkPolicyPort.
+ * Upstream: the same file, NetworkPolicyPort.
  */
 export function matchesPort(item: NetworkPolicyPort, connection: Connection): boolean {
   // TODO step 3, Ports (rules 8 to 10).
@@ -79,7 +79,7 @@ export function matchesPort(item: NetworkPolicyPort, connection: Connection): bo
 /**
  * Decides about a new connection. `policies` are those of all namespaces, and each has a name and a namespace.
  *
- * Settled by: kubernetes v1.32, test/e2e/network/netpol/network_policy.go.
+ * Upstream: kubernetes v1.32, test/e2e/network/netpol/network_policy.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/test/e2e/network/netpol/network_policy.go
  */
 export function decide(policies: readonly NetworkPolicy[], connection: Connection): Verdict {

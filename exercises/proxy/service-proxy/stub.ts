@@ -28,7 +28,7 @@ export interface Usable {
 /**
  * Those endpoints that get connections.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/topology.go, CategorizeEndpoints.
+ * Upstream: kubernetes v1.32, pkg/proxy/topology.go, CategorizeEndpoints.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/topology.go
  */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): EndpointInfo[] {
@@ -45,7 +45,7 @@ export function endpointRules(port: ServicePortInfo, endpoint: EndpointInfo): st
 /**
  * The rules of a `chain` that sends each packet to one of the endpoints, for the table `nat`.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/iptables/proxier.go, writeServiceToEndpointRules.
+ * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, writeServiceToEndpointRules.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
  */
 export function balancingRules(
@@ -74,7 +74,7 @@ export function externalRules(port: ServicePortInfo, usable: Usable, node: Proxy
 /**
  * Given: the name of a chain, such as `KUBE-SVC-XPGD46QRK7WJZT7O`. `address` is that of an endpoint, for `SEP` only.
  *
- * Settled by: kubernetes v1.32, pkg/proxy/iptables/proxier.go, portProtoHash and servicePortEndpointChainName.
+ * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, portProtoHash and servicePortEndpointChainName.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
  */
 export function chainName(

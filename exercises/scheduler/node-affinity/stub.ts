@@ -19,7 +19,7 @@ const mismatch = "node(s) didn't match Pod's node affinity/selector";
 /**
  * Does the node match the selector? Throws an InvalidSelectorError if no term matches and a term is malformed.
  *
- * Settled by: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
+ * Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
  */
 export function matchNodeSelector(selector: NodeSelector, node: Node): boolean {
   // TODO step 1, Operators (rules 1 to 4): one term with one expression.
@@ -31,7 +31,7 @@ export function matchNodeSelector(selector: NodeSelector, node: Node): boolean {
 /**
  * Can the Pod run on this node, by its nodeSelector and its required node affinity?
  *
- * Settled by: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
+ * Upstream: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
  */
 export function filterNodeAffinity(pod: Pod, node: Node): Status {
   // TODO step 4, Filter (rules 10 to 12).
@@ -42,7 +42,7 @@ export function filterNodeAffinity(pod: Pod, node: Node): Status {
  * How much does the Pod prefer each of these nodes? Whole numbers from 0 to maxNodeScore, in the order of the nodes.
  * Throws an InvalidSelectorError if a preference is malformed.
  *
- * Settled by: the same plugin's PreScore and Score, and DefaultNormalizeScore.
+ * Upstream: the same plugin's PreScore and Score, and DefaultNormalizeScore.
  */
 export function scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[] {
   // TODO step 5, Score (rules 13 to 15).

@@ -22,7 +22,7 @@ export interface Snapshot {
  * Can `pod` run on `node`, if you look at the Pods that want to be together or apart? `node` is one of the snapshot's
  * nodes, perhaps as a copy. `pod` is not on any node yet. Nothing that is handed in is changed.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/interpodaffinity, filtering.go.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/interpodaffinity, filtering.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
  */
 export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Status {
@@ -36,7 +36,7 @@ export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Sta
 /**
  * Can `pod` run on `node`, if its Pods must be spread evenly? The arguments are those of `filterPodAffinity`.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/podtopologyspread, filtering.go.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/podtopologyspread, filtering.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/podtopologyspread/filtering.go
  */
 export function filterTopologySpread(pod: Pod, node: Node, snapshot: Snapshot): Status {
@@ -97,7 +97,7 @@ function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAf
  * Does a term of `owner` mean the Pod `other`? The labels of `other` must match, and the term must mean its namespace:
  * that of `owner`, or those that the term lists or selects. The topology key does not matter here.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/types.go
  */
 export function matchesTerm(

@@ -22,7 +22,7 @@ export interface Candidate {
 /**
  * Says whether `pod`, which fits nowhere, may push others out. `nodeInfos` are the nodes on which this can help.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go,
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go,
  * PodEligibleToPreemptOthers.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go
  */
@@ -34,7 +34,7 @@ export function mayPreempt(pod: Pod, nodeInfos: readonly NodeInfo[]): boolean {
 /**
  * Lists those of `pods` whose end would go against a budget, in their order.
  *
- * Settled by: the same file, filterPodsWithPDBViolation.
+ * Upstream: the same file, filterPodsWithPDBViolation.
  */
 export function findProtected(
   pods: readonly Pod[],
@@ -47,7 +47,7 @@ export function findProtected(
 /**
  * Chooses the Pods that must leave this node so that `pod` fits. Undefined if it cannot fit.
  *
- * Settled by: the same file, SelectVictimsOnNode.
+ * Upstream: the same file, SelectVictimsOnNode.
  */
 export function selectVictims(
   pod: Pod,
@@ -62,7 +62,7 @@ export function selectVictims(
 /**
  * Chooses the node where it hurts least. Undefined if there is no candidate. Each candidate has at least one victim.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/preemption/preemption.go
  */
 export function pickNode(candidates: readonly Candidate[]): Candidate | undefined {

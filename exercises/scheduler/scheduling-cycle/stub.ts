@@ -48,7 +48,7 @@ export type Outcome =
 /**
  * Asks the plugins about each node. Throws PluginError if a plugin failed, as `askFilter` does.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/schedule_one.go, findNodesThatPassFilters.
+ * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go, findNodesThatPassFilters.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/schedule_one.go
  */
 export function filterNodes(
@@ -63,7 +63,7 @@ export function filterNodes(
 /**
  * The scores of the feasible nodes, in their order. Throws PluginError if a plugin failed, as `askScores` does.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/runtime/framework.go, RunScorePlugins.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/runtime/framework.go, RunScorePlugins.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/runtime/framework.go
  */
 export function scoreNodes(
@@ -85,7 +85,7 @@ export function pickNode(scores: readonly NodeScore[], random: Random): string {
 /**
  * The scheduler: it hears of nodes and Pods, tries one Pod at a time, and binds one Pod at a time.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/schedule_one.go and eventhandlers.go.
+ * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go and eventhandlers.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/schedule_one.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/eventhandlers.go
  */
@@ -231,7 +231,7 @@ function askScores(
  * Why no node is feasible, as `kubectl describe pod` shows it: `0/3 nodes are available: 1 Insufficient cpu, 2 Too many pods.`
  * Takes one status for each node.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/types.go, FitError.Error.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, FitError.Error.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/types.go
  */
 export function fitErrorMessage(statuses: readonly Status[]): string {
@@ -271,7 +271,7 @@ interface Entry {
 /**
  * The Pods that wait for a node. All times are milliseconds and never go back.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
+ * Upstream: kubernetes v1.32, pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/backend/queue/scheduling_queue.go
  */
 export class SchedulingQueue {

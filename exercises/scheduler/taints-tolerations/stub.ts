@@ -17,7 +17,7 @@ const unschedulableTaint: Taint = {
 /**
  * Does `toleration` fit `taint`? The effect and the key must fit, and for some operators also the value.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/api/core/v1/toleration.go, ToleratesTaint.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/api/core/v1/toleration.go, ToleratesTaint.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/api/core/v1/toleration.go
  */
 export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
@@ -29,7 +29,7 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
  * Can `pod` run on `node`, if you look at the taints of the node? The answer is Success without reasons, or
  * UnschedulableAndUnresolvable with one reason: `node(s) had untolerated taint {KEY: VALUE}`.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/tainttoleration, Filter.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/tainttoleration, Filter.
  */
 export function filterTaints(pod: Pod, node: Node): Status {
   // TODO step 2, Filter (rules 6 and 7).
@@ -40,7 +40,7 @@ export function filterTaints(pod: Pod, node: Node): Status {
  * Can `pod` run on `node`, if you look at `spec.unschedulable`? The answer is Success without reasons, or
  * UnschedulableAndUnresolvable with the reason `node(s) were unschedulable`.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/nodeunschedulable, Filter.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/nodeunschedulable, Filter.
  */
 export function filterUnschedulable(pod: Pod, node: Node): Status {
   // TODO step 3, Cordoned nodes (rules 8 and 9).
@@ -50,7 +50,7 @@ export function filterUnschedulable(pod: Pod, node: Node): Status {
 /**
  * Gives each node a score, a whole number from 0 to maxNodeScore, in the order of `nodes`. Fewer taints are better.
  *
- * Settled by: the plugin tainttoleration's Score, and DefaultNormalizeScore with reverse.
+ * Upstream: the plugin tainttoleration's Score, and DefaultNormalizeScore with reverse.
  */
 export function scoreTaints(pod: Pod, nodes: readonly Node[]): number[] {
   // TODO step 4, Score (rules 10 to 12).

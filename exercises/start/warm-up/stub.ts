@@ -4,10 +4,10 @@ export interface NodeLoad {
   ready: boolean;
 }
 
-/** Chooses the node for a new Pod, and gives the name of this node. */
+/** Picks the node for a new Pod and returns its name. */
 export function chooseNode(nodes: readonly NodeLoad[]): string | null {
-  // TODO step 1: take the node with the fewest Pods, not the first one.
-  // TODO step 2: leave out nodes that are not ready.
-  // TODO step 3: if no node is ready, give null. Then the Pod waits.
+  // TODO step 1: pick the node with the fewest Pods, not the first one.
+  // TODO step 2: skip nodes that aren't ready.
+  // TODO step 3: if no node is ready, return null so that the Pod waits.
   return nodes[0]?.name ?? null;
 }

@@ -105,7 +105,7 @@ inBrowsers((stage) => {
       await waitForPods(visitor, 3);
       await visitor.clickInTerminal('Esc back');
       await visitor.clickInTerminal('shows the real code');
-      await visitor.waitFor('Your names and theirs');
+      await visitor.waitFor('Upstream names');
     },
   );
 

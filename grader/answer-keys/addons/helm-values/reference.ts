@@ -19,7 +19,7 @@ const words = new Map<string, unknown>([
 /**
  * The value that a text behind `=` means.
  *
- * Settled by: helm pkg/strvals/parser.go, typedVal.
+ * Upstream: helm pkg/strvals/parser.go, typedVal.
  */
 export function readValue(text: string): unknown {
   const word = text.toLowerCase();
@@ -30,7 +30,7 @@ export function readValue(text: string): unknown {
 /**
  * A copy of `place` in which `value` is where the path leads.
  *
- * Settled by: helm pkg/strvals/parser.go, key and listItem.
+ * Upstream: helm pkg/strvals/parser.go, key and listItem.
  */
 export function putValue(place: unknown, path: SettingPath, value: unknown): unknown {
   const [step, ...rest] = path;
@@ -63,7 +63,7 @@ export function applySettings(values: JsonObject, text: string, asText = false):
 /**
  * The values of `lower` with those of `upper` over them. A null stays, because there can be more layers below.
  *
- * Settled by: helm pkg/chart/common/util/coalesce.go, MergeTables.
+ * Upstream: helm pkg/chart/common/util/coalesce.go, MergeTables.
  */
 export function layValues(lower: JsonObject, upper: JsonObject): JsonObject {
   const result = new Map(Object.entries(lower));
@@ -77,7 +77,7 @@ export function layValues(lower: JsonObject, upper: JsonObject): JsonObject {
 /**
  * The values with which a chart and its subcharts are rendered. `values` are those of the user.
  *
- * Settled by: helm pkg/chart/common/util/coalesce.go, CoalesceValues.
+ * Upstream: helm pkg/chart/common/util/coalesce.go, CoalesceValues.
  */
 export function chartValues(chart: Chart, values: JsonObject): JsonObject {
   const result = new Map(Object.entries(layValues(chart.values, values)));
@@ -93,7 +93,7 @@ export function chartValues(chart: Chart, values: JsonObject): JsonObject {
 /**
  * What an upgrade must do. `installed` are the objects of the last release, `wanted` are those of the new one.
  *
- * Settled by: helm pkg/kube/client.go (update) and pkg/kube/resource.go (isMatchingInfo).
+ * Upstream: helm pkg/kube/client.go (update) and pkg/kube/resource.go (isMatchingInfo).
  */
 export function planUpgrade(
   installed: readonly ReleaseObject[],

@@ -20,7 +20,7 @@ export interface Bounds {
 /**
  * How many replicas the ratio asks for. `ratio` is usage / target, and `count` is the number of Pods that it was measured on.
  *
- * Settled by: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
  */
 export function replicasForRatio(current: number, count: number, ratio: number): number {
   if (Math.abs(ratio - 1) <= 0.1) return current;
@@ -31,7 +31,7 @@ export function replicasForRatio(current: number, count: number, ratio: number):
 /**
  * How many replicas one metric asks for, undefined if nothing is known.
  *
- * Settled by: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
+ * Upstream: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
  */
 export function replicasForMetric(
   current: number,
@@ -57,7 +57,7 @@ export function replicasForMetric(
 /**
  * How many replicas all metrics together ask for, undefined if that is unknown.
  *
- * Settled by: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
  */
 export function replicasForAll(
   current: number,
@@ -72,7 +72,7 @@ export function replicasForAll(
 /**
  * What was wanted in the last minutes. Times are in milliseconds.
  *
- * Settled by: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
+ * Upstream: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
  */
 export class ScaleDownWindow {
   #notes: { readonly replicas: number; readonly at: number }[];
@@ -92,7 +92,7 @@ export class ScaleDownWindow {
 /**
  * How many replicas there can be now.
  *
- * Settled by: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
+ * Upstream: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
  */
 export function limitReplicas(
   current: number,

@@ -14,7 +14,7 @@ export type ObjectRequest = AdmissionRequest & { readonly object: Unstructured }
 /**
  * Gives the object as the plugins want it. Throws what they throw.
  *
- * Settled by: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
+ * Upstream: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
  */
 export function changeObject(
   plugins: readonly AdmissionPlugin[],
@@ -38,7 +38,7 @@ export function changeObject(
 /**
  * Has the plugins check a request. Throws what they throw.
  *
- * Settled by: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
+ * Upstream: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
  */
 export function checkObject(plugins: readonly AdmissionPlugin[], request: AdmissionRequest): void {
   for (const plugin of plugins)

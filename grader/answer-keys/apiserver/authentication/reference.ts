@@ -22,7 +22,7 @@ import {
  * knows, or undefined if none of them has anything to say. Throws CredentialError if nobody knows the user and at least
  * one of them says that the credential is wrong.
  *
- * Settled by: apiserver v0.32, pkg/authentication/request/union/union.go.
+ * Upstream: apiserver v0.32, pkg/authentication/request/union/union.go.
  */
 export function union<Credential>(
   authenticators: readonly Authenticator<Credential>[],
@@ -47,7 +47,7 @@ export function union<Credential>(
  * Who makes this request? Gives the user that `authenticators` know, or `system:anonymous` if `anonymous` allows it.
  * Throws `unauthorized()`, an ApiError 401.
  *
- * Settled by: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
+ * Upstream: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
  */
 export function authenticate(
   authenticators: readonly Authenticator[],
@@ -69,7 +69,7 @@ export function authenticate(
 /**
  * Looks for a bearer token in the headers and asks `authenticators` about it. Throws CredentialError if none knows it.
  *
- * Settled by: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
+ * Upstream: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
  */
 export function authenticateBearer(
   authenticators: readonly Authenticator<string>[],
@@ -104,7 +104,7 @@ export interface ServiceAccountTokens {
  * Looks at a token of a service account: its signature, its times, and for whom it is meant. Gives undefined for a token
  * that is not ours to judge. Throws CredentialError for a wrong one.
  *
- * Settled by: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
+ * Upstream: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
  */
 export function authenticateServiceAccount(
   { issuers, audiences, keys, lookup }: ServiceAccountTokens,

@@ -14,7 +14,7 @@ import {
 /**
  * Do these labels meet all requirements? The requirements are well formed.
  *
- * Settled by: apimachinery pkg/labels/selector.go, Requirement.Matches.
+ * Upstream: apimachinery pkg/labels/selector.go, Requirement.Matches.
  */
 export function matches(
   requirements: readonly SelectorRequirement[],
@@ -58,7 +58,7 @@ const signs = new Map<string, SelectorOperator>([
 /**
  * Reads one requirement, and leaves the comma after it to the caller.
  *
- * Settled by: apimachinery pkg/labels/selector.go, parseRequirement.
+ * Upstream: apimachinery pkg/labels/selector.go, parseRequirement.
  */
 function readRequirement(reader: SelectorReader): SelectorRequirement {
   const isAbsent = reader.take('!');
@@ -92,7 +92,7 @@ const operators: Record<string, SelectorOperator> = {
 /**
  * The requirements of a selector object, sorted by key. Undefined if there is no selector, which matches nothing.
  *
- * Settled by: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
+ * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
 export function fromLabelSelector(
   selector: LabelSelector | undefined,

@@ -3,7 +3,7 @@ import { isObject, type JsonObject, newValue, obeyDirectives, type PatchSchema }
 /**
  * A copy of the target with a JSON merge patch in it.
  *
- * Settled by: RFC 7386, section 2.
+ * Upstream: RFC 7386, section 2.
  */
 export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
   const fields = new Map(Object.entries(isObject(target) ? target : {}));
@@ -18,7 +18,7 @@ export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
 /**
  * A copy of the object with the fields of a strategic merge patch in it. `schema` says how the API merges them.
  *
- * Settled by: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  */
 function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema): JsonObject {
   const fields = new Map(Object.entries(object));
@@ -43,7 +43,7 @@ function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema)
 /**
  * The entries of a list after a patch of that list. Those with the same value in `mergeKey` are the same entry.
  *
- * Settled by: apimachinery pkg/util/strategicpatch/patch.go, mergeSliceWithSpecialElements and mergeSliceWithoutSpecialElements.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeSliceWithSpecialElements and mergeSliceWithoutSpecialElements.
  */
 function mergeEntries(
   old: readonly JsonObject[],

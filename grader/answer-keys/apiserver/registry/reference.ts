@@ -58,7 +58,7 @@ interface Target {
 /**
  * All requests about one resource. It keeps nothing itself: what it knows is in etcd.
  *
- * Settled by: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
+ * Upstream: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
  */
 export class Registry implements ResourceRegistry {
   readonly #strategy: ResourceStrategy;

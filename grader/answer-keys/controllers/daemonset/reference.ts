@@ -37,7 +37,7 @@ export interface DaemonPod {
 /**
  * Answers both questions about a node.
  *
- * Settled by: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
+ * Upstream: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
  */
 export function judgeNode({ isChosen, taints }: DaemonNode): NodeVerdict {
   const refuses = (wanted: string) => taints.some(({ effect }) => effect === wanted);
@@ -49,7 +49,7 @@ export function judgeNode({ isChosen, taints }: DaemonNode): NodeVerdict {
  * The Pods that must leave a node. `pods` are all Pods that the DaemonSet has there, and `canStay` says whether one of them
  * can stay.
  *
- * Settled by: the same file, podsShouldBeOnNode.
+ * Upstream: the same file, podsShouldBeOnNode.
  */
 export function findSurplus(pods: readonly Stored<Pod>[], canStay: boolean): Stored<Pod>[] {
   const present = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
@@ -69,7 +69,7 @@ function placedThenOldest(a: Pod, b: Pod): number {
 /**
  * Compares the nodes of the cluster with the Pods of the DaemonSet.
  *
- * Settled by: the same file, manage.
+ * Upstream: the same file, manage.
  */
 export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
   const missing: string[] = [];
@@ -91,7 +91,7 @@ export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod
 /**
  * The affinity of a new Pod that the scheduler can only place on this node. `affinity` is that of the template.
  *
- * Settled by: pkg/controller/daemon/util/daemonset_util.go, ReplaceDaemonSetPodNodeNameNodeAffinity.
+ * Upstream: pkg/controller/daemon/util/daemonset_util.go, ReplaceDaemonSetPodNodeNameNodeAffinity.
  */
 export function pinToNode(affinity: Affinity | undefined, node: string): Affinity {
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }];
@@ -108,7 +108,7 @@ export function pinToNode(affinity: Affinity | undefined, node: string): Affinit
 /**
  * The old Pods that are deleted now, so that planPods misses them and new ones come. `pods` has one Pod for each node.
  *
- * Settled by: pkg/controller/daemon/update.go, rollingUpdate.
+ * Upstream: pkg/controller/daemon/update.go, rollingUpdate.
  */
 export function podsToReplace(pods: readonly DaemonPod[], maxUnavailable: number): Stored<Pod>[] {
   const old = pods.filter(({ isOld }) => isOld);

@@ -56,7 +56,7 @@ export interface DeploymentControllerOptions {
 /**
  * The two numbers that bound every step, from `spec.strategy`.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
  */
 export function fencePosts(deployment: Deployment): FencePosts {
   const { type, rollingUpdate } = deployment.spec?.strategy ?? {};
@@ -76,7 +76,7 @@ function inPods(value: number | string = '25%', wanted: number): number {
 /**
  * The size that the new ReplicaSet should have now. `newSet` is undefined if it does not exist yet.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
  */
 export function newReplicaSetSize(
   deployment: Deployment,
@@ -92,7 +92,7 @@ export function newReplicaSetSize(
 /**
  * The sizes that the old ReplicaSets should have now, so that enough Pods stay available.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
  */
 export function oldReplicaSetSizes(
   deployment: Deployment,
@@ -131,7 +131,7 @@ function takeAway(
 /**
  * Takes each Deployment one step on, by the sizes of its ReplicaSets. It never touches a Pod.
  *
- * Settled by: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
  */
 export class DeploymentController implements Controller {
   readonly #options: DeploymentControllerOptions;

@@ -14,7 +14,7 @@ export type OwnerState = 'solid' | 'waiting' | 'absent';
 /**
  * Is this object being deleted in the foreground? Then it waits until its dependents are gone.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
  */
 export function isWaiting({ metadata }: KubernetesObject): boolean {
   const isHeld = metadata?.finalizers?.includes('foregroundDeletion');
@@ -24,7 +24,7 @@ export function isWaiting({ metadata }: KubernetesObject): boolean {
 /**
  * What has become of the owner in this reference. `found` is the object that has its kind and name now, if there is one.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
  */
 export function ownerState(
   reference: OwnerReference,
@@ -38,7 +38,7 @@ export function ownerState(
 /**
  * Who owns whom, by uid. An owner can be in it before anybody has seen the owner.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
  */
 export class OwnershipGraph {
   readonly #owners = new Map<string, ReadonlySet<string>>();
@@ -69,7 +69,7 @@ export class OwnershipGraph {
 /**
  * Deletes objects that have lost all their owners.
  *
- * Settled by: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go.
+ * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go.
  */
 export class GarbageCollector implements Controller {
   /** Uids of objects to look at. */

@@ -64,7 +64,7 @@ export interface PodCounts {
 /**
  * How many Pods of the Job should be active now.
  *
- * Settled by: kubernetes v1.32, pkg/controller/job/job_controller.go, manageJob.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, manageJob.
  */
 export function wantedPods(settings: JobSettings, progress: JobProgress): number {
   const { completions, parallelism, suspend } = settings;
@@ -77,7 +77,7 @@ export function wantedPods(settings: JobSettings, progress: JobProgress): number
 /**
  * From when on a new Pod can be created, in milliseconds. 0 if there is nothing to wait for. `ends` are in no order.
  *
- * Settled by: kubernetes v1.32, pkg/controller/job/backoff_utils.go, newBackoffRecord and getRemainingTime.
+ * Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils.go, newBackoffRecord and getRemainingTime.
  */
 export function retryAt(ends: readonly PodEnd[]): number {
   const timesOf = (outcome: PodOutcome) =>
@@ -91,7 +91,7 @@ export function retryAt(ends: readonly PodEnd[]): number {
 /**
  * Why the Job ends now, undefined if it goes on.
  *
- * Settled by: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastActiveDeadline.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastActiveDeadline.
  */
 export function endOf(
   settings: JobSettings,
@@ -109,7 +109,7 @@ export function endOf(
 /**
  * The counts after a look at the Pods of the Job.
  *
- * Settled by: kubernetes v1.32, pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
  */
 export function countPods(counts: PodCounts, pods: readonly Stored<Pod>[]): PodCounts {
   const { succeeded, failed } = counts.uncountedTerminatedPods;
@@ -145,7 +145,7 @@ export class JobController implements Controller {
   /**
    * Writes the new status of the Job, and lets those of its Pods go that are in the lists of this status.
    *
-   * Settled by: kubernetes v1.32, pkg/controller/job/job_controller.go, flushUncountedAndRemoveFinalizers.
+   * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, flushUncountedAndRemoveFinalizers.
    */
   #record(job: Stored<Job>, status: JobStatus, pods: readonly Stored<Pod>[]): void {
     this.#control.writeStatus(job, status);

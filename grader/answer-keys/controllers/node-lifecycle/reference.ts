@@ -73,7 +73,7 @@ function readyByZone(nodes: readonly Node[]): Map<string, (string | undefined)[]
 /**
  * What you know of a node after this look at it and at its Lease.
  *
- * Settled by: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
+ * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
  */
 export function observe(
   seen: Sighting | undefined,
@@ -98,7 +98,7 @@ export function isSilent(node: Node, sighting: Sighting, now: number): boolean {
 /**
  * How bad it is in a zone, by the status of `Ready` of each of its nodes, undefined for a node without that condition.
  *
- * Settled by: node_lifecycle_controller.go, ComputeZoneState.
+ * Upstream: node_lifecycle_controller.go, ComputeZoneState.
  */
 export function zoneState(statuses: readonly (string | undefined)[]): ZoneState {
   const notReady = statuses.filter((status) => status !== 'True').length;
@@ -114,7 +114,7 @@ function isCutOff(nodes: readonly Node[]): boolean {
 /**
  * How many nodes a second can get an eviction taint, by zone.
  *
- * Settled by: node_lifecycle_controller.go, handleDisruption, setLimiterInZone, ReducedQPSFunc.
+ * Upstream: node_lifecycle_controller.go, handleDisruption, setLimiterInZone, ReducedQPSFunc.
  */
 export function evictionRates(nodes: readonly Node[]): Record<string, number> {
   const cutOff = isCutOff(nodes);
@@ -130,7 +130,7 @@ function rateOf(statuses: readonly (string | undefined)[]): number {
 /**
  * The names of nodes that wait for their eviction taint. One of them gets its turn every 1/rate seconds.
  *
- * Settled by: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, with a token bucket of burst 1.
+ * Upstream: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, with a token bucket of burst 1.
  */
 export class TaintQueue {
   readonly #names = new Set<string>();

@@ -41,7 +41,7 @@ export interface ReplicaSetDependencies {
 /**
  * Whether a Pod counts at all: one that has ended or is being deleted does not.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
  */
 export function isActive(pod: Pod): boolean {
   const hasEnded = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
@@ -51,7 +51,7 @@ export function isActive(pod: Pod): boolean {
 /**
  * What the ReplicaSet does with a Pod of its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
  */
 function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
   const owner = controllerOf(pod);
@@ -67,7 +67,7 @@ function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
  * The `count` Pods to delete, the first to go first; all of them when there are not more. `related` are the Pods that
  * share their nodes' load with these, `now` is in milliseconds.
  *
- * Settled by: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
  * pkg/controller/replicaset/replica_set.go, getPodsToDelete.
  */
 export function podsToDelete<T extends Pod>(
@@ -99,7 +99,7 @@ function phaseRank({ status }: Pod): number {
 /**
  * Keeps as many Pods of each ReplicaSet as it asks for.
  *
- * Settled by: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
  */
 export class ReplicaSetController implements Controller {
   readonly #given: ReplicaSetDependencies;

@@ -41,7 +41,7 @@ function revisionOf({ metadata }: Stored<Pod>): string | undefined {
 /**
  * The number at the end of a Pod's name, -1 if there is none.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_utils.go, getParentNameAndOrdinal.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_utils.go, getParentNameAndOrdinal.
  */
 export function ordinalOf(pod: Stored<Pod>): number {
   const [, digits] = /-(\d+)$/.exec(pod.metadata.name) ?? [];
@@ -58,7 +58,7 @@ export function wantedOrdinals(set: StatefulSet): number[] {
 /**
  * What a wanted ordinal needs now. `pod` is undefined if the ordinal has no Pod.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, processReplica.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, processReplica.
  */
 export function needOf(set: StatefulSet, pod: Stored<Pod> | undefined, now: number): Need {
   if (!pod) return 'create';
@@ -119,7 +119,7 @@ export function revisionFor(set: StatefulSet, ordinal: number, updateRevision: s
  * Given: what the controller does now. It asks your functions in this order, and takes the first plan that it gets.
  * `pods` are those that the StatefulSet controls.
  *
- * Settled by: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
+ * Upstream: kubernetes v1.32, pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet.
  */
 export function planPods(
   set: Stored<StatefulSet>,

@@ -34,7 +34,7 @@ interface Lease {
 /**
  * Owns the leases of one etcd server. It has no clock, so each caller gives it the time: `now`, in milliseconds.
  *
- * Settled by: etcd 3.4, lease/lessor.go.
+ * Upstream: etcd 3.4, lease/lessor.go.
  */
 export class Lessor implements Leases {
   // Given, up to `#find`.
@@ -159,7 +159,7 @@ export class Lessor implements Leases {
 /**
  * A store whose puts can name a lease. It tells the lessor which key is on which lease.
  *
- * Settled by: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
+ * Upstream: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
  */
 export class LeasedStore implements MultiVersionStore {
   // Given, up to `compact`. Each put calls your #putOn, and each deletion calls your #deleteOn.

@@ -16,7 +16,7 @@ import {
  * Whoever runs the node calls `tick()` at even intervals and `step(message)` for each message that arrives, and sends
  * what they give. Node ids are whole numbers from 1; 0 stands for nobody.
  *
- * Settled by: the extended Raft paper, sections 5.1, 5.2 and 5.4.1; etcd raft/raft.go.
+ * Upstream: the extended Raft paper, sections 5.1, 5.2 and 5.4.1; etcd raft/raft.go.
  */
 export class Election implements ElectionHalf {
   /** What this node is now. */

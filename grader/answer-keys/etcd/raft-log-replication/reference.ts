@@ -13,7 +13,7 @@ import {
 /**
  * The highest index that a majority of the voters has reached. `match` says how far each of them is.
  *
- * Settled by: etcd raft, quorum/majority.go (CommittedIndex).
+ * Upstream: etcd raft, quorum/majority.go (CommittedIndex).
  */
 export function committedIndex(
   voters: readonly number[],
@@ -36,7 +36,7 @@ interface Progress {
  * The log of a Raft node: a follower takes over what the leader sends, and the leader sends, counts and commits.
  * The other half of the node, the election, decides who leads.
  *
- * Settled by: the Raft paper, sections 5.3 and 5.4; etcd raft, raft.go, log.go, tracker/progress.go.
+ * Upstream: the Raft paper, sections 5.3 and 5.4; etcd raft, raft.go, log.go, tracker/progress.go.
  */
 export class Replication implements ReplicationHalf {
   readonly #id: number;

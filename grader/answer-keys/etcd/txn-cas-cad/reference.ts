@@ -27,7 +27,7 @@ export const checkRequest = checkTxnRequest;
  * If all conditions hold, the operations of `success`, else those of `failure`. All changes are one change of the
  * store. A refused request changes nothing.
  *
- * Settled by: etcd 3.4, etcdserver/apply.go, Txn.
+ * Upstream: etcd 3.4, etcdserver/apply.go, Txn.
  */
 export function txn(store: MultiVersionStore, request: TxnRequest): TxnResponse {
   checkRequest(request);
@@ -56,7 +56,7 @@ export interface Attempt {
 /**
  * Puts `value`, without a lease, if the key still is at `modRevision`; with 0, if the key does not exist. One request.
  *
- * Settled by: etcd 3.5.16, client/v3/kubernetes/client.go, OptimisticPut.
+ * Upstream: etcd 3.5.16, client/v3/kubernetes/client.go, OptimisticPut.
  */
 export function compareAndSwap(
   etcd: Etcd,
@@ -119,7 +119,7 @@ export interface Claim {
 /**
  * Queues up for `lock`, or looks how the queue stands if `owner` is in it already. One request.
  *
- * Settled by: etcd 3.4, clientv3/concurrency/mutex.go, Lock.
+ * Upstream: etcd 3.4, clientv3/concurrency/mutex.go, Lock.
  */
 export function acquire(etcd: Etcd, lock: string, owner: string, lease = 0): Claim {
   const key = `${lock}/${owner}`;
@@ -140,7 +140,7 @@ export function acquire(etcd: Etcd, lock: string, owner: string, lease = 0): Cla
 /**
  * Carries out `operations` if `claim`, which was held, still stands, and gives etcd's answer. One request.
  *
- * Settled by: etcd 3.4, clientv3/concurrency/mutex.go, IsOwner.
+ * Upstream: etcd 3.4, clientv3/concurrency/mutex.go, IsOwner.
  */
 export function whileHeld(etcd: Etcd, claim: Claim, operations: readonly RequestOp[]): TxnResponse {
   const { key, createRevision } = claim;

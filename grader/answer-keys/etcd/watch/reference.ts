@@ -19,7 +19,7 @@ interface Watcher {
 /**
  * Tells watchers what changes in a store: every change of their keys, in order, once.
  *
- * Settled by: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
+ * Upstream: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
  */
 export class WatchHub implements Watchable {
   readonly #history: ChangeHistory;

@@ -85,7 +85,7 @@ function countDone(pod: Pod, status: RuntimePodStatus, results: ProbeResults): n
 /**
  * What has to be done next about this Pod. `status` is what the runtime tells. The arguments are not changed.
  *
- * Settled by: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
  */
 export function computePodActions(
   pod: Pod,

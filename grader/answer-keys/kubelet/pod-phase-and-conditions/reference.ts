@@ -29,7 +29,7 @@ function stageOf(status: ContainerStatus | undefined): Stage {
  * The phase, from the Pod's spec and the statuses of its containers. The phase that the Pod had does not matter.
  * `ended`: the kubelet has stopped the Pod for good, and starts nothing in it again.
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  */
 export function podPhase(pod: Pod, ended: boolean): PodPhase {
   const { containers, initContainers = [], restartPolicy = 'Always' } = pod.spec!;
@@ -56,7 +56,7 @@ export function podPhase(pod: Pod, ended: boolean): PodPhase {
 /**
  * The condition on which Services rely: can the Pod answer requests? `phase` is the Pod's new phase.
  *
- * Settled by: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
+ * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
  */
 export function podReady(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'Ready';
@@ -79,7 +79,7 @@ export function podReady(pod: Pod, phase: PodPhase): PodCondition {
 /**
  * The status that the kubelet sends to the apiserver. `now` is in milliseconds since 1970. The arguments are not changed.
  *
- * Settled by: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
  * and pkg/kubelet/status/status_manager.go, updateLastTransitionTime.
  */
 export function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {

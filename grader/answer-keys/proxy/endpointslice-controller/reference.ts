@@ -74,7 +74,7 @@ interface Kept {
 /**
  * Whether a Pod is in the slices at all.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/util/controller_utils.go, ShouldPodBeInEndpoints.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/util/controller_utils.go, ShouldPodBeInEndpoints.
  */
 export function isListed({ status }: Pod): boolean {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return false;
@@ -84,7 +84,7 @@ export function isListed({ status }: Pod): boolean {
 /**
  * What a slice says about the state of a Pod.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  */
 function conditionsOf(pod: Stored<Pod>, service: Stored<Service>): Required<EndpointConditions> {
   const conditions = pod.status?.conditions ?? [];
@@ -98,7 +98,7 @@ function conditionsOf(pod: Stored<Pod>, service: Stored<Service>): Required<Endp
  * Finds out which Pods stay in which slice. `existing` are the slices, `endpoints` are the Pods that there are now.
  * A slice without endpoints would look like `empty`.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, steps 1 and 2.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, steps 1 and 2.
  */
 function keepPods(
   existing: readonly Stored<EndpointSlice>[],
@@ -131,7 +131,7 @@ function take<K, V>(map: Map<K, V>, key: K): V[] {
 /**
  * Finds a slice for each new Pod. A slice can have `max` endpoints.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, step 3.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, step 3.
  */
 function placePods(
   { update, untouched, newPods }: Kept,
@@ -163,7 +163,7 @@ function fullerFirst(a: EndpointSlice, b: EndpointSlice): number {
 /**
  * Updates slices that would be deleted to what new ones would be. `unused` are to be deleted, `create` to be created.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, finalize.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, finalize.
  */
 function reuseSlices(
   unused: readonly Stored<EndpointSlice>[],
@@ -207,7 +207,7 @@ export function packSlices(
  * All that must be written for one family. Pods with different ports need different slices. A Service without Pods has one
  * empty slice. Slices of an older Service with the same name are deleted.
  *
- * Settled by: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByAddressType.
+ * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByAddressType.
  */
 export function planSlices(
   service: Stored<Service>,
@@ -241,7 +241,7 @@ export function planSlices(
 /**
  * Keeps the slices of each Service as its Pods are.
  *
- * Settled by: kubernetes v1.32, pkg/controller/endpointslice/endpointslice_controller.go, syncService.
+ * Upstream: kubernetes v1.32, pkg/controller/endpointslice/endpointslice_controller.go, syncService.
  */
 export class EndpointSliceController implements Controller {
   readonly #given: EndpointSliceDependencies;

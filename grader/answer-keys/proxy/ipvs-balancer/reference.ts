@@ -23,7 +23,7 @@ export interface RealServer {
   readonly inactiveConn: number;
 }
 
-/** What kube-proxy can ask of the kernel for one virtual server. Settled by: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
+/** What kube-proxy can ask of the kernel for one virtual server. Upstream: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
 export interface RealServers {
   /** A new array each time. */
   readonly realServers: readonly RealServer[];
@@ -48,7 +48,7 @@ interface Connection {
   active: boolean;
 }
 
-/** One address and port of a Service, and the real servers behind it. Settled by: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
+/** One address and port of a Service, and the real servers behind it. Upstream: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
 export class VirtualServer implements RealServers {
   readonly #scheduler: Scheduler;
   /** The list in its order. */
@@ -151,7 +151,7 @@ export class VirtualServer implements RealServers {
 /**
  * Brings the list of real servers to these endpoints, as kube-proxy does after each change and once a minute.
  *
- * Settled by: kubernetes pkg/proxy/ipvs/proxier.go, syncEndpoint; graceful_termination.go, GracefulDeleteRS.
+ * Upstream: kubernetes pkg/proxy/ipvs/proxier.go, syncEndpoint; graceful_termination.go, GracefulDeleteRS.
  */
 export function syncEndpoints(ipvs: RealServers, endpoints: readonly string[]): void {
   const before = ipvs.realServers;

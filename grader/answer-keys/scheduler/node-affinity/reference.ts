@@ -18,7 +18,7 @@ const mismatch = "node(s) didn't match Pod's node affinity/selector";
 /**
  * Does the node match the selector? Throws an InvalidSelectorError if no term matches and a term is malformed.
  *
- * Settled by: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
+ * Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
  */
 export function matchNodeSelector(selector: NodeSelector, node: Node): boolean {
   const errors: FieldError[] = [];
@@ -67,7 +67,7 @@ function labelOf(node: Node, key: string): string | undefined {
 /**
  * Can the Pod run on this node, by its nodeSelector and its required node affinity?
  *
- * Settled by: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
+ * Upstream: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
  */
 export function filterNodeAffinity(pod: Pod, node: Node): Status {
   return hasWantedLabels(pod, node) && meetsRequired(pod, node)
@@ -95,7 +95,7 @@ function meetsRequired(pod: Pod, node: Node): boolean {
  * How much does the Pod prefer each of these nodes? Whole numbers from 0 to maxNodeScore, in the order of the nodes.
  * Throws an InvalidSelectorError if a preference is malformed.
  *
- * Settled by: the same plugin's PreScore and Score, and DefaultNormalizeScore.
+ * Upstream: the same plugin's PreScore and Score, and DefaultNormalizeScore.
  */
 export function scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[] {
   const preferences =

@@ -15,7 +15,7 @@ import {
 /**
  * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
  */
 export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   const rows = rowsOf(pod, nodeInfo);
@@ -54,7 +54,7 @@ export type Amounts = Readonly<Record<string, number>>;
  * Says what `pod` requests of each resource: its containers, its init containers and its overhead. If a container does not
  * name a resource of `ifMissing`, it counts as if it requested that much.
  *
- * Settled by: component-helpers v0.32, resource/helpers.go, PodRequests.
+ * Upstream: component-helpers v0.32, resource/helpers.go, PodRequests.
  */
 export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
   const { containers = [], initContainers = [], overhead = {} } = pod.spec ?? {};
@@ -74,7 +74,7 @@ export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
  * Gives each node a score, a whole number from 0 to maxNodeScore, in the order of `nodeInfos`. The more is left on a node,
  * the better. `weights` are whole numbers from 1, by the name of the resource.
  *
- * Settled by: the same folder, least_allocated.go and resource_allocation.go.
+ * Upstream: the same folder, least_allocated.go and resource_allocation.go.
  */
 export function scoreLeastAllocated(
   pod: Pod,

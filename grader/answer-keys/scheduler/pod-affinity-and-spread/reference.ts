@@ -127,7 +127,7 @@ function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAf
  * Does a term of `owner` mean the Pod `other`? The labels of `other` must match, and the term must mean its namespace:
  * that of `owner`, or those that the term lists or selects. The topology key does not matter here.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
  */
 export function matchesTerm(
   term: PodAffinityTerm,

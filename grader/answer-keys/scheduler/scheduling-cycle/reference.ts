@@ -47,7 +47,7 @@ export type Outcome =
 /**
  * Asks the plugins about each node. Throws PluginError if a plugin failed, as `askFilter` does.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/schedule_one.go, findNodesThatPassFilters.
+ * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go, findNodesThatPassFilters.
  */
 export function filterNodes(
   plugins: readonly SchedulerPlugin[],
@@ -82,7 +82,7 @@ function findRefusal(
 /**
  * The scores of the feasible nodes, in their order. Throws PluginError if a plugin failed, as `askScores` does.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/runtime/framework.go, RunScorePlugins.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/runtime/framework.go, RunScorePlugins.
  */
 export function scoreNodes(
   plugins: readonly SchedulerPlugin[],
@@ -107,7 +107,7 @@ export function pickNode(scores: readonly NodeScore[], random: Random): string {
 /**
  * The scheduler: it hears of nodes and Pods, tries one Pod at a time, and binds one Pod at a time.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/schedule_one.go and eventhandlers.go.
+ * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go and eventhandlers.go.
  */
 export class Scheduler {
   readonly #options: SchedulerOptions;
@@ -295,7 +295,7 @@ function askScores(
  * Why no node is feasible, as `kubectl describe pod` shows it: `0/3 nodes are available: 1 Insufficient cpu, 2 Too many pods.`
  * Takes one status for each node.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/framework/types.go, FitError.Error.
+ * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, FitError.Error.
  */
 export function fitErrorMessage(statuses: readonly Status[]): string {
   if (statuses.length === 0) return 'no nodes available to schedule pods';
@@ -334,7 +334,7 @@ interface Entry {
 /**
  * The Pods that wait for a node. All times are milliseconds and never go back.
  *
- * Settled by: kubernetes v1.32, pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
+ * Upstream: kubernetes v1.32, pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
  */
 export class SchedulingQueue {
   readonly #entries = new Map<string, Entry>();
