@@ -35,6 +35,15 @@ export function removeSourceLinks(code: string): string {
   return code.replace(/^[ \t]*(?:\*|\/\/) https:\/\/github\.com\/\S+\/blob\/\S+\r?\n/gm, '');
 }
 
+/** Whether two texts differ only in their comments and formatting. */
+export function isSameIgnoringComments(one: string, other: string): boolean {
+  return isSameCode(removeComments(one), removeComments(other));
+}
+
+function removeComments(code: string): string {
+  return code.replace(pieces, (piece) => (/^\/[/*]/.test(piece) ? ' ' : piece));
+}
+
 /** Whether two texts differ only in links to upstream files, and in what a formatter such as Prettier changes. */
 export function isSameCode(one: string, other: string): boolean {
   if (one === other) return true;

@@ -1,6 +1,6 @@
-import { diffArrays } from 'diff';
 import { isSameCode } from '../../../exercises/code-tokens.ts';
 import { alignLines } from './align-lines.ts';
+import { applyChanges, type Change, changesOf, linesOf } from './line-changes.ts';
 
 /** The text that holds both sides' changes, or where in the learner's text both change the same lines. */
 export type Merge =
@@ -11,15 +11,6 @@ export type Merge =
 export interface LineRange {
   readonly first: number;
   readonly last: number;
-}
-
-/** A run of base lines, `start` to before `end`, that became other lines. */
-interface Change {
-  readonly start: number;
-  readonly end: number;
-  readonly lines: readonly string[];
-  /** The lines are only formatted otherwise. */
-  readonly isFormatting?: boolean;
 }
 
 /**
@@ -42,31 +33,6 @@ export function mergeThreeWay(base: string, mine: string, theirs: string): Merge
   );
   const merged = applyChanges(old, orderChanges([...kept, ...news]));
   return { kind: 'merged', text: merged.join(mine.includes('\r\n') ? '\r\n' : '\n') };
-}
-
-function linesOf(text: string): string[] {
-  return text.split(/\r?\n/);
-}
-
-function changesOf(before: readonly string[], after: readonly string[]): Change[] {
-  const changes: Change[] = [];
-  let at = 0;
-  let open: { start: number; end: number; lines: string[] } | null = null;
-  for (const part of diffArrays([...before], [...after])) {
-    if (!part.added && !part.removed) {
-      at += part.count;
-      open = null;
-      continue;
-    }
-    if (!open) {
-      open = { start: at, end: at, lines: [] };
-      changes.push(open);
-    }
-    if (part.added) open.lines.push(...part.value);
-    else at += part.count;
-    open.end = at;
-  }
-  return changes;
 }
 
 /** The same changes in smaller pieces, so that an edit stands apart from the formatted lines around it. */
@@ -114,16 +80,6 @@ function orderChanges(changes: readonly Change[]): Change[] {
     const before = sorted[index - 1];
     return !before || !isSame(before, change);
   });
-}
-
-function applyChanges(base: readonly string[], changes: readonly Change[]): string[] {
-  let at = 0;
-  const lines: string[] = [];
-  for (const change of changes) {
-    lines.push(...base.slice(at, change.start), ...change.lines);
-    at = change.end;
-  }
-  return [...lines, ...base.slice(at)];
 }
 
 /** Where a change of the learner's stands in the learner's text. */

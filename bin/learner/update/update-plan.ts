@@ -1,5 +1,6 @@
-import { isSameCode, removeSourceLinks } from '../../../exercises/code-tokens.ts';
-import { type LineRange, mergeThreeWay } from './three-way-merge.ts';
+import { isSameCode } from '../../../exercises/code-tokens.ts';
+import { mergeStub } from './merge-stub.ts';
+import type { LineRange } from './three-way-merge.ts';
 
 /** The texts of one exercise: the stub that was given, the learner's file, the stub that the course has now. */
 export interface StubTexts {
@@ -32,9 +33,6 @@ export function updateStep({ given, mine, fresh }: StubTexts): UpdateStep {
   if (isSameCode(given, fresh)) return { kind: 'current' };
   if (mine === null) return { kind: 'deleted' };
   if (isSameCode(mine, given) || isSameCode(mine, fresh)) return { kind: 'updated' };
-  const merge = mergeThreeWay(given, mine, fresh);
-  if (merge.kind === 'merged') return merge;
-  // A link in a comment that the learner has rewritten is no reason to leave the file.
-  const plain = mergeThreeWay(removeSourceLinks(given), mine, removeSourceLinks(fresh));
-  return plain.kind === 'merged' ? plain : { kind: 'left', lines: merge.lines };
+  const merge = mergeStub(given, mine, fresh);
+  return merge.kind === 'merged' ? merge : { kind: 'left', lines: merge.lines };
 }

@@ -10,7 +10,7 @@ import type { Workspace } from '../workspace.ts';
 import { planUpdate, updateWorkspace } from './update-workspace.ts';
 
 const old = '// step 1\none() { todo }\n\n// step 2\ntwo() { todo }\n';
-const fresh = '// step 1\none() { todo }\n\n// step 2: of two\ntwo() { todo }\n';
+const fresh = '// step 1\none() { todo }\n\n// step 2: of two\ntwo(x) { todo }\n';
 const edited = old.replace('one() { todo }', 'one() { return 1; }');
 const mergedText = fresh.replace('one() { todo }', 'one() { return 1; }');
 const clash = old.replace('two() { todo }', 'two() { return 2; }');

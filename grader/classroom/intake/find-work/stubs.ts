@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../../exercises/catalog.ts';
-import { isSameCode } from '../../../../exercises/code-tokens.ts';
+import { isSameIgnoringComments } from '../../../../exercises/code-tokens.ts';
 import { exportedNames } from './exported-names.ts';
 
 /** What learners get of an exercise before they begin. */
@@ -22,9 +22,9 @@ export function stubOf({ dir }: Pick<Exercise, 'dir'>): Stub {
   return stub;
 }
 
-/** True when nobody has worked on the text yet; a formatter can have changed it. */
+/** Whether the code is still the stub's. It may have been formatted, or carry the comments of an older stub. */
 export function isUntouched(text: string, exercise: Pick<Exercise, 'dir'>): boolean {
-  return isSameCode(text, stubOf(exercise).text);
+  return isSameIgnoringComments(text, stubOf(exercise).text);
 }
 
 /** Editors change line ends and the file's end. */
