@@ -118,7 +118,7 @@ export class Grader {
     const inRow = started - this.lastVerdict < rowGapMs;
     this.warmUp();
     const suite = await suiteCode(exercise.id, exercise.answerKey);
-    const seed = request.seed ?? defaultSeed(suite.hash);
+    const seed = request.seed ?? suite.seed ?? defaultSeed(suite.hash);
     const file = request.file ?? exercise.file;
     const makeRecord = (outcome: GradingOutcome) => {
       const durationMs = performance.now() - started;

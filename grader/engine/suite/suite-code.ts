@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { secretFiles } from '../../../exercises/catalog.ts';
 import { readBuilt } from '../../bundle/built-file.ts';
@@ -44,7 +44,15 @@ export async function compileSuite(source: string, id: string): Promise<SuiteCod
   const { code: placed, externals, inputs } = await bundleSource(source, external);
   const code = removePlace(placed, dirname(source), id);
   const tests = await listTests({ code, externals });
-  return { hash: hashText(code), code, tests, externals, inputs };
+  const [, seed] = /^\/\/ @seed (\d+)\s*$/m.exec(readFileSync(source, 'utf8')) ?? [];
+  return {
+    hash: hashText(code),
+    ...(seed && { seed: Number(seed) }),
+    code,
+    tests,
+    externals,
+    inputs,
+  };
 }
 
 /**

@@ -11,6 +11,8 @@ import type { Replay } from './replay.ts';
 export interface SuiteCode extends Bundle {
   /** Hash of the compiled text: everything that decides the verdict but the engine. */
   readonly hash: string;
+  /** The default seed, if the suite pins one with a line `// @seed 123`. */
+  readonly seed?: number;
   /** Ids of its tests in order: the exact list that a verdict needs. */
   readonly tests: readonly string[];
 }
