@@ -67,7 +67,13 @@ export type { Simulator } from './simulation/simulator.ts';
 export { listAdvice } from './verdict/advice.ts';
 export { classView } from './verdict/class-view.ts';
 export { groupPassed } from './verdict/group-passed.ts';
-export type { Difference, Place, ResultRecord, TestResult } from './verdict/record.ts';
+export {
+  type Difference,
+  type Place,
+  type ResultRecord,
+  type TestResult,
+  withCurrentGroups,
+} from './verdict/record.ts';
 export { type Count, countShare } from './verdict/rules/count.ts';
 export {
   type GroupPoints,

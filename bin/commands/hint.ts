@@ -1,5 +1,6 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { type HintLadder, readHints } from '../../exercises/hints.ts';
+import { resolveGroup } from '../../exercises/renamed-groups.ts';
 import { readTextFile } from '../../exercises/translations.ts';
 import { groupPassed } from '../../grader/index.ts';
 import { languageHere, loadWording } from '../choose-language.ts';
@@ -47,7 +48,7 @@ function chooseLadder(
   asked: string | undefined,
 ): HintLadder {
   const ladders = readHints(exercise, language);
-  if (asked !== undefined) return findLadder(ladders, asked);
+  if (asked !== undefined) return findLadder(ladders, resolveGroup(exercise.id, asked));
   const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
   const failing = ladders.find(({ group }) => !groupPassed(tests, group));
   if (failing) return failing;

@@ -25,6 +25,6 @@ export async function open(id: string, options: OpenOptions): Promise<void> {
   });
   process.stdout.write(`${path}\n`);
   const step = findOpenStep(progress.read(), exercise.id, stepsOf(exercise));
-  const line = step && lineToEdit(readFileSync(path, 'utf8'), null, step);
+  const line = step && lineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
   await openInEditor(editor, path, line ? { line } : undefined);
 }

@@ -51,20 +51,20 @@ it.each([
   ['the title in a file whose steps have older numbers', null, 1, 'Killing', 2],
   ['the function, when the TODO was removed', 'actions', 4, 'Sidecars', 5],
 ])('the editor opens at %s', (_, name, number, title, line) => {
-  expect(lineToEdit(steps, name, { number, title })).toBe(line);
+  expect(lineToEdit('a/b', steps, name, { number, title })).toBe(line);
 });
 
 it('falls back to the earliest step that still has a TODO', () => {
-  expect(lineToEdit(steps, null, null)).toBe(3);
+  expect(lineToEdit('a/b', steps, null, null)).toBe(3);
   const withoutSecond = steps.replace(/\/\/ TODO step 2.*/, '');
-  expect(lineToEdit(withoutSecond, null, { number: 2, title: 'Killing' })).toBe(7);
+  expect(lineToEdit('a/b', withoutSecond, null, { number: 2, title: 'Killing' })).toBe(7);
 });
 
 it('opens a stub without TODOs at its first unwritten function', () => {
-  expect(lineToEdit("function sync() {\n  throw new NotImplemented('sync');\n}", null, null)).toBe(
-    2,
-  );
-  expect(lineToEdit('function sync() {}', null, null)).toBeNull();
+  expect(
+    lineToEdit('a/b', "function sync() {\n  throw new NotImplemented('sync');\n}", null, null),
+  ).toBe(2);
+  expect(lineToEdit('a/b', 'function sync() {}', null, null)).toBeNull();
 });
 
 it('finds the TODO of every step in every stub that has TODOs', () => {
@@ -72,7 +72,9 @@ it('finds the TODO of every step in every stub that has TODOs', () => {
     const stub = readFileSync(join(exercise.dir, 'stub.ts'), 'utf8');
     const lineOf = (line: number | null) => stub.split('\n')[(line ?? 0) - 1] ?? '';
     return (stub.includes('TODO') ? stepsOf(exercise) : [])
-      .filter((step) => !lineOf(lineToEdit(stub, null, step)).includes(`TODO step ${step.number}`))
+      .filter(
+        (step) => !lineOf(lineToEdit('a/b', stub, null, step)).includes(`TODO step ${step.number}`),
+      )
       .map((step) => `${exercise.id}: ${step.title}`);
   });
   expect(misses).toEqual([]);

@@ -1,3 +1,5 @@
+import { resolveGroup } from '../../exercises/renamed-groups.ts';
+
 /** The line, from 1, on which a function, method or getter of this name is defined; null when the text has none. */
 export function definitionLine(text: string, name: string): number | null {
   const defined = new RegExp(
@@ -13,6 +15,7 @@ export function definitionLine(text: string, name: string): number | null {
  * the earliest step that remains, or the first `NotImplemented`.
  */
 export function lineToEdit(
+  exercise: string,
   text: string,
   name: string | null,
   step: { readonly number: number; readonly title: string } | null,
@@ -21,7 +24,9 @@ export function lineToEdit(
   const lines = text.split('\n');
   const todos = lines.flatMap((line, i) => {
     const [, number, title] = /TODO step (\d+)(?:, (.+?)(?: \(|:|\.?\s*$))?/.exec(line) ?? [];
-    return number ? [{ line: i + 1, number: Number(number), title }] : [];
+    return number
+      ? [{ line: i + 1, number: Number(number), title: title && resolveGroup(exercise, title) }]
+      : [];
   });
   const own = todos.filter(
     ({ number, title }) => step && (title ? title === step.title : number === step.number),

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { resolveGroups } from '../../exercises/renamed-groups.ts';
 
 const place = v.object({ file: v.string(), line: v.number(), column: v.number() });
 
@@ -101,5 +102,15 @@ export type ResultRecord = v.InferOutput<typeof recordSchema>;
 
 /** Checks a value that claims to be a result record, for example one read from disk. Throws ValiError. */
 export function parseResultRecord(value: unknown): ResultRecord {
-  return v.parse(recordSchema, value);
+  return withCurrentGroups(v.parse(recordSchema, value));
+}
+
+/** Updates the group titles in a record that an older version may have stored. */
+export function withCurrentGroups(record: ResultRecord): ResultRecord {
+  const { exercise, tests, groups } = record;
+  return {
+    ...record,
+    tests: resolveGroups(exercise, tests),
+    ...(groups && { groups: resolveGroups(exercise, groups) }),
+  };
 }

@@ -1,4 +1,5 @@
 import type { Exercise } from '../../exercises/catalog.ts';
+import { resolveGroups } from '../../exercises/renamed-groups.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
@@ -51,7 +52,7 @@ const cap = {
   steps: 1000,
 } as const;
 
-/** The seed of a grading that was given none: from the suite, so that everyone gets the same. */
+/** The seed for a suite that doesn't pin one. It's derived from the suite, so everyone gets the same. */
 export function defaultSeed(suiteHash: string): number {
   return Number.parseInt(suiteHash.slice(0, 8), 16) & 0x7fffffff;
 }
@@ -64,7 +65,9 @@ export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRe
   const { run, submission } = outcome;
   const unlike = findDifference(run.tests, facts.suite.tests);
   if (unlike) return turnIntoError(base, unlike);
-  const tests = run.tests.map((test) => testOf(test, submission, facts.seed));
+  const tests = resolveGroups(facts.exercise.id, run.tests).map((test) =>
+    testOf(test, submission, facts.seed),
+  );
   const status = statusOf(tests, run.problem);
   const at = submission.place(run.problem?.stack ?? null);
   const groups = earnPoints(facts.exercise.points, isOurs(status) ? [] : tests);

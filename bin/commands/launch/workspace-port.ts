@@ -26,7 +26,7 @@ export function workspacePort(desk: LearnerDesk): WorkspacePort {
     fileOf: (id) => learnerFile(workspace(), desk.exercise(id)),
     pathOf: (file) => join(desk.path, ...file.split('/')),
     lineToEdit: (id, name, step) =>
-      lineToEdit(readFileSync(learnerFile(workspace(), desk.exercise(id)), 'utf8'), name, step),
+      lineToEdit(id, readFileSync(learnerFile(workspace(), desk.exercise(id)), 'utf8'), name, step),
     isUntouched: (id) => isUntouched(workspace(), desk.exercise(id)),
     diff: (id, against) => {
       const exercise = desk.exercise(id);

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { resolveGroup, resolveGroupKeys } from '../../../exercises/renamed-groups.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Progress } from './progress-state.ts';
 
@@ -77,7 +78,16 @@ export function parseProgress(text: string, path: string): Progress | { readonly
   const { format: found, ...rest } = json.output;
   if (found !== format) return { broken: `its format is "${found}"` };
   const result = v.safeParse(ProgressSchema, rest);
-  if (result.success) return result.output;
+  if (result.success) return withCurrentGroups(result.output);
   const [issue] = result.issues;
   return { broken: `${v.getDotPath(issue) ?? 'it'}: ${issue.message}` };
+}
+
+/** Steps and hints are saved by title, and an older version may have used other titles. */
+function withCurrentGroups(progress: Progress): Progress {
+  const exercises = Object.entries(progress.exercises).map(([id, saved]) => {
+    const steps = [...new Set(saved.steps.map((title) => resolveGroup(id, title)))];
+    return [id, { ...saved, steps, hints: resolveGroupKeys(id, saved.hints) }] as const;
+  });
+  return { ...progress, exercises: Object.fromEntries(exercises) };
 }

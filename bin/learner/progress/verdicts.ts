@@ -1,7 +1,7 @@
 import { accessSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
-import type { ResultRecord } from '../../../grader/index.ts';
+import { type ResultRecord, withCurrentGroups } from '../../../grader/index.ts';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { makeFolder, ownerAt } from '../disk/owner.ts';
 import { statePath, type Workspace } from '../workspace.ts';
@@ -21,7 +21,8 @@ export function lastVerdict(workspace: Workspace, exercise: string): ResultRecor
   const text = unlessMissing(() => readFileSync(verdictPath(workspace, exercise), 'utf8'), '');
   try {
     const record = JSON.parse(text) as ResultRecord;
-    return record.format === 'course/result/v1' && record.exercise === exercise ? record : null;
+    const isUsable = record.format === 'course/result/v1' && record.exercise === exercise;
+    return isUsable ? withCurrentGroups(record) : null;
   } catch {
     return null;
   }

@@ -1,3 +1,4 @@
+import { resolveGroup } from '../../../exercises/renamed-groups.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
@@ -67,7 +68,8 @@ function convertPoints(
 function findGroup(course: OpenedClass, exercise: string, name: string): string {
   const { points, steps } = course.exercise(exercise);
   const fold = (text: string) => text.trim().toLowerCase();
-  const found = Object.keys(points).find((group) => fold(group) === fold(name));
+  const wanted = fold(resolveGroup(exercise, name));
+  const found = Object.keys(points).find((group) => fold(group) === wanted);
   if (found !== undefined) return found;
   // A step of the stub is often one group under another name.
   const step = Object.entries(steps ?? {}).find(([title]) => fold(title) === fold(name))?.[1];

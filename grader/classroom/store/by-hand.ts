@@ -1,3 +1,4 @@
+import { resolveGroup } from '../../../exercises/renamed-groups.ts';
 import type { Extension } from '../assignment/late.ts';
 import { nameAuthor } from './author.ts';
 import type { Database, Row } from './database.ts';
@@ -107,7 +108,9 @@ export class ByHand {
       'select learner, exercise, part as "group", points, reason, at_ms as "atMs", author from overrides order by rowid',
     );
     return (rows as unknown as Override[]).map((row) =>
-      row.group === wholeBeforeLateness ? { ...row, group: null, beforeLateness: true } : row,
+      row.group === wholeBeforeLateness
+        ? { ...row, group: null, beforeLateness: true }
+        : { ...row, group: row.group ? resolveGroup(row.exercise, row.group) : null },
     );
   }
 

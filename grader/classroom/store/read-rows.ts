@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../../verdict/record.ts';
+import { type ResultRecord, withCurrentGroups } from '../../verdict/record.ts';
 import type { Countable } from '../../verdict/rules/count.ts';
 import type { Extension } from '../assignment/late.ts';
 import type { EntryKind } from '../intake/entry.ts';
@@ -99,7 +99,7 @@ export function summaryOf(row: Row): JobSummary {
 
 /** Of a job's record only what counting needs: those of a whole class are held at once. */
 export function countableOf(row: Row): Countable {
-  const { exercise, tests, groups, problem }: ResultRecord = JSON.parse(row.record as string);
+  const { exercise, tests, groups, problem } = withCurrentGroups(JSON.parse(row.record as string));
   const ended = tests.map(({ group, status }) => ({ group, status }));
   return { exercise, tests: ended, problem, ...(groups && { groups }) };
 }

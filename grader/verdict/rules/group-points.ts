@@ -1,3 +1,4 @@
+import { resolveGroupKeys } from '../../../exercises/renamed-groups.ts';
 import { pointsBefore } from './points-before.ts';
 
 /** What one group of tests earned, of what it is worth. */
@@ -42,7 +43,7 @@ export function listGroupPoints(
   if (groups) return [...groups];
   if (tests.length === 0) return earnPoints(points, []);
   const tested = [...new Set(tests.map(({ group }) => group))];
-  const then = pointsBefore[exercise] ?? {};
+  const then = resolveGroupKeys(exercise, pointsBefore[exercise] ?? {});
   const worthOf = tested.every((group) => Object.hasOwn(then, group)) ? then : points;
   const isOfToday = tested.every((group) => Object.hasOwn(points, group));
   return (isOfToday ? Object.keys(points) : tested).map((group) => {
