@@ -28,6 +28,8 @@ const ExerciseFactsSchema = v.strictObject({
   heart: v.optional(v.boolean(), false),
   /** Place on the short way, smaller first. Absent: behind all that have one, in the order of the whole course. */
   heartOrder: v.optional(wholeNumber),
+  /** Title of the milestone on the core path that ends with this exercise. */
+  milestone: v.optional(v.pipe(v.string(), v.minLength(1))),
   /**
    * Does the brief say only what must be true in the end? Then the reference is one design of many, so accepted solutions in other
    * designs prove the suite, in place of a mutation score.

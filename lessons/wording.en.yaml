@@ -1,10 +1,10 @@
-# What the program needs to show texts in a language. A copy named wording.<tag>.yaml makes another language exist.
+# What the program needs to show content in a language. To add a language, copy this file to wording.<tag>.yaml.
 name: English
-# It stands at each translated text. Keep it within 56 columns.
+# Shown with every translated text. Keep it within 56 columns.
 notice: A model translated this text from English.
-# What a careful reader reads in a minute. Add `characters` for a script without blanks between its words.
+# A careful reader's speed per minute. Add `characters` for a script that has no spaces between words.
 pace: { words: 130 }
-# Words around a text. Translate the right side. A translation needs every key.
+# Labels around the content. Translate the right side. A translation needs every key.
 phrases:
   More: More
   Note: Note
@@ -32,8 +32,14 @@ phrases:
   Practise on a cluster: Practise on a cluster
   In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.:
     In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.
-  # The titles of parts. One that is named after a program keeps its title.
+  # Chapter titles. Those named after a program aren't translated.
   Warm-up: Warm-up
   The whole picture: The whole picture
   kube-proxy and service discovery: kube-proxy and service discovery
   Add-ons: Add-ons
+  # The milestones of the core path.
+  Schedule a Pod: Schedule a Pod
+  Keep it running: Keep it running
+  Send it traffic: Send it traffic
+  Store the cluster's state: Store the cluster's state
+  Watch every change: Watch every change

@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml 2d7f92156020
+# translated by a model from wording.en.yaml 107ab2e6727c
 name: 简体中文
 notice: 本文由模型译自英文，如有出入，以英文原文为准。
 pace: { words: 130, characters: 260 }
@@ -33,3 +33,8 @@ phrases:
   The whole picture: 全貌
   kube-proxy and service discovery: kube-proxy 与服务发现
   Add-ons: 附加组件
+  Schedule a Pod: 调度一个 Pod
+  Keep it running: 让它持续运行
+  Send it traffic: 把流量送到 Pod
+  Store the cluster's state: 保存集群的状态
+  Watch every change: 不漏掉任何变化

@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml daed17afa963
+# translated by a model from wording.en.yaml c0531115d622
 frame:
   name: 动手写一个小型 Kubernetes
   fonts: '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "Source Han Sans SC", sans-serif'
@@ -50,11 +50,12 @@ install:
   startCommand: 启动课程的命令
   windows: 在 Windows 上，集群需要 WSL。如果 PowerShell 拒绝运行脚本，请改用 <code>npm.cmd</code> 和 <code>npx.cmd</code>。
 contents:
-  shortWay: 短路线
-  aboutShortWay: 跟着一个 Pod 走遍集群，大约需要 {time}。从这里开始吧。
-  onShortWay: 属于短路线
-  wholeCourse: 全部课程
-  aboutWholeCourse: 共 {lessons} 课、{exercises} 个练习。带 ★ 的属于短路线。
+  shortWay: 核心路线
+  aboutShortWay: 从这里开始。跟着一个 Pod 走遍集群，大约需要 {time}，第一个里程碑一个晚上就能完成。
+  onShortWay: 属于核心路线
+  about: 约 {time}
+  wholeCourse: 完整课程
+  aboutWholeCourse: 共 {lessons} 课、{exercises} 个练习。带 ★ 的属于核心路线。
   lesson: 阅读
   exercise: 动手
   skip: 跳到正文
@@ -65,7 +66,7 @@ neighbors:
   exercise: 个练习
   previous: 上一{kind}
   next: 下一{kind}
-  nextOnShortWay: 短路线的下一{kind}
+  nextOnShortWay: 核心路线的下一{kind}
   nextLesson: 下一课
 lesson:
   toRead: 阅读约 {minutes} 分钟
@@ -112,6 +113,8 @@ workbench:
 progress:
   lesson: 已读
   exercise: 已通过
+  milestone: 已完成 {done}/{total}
+  reached: 已达成
   score: 共 {total} 题，答对 {right} 题
   notKept: 这个浏览器不允许页面保存你的进度。
 results:

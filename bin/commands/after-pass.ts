@@ -4,6 +4,7 @@ import { readGuide } from '../../exercises/guide.ts';
 import { type ResultRecord, simulationParts } from '../../grader/index.ts';
 import { findDueEnd } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
+import { announceMilestone } from '../content/milestones.ts';
 import { nextItem } from '../content/outline.ts';
 import { lastVerdict } from '../learner/progress/verdicts.ts';
 import type { LearnerSession } from '../learner-session.ts';
@@ -24,7 +25,13 @@ export function afterPassText(
   options: { readonly workspace?: string },
 ): string {
   if (status !== 'passed') return '';
-  const lines = [...watchLines(exercise), ...guideLines(exercise), ...endLines(session)];
+  const milestone = announceMilestone(session.outline, session.progress.read(), exercise.id);
+  const lines = [
+    ...(milestone ? [milestone] : []),
+    ...watchLines(exercise),
+    ...guideLines(exercise),
+    ...endLines(session),
+  ];
   return lines.length > 0 ? aimCommands(`\n${lines.join('\n')}\n`, options) : '';
 }
 

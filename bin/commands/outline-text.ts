@@ -1,6 +1,7 @@
 import { makeVisible, type Paint } from '../../grader/index.ts';
 import { findDueEnd } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
+import { listMilestones } from '../content/milestones.ts';
 import {
   isDone,
   maxPoints,
@@ -40,7 +41,7 @@ export function outlineText(
     ? outline.components.map(({ title, items }) => [paint('strong', title), ...items.map(line)])
     : leads
       ? []
-      : [[paint('strong', 'The short way'), ...shortLines(shortWay(outline), mark)]];
+      : corePathLines(outline, mark, paint);
   const end = [
     `✓ done  > next${isWhole ? `  ${star} the short way, which builds the main parts of a cluster` : ''}`,
     ...(leads ? [] : [wayText(outline, progress)]),
@@ -51,6 +52,21 @@ export function outlineText(
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
+}
+
+/** The core path, with a heading for each milestone. */
+function corePathLines(
+  outline: Outline,
+  mark: (item: OutlineItem) => string,
+  paint: Paint,
+): string[][] {
+  const path = shortWay(outline);
+  const lines = shortLines(path, mark);
+  const blocks = listMilestones(outline).map(({ number, title, items }) => [
+    paint('strong', `Milestone ${number}: ${title}`),
+    ...items.map((item) => lines[path.indexOf(item)]!),
+  ]);
+  return blocks.length > 0 ? blocks : [[paint('strong', 'The core path'), ...lines]];
 }
 
 /** How the assignment stands, and its rows as long as it leads the way. */

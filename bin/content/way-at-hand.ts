@@ -1,6 +1,7 @@
 import { exerciseProgress, type Progress } from '../learner/progress/progress-state.ts';
 import { sum } from '../sum.ts';
 import { warmUp } from './components.ts';
+import { nextMilestone } from './milestones.ts';
 import {
   assignedWay,
   isDone,
@@ -42,12 +43,16 @@ export function countWay(outline: Outline, progress: Progress, isShort: boolean)
   return { built, parts: parts.length, minutes: minutesLeft(items, progress) };
 }
 
-/** The way that the learner is on, as a sentence: `Short way: 2 of 8 built, about 5 h left.` */
+/** Summarizes the learner's progress: `Core path: 2 of 8 built, about 5 h left.`, then a line on the next milestone. */
 export function wayText(outline: Outline, progress: Progress): string {
   const isShort = isOnShortWay(outline, progress);
   const { built, parts, minutes } = countWay(outline, progress, isShort);
   const left = minutes > 0 ? `, about ${durationText(minutes)} left` : '';
-  return `${isShort ? 'Short way' : 'Whole course'}: ${built} of ${parts} built${left}.`;
+  const total = `${isShort ? 'Core path' : 'Full course'}: ${built} of ${parts} built${left}.`;
+  const milestone = isShort && nextMilestone(outline, progress);
+  if (!milestone) return total;
+  const time = durationText(minutesLeft(milestone.items, progress));
+  return `${total}\nNext milestone: ${milestone.title}, about ${time} to go.`;
 }
 
 /** Is this what the learner worked on last, and is it done? */

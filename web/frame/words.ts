@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { readWording } from '../../bin/content/read-wording.ts';
 import { durationText } from '../../bin/content/way-at-hand.ts';
+import { phrase, type Wording } from '../../bin/content/wording.ts';
 import { readYaml } from '../../bin/content/yaml.ts';
 import { checkValue } from '../../exercises/checked.ts';
 import { originalLanguage } from '../../exercises/language.ts';
@@ -17,7 +18,7 @@ const SectionsSchema = v.record(v.string(), v.record(v.string(), v.string('a tex
 export class Words {
   /** What the language calls itself. */
   readonly name: string;
-  readonly #notice: string;
+  readonly #wording: Wording;
   readonly #texts: Readonly<Record<string, string>>;
 
   /** Throws AuthorError. */
@@ -25,7 +26,8 @@ export class Words {
     root: string,
     readonly language: string,
   ) {
-    ({ name: this.name, notice: this.#notice } = readWording(root, language));
+    this.#wording = readWording(root, language);
+    this.name = this.#wording.name;
     this.#texts = { ...readTexts(root, originalLanguage), ...readTexts(root, language) };
   }
 
@@ -41,6 +43,11 @@ export class Words {
     return new Markup(this.say(key, Object.fromEntries(escaped)));
   }
 
+  /** Translates a phrase that the site shares with the terminal. */
+  phrase(english: string): string {
+    return phrase(english, this.#wording);
+  }
+
   duration(minutes: number): string {
     const [amount = '', unit, rest = ''] = durationText(minutes).split(' ');
     return this.say(`time.${rest ? 'both' : unit}`, { amount, rest });
@@ -48,7 +55,10 @@ export class Words {
 
   /** Says that a model translated the page; nothing on an English one. */
   get notice(): Markup | false {
-    return this.language !== originalLanguage && markup`<p class="translation">${this.#notice}</p>`;
+    return (
+      this.language !== originalLanguage &&
+      markup`<p class="translation">${this.#wording.notice}</p>`
+    );
   }
 
   /** The attribute for an element whose text has this language, where the page has another. */

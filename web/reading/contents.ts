@@ -1,3 +1,4 @@
+import { listMilestones, type Milestone } from '../../bin/content/milestones.ts';
 import {
   itemsOf,
   minutesOf,
@@ -15,31 +16,27 @@ import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';
 import { itemAddress } from './item-address.ts';
 
-/** The short way as a numbered path, then all parts. Its headings begin at the third level. */
+/** The core path as numbered milestones, then all parts. Its headings begin at the third level. */
 export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
   const way = shortWay(outline);
   const count = (kind: string) => itemsOf(outline).filter((item) => item.kind === kind).length;
-  const steps = listSteps(way).map(
-    (step) => markup`<li><div>${step.map((item) => stepLink(item, words, link))}</div></li>`,
-  );
+  const milestones = listMilestones(outline).map((each) => milestoneMarkup(each, words, link));
   return markup`<div class="contents">
 <h3>${words.say('contents.shortWay')}</h3>
 <p>${words.say('contents.aboutShortWay', { time: words.duration(minutesLeft(way, noProgress)) })}</p>
-<ol class="short-way">${steps}</ol>
+<ol class="short-way">${milestones}</ol>
 <h3>${words.say('contents.wholeCourse')}</h3>
 <p>${words.say('contents.aboutWholeCourse', { lessons: count('lesson'), exercises: count('exercise') })}</p>
 <div class="course-parts">${outline.components.map((part) => partMarkup(part, words, link))}</div>
 </div>`;
 }
 
-/** A step is a lesson with the exercises that follow it. */
-function listSteps(way: readonly OutlineItem[]): OutlineItem[][] {
-  const steps: OutlineItem[][] = [];
-  for (const item of way) {
-    if (item.kind === 'lesson' || steps.length === 0) steps.push([]);
-    steps.at(-1)!.push(item);
-  }
-  return steps;
+/** `show-progress.ts` fills in the bar and the count. */
+function milestoneMarkup({ title, items }: Milestone, words: Words, link: Link): Markup {
+  const time = words.duration(minutesLeft(items, noProgress));
+  const name = words.phrase(title);
+  return markup`<li><div class="milestone"><h4>${name}</h4><small>${words.say('contents.about', { time })}</small><span class="milestone-progress" hidden><progress max="${items.length}" aria-label="${name}"></progress> <small></small></span></div>
+<div>${items.map((item) => stepLink(item, words, link))}</div></li>`;
 }
 
 function stepLink(item: OutlineItem, words: Words, link: Link): Markup {

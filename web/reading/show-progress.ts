@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
-import { nextItem } from '../../bin/content/outline.ts';
-import { isNew } from '../../bin/learner/progress/progress-state.ts';
+import { isMilestoneReached } from '../../bin/content/milestones.ts';
+import { isDone, nextItem } from '../../bin/content/outline.ts';
+import { isNew, type Progress } from '../../bin/learner/progress/progress-state.ts';
+import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';
 import { readItem, tickItems } from './tick-items.ts';
@@ -15,7 +17,26 @@ export function showProgress(goOn: (title: string, address: string) => void): vo
   const titles = links.map((link) => link.querySelector('.item-title')!.textContent);
   watchProgress((progress) => {
     tickItems(progress);
+    showMilestones(progress);
     const next = nextItem({ components: [{ id: '', title: '', items }] }, progress);
     if (next && !isNew(progress)) goOn(titles[items.indexOf(next)]!, itemAddress(next));
   });
+}
+
+/** Marks the milestones that are reached, and shows a progress bar on the first one that isn't. */
+function showMilestones(progress: Progress): void {
+  let isNext = true;
+  for (const milestone of document.querySelectorAll<HTMLElement>('.short-way > li')) {
+    const items = [...milestone.querySelectorAll('a')].map(readItem);
+    const isReached = isMilestoneReached({ items }, progress);
+    const done = isReached ? items.length : items.filter((item) => isDone(item, progress)).length;
+    const status = milestone.querySelector<HTMLElement>('.milestone-progress')!;
+    milestone.toggleAttribute('data-reached', isReached);
+    status.hidden = !isReached && !isNext && done === 0;
+    status.querySelector('progress')!.value = done;
+    status.querySelector('small')!.textContent = isReached
+      ? say('progress.reached')
+      : say('progress.milestone', { done, total: items.length });
+    isNext &&= isReached;
+  }
 }

@@ -1,4 +1,5 @@
 import { readRules, stepsOf, translateRules } from '../../../../grader/index.ts';
+import { announceMilestone } from '../../../content/milestones.ts';
 import { findAssignmentOf } from '../../../plan/assignment-standing.ts';
 import { type Line, plainText, separatePieces } from '../../../text/line.ts';
 import type { Block } from '../../../text/markdown/block.ts';
@@ -73,6 +74,7 @@ function verdictPage(state: ExerciseState, world: World): FoldPage {
   return layOutVerdict(
     ...([id, text, record, steps, folds, picture] as const),
     ...([size, spoken, outline, pathOf, showingOf(id, world), noShell, isTyping] as const),
+    announceMilestone(outline, world.progress, id),
   );
 }
 
@@ -98,6 +100,7 @@ const layOutVerdict = rememberLast(
     showing: Showing,
     noShell: World['noShell'],
     isTyping: World['isTyping'],
+    milestone: string | undefined,
   ): FoldPage => {
     const layout = exerciseLayout({ size, spoken });
     const exercise = lookUpExercise(outline, id);
@@ -112,6 +115,7 @@ const layOutVerdict = rememberLast(
       rules: text && exercise ? rulesOf(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,
+      milestone,
       hinted: new Set(text?.hints.map(({ group }) => group)),
       steps,
       picture,

@@ -51,7 +51,7 @@ function textLines(state: FirstRunState, world: World, width: number): Line[] {
     ...wrapLine(
       [
         span(
-          `You write its parts in TypeScript, and each save is graded at once. You need no cluster and no Docker. The short way builds ${countNoun(parts, 'part')} in about ${durationText(minutes)}.`,
+          `You write the components in TypeScript, and every save runs the tests. No cluster or Docker required. The core path builds ${countNoun(parts, 'component')} in about ${durationText(minutes)}, and the first milestone fits in an evening.`,
         ),
       ],
       width,

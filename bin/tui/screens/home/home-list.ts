@@ -1,3 +1,4 @@
+import { isMilestoneReached } from '../../../content/milestones.ts';
 import { minutesOf } from '../../../content/outline.ts';
 import { scoreText } from '../../../plan/assignment-standing.ts';
 import { cutLine, fillLine, spreadLine } from '../../../text/fill.ts';
@@ -87,8 +88,9 @@ export function listLines(state: HomeState, world: World, width: number): Line[]
     .slice(state.top, state.top + listHeight(world));
 }
 
-/** The bar counts the short way, so its heading does not. */
-function sectionLine({ title, entries }: Section, { world, width, all }: Rows): Line {
+function sectionLine({ title, entries, milestone }: Section, { world, width, all }: Rows): Line {
+  if (milestone && isMilestoneReached(milestone, world.progress))
+    return spreadLine([span(title, 'heading')], [span('✓ reached', 'pass')], width);
   const tasks = entries.filter(({ kind }) => kind !== 'lesson');
   const done = tasks.filter((task) => entryStanding(task, world) === 'done').length;
   const count =

@@ -1,4 +1,6 @@
-import { countWay, isOnShortWay } from '../../../content/way-at-hand.ts';
+import { listMilestones, nextMilestone } from '../../../content/milestones.ts';
+import { isDone } from '../../../content/outline.ts';
+import { countWay, isOnShortWay, minutesLeft } from '../../../content/way-at-hand.ts';
 import { isReadyToHandIn, scoreText } from '../../../plan/assignment-standing.ts';
 import { centerLine, fillBlock } from '../../../text/fill.ts';
 import { indentLines, type Line, lineWidth, span } from '../../../text/line.ts';
@@ -46,7 +48,7 @@ function drawHeader(state: HomeState, world: World): readonly [Line, Line] {
   ];
 }
 
-/** An assignment is measured in its points, another way in the parts that are built. */
+/** An assignment is measured in points, the core path up to its next milestone, and the full course in parts built. */
 function measureWay(state: HomeState, world: World) {
   const { outline, progress } = world;
   const scores = scoresOf(world);
@@ -61,8 +63,20 @@ function measureWay(state: HomeState, world: World) {
     };
   }
   const isShort = isOnShortWay(outline, progress) || !isAllShown(state, world);
+  const milestone = isShort && nextMilestone(outline, progress);
+  if (milestone) {
+    const { number, items } = milestone;
+    const done = items.filter((item) => isDone(item, progress)).length;
+    return {
+      name: `milestone ${number} of ${listMilestones(outline).length}`,
+      reached: done,
+      all: items.length,
+      text: `${done} of ${items.length} done`,
+      minutes: minutesLeft(items, progress),
+    };
+  }
   const { built, parts, minutes } = countWay(outline, progress, isShort);
-  const name = isShort ? 'short way' : 'whole course';
+  const name = isShort ? 'core path' : 'full course';
   return { name, reached: built, all: parts, text: `${built} of ${parts} built`, minutes };
 }
 

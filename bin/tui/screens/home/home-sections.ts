@@ -1,4 +1,5 @@
 import { makeVisible } from '../../../../grader/index.ts';
+import { listMilestones, type Milestone } from '../../../content/milestones.ts';
 import { shortWay, titleOf } from '../../../content/outline.ts';
 import { showsAll } from '../../../content/way-at-hand.ts';
 import { words } from '../../../plan/wording.ts';
@@ -17,6 +18,7 @@ export type Entry =
 export interface Section {
   readonly title: string;
   readonly entries: readonly Entry[];
+  readonly milestone?: Milestone;
 }
 
 /** Does home show the whole course? A search looks everywhere. */
@@ -49,11 +51,20 @@ export function sectionsOf(
       { title: makeVisible(assignment.title), entries: assignment.items },
       { title: words.goals, entries: entries.filter(({ id }) => assignment.goals?.includes(id)) },
     ].filter((section) => section.entries.length > 0);
-  if (!all) return [{ title: 'The short way', entries: shortWay(outline) }];
+  if (!all) return corePathSections(outline);
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
     ...(entries.length > 0 ? [{ title: 'Goals to reach with kubectl', entries }] : []),
   ];
+}
+
+function corePathSections(outline: World['outline']): Section[] {
+  const sections = listMilestones(outline).map((milestone) => ({
+    title: `Milestone ${milestone.number}: ${milestone.title}`,
+    entries: milestone.items,
+    milestone,
+  }));
+  return sections.length > 0 ? sections : [{ title: 'The core path', entries: shortWay(outline) }];
 }
 
 /** The world with only those lessons and exercises that home shows, so that lamps and times count the same. */

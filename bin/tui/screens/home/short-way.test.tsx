@@ -1,7 +1,14 @@
 import { afterEach, expect, it } from 'vitest';
+import { courseRoot } from '../../../../grader/index.ts';
+import { courseOutline } from '../../../content/course-outline.ts';
 import { shortWay, titleOf } from '../../../content/outline.ts';
 import { parseProgress, progressText } from '../../../learner/progress/progress-format.ts';
-import { markGoalReached, markLessonRead } from '../../../learner/progress/progress-state.ts';
+import {
+  markGoalReached,
+  markLessonRead,
+  noProgress,
+  recordGrading,
+} from '../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';
@@ -41,6 +48,21 @@ it('a learner who works off the short way sees and counts everything, and can ch
   expect(await stage.picture()).toMatch(/whole course .* 3 of 24 built/);
   stage.press('a');
   expect(await stage.picture()).not.toContain(offTheWay);
+});
+
+it('groups the core path by milestone, and counts progress toward the next one', async () => {
+  const { outline } = await courseOutline(courseRoot);
+  const passed = { status: 'passed', points: 100, maxPoints: 100 } as const;
+  const progress = [
+    'start/warm-up',
+    'scheduler/node-resources-fit',
+    'controllers/replicaset',
+  ].reduce((before, exercise) => recordGrading(before, { ...passed, exercise }, 0), noProgress);
+  stage = play({ outline, progress }, large);
+  const picture = await stage.picture();
+  expect(picture).toMatch(/milestone 2 of 5 .* 1 of 4 done/);
+  expect(picture).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
+  expect(picture).not.toMatch(/Milestone 2: .*reached/);
 });
 
 it('a search looks through everything, and the map is small again after it', async () => {

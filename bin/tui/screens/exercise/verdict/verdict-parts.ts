@@ -59,6 +59,7 @@ function headLines(record: ResultRecord, setting: VerdictSetting): Line[] {
   const next = judgeTests(record.tests) === 'waiting' ? nextText(record, setting.steps) : null;
   const texts = [
     ...(passed ? [span(sceneWords.passes[showing].works)] : []),
+    ...(passed && setting.milestone ? [span(setting.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(words.advice(text), 'strong')),
     ...(next ? [span(words.withKey(next, isTyping))] : []),
     ...(next && invitesEarly(record, setting)

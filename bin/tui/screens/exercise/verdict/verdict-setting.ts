@@ -23,6 +23,8 @@ export interface VerdictSetting {
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
   readonly hasGuide?: boolean;
+  /** Announces the milestone that this exercise completes. */
+  readonly milestone?: string | undefined;
   /** Groups that have hints. */
   readonly hinted: ReadonlySet<string>;
   /** How each step stands; empty where no test ran. */
