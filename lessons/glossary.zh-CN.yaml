@@ -1,4 +1,4 @@
-# translated by a model from glossary.en.yaml 66bcb27f8b28
+# translated by a model from glossary.en.yaml 9304fcfefb94
 add-on: { term: 附加组件, definition: "安装到集群里的程序，提供集群自己不具备的功能，比如域名、网页或日志。它只是 apiserver 的普通客户端。" }
 admission: { term: 准入, also: [准入控制], definition: "apiserver 中位于鉴权和存储之间的阶段。变更性准入可以修改对象，随后验证性准入可以拒绝它。" }
 assumed Pod: { term: 假定的 Pod, also: [假定 Pod], definition: "apiserver 还没接受绑定，调度器就已经算在某个节点上的 Pod。" }
@@ -52,7 +52,7 @@ image registry: { term: 镜像仓库, definition: "保存镜像的服务器。�
 informer: { term: Informer, definition: "控制器的一部分，缓存某一类别的全部对象。它的 reflector 对这些对象执行 list 和 watch，每有变更，Informer 就调用事件处理函数。" }
 Ingress: { term: Ingress, definition: "一种对象，写有 HTTP 请求的规则：哪个主机和路径通向哪个 Service。Ingress 控制器读取这些规则并转发请求。" }
 init container: { term: Init 容器, also: [初始化容器], definition: "在 Pod 的主容器之前运行的容器。它必须成功结束，下一个容器才会启动。" }
-ipvs: { term: IPVS, definition: "IP 虚拟服务器（IP Virtual Server），Linux 内核里的负载均衡器。" }
+IPVS: { term: IPVS, definition: "IP 虚拟服务器（IP Virtual Server），Linux 内核里的负载均衡器。" }
 JSON Web Token: { term: JSON Web 令牌, also: [JWT], definition: "一段带签名的文本，分三部分：签名方式、关于持有者的声明，以及签名。" }
 key-value store: { term: 键值存储, definition: "为每个键保存一个值的数据库。它没有表。" }
 kubelet: { term: kubelet, definition: "每个节点上的程序，负责启动本节点 Pod 的容器，让它们保持运行，并报告它们的状况。" }
