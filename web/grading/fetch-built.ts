@@ -13,5 +13,5 @@ export async function fetchBuilt<T>(path: string): Promise<T> {
 }
 
 export function tellNotLoaded(path: string): string {
-  return `The browser could not load ${path}. Check your connection, then reload the page.`;
+  return `Couldn't load ${path}. Check your connection, then reload the page.`;
 }

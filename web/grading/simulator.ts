@@ -91,7 +91,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
     if (this.closed) throw new SimulationClosed();
     if (result === 'silent') return this.giveUp();
     if (result.say !== 'moments')
-      throw new SimulationBroke(result.say === 'broke' ? result.message : 'an answer out of turn');
+      throw new SimulationBroke(result.say === 'broke' ? result.message : 'unexpected response');
     const { stack } = result;
     const moments = [...result.moments];
     const at = stack && this.cast.own.find(({ id }) => id === stack.part)?.files.place(stack.text);
@@ -102,8 +102,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
 
   private giveUp(): Moment[] {
     this.worker?.stop();
-    if (this.cast.own.length === 0)
-      throw new SimulationBroke('the simulation does not come to an end');
+    if (this.cast.own.length === 0) throw new SimulationBroke('the simulation never finishes');
     this.last = endOf(this.last, [
       `The simulation ends here: ${new BoxLost('timed-out').message}.`,
     ]);

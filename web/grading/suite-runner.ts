@@ -39,7 +39,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
     while (!signal.aborted) {
       const ended = await runOnce({ grade, imports, timeLimitMs, endless }, onEarly, signal);
       if (typeof ended !== 'number') return ended;
-      if (endless.includes(ended)) return { broke: 'the suite does not come to an end' };
+      if (endless.includes(ended)) return { broke: 'the suite never finishes' };
       endless.push(ended);
     }
     return 'cancelled';
@@ -66,7 +66,7 @@ async function runOnce(
   if (signal.aborted) return 'cancelled';
   if (result === 'silent') return test;
   if (result.say === 'done') return { run: result.run };
-  return { broke: result.say === 'broke' ? result.message : 'an answer out of turn' };
+  return { broke: result.say === 'broke' ? result.message : 'unexpected response' };
 }
 
 function refuse(ids: readonly string[], message: string): RawRun {

@@ -91,7 +91,7 @@ export function verify(
 }
 
 function refuse(): never {
-  throw new Error('Keys and certificates need the installed course.');
+  throw new Error('Keys and certificates require the installed course.');
 }
 
 export { refuse as X509Certificate };

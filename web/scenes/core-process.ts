@@ -48,7 +48,7 @@ export class CoreProcess {
       return JSON.parse(result.text);
     if (result !== 'silent' && result.say === 'broke') throw rebuildError(result.message);
     this.kill();
-    throw new Error('it does not end, probably because of an endless loop');
+    throw new Error('it never finishes, probably because of an infinite loop');
   }
 }
 

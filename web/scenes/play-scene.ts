@@ -22,7 +22,7 @@ export async function* playScene(
     yield { kind: 'end', ok: false, text };
     return;
   }
-  yield { kind: 'preparing', text: 'Your browser computes the scene.' };
+  yield { kind: 'preparing', text: 'Preparing the scene in your browser.' };
   const events = await (failing ? playUnfinished : playPassed)(scene, root, signal);
   yield* events.map(makeHarmless);
 }

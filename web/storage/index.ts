@@ -9,12 +9,12 @@ export { workspacePath } from './workspace-files.ts';
 export type Tell = (trouble: string | null) => void;
 
 const texts = {
-  waiting: 'The course is open in another tab. Go on there, or close that tab to go on here.',
-  full: 'Your work is not saved. The storage of this browser is probably full. Make room, or download your workspace before you leave.',
+  waiting: 'The course is open in another tab. Continue there, or close that tab to continue here.',
+  full: 'Your work is not being saved. Browser storage is probably full. Free up some space, or download your workspace before you leave.',
   forbidden:
-    'Your work is not saved, because this browser does not let the page store it. Download your workspace before you leave.',
+    'Your work is not being saved because this browser blocks storage for this page. Download your workspace before you leave.',
   insecure:
-    'Your work is not saved, because the address of this page does not begin with https. Download your workspace before you leave.',
+    'Your work is not being saved because this page is not served over HTTPS. Download your workspace before you leave.',
 };
 
 /**

@@ -11,11 +11,8 @@ export function updateStubs({ session }: Pick<LearnerDesk, 'session'>): string |
     return files.length > 0 ? [`${words}: ${files.join(', ')}.`] : [];
   };
   const news = [
-    ...tellOf(
-      'left',
-      'A newer stub changes the same lines as you did, so your file stays as it is',
-    ),
-    ...tellOf('merged', 'A newer stub was added to your edits'),
+    ...tellOf('left', 'A newer stub conflicts with your edits, so your file was left unchanged'),
+    ...tellOf('merged', 'A newer stub was merged with your edits'),
   ];
   return news.join(' ') || null;
 }

@@ -7,7 +7,7 @@ import { assetUrl } from '../frame/site-url.ts';
 export async function loadCourseFolder(): Promise<void> {
   const name = `course.${document.documentElement.lang}.json`;
   const answer = await fetch(assetUrl(name));
-  if (!answer.ok) throw new Error(`The server answered ${answer.status} for ${name}.`);
+  if (!answer.ok) throw new Error(`The server responded with ${answer.status} for ${name}.`);
   for (const [file, text] of Object.entries<string>(await answer.json())) {
     const path = join('/course', file);
     mkdirSync(dirname(path), { recursive: true });

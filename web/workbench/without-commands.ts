@@ -6,10 +6,10 @@ import { say } from '../frame/say.ts';
 const keys: Readonly<Record<string, string>> = { types: '`T`', trace: '`t`' };
 
 function reword(text: string, isTranslated = false): string {
-  const nameKey = (key: string) => (isTranslated ? say('controls.key', { key }) : `The key ${key}`);
+  const nameKey = (key: string) => (isTranslated ? say('controls.key', { key }) : `The ${key} key`);
   return text
     .replace(/`npx course (types|trace)\b[^`]*`/g, (_, command) => nameKey(keys[command]!))
-    .replace(/"npx course grade ([^"]+)"/g, 'the verdict of $1');
+    .replace(/"npx course grade ([^"]+)"/g, 'the verdict for $1');
 }
 
 /** Briefs and hints name keys in the place of commands. */

@@ -59,7 +59,7 @@ export function charge<T>(time: LearnerTime | undefined, work: () => T): T {
 export function guardLoop(): void {
   turns += 1;
   if (turns % turnsPerLook === 0) look();
-  if (charged?.loss) throw new Error('the time is over');
+  if (charged?.loss) throw new Error('out of time');
 }
 
 function look(): void {

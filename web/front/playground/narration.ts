@@ -31,7 +31,7 @@ type Narrator = (before: State, after: State) => Told | undefined;
 export const narrators: Readonly<Record<string, Narrator>> = {
   'deployment controller': (before, { wanted }) => {
     if (wanted === before.wanted) return undefined;
-    const text = `The Deployment controller sets its ReplicaSet to ${countNoun(wanted, 'Pod')}.`;
+    const text = `The Deployment controller scales its ReplicaSet to ${countNoun(wanted, 'Pod')}.`;
     return tell(text, speakers.deployment, speakers.replicaSet);
   },
   'replicaset controller': (before, after) => {
@@ -39,7 +39,7 @@ export const narrators: Readonly<Record<string, Narrator>> = {
     const [pods, does] = created.length > 0 ? [created, 'creates'] : [deleted, 'deletes'];
     if (pods.length === 0) return undefined;
     const sees = `wants ${countNoun(after.wanted, 'Pod')} and sees ${listStaying(before).length}`;
-    const text = `The ReplicaSet controller ${sees}. So it ${does} ${pods.length}.`;
+    const text = `The ReplicaSet controller ${sees}, so it ${does} ${pods.length}.`;
     return tell(text, speakers.replicaSet, pods[0]!.name);
   },
   'node lifecycle controller': (before, after) => {
@@ -51,7 +51,7 @@ export const narrators: Readonly<Record<string, Narrator>> = {
   'taint eviction controller': (before, after) => {
     const evicted = listOnlyIn(before, after);
     if (evicted.length === 0) return undefined;
-    const text = `The node stays silent, so the node controller evicts ${namePods(evicted)}. Only the kubelet could confirm the end.`;
+    const text = `The node is still unreachable, so the node controller evicts ${namePods(evicted)}. Only its kubelet can confirm the deletion.`;
     return tell(text, speakers.node, evicted[0]!.name);
   },
 };
@@ -65,12 +65,12 @@ export function narrateKubelet(name: string, before: State, after: State): Told 
   );
   const gone = was!.pods.filter((pod) => is!.pods.every((each) => each.name !== pod.name));
   const deeds = [
-    is!.isReady && !was!.isReady && 'reports that it is ready',
-    gone.length > 0 && `has stopped ${namePods(gone)}`,
-    started.length > 0 && `runs ${namePods(started)}`,
+    is!.isReady && !was!.isReady && 'reports that the node is ready',
+    gone.length > 0 && `stops ${namePods(gone)}`,
+    started.length > 0 && `starts ${namePods(started)}`,
   ].filter(Boolean);
   if (deeds.length === 0) return undefined;
-  return tell(`The kubelet of ${name} ${deeds.join(', and ')}.`, name, started[0]?.name ?? name);
+  return tell(`The kubelet on ${name} ${deeds.join(' and ')}.`, name, started[0]?.name ?? name);
 }
 
 /** The Pods that nobody has deleted. */

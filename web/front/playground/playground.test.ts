@@ -24,9 +24,9 @@ describe("the front page's cluster", () => {
   it('tells who answers a change of the Deployment', async () => {
     expect(await play(await Playground.open(), { do: 'scale', by: 1 })).toEqual([
       'The Deployment now asks for 5 Pods.',
-      'The Deployment controller sets its ReplicaSet to 5 Pods.',
+      'The Deployment controller scales its ReplicaSet to 5 Pods.',
       'The ReplicaSet controller wants 5 Pods and sees 4. So it creates 1.',
-      'The scheduler asks your function, and binds POD to NODE.',
+      'The scheduler calls your function and binds POD to NODE.',
       'The kubelet of NODE runs POD.',
     ]);
   });
@@ -73,7 +73,7 @@ describe("the front page's cluster", () => {
 
   it.each([
     ['const index = ;', 'Line 3 is not complete'],
-    ['for (;;);', 'a loop does not end'],
+    ['for (;;);', 'infinite loop'],
     ['', 'index is not defined'],
     ['return ready[0];', 'gives {"name":"node-1"'],
     ['return;', 'gives undefined'],

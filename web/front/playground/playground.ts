@@ -68,8 +68,8 @@ export class Playground {
   get now(): Moment {
     const text =
       this.#state.waiting.length > 0
-        ? 'The Pods wait, because your function gives no node for them.'
-        : 'All is calm. Click a Pod to delete it, or switch off a node.';
+        ? 'The Pods stay pending because your function returns no node for them.'
+        : 'All is well. Click a Pod to delete it, or turn off a node.';
     return this.#show({ text });
   }
 
@@ -106,7 +106,7 @@ export class Playground {
           { deed: { do: isOn ? 'reconnect-node' : 'cut-node', node } },
           'done',
         );
-        return { text: `You switch ${isOn ? 'on' : 'off'} ${node}. Nobody knows it yet.` };
+        return { text: `You turn ${isOn ? 'on' : 'off'} ${node}. Nothing has noticed yet.` };
       }
       case 'choose':
         return this.#takeFunction(deed.code);
@@ -119,13 +119,13 @@ export class Playground {
       this.chooseNode = await compileChooseNode(code);
     } catch (error) {
       this.#unreadable = (error as Error).message;
-      return { text: 'The scheduler keeps its last function.' };
+      return { text: 'The scheduler keeps using the last version that worked.' };
     }
     this.#unreadable = undefined;
     this.#thrown = undefined;
     await this.client.do('DELETE', `${pods}?gracePeriodSeconds=0`);
     return {
-      text: 'A Pod never moves. So the page deletes all, and your function places new ones.',
+      text: 'Pods never move, so the page deletes them all and your function places new ones.',
     };
   }
 
@@ -177,7 +177,7 @@ export class Playground {
       });
       await this.#look();
       yield tell(
-        `The scheduler asks your function, and binds ${shortName(name)} to ${node}.`,
+        `The scheduler calls your function and binds ${shortName(name)} to ${node}.`,
         speakers.scheduler,
         node,
       );

@@ -13,11 +13,11 @@ const seed = 8;
 /** Rejects with what is to be said to the visitor. */
 export async function compileChooseNode(text: string): Promise<ChooseNode> {
   const { code } = await stripTypes(text, { sourcefile: 'choose-node.ts' }).catch((error) => {
-    throw new Error(`Line ${error.errors[0].location.line} is not complete: ${error.message}.`);
+    throw new Error(`Line ${error.errors[0].location.line} has a syntax error: ${error.message}.`);
   });
   let turns = 0;
   const guard = () => {
-    if (++turns > mostTurns) throw new Error('a loop does not end');
+    if (++turns > mostTurns) throw new Error('infinite loop');
   };
   const dice = seededRandom(seed);
   const math = Object.create(Math, { random: { value: () => dice.next() } });
@@ -30,7 +30,7 @@ export async function compileChooseNode(text: string): Promise<ChooseNode> {
     const chosen = attempt(() => found(nodes));
     if (chosen === null || names.includes(chosen)) return chosen;
     const shown = attempt(() => JSON.stringify(chosen) ?? String(chosen)).slice(0, 60);
-    throw new Error(`Your function gives ${shown}. It must give a node's name, or null.`);
+    throw new Error(`Your function returned ${shown}. It must return a node's name or null.`);
   };
 }
 
@@ -38,7 +38,7 @@ function attempt<T>(run: () => T): T {
   try {
     return run();
   } catch (error) {
-    throw new Error(`Your function stops: ${error instanceof Error ? error.message : error}.`);
+    throw new Error(`Your function failed: ${error instanceof Error ? error.message : error}.`);
   }
 }
 
