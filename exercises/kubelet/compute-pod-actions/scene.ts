@@ -18,14 +18,14 @@ function endingRole(
   deeds: string,
 ) {
   const spec = { restartPolicy, containers: [ending('app', code)] };
-  const turn = `app ended with ${code}`;
+  const turn = `app exited with ${code}`;
   const runs = deeds === 'start app' ? 2 : 1;
   return { name, spec, step: 1, turn, runs, wants: { ...starting, [turn]: deeds } } satisfies Role;
 }
 
 const endings: Role[] = [
-  { ...endingRole('shaky', 'OnFailure', 1, 'start app'), means: 'The container comes back.' },
-  { ...endingRole('job', 'OnFailure', 0, 'end the Pod'), means: 'The Pod has done its work.' },
+  { ...endingRole('shaky', 'OnFailure', 1, 'start app'), means: 'The container restarts.' },
+  { ...endingRole('job', 'OnFailure', 0, 'end the Pod'), means: 'The Pod has finished.' },
   endingRole('loop', 'Always', 0, 'start app'),
   endingRole('once', 'Never', 1, 'end the Pod'),
 ];
@@ -47,20 +47,20 @@ const preparations: Role[] = [
     spec: { initContainers: [ending('setup', 0)], containers: [app] },
     wants: {
       ...preparing,
-      'setup ended with 0': 'start app',
-      'setup ended with 0, app runs': 'do nothing',
+      'setup exited with 0': 'start app',
+      'setup exited with 0, app runs': 'do nothing',
     },
-    turn: 'setup ended with 0',
-    means: 'The init container has done its work.',
+    turn: 'setup exited with 0',
+    means: 'The init container has finished.',
     runs: 2,
   },
   {
     name: 'stuck',
     step: 4,
     spec: { initContainers: [ending('setup', 1)], containers: [app] },
-    wants: { ...preparing, 'setup ended with 1': 'start setup' },
-    turn: 'setup ended with 1',
-    means: 'The container app must wait.',
+    wants: { ...preparing, 'setup exited with 1': 'start setup' },
+    turn: 'setup exited with 1',
+    means: 'The app container has to wait.',
     runs: 2,
   },
 ];
@@ -73,10 +73,10 @@ const pair: Role = {
     new: 'create a sandbox, start side',
     'side runs': 'start app',
     'side runs, app runs': 'do nothing',
-    'side ended with 1, app runs': 'start side',
+    'side exited with 1, app runs': 'start side',
   },
-  turn: 'side ended with 1, app runs',
-  means: 'The sidecar comes back, and app goes on.',
+  turn: 'side exited with 1, app runs',
+  means: 'The sidecar restarts, and app keeps running.',
   runs: 3,
 };
 
@@ -85,11 +85,11 @@ export const scene: Scene = {
   listens: { 'kubelet/compute-pod-actions': [you] },
   async play(stage) {
     return (
-      (await act(stage, endings, 'four Pods. Their containers end after two seconds')) ??
+      (await act(stage, endings, 'four Pods whose containers exit after two seconds')) ??
       (await changeImage(stage)) ??
-      (await act(stage, preparations, 'two Pods with the init container setup. One fails')) ??
-      (await act(stage, [pair], 'a Pod with the sidecar side, which crashes')) ??
-      'The kubelet of each node now asks your function what to start and what to stop.'
+      (await act(stage, preparations, 'two Pods with an init container, setup. One fails')) ??
+      (await act(stage, [pair], 'a Pod whose sidecar, side, crashes')) ??
+      "Every node's kubelet now asks your function what to start and what to stop."
     );
   },
 };
@@ -134,6 +134,7 @@ async function follow(stage: Stage, lives: PodLife[], isDone: (life: PodLife) =>
   );
   const late = lives.find((life) => !isDone(life));
   return (
-    findMistake() ?? (late && { wanted: `Pod ${late.role.name} to go on`, came: 'it stands still' })
+    findMistake() ??
+    (late && { wanted: `Pod ${late.role.name} to make progress`, came: 'it is stuck' })
   );
 }

@@ -10,9 +10,9 @@ interface OtherParts {
 
 /** One Pod on one node, from its binding on, looked after by a kubelet that is made of all three parts. */
 export const simulation: Simulation<PodActionsPart, OtherParts> = {
-  title: "A Pod's life on its node",
+  title: "A Pod's lifecycle on its node",
   about:
-    'The Pod web is new on this node. First, its container migrate must end without an error. Then proxy must start, and then app. Each step lasts until something happens, but at most 10 s. Let app crash, hang or lose its database, kill the sandbox, or delete the Pod. Which containers start again, and when? When does the Pod get connections?',
+    'The Pod web has just arrived on this node. Its migrate container has to succeed first, then proxy starts, and then app. Each step runs until something happens, for up to 10 s. Make app crash, hang or lose its database, kill the sandbox, or delete the Pod. Which containers restart, and when? When does the Pod get traffic?',
   uses: ['kubelet/pod-phase-and-conditions', 'kubelet/probe-worker'],
   begin: (actions, seed, others) =>
     new NodeWorld(

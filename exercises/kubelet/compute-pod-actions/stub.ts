@@ -11,19 +11,19 @@ import {
   type RuntimeSandbox,
 } from 'course/kit';
 
-/** What the kubelet has to do about one container. `{ name }` alone: there is nothing to do, and the container has ended. */
+/** What to do with one container. `{ name }` alone means that it has exited and there's nothing to do. */
 interface Change {
   /** The container's name. */
   readonly name: string;
-  /** Stop this run. */
+  /** The run to stop. */
   readonly kill?: ContainerToKill;
   /** Start the container, after `kill`. */
   readonly start?: boolean;
-  /** The container runs, and goes on. */
+  /** The container is running and should keep running. */
   readonly keep?: boolean;
 }
 
-/** Compares what a container should be with its newest run. */
+/** Compares a container's spec with its newest run. */
 function compare(
   container: Container,
   run: RuntimeContainer | undefined,
@@ -36,14 +36,14 @@ function compare(
   throw new NotImplemented('step 1: compare');
 }
 
-/** What to do about a Pod that has no usable sandbox. */
+/** Returns the actions for a Pod that has no usable sandbox. */
 function startAnew(pod: Pod, status: RuntimePodStatus): PodActions {
   const { containers, initContainers = [], restartPolicy = 'Always' } = pod.spec!;
   // TODO step 3, Sandbox (rules 8 to 10).
   throw new NotImplemented('step 3: startAnew');
 }
 
-/** How many init containers have done their work. */
+/** Returns the number of init containers that are done. */
 function countDone(pod: Pod, status: RuntimePodStatus, results: ProbeResults): number {
   const { containers, initContainers = [] } = pod.spec!;
   if (initContainers.length === 0) return 0;
@@ -52,7 +52,7 @@ function countDone(pod: Pod, status: RuntimePodStatus, results: ProbeResults): n
 }
 
 /**
- * What has to be done next about this Pod. `status` is what the runtime tells. The arguments are not changed.
+ * Returns the next actions for this Pod. `status` is what the runtime reports. Doesn't modify its arguments.
  *
  * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kuberuntime/kuberuntime_manager.go
@@ -83,48 +83,48 @@ export function computePodActions(
   return toActions(attempt, changes);
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The actions that make these changes. */
+/** Returns the actions that apply these changes. */
 function toActions(attempt: number, changes: readonly Change[]): PodActions {
   const kill = changes.flatMap((change) => change.kill ?? []);
   const start = changes.filter((change) => change.start).map(({ name }) => name);
   return { killPod: false, createSandbox: false, attempt, kill, start };
 }
 
-/** The actions for a Pod that is over: stop all that is left of it, and start nothing. */
+/** Returns the actions for a finished Pod: stop whatever is left of it, and start nothing. */
 function endPod(attempt: number): PodActions {
   return { killPod: true, createSandbox: false, attempt, kill: [], start: [] };
 }
 
-/** The newest run of a container. The runtime also tells older ones. */
+/** Returns a container's newest run. The runtime reports older ones too. */
 function findRun(status: RuntimePodStatus, { name }: Container): RuntimeContainer | undefined {
   return status.containers.find((run) => run.name === name);
 }
 
-/** The newest sandbox, if it is the only one that is ready, and has an address. With `hostNetwork`, it needs none. */
+/** Returns the newest sandbox if it's the only ready one and has an IP address (not needed with `hostNetwork`). */
 function findUsableSandbox({ spec }: Pod, status: RuntimePodStatus): RuntimeSandbox | undefined {
   const [newest, ...others] = status.sandboxes;
   if (newest?.state !== 'Ready' || others.some(({ state }) => state === 'Ready')) return undefined;
   return newest.ip !== '' || spec!.hostNetwork ? newest : undefined;
 }
 
-/** Has this run ended with the exit code 0? */
+/** Whether this run exited with code 0. */
 function hasSucceeded(run: RuntimeContainer | undefined): boolean {
   return run?.state === 'Exited' && run.exitCode === 0;
 }
 
-/** Is this init container a sidecar, which runs as long as the Pod does? */
+/** Whether this init container is a sidecar, which runs for as long as the Pod does. */
 function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-/** Has this init container done its work? A sidecar has as soon as it is up. Any other one must have succeeded. */
+/** Whether this init container is done. A sidecar is done as soon as it's up, and any other once it has succeeded. */
 function isDone(container: Container, run: RuntimeContainer, results: ProbeResults): boolean {
   if (!isSidecar(container)) return hasSucceeded(run);
   if (run.state !== 'Running') return false;
   return !container.startupProbe || results('startup', run.id) === 'success';
 }
 
-// From the kit: it makes a container wait that ends again and again. The kubelet asks it before each start.
+// From the kit: delays the restart of a container that keeps exiting. The kubelet checks it before each start.
 export { CrashLoopBackOff } from 'course/kit';

@@ -7,6 +7,6 @@ import { ImageWorld } from './simulation/image-world.ts';
 export const simulation: Simulation<ImagePart> = {
   title: 'One tag, two nodes',
   about:
-    'The shop runs on node-1, where short jobs fill the disk with their images. Push a new build under the same tag, start the shop on both nodes, and see which builds run.',
+    'The shop is running on node-1, where short jobs are filling the disk with their images. Push a new build under the same tag, start the shop on both nodes, and see which builds run.',
   begin: (part, seed) => new ImageWorld(part, seededRandom(seed)),
 };

@@ -9,7 +9,7 @@ import {
 } from 'course/kit';
 
 /**
- * The name with nothing left out: `nginx` is `docker.io/library/nginx:latest`. `image` is a valid name.
+ * Expands a name to its full form: `nginx` becomes `docker.io/library/nginx:latest`. `image` is a valid name.
  *
  * Upstream: distribution/reference normalize.go, ParseDockerRef.
  * https://github.com/distribution/reference/blob/v0.6.0/normalize.go
@@ -20,7 +20,7 @@ export function fullName(image: string): string {
 }
 
 /**
- * Gets the image for a container that is about to start. `images` are those that the node has. `now` is in milliseconds.
+ * Gets the image for a container that is about to start. `images` are the node's current images. `now` is in milliseconds.
  *
  * Upstream: kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/images/image_manager.go
@@ -37,23 +37,23 @@ export function ensureImage(
 }
 
 /**
- * The files that a container sees. The first layer is the lowest.
+ * Returns the files that a container sees. The first layer is the lowest.
  *
  * Upstream: the OCI image specification, layer.md.
  */
 export function mergeLayers(layers: readonly ImageFiles[]): ImageFiles {
-  // TODO step 4, One file system (rules 10 to 13).
+  // TODO step 4, Merging layers (rules 10 to 13).
   throw new NotImplemented('step 4: mergeLayers');
 }
 
-/** How many bytes of the disk these images take together. */
+/** Returns the total bytes that these images take up on disk. */
 export function diskUsage(images: readonly StoredImage[]): number {
-  // TODO step 5, A full disk (rule 14).
+  // TODO step 5, Garbage collection (rule 14).
   throw new NotImplemented('step 5: diskUsage');
 }
 
 /**
- * The digests of the images to remove, in the order in which they go. `inUse` has the digests of the images that containers use.
+ * Returns the digests of the images to remove, in order of removal. `inUse` holds the digests of images that containers are using.
  *
  * Upstream: kubernetes pkg/kubelet/images/image_gc_manager.go, GarbageCollect.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/images/image_gc_manager.go
@@ -63,13 +63,13 @@ export function imagesToRemove(
   inUse: readonly string[],
   disk: ImageDisk,
 ): string[] {
-  // TODO step 5, A full disk (rules 15 and 16).
+  // TODO step 5, Garbage collection (rules 15 and 16).
   throw new NotImplemented('step 5: imagesToRemove');
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The name of the image with this digest, in the repository of a full name: `docker.io/library/nginx@sha256:4c0f...`. */
+/** Replaces the tag or digest of a full name with this digest: `docker.io/library/nginx@sha256:4c0f...`. */
 export function withDigest(name: string, digest: string): string {
   return `${name.replace(/@.*|:[^/]*$/, '')}@${digest}`;
 }

@@ -24,33 +24,33 @@ import {
   type Stored,
 } from 'course/kit';
 
-/** What a NodeHeartbeat is given. */
+/** The dependencies of a NodeHeartbeat. */
 export interface NodeHeartbeatParts {
   readonly client: Client;
   readonly clock: Clock;
-  /** The node as it describes itself, without a status. `metadata.name` is set. */
+  /** The Node to register, without a status. `metadata.name` is set. */
   readonly node: Node;
-  /** The flag --register-node. */
+  /** The --register-node flag. */
   readonly registerNode: boolean;
   readonly reservations: Reservations;
-  /** Looks at the machine. */
+  /** Inspects the machine. */
   readonly machine: () => Machine;
 }
 
 /** When each pressure was last seen, in milliseconds. */
 export type PressureMemory = Readonly<Partial<Record<PressureType, number>>>;
 
-/** A pressure ends when the kubelet has not seen it for 5 minutes. */
+/** A pressure clears once the kubelet hasn't seen it for 5 minutes. */
 export const pressureTransitionMs = 300_000;
 
-/** The kubelet writes a status without news every 5 minutes. */
+/** The kubelet writes an unchanged status every 5 minutes. */
 export const statusReportMs = 300_000;
 
-/** How often one call tries to write. */
+/** The maximum number of write attempts per call. */
 export const mostTries = 5;
 
 /**
- * The conditions with the fresh one among them. `now` is in milliseconds.
+ * Returns the conditions with the fresh one added or updated. `now` is in milliseconds.
  *
  * Upstream: kubernetes pkg/kubelet/nodestatus/setters.go, ReadyCondition and MemoryPressureCondition.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/nodestatus/setters.go
@@ -65,7 +65,7 @@ export function withCondition(
 }
 
 /**
- * Remembers which pressures are seen now, and gives those that the kubelet reports, in any order.
+ * Records the pressures seen now, and returns those that the kubelet should report, in any order.
  *
  * Upstream: kubernetes pkg/kubelet/eviction/helpers.go, nodeConditionsLastObservedAt and nodeConditionsObservedSince.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/eviction/helpers.go
@@ -80,19 +80,19 @@ export function observePressures(
 }
 
 /**
- * Does the second status say anything new?
+ * Whether the second status contains anything new.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_node_status.go, nodeStatusHasChanged.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_node_status.go
  */
 export function statusHasChanged(before: NodeStatus | undefined, after: NodeStatus): boolean {
-  // TODO step 3, Has it changed (rule 5).
+  // TODO step 3, Detecting changes (rule 5).
   throw new NotImplemented('step 3: statusHasChanged');
 }
 
 /**
- * Tells the apiserver that a node exists, how it is, and that it is still there.
- * No method throws an ApiError. Each gives true if it has reached its goal.
+ * Tells the apiserver that a node exists, what state it's in, and that it's still alive.
+ * No method throws an ApiError. Each returns true on success.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_node_status.go; component-helpers apimachinery/lease/controller.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_node_status.go
@@ -103,30 +103,30 @@ export class NodeHeartbeat {
     throw new NotImplemented('step 4: NodeHeartbeat');
   }
 
-  /** Makes sure, once, that the Node exists. */
+  /** Ensures that the Node exists. Does nothing after the first success. */
   register(): boolean {
     // TODO step 4, Registering (rules 6 to 8).
     throw new NotImplemented('step 4: register');
   }
 
-  /** Writes the Node's status, if there is news. */
+  /** Writes the Node's status if it has changed or a report is due. */
   syncStatus(): boolean {
     // TODO step 5, Reporting (rules 9 to 11).
     throw new NotImplemented('step 5: syncStatus');
   }
 
-  /** Writes the present time into the node's Lease. */
+  /** Writes the current time to the node's Lease. */
   renewLease(): boolean {
     // TODO step 6, The Lease (rules 12 to 14).
     throw new NotImplemented('step 6: renewLease');
   }
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
 /**
- * Does the work, and begins it again, up to so many times, if the apiserver refuses a request (ApiError).
- * Gives true as soon as nothing was refused. Any other error is thrown on.
+ * Runs `work`, and retries it if the apiserver rejects a request (ApiError), up to `times` attempts in total.
+ * Returns true as soon as an attempt succeeds. Any other error is rethrown.
  */
 export function tryTimes(times: number, work: () => void): boolean {
   for (let tried = 0; tried < times; tried++)
@@ -139,15 +139,15 @@ export function tryTimes(times: number, work: () => void): boolean {
   return false;
 }
 
-/** Did the apiserver refuse a request for this reason, such as `NotFound`? */
+/** Whether the apiserver rejected a request for this reason, such as `NotFound`. */
 export function isRefusal(error: unknown, reason: string): boolean {
   return error instanceof ApiError && error.reason === reason;
 }
 
-/** If nobody has renewed a Lease for so long, its node counts as lost. */
+/** If a Lease isn't renewed for this long, its node is considered lost. */
 export const leaseDurationSeconds = 40;
 
-/** The first Lease of a Node. It belongs to the Node, so it is deleted with it. `now` is in milliseconds. */
+/** Returns a Node's first Lease. The Node owns it, so they're deleted together. `now` is in milliseconds. */
 export function newLease({ metadata: { name, uid } }: Stored<Node>, now: number): Lease {
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }];
   return {
@@ -156,17 +156,17 @@ export function newLease({ metadata: { name, uid } }: Stored<Node>, now: number)
   };
 }
 
-/** What the kubelet finds when it looks at its machine. */
+/** What the kubelet finds when it inspects its machine. */
 export interface Machine {
   readonly capacity: Resources;
   readonly addresses: readonly NodeAddress[];
-  /** What is left. */
+  /** The resources that are still free. */
   readonly available: Signals;
-  /** Why the machine cannot run Pods, for example `container runtime is down`. Empty if it can. */
+  /** Why the machine can't run Pods, such as `container runtime is down`. Empty if it can. */
   readonly errors: readonly string[];
 }
 
-/** The old status with all that the kubelet knows now. What it does not know of stays. */
+/** Returns the old status updated with what the kubelet knows now. All other fields are kept. */
 export function nextStatus(
   old: NodeStatus | undefined,
   machine: Machine,
@@ -192,7 +192,7 @@ export function nextStatus(
   };
 }
 
-// From the kit, for other files that import them from here.
+// Re-exported from the kit, because other files import them from here.
 export {
   allocatableOf,
   attachAnnotation,

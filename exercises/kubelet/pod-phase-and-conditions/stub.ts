@@ -13,18 +13,18 @@ import {
   qosClass,
 } from 'course/kit';
 
-/** How far a container is. `restarting`: it has ended with 0, and waits to be started again. */
+/** Where a container is in its lifecycle. `restarting` means that it exited with 0 and is waiting to restart. */
 type Stage = 'not started' | 'running' | 'succeeded' | 'failed' | 'restarting';
 
-/** What the status of a container comes to. Without a status, nothing is known of the container. */
+/** Reduces a container's status to its stage. An undefined status means that nothing is known about the container. */
 function stageOf(status: ContainerStatus | undefined): Stage {
   // TODO step 1, Phase (rule 1).
   throw new NotImplemented('step 1: stageOf');
 }
 
 /**
- * The phase, from the Pod's spec and the statuses of its containers. The phase that the Pod had does not matter.
- * `ended`: the kubelet has stopped the Pod for good, and starts nothing in it again.
+ * Computes the phase from the Pod's spec and container statuses. The previous phase doesn't matter.
+ * `ended` means that the kubelet has stopped the Pod permanently and won't restart anything in it.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kubelet_pods.go
@@ -35,15 +35,15 @@ export function podPhase(pod: Pod, ended: boolean): PodPhase {
     list.map((container) => stageOf(findStatus(pod, container)));
   const main = stagesOf(containers);
 
-  // TODO step 3, Before it starts (rules 7 and 8).
+  // TODO step 3, Init containers (rules 7 and 8).
   // TODO step 4, Sidecars (rules 9 and 10).
   // TODO step 1, Phase (rules 2 and 3).
-  // TODO step 2, When it ends (rules 4 to 6).
+  // TODO step 2, Stopped containers (rules 4 to 6).
   throw new NotImplemented('step 2: podPhase');
 }
 
 /**
- * The condition on which Services rely: can the Pod answer requests? `phase` is the Pod's new phase.
+ * Returns the condition that Services rely on: can the Pod serve requests? `phase` is the Pod's new phase.
  *
  * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/status/generate.go
@@ -54,7 +54,7 @@ export function podReady(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * The status that the kubelet sends to the apiserver. `now` is in milliseconds since 1970. The arguments are not changed.
+ * Returns the status to send to the apiserver. `now` is in milliseconds since 1970. Doesn't modify its arguments.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
  * and pkg/kubelet/status/status_manager.go, updateLastTransitionTime.
@@ -62,24 +62,24 @@ export function podReady(pod: Pod, phase: PodPhase): PodCondition {
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/status/status_manager.go
  */
 export function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {
-  // TODO step 6, The next status (rules 13 to 16).
+  // TODO step 6, Status updates (rules 13 to 16).
   throw new NotImplemented('step 6: nextStatus');
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The status of this container, undefined if there is none. */
+/** Returns this container's status, or undefined if it has none. */
 function findStatus({ status }: Pod, { name }: Container): ContainerStatus | undefined {
   const all = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return all.find((each) => each.name === name);
 }
 
-/** Is this init container a sidecar, which runs as long as the Pod does? */
+/** Whether this init container is a sidecar, which runs for as long as the Pod does. */
 function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-/** The kubelet's own conditions for a Pod in this phase, without their times. */
+/** Returns the kubelet's own conditions for a Pod in this phase, without timestamps. */
 function ownConditions(pod: Pod, phase: PodPhase): PodCondition[] {
   return [
     initialized(pod, phase),
@@ -89,7 +89,7 @@ function ownConditions(pod: Pod, phase: PodPhase): PodCondition[] {
   ];
 }
 
-// From the kit, for other files that import them from here.
+// Re-exported from the kit, because other files import them from here.
 export {
   containersReady,
   initialized,

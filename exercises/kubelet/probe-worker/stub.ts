@@ -10,11 +10,11 @@ import {
   parseTime,
 } from 'course/kit';
 
-/** What one try says. */
+/** The answer from one probe attempt. */
 export type Answer = 'success' | 'failure';
 
 /**
- * Asks one question about one container, again and again. Each new container with the same name is asked, too.
+ * Runs one probe repeatedly against one container, and against each new container with the same name.
  *
  * Upstream: kubernetes pkg/kubelet/prober/worker.go, doProbe.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/prober/worker.go
@@ -26,42 +26,42 @@ export class ProbeWorker {
   #containerID = '';
   #result: ProbeResult | undefined;
 
-  /** `container` is that of the Pod's spec. It has a probe of this type. */
+  /** `container` comes from the Pod's spec, and has a probe of this type. */
   constructor(type: ProbeType, container: Container) {
     this.#type = type;
     this.#container = container;
     this.#probe = withDefaults(container[`${type}Probe`] ?? {});
   }
 
-  /** The container that the worker knows, for example `containerd://4f1a`. Before the first, it is ''. */
+  /** The ID of the container being probed, such as `containerd://4f1a`, or '' until the worker has seen one. */
   get containerID(): string {
     return this.#containerID;
   }
 
-  /** What the worker believes about that container. Before the first, it is undefined. */
+  /** The current result for that container, or undefined until the worker has seen one. */
   get result(): ProbeResult | undefined {
     return this.#result;
   }
 
   /**
-   * One round. `pod` is the Pod as it is now, with its status. `now` is in milliseconds. `ask` makes one try; it throws if
-   * this was not possible. False: the work is over, and nobody calls `tick` again.
+   * Runs one round. `pod` is the current Pod, with its status, and `now` is in milliseconds. `ask` runs the probe once,
+   * and throws if it can't. Returns false when the work is done, after which `tick` isn't called again.
    */
   tick(pod: Pod, now: number, ask: () => Answer): boolean {
-    // TODO step 3, The life of a container (rule 6).
+    // TODO step 3, Container lifecycle (rule 6).
     const status = findStatus(pod, this.#container.name);
     if (!status?.containerID) return true;
-    // TODO step 1, In a row (rule 1): is this a new container?
+    // TODO step 1, Thresholds (rule 1): is this a new container?
     // TODO step 4, On hold (rules 10 and 11).
-    // TODO step 3, The life of a container (rules 7 to 9).
-    // TODO step 2, When to ask (rules 4 and 5).
-    // TODO step 1, In a row (rules 2 and 3): ask, and count the answer.
+    // TODO step 3, Container lifecycle (rules 7 to 9).
+    // TODO step 2, When to probe (rules 4 and 5).
+    // TODO step 1, Thresholds (rules 2 and 3): run the probe and count the answer.
     throw new NotImplemented('step 1: tick');
   }
 }
 
 /**
- * The status with `started` and `ready` as the probes have found.
+ * Returns the status with `started` and `ready` set from the probe results.
  *
  * Upstream: kubernetes pkg/kubelet/prober/prober_manager.go, UpdatePodStatus and isContainerStarted.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/prober/prober_manager.go
@@ -75,15 +75,15 @@ export function withProbeResults(
   throw new NotImplemented('step 5: withProbeResults');
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The status of the container with this name. A sidecar has its status among those of the init containers. */
+/** Returns the named container's status. A sidecar's status is listed with those of the init containers. */
 export function findStatus({ status }: Pod, name: string): ContainerStatus | undefined {
   const isOwn = (each: ContainerStatus) => each.name === name && Boolean(each.containerID);
   return status?.containerStatuses?.find(isOwn) ?? status?.initContainerStatuses?.find(isOwn);
 }
 
-/** A probe that says everything about its times and thresholds. */
+/** A probe with all of its timings and thresholds set. */
 export type FullProbe = Probe &
   Readonly<
     Record<
@@ -96,7 +96,7 @@ export type FullProbe = Probe &
     >
   >;
 
-/** A copy of the probe. What is absent or 0 has its default. */
+/** Returns a copy of the probe, with defaults for the fields that are missing or 0. */
 export function withDefaults(probe: Probe): FullProbe {
   return {
     ...probe,
@@ -108,7 +108,7 @@ export function withDefaults(probe: Probe): FullProbe {
   };
 }
 
-/** The end of one try: an HTTP status, an exit code, a TCP connection, a gRPC health status, or no answer in time. */
+/** The outcome of one attempt: an HTTP status, an exit code, a TCP connection, a gRPC health status or a timeout. */
 export type Outcome =
   | { readonly httpStatus: number }
   | { readonly exitCode: number }
@@ -116,7 +116,7 @@ export type Outcome =
   | { readonly health: 'UNKNOWN' | 'SERVING' | 'NOT_SERVING' | 'SERVICE_UNKNOWN' }
   | { readonly timedOut: true };
 
-/** Was this try a success? A redirect is one, because the container has answered. */
+/** Classifies an attempt as a success or failure. A redirect is a success, because the container responded. */
 export function resultOf(outcome: Outcome): Answer {
   const isGood =
     ('httpStatus' in outcome && outcome.httpStatus >= 200 && outcome.httpStatus < 400) ||

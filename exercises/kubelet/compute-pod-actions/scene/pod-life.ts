@@ -54,7 +54,7 @@ export class PodLife {
       lives.some((life) => life.role.name === name && [...life.#mine.values()].includes(true));
     return {
       ...mapPods(plain, (pod) => ({ ...pod, mine: isMine(pod.name) })),
-      parts: [{ name: part, mine: true, note: 'decides about the runs of these Pods:' }, ...rows],
+      parts: [{ name: part, mine: true, note: 'controls the runs of these Pods:' }, ...rows],
     };
   }
 
@@ -87,7 +87,7 @@ export class PodLife {
     this.#mark(deeds, wanted === 'do nothing' ? [] : wanted.split(', '));
     this.mistake = {
       wanted: `"${wanted}" for Pod ${name} (${finding})`,
-      came: `your function says "${answered}". Look at step ${finding === 'new' ? sandboxStep : step}`,
+      came: `your function returned "${answered}". See step ${finding === 'new' ? sandboxStep : step}`,
     };
     return { ...words, meaning: '' };
   }
@@ -100,7 +100,7 @@ export class PodLife {
   }
 }
 
-/** `setup ended with 0, app runs`: the newest run of each container. */
+/** `setup exited with 0, app runs`: the newest run of each container. */
 function tellFinding(call: ActionsCall): string {
   const [{ spec }, { sandboxes, containers: runs }] = call.args;
   if (sandboxes.length + runs.length === 0) return 'new';
@@ -112,7 +112,7 @@ function tellFinding(call: ActionsCall): string {
 }
 
 function tellRun({ name, state, exitCode, specHash }: RuntimeContainer, { args }: ActionsCall) {
-  if (state === 'Exited') return `${name} ended with ${exitCode}`;
+  if (state === 'Exited') return `${name} exited with ${exitCode}`;
   if (state !== 'Running') return `${name} starts`;
   const container = args[0].spec!.containers.find((each) => each.name === name);
   return `${name} runs${container && hashContainer(container) !== specHash ? ' an old image' : ''}`;

@@ -23,20 +23,20 @@ export class Interference {
     const explainIf = (isImpossible: boolean, why: string) => (isImpossible ? { why } : {});
     const unlessDead = explainIf(isLeaving || isOver, 'there is no running Pod');
     return [
-      { id: 'crash', label: 'let app exit with 1', ...explainIf(!appRuns, 'app does not run') },
+      { id: 'crash', label: 'make app exit with 1', ...explainIf(!appRuns, "app isn't running") },
       programs.broken
-        ? { id: 'repair', label: 'repair the configuration of app' }
-        : { id: 'break', label: 'break the configuration of app' },
+        ? { id: 'repair', label: "fix app's configuration" }
+        : { id: 'break', label: "break app's configuration" },
       {
         id: 'hang',
-        label: 'let app hang',
-        ...explainIf(programs.hangs, 'it hangs'),
-        ...explainIf(!appRuns, 'app does not run'),
+        label: 'make app hang',
+        ...explainIf(programs.hangs, 'it is already hung'),
+        ...explainIf(!appRuns, "app isn't running"),
       },
       programs.database
-        ? { id: 'take-database', label: 'take the database from app' }
-        : { id: 'give-database', label: 'give app its database back' },
-      { id: 'change-image', label: 'give app another image', ...unlessDead },
+        ? { id: 'take-database', label: "stop app's database" }
+        : { id: 'give-database', label: "start app's database" },
+      { id: 'change-image', label: "change app's image", ...unlessDead },
       {
         id: 'kill-sandbox',
         label: 'kill the sandbox',
@@ -46,11 +46,11 @@ export class Interference {
       {
         id: 'delete',
         label: 'delete the Pod',
-        ...explainIf(isLeaving, 'it is gone, or will be soon'),
+        ...explainIf(isLeaving, 'it has already been deleted'),
       },
       this.policy === 'Always'
-        ? { id: 'policy-never', label: 'restartPolicy Never for the next' }
-        : { id: 'policy-always', label: 'restartPolicy Always for the next' },
+        ? { id: 'policy-never', label: 'use Never for the next Pod' }
+        : { id: 'policy-always', label: 'use Always for the next Pod' },
     ];
   }
 
@@ -61,34 +61,34 @@ export class Interference {
     switch (id) {
       case 'crash':
         runtime.exit(uid, 'app', 1, 1000);
-        return 'app ends by itself, with exit code 1.';
+        return 'app exits on its own with code 1.';
       case 'break':
         programs.broken = true;
         runtime.exit(uid, 'app', 1, 1000);
-        return 'The configuration of app is broken. Each time app starts, it ends after 2 s.';
+        return "app's configuration is broken. It now exits 2 s after every start.";
       case 'repair':
         programs.broken = false;
-        return 'The configuration of app is repaired. app reads it at its next start.';
+        return "app's configuration is fixed. It will be read at the next start.";
       case 'hang':
         programs.hangs = true;
-        return 'app has a deadlock. Its process runs, but it does not answer.';
+        return "app is deadlocked. Its process is running, but it doesn't respond.";
       case 'take-database':
         programs.database = false;
-        return 'The database of app is gone. app still runs, but it cannot answer requests.';
+        return "app's database is down. app is still running, but it can't serve requests.";
       case 'give-database':
         programs.database = true;
-        return 'The database of app is back.';
+        return "app's database is back up.";
       case 'change-image':
         return this.changeImage();
       case 'kill-sandbox':
         runtime.stopSandboxes(uid);
-        return 'The sandbox is dead, so the Pod has no network any more.';
+        return 'The sandbox is dead, so the Pod has lost its network.';
       case 'delete':
         this.cluster.server.delete('pods', 'default', 'web');
-        return 'The Pod gets a deletionTimestamp. It is there until its kubelet has stopped it.';
+        return 'The Pod gets a deletionTimestamp. It remains until its kubelet has stopped it.';
       default:
         this.policy = id === 'policy-never' ? 'Never' : 'Always';
-        return `The restartPolicy of a Pod never changes. The next Pod will have ${this.policy}. It comes when you delete this one.`;
+        return `A Pod's restartPolicy never changes. Delete this Pod to get a new one with ${this.policy}.`;
     }
   }
 
@@ -102,6 +102,6 @@ export class Interference {
     const image = `app:${Number(app!.image!.split(':')[1]) + 1}`;
     const spec = { ...pod.spec, containers: [{ ...app!, image }, ...others] };
     this.cluster.server.update('pods', { ...pod, spec });
-    return `The Pod's spec now says ${image} for app.`;
+    return `In the Pod's spec, app's image is now ${image}.`;
   }
 }

@@ -16,7 +16,8 @@ const tones: Readonly<Record<Mark, Tone>> = {
 };
 
 /** What the signs mean, for the last line of the picture. */
-export const markLegend = '░ runs  █ is ready  ✓ ended with 0  ✗ not with 0  ─ waits  (2 s a sign)';
+export const markLegend =
+  '░ running  █ ready  ✓ exited with 0  ✗ failed  ─ waiting  (2 s per mark)';
 
 /** How the containers of a Pod were, second by second. */
 export class Lifelines {

@@ -64,7 +64,7 @@ export class NodeWorld implements SimulationRun {
 
   choose(id: string): void {
     this.said = [this.interference.choose(id)];
-    if (!this.inHand) this.said.push('From now on nothing goes wrong by chance.');
+    if (!this.inHand) this.said.push('From now on, there are no random failures.');
     this.inHand = true;
   }
 
@@ -86,7 +86,7 @@ export class NodeWorld implements SimulationRun {
     this.cluster.server.place('pods', webPod(policy));
     this.since = this.cluster.clock.now();
     this.lifelines = new Lifelines();
-    return `The Pod web is bound to n1, with restartPolicy ${policy}. Nothing of it runs yet.`;
+    return `The Pod web is bound to n1, with restartPolicy ${policy}. Nothing is running yet.`;
   }
 
   /** One round of the kubelet, and what it changed. */
@@ -101,18 +101,18 @@ export class NodeWorld implements SimulationRun {
     if (after) this.lifelines.note(after);
     const events = reports.flatMap((report) => report.events.map(({ message }) => message));
     if (before && !after)
-      return [...events, 'No container of the Pod runs any more, so the Pod is gone.'];
+      return [...events, 'All of its containers have stopped, so the Pod is removed.'];
     return [...events, ...statusNews(before, after)];
   }
 
   private quiet(): string {
     const { phase } = this.pod?.status ?? {};
     if (phase === 'Succeeded' || phase === 'Failed')
-      return `The Pod has ${phase.toLowerCase()}. It is not started again. You can only delete it.`;
-    if (this.startsAt.size > 0) return 'Nothing happens, because app must wait.';
+      return `The Pod has ${phase.toLowerCase()}. It won't restart, so all you can do is delete it.`;
+    if (this.startsAt.size > 0) return 'Nothing happens, because app has to wait.';
     return isReady(this.pod)
-      ? 'Nothing happens, because everything is as it should be.'
-      : 'Nothing happens. The Pod is not Ready until a readiness probe succeeds.';
+      ? 'Nothing happens, because the Pod is in its desired state.'
+      : "Nothing happens. The Pod won't be Ready until a readiness probe succeeds.";
   }
 
   private misfortune(): string[] {

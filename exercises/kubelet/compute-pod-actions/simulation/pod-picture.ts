@@ -35,7 +35,7 @@ export function podPicture(scene: PodScene): Line[] {
       canvas.put(columns.line + offset, 2 + index, text, tone);
     row(canvas, 6 + index, name, scene.pod, scene);
   }
-  const heads = { state: 'state', restarts: 'restarts', answers: 'last answers' };
+  const heads = { state: 'state', restarts: 'restarts', answers: 'recent probes' };
   for (const [name, text] of Object.entries(heads))
     canvas.put(columns[name as keyof typeof heads], 5, text, 'dim');
   canvas.put(1, 10, markLegend, 'dim');
@@ -96,10 +96,10 @@ function stateOf(
   const { running, terminated, waiting } = status?.state ?? {};
   if (running) {
     const seconds = (now - parseTime(running.startedAt!)) / 1000;
-    return [`runs for ${Math.max(0, seconds)} s`, status?.ready ? 'good' : 'accent'];
+    return [`running for ${Math.max(0, seconds)} s`, status?.ready ? 'good' : 'accent'];
   }
   if (terminated)
-    return [`ended with ${terminated.exitCode}`, terminated.exitCode === 0 ? 'plain' : 'bad'];
-  if (startsAt === undefined || !waiting) return ['waits for its turn', 'dim'];
-  return [`starts again in ${Math.max(0, startsAt - now) / 1000} s`, 'warn'];
+    return [`exited with ${terminated.exitCode}`, terminated.exitCode === 0 ? 'plain' : 'bad'];
+  if (startsAt === undefined || !waiting) return ['waiting for its turn', 'dim'];
+  return [`restarts in ${Math.max(0, startsAt - now) / 1000} s`, 'warn'];
 }

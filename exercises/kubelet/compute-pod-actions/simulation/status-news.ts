@@ -5,12 +5,12 @@ export function statusNews(before: Pod | undefined, after: Pod | undefined): str
   const told: string[] = [];
   const phase = after?.status?.phase;
   if (phase && phase !== (before?.status?.phase ?? 'Pending'))
-    told.push(`The phase of the Pod is now ${phase}.`);
+    told.push(`The Pod's phase is now ${phase}.`);
   if (isReady(before) !== isReady(after))
     told.push(
       isReady(after)
         ? 'The Pod is Ready, so its Services send it connections.'
-        : 'The Pod is not Ready any more, so its Services send it no new connections.',
+        : 'The Pod is no longer Ready, so its Services stop sending it new connections.',
     );
   return told;
 }

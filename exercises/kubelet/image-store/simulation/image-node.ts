@@ -50,28 +50,28 @@ export class ImageNode {
     const answer = this.part.ensureImage(this.#images, request, resolve, now);
     this.#keep(answer.images);
     this.#running.delete(kind);
-    const wanted = `${this.name} needs ${request.image}, with the policy ${request.policy}.`;
-    if (!answer.digest) return [wanted, `The container cannot start: ${answer.outcome}.`];
+    const wanted = `${this.name} needs ${request.image}, and the pull policy is ${request.policy}.`;
+    if (!answer.digest) return [wanted, `The container can't start: ${answer.outcome}.`];
     this.#running.set(kind, answer.digest);
     const runs = `The container runs ${answer.digest}.`;
     if (answer.outcome === 'Present') return [wanted, 'The image is already present.', runs];
     const downloaded = `${listNames(answer.downloads) || 'nothing'} (${this.#used - before} MB)`;
-    return [wanted, `It asks the registry and downloads ${downloaded}.`, runs];
+    return [wanted, `It contacts the registry and downloads ${downloaded}.`, runs];
   }
 
   /** Removes images if the disk is too full, and tells what each has freed. Empty: nothing had to go. */
   collect(): string[] {
     const digests = this.part.imagesToRemove(this.#images, [...this.#running.values()], disk);
     if (digests.length === 0) return [];
-    const full = `The disk of ${this.name} is ${this.#percent} % full.`;
+    const full = `The disk on ${this.name} is ${this.#percent}% full.`;
     const removals = digests.map((digest) => this.#remove(digest));
-    return [full, ...removals, `Now the disk is ${this.#percent} % full.`];
+    return [full, ...removals, `Now the disk is ${this.#percent}% full.`];
   }
 
   /** The disk, and below it the images, the one that was last used first. */
   picture(): Line[] {
     const isFull = this.#percent >= disk.highPercent;
-    const usage = `${this.#used} of ${disk.capacity} MB, ${this.#percent} %`;
+    const usage = `${this.#used} of ${disk.capacity} MB, ${this.#percent}%`;
     const images = [...this.#images].sort((a, b) => b.lastUsed - a.lastUsed);
     return [
       line(span(this.name, 'strong'), '  disk: ', span(usage, isFull ? 'warn' : 'plain')),
@@ -94,7 +94,7 @@ export class ImageNode {
     const { layers } = this.#images.find((image) => image.digest === digest)!;
     const size = layers.reduce((sum, layer) => sum + layer.size, 0);
     this.#keep(this.#images.filter((image) => image.digest !== digest));
-    return `The image ${digest} (${size} MB) goes, which frees ${before - this.#used} MB.`;
+    return `The image ${digest} (${size} MB) is removed, freeing ${before - this.#used} MB.`;
   }
 
   #keep(images: readonly StoredImage[]): void {

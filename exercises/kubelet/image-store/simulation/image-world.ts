@@ -48,7 +48,7 @@ export class ImageWorld implements SimulationRun {
       span('registry', 'strong'),
       `  shop:1 is build-${this.#build}`,
       span(this.#isReachable ? '' : ' (down)', 'bad'),
-      `    policy of the shop: ${this.#policy}`,
+      `    shop's pull policy: ${this.#policy}`,
     );
     const nodes = this.#nodes.flatMap((node) => node.picture());
     return { sentences: this.#said, picture: [registry, line(''), ...nodes] };
@@ -77,8 +77,8 @@ export class ImageWorld implements SimulationRun {
       },
       {
         id: 'files',
-        label: 'list the files of the shop',
-        ...(!shop && { why: 'The shop does not run on node-1.' }),
+        label: "list the shop's files",
+        ...(!shop && { why: "The shop isn't running on node-1." }),
         act: () => this.#listFiles(),
       },
     ];
@@ -106,17 +106,19 @@ export class ImageWorld implements SimulationRun {
 
   #push(): string[] {
     this.#build += 1;
-    return [`In the registry, shop:1 now means build-${this.#build}. No node hears about it.`];
+    return [
+      `In the registry, shop:1 now points to build-${this.#build}. The nodes aren't notified.`,
+    ];
   }
 
   #setPolicy(policy: ImagePullPolicy): string[] {
     this.#policy = policy;
-    return [`The next shop starts with the policy ${policy}.`];
+    return [`The next shop will start with the ${policy} policy.`];
   }
 
   #switchRegistry(): string[] {
     this.#isReachable = !this.#isReachable;
-    return [this.#isReachable ? 'The registry answers again.' : 'The registry does not answer.'];
+    return [this.#isReachable ? 'The registry is back up.' : 'The registry stops responding.'];
   }
 
   #listFiles(): string[] {
@@ -124,7 +126,7 @@ export class ImageWorld implements SimulationRun {
     const seen = this.part.mergeLayers(layers.map(filesOf));
     return [
       ...layers.map(
-        (each) => `The layer ${each.digest} has ${listNames(Object.keys(filesOf(each)))}.`,
+        (each) => `The layer ${each.digest} contains ${listNames(Object.keys(filesOf(each)))}.`,
       ),
       `The container sees ${listNames(Object.keys(seen).sort())}.`,
     ];

@@ -70,7 +70,7 @@ export class FakeRuntime {
     for (const name of start) this.#start(name);
     const what = [
       ...(killPod ? ['kills the Pod'] : kill.map(({ id, reason }) => `kills ${id} (${reason})`)),
-      ...(createSandbox ? [`makes sandbox ${attempt}`] : []),
+      ...(createSandbox ? [`creates sandbox ${attempt}`] : []),
       ...start.map((name) => `starts ${name}`),
     ];
     this.story.push(`The kubelet ${what.join(', ') || 'does nothing'}.`);
@@ -79,9 +79,9 @@ export class FakeRuntime {
   #start(name: string): void {
     const container = this.#find(name);
     const before = this.runOf(name);
-    if (!container) this.problems.push(`${name} is started, which the Pod does not have`);
+    if (!container) this.problems.push(`${name} was started, but the Pod has no such container`);
     if (before?.state === 'Running' || before?.state === 'Unknown')
-      this.problems.push(`${name} is started while ${before.id} may still run`);
+      this.problems.push(`${name} was started while ${before.id} may still be running`);
     if (!container) return;
     this.#made += 1;
     const run: RuntimeContainer = {
@@ -123,7 +123,7 @@ export class FakeRuntime {
 
   changeImage(container: Container): void {
     container.image += '+';
-    this.story.push(`Somebody changes the image of ${container.name}.`);
+    this.story.push(`Someone changes the image of ${container.name}.`);
   }
 
   reboot(): void {

@@ -6,94 +6,94 @@ export const mutants: Mutant[] = [
     name: 'does-not-start-what-was-only-made',
     find: "if (!run || run.state === 'Created') return",
     replace: 'if (!run) return',
-    fails: ['Containers > what has not started is started, whatever the policy (rule 1)'],
+    fails: ['Containers > starts a container that has never started, whatever the policy (rule 1)'],
   },
   {
     name: 'restarts-what-has-succeeded',
     find: "(restartPolicy === 'OnFailure' && hasFailed)",
     replace: "restartPolicy === 'OnFailure'",
-    fails: ['Containers > what has exited is started again as the policy says (rule 2)'],
+    fails: ['Containers > restarts an exited container according to the policy (rule 2)'],
   },
   {
     name: 'leaves-what-has-succeeded-with-always',
     find: "restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && hasFailed)",
     replace: "restartPolicy !== 'Never' && hasFailed",
-    fails: ['Containers > what has exited is started again as the policy says (rule 2)'],
+    fails: ['Containers > restarts an exited container according to the policy (rule 2)'],
   },
   {
     name: 'looks-at-the-oldest-run',
     find: 'return status.containers.find((run) => run.name === name);',
     replace: 'return status.containers.findLast((run) => run.name === name);',
-    fails: ['Containers > only the newest run of a container counts (rules 1 to 3)'],
+    fails: ["Containers > looks only at a container's newest run (rules 1 to 3)"],
   },
   {
     name: 'looks-at-the-run-that-started-last',
     find: 'return status.containers.find((run) => run.name === name);',
     replace:
       'return status.containers\n    .filter((run) => run.name === name)\n    .toSorted((a, b) => (b.startedAt ?? 0) - (a.startedAt ?? 0))[0];',
-    fails: ['Containers > only the newest run of a container counts (rules 1 to 3)'],
+    fails: ["Containers > looks only at a container's newest run (rules 1 to 3)"],
   },
   {
     name: 'looks-up-runs-in-a-plain-object',
     find: 'return status.containers.find((run) => run.name === name);',
     replace:
       'const runs: Record<string, RuntimeContainer> = {};\n  for (const run of status.containers) runs[run.name] ??= run;\n  return runs[name];',
-    fails: ['Containers > a container can have any name (rule 1)'],
+    fails: ['Containers > handles any container name (rule 1)'],
   },
   {
     name: 'leaves-the-sandbox-of-a-finished-pod',
     find: '  if (!changes.some(({ start, keep }) => start || keep)) return endPod(attempt);\n',
     replace: '',
-    fails: [
-      'Containers > when nothing goes on and nothing is to be started, the Pod is over (rule 4)',
-    ],
+    fails: ['Containers > ends the Pod when there is nothing to keep or start (rule 4)'],
   },
   {
     name: 'kills-the-pod-that-still-runs',
     find: 'changes.some(({ start, keep }) => start || keep)',
     replace: 'changes.some(({ start }) => start)',
     fails: [
-      'Containers > what runs goes on (rule 3)',
-      'Containers > when nothing goes on and nothing is to be started, the Pod is over (rule 4)',
+      'Containers > keeps a running container (rule 3)',
+      'Containers > ends the Pod when there is nothing to keep or start (rule 4)',
     ],
   },
   {
     name: 'starts-a-twin',
     find: "return { name, kill: { id, reason: 'Unknown' }, start: true };",
     replace: 'return { name, start: true };',
-    fails: ['Killing > of what may or may not run, there must not be two (rule 5)'],
+    fails: ['Killing > kills an Unknown run before starting another (rule 5)'],
   },
   {
     name: 'asks-the-policy-about-the-unknown',
     find: "kill: { id, reason: 'Unknown' }, start: true",
     replace: "kill: { id, reason: 'Unknown' }, start: restartPolicy !== 'Never'",
-    fails: ['Killing > of what may or may not run, there must not be two (rule 5)'],
+    fails: ['Killing > kills an Unknown run before starting another (rule 5)'],
   },
   {
     name: 'never-looks-at-the-image',
     find: 'run.specHash !== hashContainer(container)',
     replace: "run.specHash === ''",
-    fails: ['Killing > a new image replaces the container, whatever the policy (rule 6)'],
+    fails: ['Killing > replaces a container whose image changed, whatever the policy (rule 6)'],
   },
   {
     name: 'asks-the-policy-about-a-new-image',
     find: "kill: { id, reason: 'SpecChanged' }, start: true",
     replace: "kill: { id, reason: 'SpecChanged' }, start: restartPolicy !== 'Never'",
-    fails: ['Killing > a new image replaces the container, whatever the policy (rule 6)'],
+    fails: ['Killing > replaces a container whose image changed, whatever the policy (rule 6)'],
   },
   {
     name: 'replaces-what-has-ended',
     find: "  if (run.state === 'Exited') {",
     replace: "  if (run.state === 'Exited' && run.specHash === hashContainer(container)) {",
-    fails: ['Killing > a new image is no reason to start again what has exited (rules 2, 6)'],
+    fails: [
+      "Killing > doesn't restart an exited container just because its image changed (rules 2, 6)",
+    ],
   },
   {
     name: 'asks-the-probes-before-the-image',
-    find: '  // The policy is about what ends by itself.',
+    find: '  // The policy only covers containers that exit on their own.',
     replace:
-      "  if (results('liveness', id) === 'failure')\n    return { name, kill: { id, reason: 'LivenessProbe' }, start: restartPolicy !== 'Never' };\n  // The policy is about what ends by itself.",
+      "  if (results('liveness', id) === 'failure')\n    return { name, kill: { id, reason: 'LivenessProbe' }, start: restartPolicy !== 'Never' };\n  // The policy only covers containers that exit on their own.",
     fails: [
-      'Killing > a new image comes before the probes, and liveness before startup (rules 6, 7)',
+      'Killing > checks the image before the probes, and liveness before startup (rules 6, 7)',
     ],
   },
   {
@@ -102,155 +102,161 @@ export const mutants: Mutant[] = [
     replace:
       "  const start = restartPolicy !== 'Never';\n  if (results('startup', id) === 'failure')\n    return { name, kill: { id, reason: 'StartupProbe' }, start };",
     fails: [
-      'Killing > a new image comes before the probes, and liveness before startup (rules 6, 7)',
+      'Killing > checks the image before the probes, and liveness before startup (rules 6, 7)',
     ],
   },
   {
     name: 'restarts-what-hangs-with-never',
     find: "kill: { id, reason: 'LivenessProbe' }, start }",
     replace: "kill: { id, reason: 'LivenessProbe' }, start: true }",
-    fails: ['Killing > a failed probe kills; the policy says what then (rule 7)'],
+    fails: ['Killing > kills a container that fails a probe, then follows the policy (rule 7)'],
   },
   {
     name: 'kills-and-forgets',
     find: "kill: { id, reason: 'LivenessProbe' }, start }",
     replace: "kill: { id, reason: 'LivenessProbe' } }",
-    fails: ['Killing > a failed probe kills; the policy says what then (rule 7)'],
+    fails: ['Killing > kills a container that fails a probe, then follows the policy (rule 7)'],
   },
   {
     name: 'does-not-ask-the-startup-probe',
     find: "  if (results('startup', id) === 'failure')\n    return { name, kill: { id, reason: 'StartupProbe' }, start };\n",
     replace: '',
-    fails: ['Killing > a failed probe kills; the policy says what then (rule 7)'],
+    fails: ['Killing > kills a container that fails a probe, then follows the policy (rule 7)'],
   },
   {
     name: 'takes-silence-for-a-failure',
     find: "results('liveness', id) === 'failure'",
     replace: "results('liveness', id) !== 'success'",
-    fails: ['Killing > a probe that has not decided kills nothing (rule 7)'],
+    fails: ['Killing > kills nothing while a probe has no result yet (rule 7)'],
   },
   {
     name: 'keeps-the-old-attempt',
     find: 'newest.attempt + 1 : 0',
     replace: 'newest.attempt : 0',
-    fails: ['Sandbox > when it is lost, everything begins anew (rules 8, 9)'],
+    fails: ['Sandbox > starts over when the sandbox is lost (rules 8, 9)'],
   },
   {
     name: 'counts-sandboxes-from-one',
     find: 'newest.attempt + 1 : 0',
     replace: 'newest.attempt + 1 : 1',
-    fails: ['Sandbox > a new Pod gets its first sandbox and all of its containers (rules 8, 9)'],
+    fails: [
+      'Sandbox > creates the first sandbox for a new Pod and starts all its containers (rules 8, 9)',
+    ],
   },
   {
     name: 'counts-the-sandboxes-that-are-left',
     find: 'newest.attempt + 1 : 0',
     replace: 'status.sandboxes.length : 0',
-    fails: ['Sandbox > when it is lost, everything begins anew (rules 8, 9)'],
+    fails: ['Sandbox > starts over when the sandbox is lost (rules 8, 9)'],
   },
   {
     name: 'starts-containers-before-their-init-containers',
     find: 'initContainers.slice(0, 1) : left',
     replace: '[...initContainers.slice(0, 1), ...left] : left',
-    fails: ['Sandbox > the first init container comes first, and alone (rule 9)'],
+    fails: ['Sandbox > starts only the first init container (rule 9)'],
   },
   {
     name: 'starts-all-init-containers-at-once',
     find: 'initContainers.slice(0, 1) : left',
     replace: 'initContainers : left',
-    fails: ['Sandbox > the first init container comes first, and alone (rule 9)'],
+    fails: ['Sandbox > starts only the first init container (rule 9)'],
   },
   {
     name: 'looks-only-at-the-sidecar-that-is-next',
     find: "if (isSidecar(next) || run?.state === 'Running') return toActions(attempt, sidecars);",
     replace: `if (isSidecar(next)) return toActions(attempt, sidecars.slice(-1));
     if (run?.state === 'Running') return toActions(attempt, sidecars);`,
-    fails: ['Sidecars > those before the current one are kept running (rule 15)'],
+    fails: ['Sidecars > keeps the sidecars before the current init container running (rule 15)'],
   },
   {
     name: 'leaves-out-what-has-succeeded-with-never',
     find: "restartPolicy !== 'OnFailure' || !hasSucceeded(findRun(status, container))",
     replace: "restartPolicy === 'Always' || !hasSucceeded(findRun(status, container))",
-    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
+    fails: ['Sandbox > ends a Pod with Never only if it had both a sandbox and a run (rule 10)'],
   },
   {
     name: 'runs-a-finished-job-again',
     find: "restartPolicy !== 'OnFailure' || !hasSucceeded(findRun(status, container))",
     replace: "container.name !== ''",
-    fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
+    fails: ["Sandbox > doesn't restart containers that succeeded, with OnFailure (rules 9, 10)"],
   },
   {
     name: 'forgives-a-crash-for-an-old-success',
     find: '!hasSucceeded(findRun(status, container))',
     replace: '!status.containers.some((run) => run.name === container.name && hasSucceeded(run))',
-    fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
+    fails: ["Sandbox > doesn't restart containers that succeeded, with OnFailure (rules 9, 10)"],
   },
   {
     name: 'initializes-a-finished-job',
     find: '  if (left.length === 0) return endPod(attempt);\n',
     replace: '',
-    fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
+    fails: ["Sandbox > doesn't restart containers that succeeded, with OnFailure (rules 9, 10)"],
   },
   {
     name: 'begins-a-second-time',
     find: "  if (restartPolicy === 'Never' && newest && status.containers.length > 0) return endPod(attempt);\n",
     replace: '',
-    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
+    fails: ['Sandbox > ends a Pod with Never only if it had both a sandbox and a run (rule 10)'],
   },
   {
     name: 'gives-up-before-anything-was-made',
     find: "restartPolicy === 'Never' && newest && status.containers.length > 0",
     replace: "restartPolicy === 'Never' && newest",
-    fails: ['Sandbox > a Pod with Never is over only if it had a sandbox and a run (rule 10)'],
+    fails: ['Sandbox > ends a Pod with Never only if it had both a sandbox and a run (rule 10)'],
   },
   {
     name: 'starts-all-over-when-init-containers-are-gone',
     find: 'initContainers.findLastIndex((container) => findRun(status, container))',
     replace: 'initContainers.findIndex((container) => !hasSucceeded(findRun(status, container)))',
     fails: [
-      'Init containers > run one after the other, then the containers start together (rules 12, 13)',
-      'Init containers > those before the current one have done their work, though nothing is left of them (rule 12)',
+      'Init containers > runs init containers one at a time, then starts the containers together (rules 12, 13)',
+      'Init containers > counts earlier init containers as done, even if their runs are gone (rule 12)',
     ],
   },
   {
     name: 'initializes-a-running-pod',
     find: '  if (hasBegun) return initContainers.length;\n',
     replace: '',
-    fails: ['Init containers > while a container runs, they have all done their work (rule 11)'],
+    fails: [
+      'Init containers > counts all init containers as done while a container is running (rule 11)',
+    ],
   },
   {
     name: 'takes-an-old-crash-for-a-start',
     find: "return state === 'Created' || state === 'Running';",
     replace: 'return state !== undefined;',
     fails: [
-      'Init containers > in a new sandbox they run again, whatever has exited before (rules 11, 12)',
+      'Init containers > reruns init containers in a new sandbox, whatever exited before (rules 11, 12)',
     ],
   },
   {
     name: 'replaces-an-init-container-at-work',
     find: "isSidecar(next) || run?.state === 'Running'",
     replace: 'isSidecar(next)',
-    fails: ['Init containers > one that works is left alone, and so are the containers (rule 13)'],
+    fails: ['Init containers > leaves a running init container and the containers alone (rule 13)'],
   },
   {
     name: 'goes-on-after-a-failed-init-container',
     find: 'isDone(container, findRun(status, container)!, results)',
     replace: "findRun(status, container)?.state === 'Exited'",
-    fails: ['Init containers > one that failed is started again, or the Pod has failed (rule 14)'],
+    fails: [
+      'Init containers > restarts a failed init container, or ends the Pod with Never (rule 14)',
+    ],
   },
   {
     name: 'restarts-a-failed-init-container-with-never',
     find: "    if (restartPolicy === 'Never' && run && run.state !== 'Created') return endPod(attempt);\n",
     replace: '',
     fails: [
-      'Init containers > one that failed is started again, or the Pod has failed (rule 14)',
-      'Init containers > one that may or may not run counts as failed, and is killed first (rule 14)',
+      'Init containers > restarts a failed init container, or ends the Pod with Never (rule 14)',
+      'Init containers > treats an Unknown init container as failed, and kills it first (rule 14)',
     ],
   },
   {
     name: 'gives-up-on-an-init-container-that-was-only-made',
     find: "run && run.state !== 'Created'",
     replace: 'run',
-    fails: ['Init containers > one that was made and never started is no failure (rule 13)'],
+    fails: ["Init containers > doesn't treat a Created init container as failed (rule 13)"],
   },
   {
     name: 'gives-up-on-a-lost-sidecar',
@@ -258,7 +264,7 @@ export const mutants: Mutant[] = [
     replace:
       "    if (restartPolicy === 'Never' && run?.state === 'Unknown') return endPod(attempt);\n    if (isSidecar(next) || run?.state === 'Running')",
     fails: [
-      'Sidecars > one that has ended has not done its work: it comes back, with every policy (rule 15)',
+      "Sidecars > restarts an exited sidecar under every policy, and doesn't count it as done (rule 15)",
     ],
   },
   {
@@ -266,8 +272,8 @@ export const mutants: Mutant[] = [
     find: ".filter(isSidecar), 'Always')",
     replace: '.filter(isSidecar), restartPolicy)',
     fails: [
-      'Sidecars > one that has ended has not done its work: it comes back, with every policy (rule 15)',
-      'Sidecars > they are killed and come back as containers are, with every policy (rule 15)',
+      "Sidecars > restarts an exited sidecar under every policy, and doesn't count it as done (rule 15)",
+      'Sidecars > kills and restarts sidecars like containers, under every policy (rule 15)',
     ],
   },
   {
@@ -275,45 +281,47 @@ export const mutants: Mutant[] = [
     find: 'initContainers.slice(0, done + 1)',
     replace: 'initContainers.slice(done, done + 1)',
     fails: [
-      'Sidecars > those before the current one are kept running (rule 15)',
-      'Sidecars > once a container runs, or was made, all of them are (rules 11, 15)',
+      'Sidecars > keeps the sidecars before the current init container running (rule 15)',
+      'Sidecars > keeps all sidecars running once a container is Running or Created (rules 11, 15)',
     ],
   },
   {
     name: 'forgets-the-sidecar-whose-turn-it-is',
     find: 'initContainers.slice(0, done + 1)',
     replace: 'initContainers.slice(0, done)',
-    fails: ['Sidecars > the next one starts as soon as a sidecar runs (rule 15)'],
+    fails: ['Sidecars > starts the next container as soon as a sidecar is running (rule 15)'],
   },
   {
     name: 'starts-all-sidecars-at-once',
     find: 'initContainers.slice(0, done + 1).filter',
     replace: 'initContainers.filter',
-    fails: ['Sidecars > the next one starts as soon as a sidecar runs (rule 15)'],
+    fails: ['Sidecars > starts the next container as soon as a sidecar is running (rule 15)'],
   },
   {
     name: 'takes-the-init-containers-out-of-the-pod',
     find: 'initContainers.slice(0, done + 1)',
     replace: 'initContainers.splice(0, done + 1)',
-    fails: ['Sidecars > the arguments are not changed'],
+    fails: ["Sidecars > doesn't modify its arguments"],
   },
   {
     name: 'lets-a-sidecar-keep-the-pod-alive',
     find: '!changes.some(({ start, keep })',
     replace: '![...sidecars, ...changes].some(({ start, keep })',
-    fails: ['Sidecars > do not keep a Pod alive that has done its work (rule 16)'],
+    fails: ["Sidecars > doesn't let sidecars keep a finished Pod alive (rule 16)"],
   },
   {
     name: 'starts-sidecars-last',
     find: '[...sidecars, ...changes]);',
     replace: '[...changes, ...sidecars]);',
-    fails: ['Sidecars > once a container runs, or was made, all of them are (rules 11, 15)'],
+    fails: [
+      'Sidecars > keeps all sidecars running once a container is Running or Created (rules 11, 15)',
+    ],
   },
   {
     name: 'takes-only-positive-exit-codes-for-failures',
     find: 'const hasFailed = run.exitCode !== 0;',
     replace: 'const hasFailed = (run.exitCode ?? 0) > 0;',
-    fails: ['Containers > only the exit code 0 is a success (rule 2)'],
+    fails: ['Containers > treats only exit code 0 as success (rule 2)'],
   },
   {
     name: 'an-older-run-counts-as-begun',
@@ -321,52 +329,54 @@ export const mutants: Mutant[] = [
     replace:
       "    return status.containers.some(\n      ({ name, state }) => name === container.name && (state === 'Created' || state === 'Running'),\n    );\n",
     fails: [
-      'Init containers > in a new sandbox they run again, whatever has exited before (rules 11, 12)',
+      'Init containers > reruns init containers in a new sandbox, whatever exited before (rules 11, 12)',
     ],
   },
   {
     name: 'starts-all-sidecars-together',
     find: 'initContainers.slice(0, 1)',
     replace: 'initContainers.filter((each, i) => i === 0 || isSidecar(each))',
-    fails: ['Sandbox > the first init container comes first, and alone (rule 9)'],
+    fails: ['Sandbox > starts only the first init container (rule 9)'],
   },
   {
     name: 'after-a-reboot-finished-init-containers-do-not-run-again',
     find: 'initContainers.length > 0 ? initContainers.slice(0, 1) : left',
     replace:
       'initContainers.some((each) => !hasSucceeded(findRun(status, each))) ? initContainers.slice(0, 1) : left',
-    fails: ['Sandbox > the first init container comes first, and alone (rule 9)'],
+    fails: ['Sandbox > starts only the first init container (rule 9)'],
   },
   {
     name: 'with-on-failure-finished-init-containers-do-not-run-again',
     find: 'initContainers.length > 0 ? initContainers.slice(0, 1) : left',
     replace:
       "initContainers.length > 0\n    ? initContainers.filter((each) => restartPolicy !== 'OnFailure' || !hasSucceeded(findRun(status, each))).slice(0, 1)\n    : left",
-    fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
+    fails: ["Sandbox > doesn't restart containers that succeeded, with OnFailure (rules 9, 10)"],
   },
   {
     name: 'what-has-succeeded-never-runs-again',
     find: 'if (left.length === 0) return',
     replace: 'if (containers.every((each) => hasSucceeded(findRun(status, each)))) return',
-    fails: ['Sandbox > when it is lost, everything begins anew (rules 8, 9)'],
+    fails: ['Sandbox > starts over when the sandbox is lost (rules 8, 9)'],
   },
   {
     name: 'remembers-the-hash-of-a-run',
     find: 'run.specHash !== hashContainer(container)',
     replace: 'run.specHash !== ((compare as any)[id] ??= hashContainer(container))',
-    fails: ['Sidecars > a long life: start, crash, new image, reboot (rules 1 to 16)'],
+    fails: [
+      'Sidecars > takes a Pod through a start, a crash, a new image and a reboot (rules 1 to 16)',
+    ],
   },
   {
     name: 'ends-a-job-of-which-a-part-never-ran',
     find: 'if (left.length === 0) return',
     replace:
       "if (restartPolicy === 'OnFailure' && status.containers.length > 0 && status.containers.every(hasSucceeded)) return",
-    fails: ['Sandbox > OnFailure does not start again what has succeeded (rules 9, 10)'],
+    fails: ["Sandbox > doesn't restart containers that succeeded, with OnFailure (rules 9, 10)"],
   },
   {
     name: 'kills-while-liveness-is-unknown',
     find: "results('liveness', id) === 'failure'",
     replace: "(results('liveness', id) ?? 'success') !== 'success'",
-    fails: ['Killing > only a failure of the liveness or startup probe kills (rule 7)'],
+    fails: ['Killing > kills only for a failed liveness or startup probe (rule 7)'],
   },
 ];

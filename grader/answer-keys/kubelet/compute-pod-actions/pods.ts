@@ -161,10 +161,10 @@ export function told(scene: Scene): string {
     return list.length === 0 ? [] : [`${title}: ${list.join(', ')}`];
   };
   return [
-    `restartPolicy ${policy ?? 'absent'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
+    `restartPolicy ${policy ?? 'not set'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
     ...part('initContainers', init),
     ...part('containers', main),
-    ...(isProbed(scene) ? ['results knows a run by its id, such as "app-new"'] : []),
+    ...(isProbed(scene) ? ['results looks up a run by its id, such as "app-new"'] : []),
   ].join('\n');
 }
 

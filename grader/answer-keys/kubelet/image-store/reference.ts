@@ -8,14 +8,14 @@ import type {
   StoredImage,
 } from 'course/kit';
 
-/** The name with nothing left out: `nginx` is `docker.io/library/nginx:latest`. */
+/** Expands a name to its full form: `nginx` becomes `docker.io/library/nginx:latest`. */
 export function fullName(image: string): string {
   const [tagged = image, digest] = image.split('@');
   const parts = tagged.split('/');
   const hasHost = parts.length > 1 && isHost(parts[0]!);
   const host = hasHost ? parts.shift() : 'docker.io';
   if (host === 'docker.io' && parts.length === 1) parts.unshift('library');
-  // The host is gone, so a colon is no port.
+  // With the host removed, a colon can't be a port.
   const [path, tag = 'latest'] = parts.join('/').split(':');
   return digest ? `${host}/${path}@${digest}` : `${host}/${path}:${tag}`;
 }
@@ -53,7 +53,7 @@ function pull(
   const missing = layers.map((layer) => layer.digest).filter((each) => !stored.has(each));
   const oldNames = images.find((each) => each.digest === digest)?.names ?? [];
   const names = [...new Set([...oldNames, name, withDigest(name, digest)])];
-  // The image that had the tag stays, because a container can still run from it.
+  // Keep the image that had the tag, because a container may still be running from it.
   const others = images
     .filter((each) => each.digest !== digest)
     .map((each) => ({ ...each, names: each.names.filter((other) => other !== name) }));
@@ -61,7 +61,7 @@ function pull(
   return { outcome: 'Pulled', digest, downloads: [...new Set(missing)], images: after };
 }
 
-/** What is on the disk: the size of each layer, by its digest. */
+/** Returns the size of each layer on disk, keyed by digest. */
 function layerSizes(images: readonly StoredImage[]): Map<string, number> {
   const layers = images.flatMap((image) => image.layers);
   return new Map(layers.map(({ digest, size }) => [digest, size]));
@@ -70,12 +70,12 @@ function layerSizes(images: readonly StoredImage[]): Map<string, number> {
 const whiteout = '.wh.';
 const opaque = '.wh..wh..opq';
 
-/** The files that a container sees. The first layer is the lowest. */
+/** Returns the files that a container sees. The first layer is the lowest. */
 export function mergeLayers(layers: readonly ImageFiles[]): ImageFiles {
   return layers.reduce(applyLayer, {});
 }
 
-/** A layer first hides and then adds, so its whiteouts cannot hit its own files. */
+/** Hides before it adds, so that a layer's whiteouts can't affect its own files. */
 function applyLayer(lower: ImageFiles, layer: ImageFiles): ImageFiles {
   const entries = Object.keys(layer);
   const kept = Object.entries(lower).filter(([path]) => !entries.some((each) => hides(each, path)));
@@ -83,7 +83,7 @@ function applyLayer(lower: ImageFiles, layer: ImageFiles): ImageFiles {
   return Object.fromEntries([...kept, ...added]);
 }
 
-/** Whether an entry of a layer hides this file of a lower layer. */
+/** Whether a layer's entry hides this file in a lower layer. */
 function hides(entry: string, path: string): boolean {
   if (isInside(entry, path)) return true;
   const name = baseName(entry);
@@ -101,19 +101,19 @@ function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** How many bytes of the disk these images take together. */
+/** Returns the total bytes that these images take up on disk. */
 export function diskUsage(images: readonly StoredImage[]): number {
   return [...layerSizes(images).values()].reduce((sum, size) => sum + size, 0);
 }
 
-/** The digests of the images to remove, in the order in which they go. */
+/** Returns the digests of the images to remove, in order of removal. */
 export function imagesToRemove(
   images: readonly StoredImage[],
   inUse: readonly string[],
   { capacity, otherBytes, highPercent, lowPercent }: ImageDisk,
 ): string[] {
   const removed: string[] = [];
-  // What an image frees depends on which others are left, so measure again each time.
+  // What an image frees depends on which others remain, so measure again each time.
   const usedPercent = () => {
     const left = images.filter(({ digest }) => !removed.includes(digest));
     return ((otherBytes + diskUsage(left)) * 100) / capacity;
@@ -127,9 +127,9 @@ export function imagesToRemove(
   return removed;
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The name of the image with this digest, in the repository of a full name: `docker.io/library/nginx@sha256:4c0f...`. */
+/** Replaces the tag or digest of a full name with this digest: `docker.io/library/nginx@sha256:4c0f...`. */
 export function withDigest(name: string, digest: string): string {
   return `${name.replace(/@.*|:[^/]*$/, '')}@${digest}`;
 }

@@ -23,32 +23,32 @@ import {
   type Stored,
 } from 'course/kit';
 
-/** What a NodeHeartbeat is given. */
+/** The dependencies of a NodeHeartbeat. */
 export interface NodeHeartbeatParts {
   readonly client: Client;
   readonly clock: Clock;
-  /** The node as it describes itself, without a status. `metadata.name` is set. */
+  /** The Node to register, without a status. `metadata.name` is set. */
   readonly node: Node;
-  /** The flag --register-node. */
+  /** The --register-node flag. */
   readonly registerNode: boolean;
   readonly reservations: Reservations;
-  /** Looks at the machine. */
+  /** Inspects the machine. */
   readonly machine: () => Machine;
 }
 
 /** When each pressure was last seen, in milliseconds. */
 export type PressureMemory = Readonly<Partial<Record<PressureType, number>>>;
 
-/** A pressure ends when the kubelet has not seen it for 5 minutes. */
+/** A pressure clears once the kubelet hasn't seen it for 5 minutes. */
 export const pressureTransitionMs = 300_000;
 
-/** The kubelet writes a status without news every 5 minutes. */
+/** The kubelet writes an unchanged status every 5 minutes. */
 export const statusReportMs = 300_000;
 
-/** How often one call tries to write. */
+/** The maximum number of write attempts per call. */
 export const mostTries = 5;
 
-/** The conditions with the fresh one among them. */
+/** Returns the conditions with the fresh one added or updated. */
 export function withCondition(
   conditions: readonly NodeCondition[],
   fresh: FreshCondition,
@@ -61,7 +61,7 @@ export function withCondition(
   return old ? conditions.map((each) => (each === old ? next : each)) : [...conditions, next];
 }
 
-/** Remembers which pressures are seen now, and gives those that the kubelet reports: they begin at once and end late. */
+/** Records the pressures seen now, and returns those to report. They start immediately and clear late. */
 export function observePressures(
   memory: PressureMemory,
   seen: readonly PressureType[],
@@ -72,18 +72,18 @@ export function observePressures(
   return { memory: lastSeen, pressures: recent.map(([type]) => type as PressureType) };
 }
 
-/** Does the second status say anything new? */
+/** Whether the second status contains anything new. */
 export function statusHasChanged(before: NodeStatus | undefined, after: NodeStatus): boolean {
   return before === undefined || !deepEqual(comparable(before), comparable(after));
 }
 
-/** The status with its conditions by type, without heartbeats. */
+/** Returns the status with its conditions keyed by type and without their heartbeat times. */
 function comparable({ conditions = [], ...rest }: NodeStatus): object {
   const byType = conditions.map(({ lastHeartbeatTime: _, ...each }) => [each.type, each]);
   return { ...rest, conditions: Object.fromEntries(byType) };
 }
 
-/** Tells the apiserver that a node exists, how it is, and that it is still there. */
+/** Tells the apiserver that a node exists, what state it's in, and that it's still alive. */
 export class NodeHeartbeat {
   readonly #parts: NodeHeartbeatParts;
   readonly #name: string;
@@ -98,7 +98,7 @@ export class NodeHeartbeat {
     this.#isRegistered = !parts.registerNode;
   }
 
-  /** Makes sure, once, that the Node exists. */
+  /** Ensures that the Node exists. Does nothing after the first success. */
   register(): boolean {
     this.#isRegistered ||= tryTimes(1, () => this.#createOrCorrect());
     return this.#isRegistered;
@@ -115,7 +115,7 @@ export class NodeHeartbeat {
     }
   }
 
-  /** Writes the Node's status, if there is news. */
+  /** Writes the Node's status if it has changed or a report is due. */
   syncStatus(): boolean {
     if (!this.register()) return false;
     const { clock, machine, reservations } = this.#parts;
@@ -137,7 +137,7 @@ export class NodeHeartbeat {
     this.#reportedAt = now;
   }
 
-  /** Writes the present time into the node's Lease. */
+  /** Writes the current time to the node's Lease. */
   renewLease(): boolean {
     return tryTimes(mostTries, () => this.#renewOrCreate());
   }
@@ -145,7 +145,7 @@ export class NodeHeartbeat {
   #renewOrCreate(): void {
     const { client, clock } = this.#parts;
     const known = this.#lease ?? this.#readLease();
-    // Until the apiserver answers, nothing is known: a refusal leaves it so, and the next try reads.
+    // Forget the Lease until the apiserver responds, so that the attempt after a rejection reads it again.
     this.#lease = undefined;
     if (known) {
       const spec = { ...known.spec, renewTime: formatMicroTime(clock.now()) };
@@ -166,11 +166,11 @@ export class NodeHeartbeat {
   }
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
 /**
- * Does the work, and begins it again, up to so many times, if the apiserver refuses a request (ApiError).
- * Gives true as soon as nothing was refused. Any other error is thrown on.
+ * Runs `work`, and retries it if the apiserver rejects a request (ApiError), up to `times` attempts in total.
+ * Returns true as soon as an attempt succeeds. Any other error is rethrown.
  */
 export function tryTimes(times: number, work: () => void): boolean {
   for (let tried = 0; tried < times; tried++)
@@ -183,15 +183,15 @@ export function tryTimes(times: number, work: () => void): boolean {
   return false;
 }
 
-/** Did the apiserver refuse a request for this reason, such as `NotFound`? */
+/** Whether the apiserver rejected a request for this reason, such as `NotFound`. */
 export function isRefusal(error: unknown, reason: string): boolean {
   return error instanceof ApiError && error.reason === reason;
 }
 
-/** If nobody has renewed a Lease for so long, its node counts as lost. */
+/** If a Lease isn't renewed for this long, its node is considered lost. */
 export const leaseDurationSeconds = 40;
 
-/** The first Lease of a Node. It belongs to the Node, so it is deleted with it. `now` is in milliseconds. */
+/** Returns a Node's first Lease. The Node owns it, so they're deleted together. `now` is in milliseconds. */
 export function newLease({ metadata: { name, uid } }: Stored<Node>, now: number): Lease {
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }];
   return {
@@ -200,17 +200,17 @@ export function newLease({ metadata: { name, uid } }: Stored<Node>, now: number)
   };
 }
 
-/** What the kubelet finds when it looks at its machine. */
+/** What the kubelet finds when it inspects its machine. */
 export interface Machine {
   readonly capacity: Resources;
   readonly addresses: readonly NodeAddress[];
-  /** What is left. */
+  /** The resources that are still free. */
   readonly available: Signals;
-  /** Why the machine cannot run Pods, for example `container runtime is down`. Empty if it can. */
+  /** Why the machine can't run Pods, such as `container runtime is down`. Empty if it can. */
   readonly errors: readonly string[];
 }
 
-/** The old status with all that the kubelet knows now. What it does not know of stays. */
+/** Returns the old status updated with what the kubelet knows now. All other fields are kept. */
 export function nextStatus(
   old: NodeStatus | undefined,
   machine: Machine,
@@ -236,7 +236,7 @@ export function nextStatus(
   };
 }
 
-// From the kit, for other files that import them from here.
+// Re-exported from the kit, because other files import them from here.
 export {
   allocatableOf,
   attachAnnotation,

@@ -96,13 +96,13 @@ export class World {
     this.cluster.clock.advance(start + seconds * 1000 - this.cluster.clock.now());
   }
 
-  /** The writes since the last question, as `create nodes` or `update leases, refused with 409`. */
+  /** The writes since the last question, as `create nodes` or `update leases, rejected with 409`. */
   writes(): string[] {
     return this.cluster
       .takeWrites()
       .map(
         ({ verb, resource, refused }) =>
-          `${verb} ${resource}${refused ? `, refused with ${refused}` : ''}`,
+          `${verb} ${resource}${refused ? `, rejected with ${refused}` : ''}`,
       );
   }
 

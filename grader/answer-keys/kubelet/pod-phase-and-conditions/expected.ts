@@ -18,7 +18,7 @@ export function expectPhases(cases: readonly Case[], ended = false): void {
     const call = `podPhase(pod, ${ended})`;
     attachCalls(() => ['error' in one ? `${call}\n  ${told(scene)}` : call]);
     if ('error' in one) throw one.error;
-    expect(one.value, `${told(scene)}${ended ? '; the argument ended is true' : ''}`).toBe(phase);
+    expect(one.value, `${told(scene)}${ended ? '; ended is true' : ''}`).toBe(phase);
   }
 }
 

@@ -8,8 +8,8 @@ export const mutants: Mutant[] = [
     replace:
       "  if (all.includes('running')) return 'Running';\n  if (all.includes('not started')) return 'Pending';",
     fails: [
-      'Phase > while a container has not started, the Pod is Pending (rule 2)',
-      'Phase > a container of which nothing is known has not started (rules 1, 2)',
+      "Phase > is Pending while any container hasn't started (rule 2)",
+      'Phase > treats a container with no known state as not started (rules 1, 2)',
     ],
   },
   {
@@ -17,9 +17,9 @@ export const mutants: Mutant[] = [
     find: 'const end = terminated ?? (waiting && status?.lastState?.terminated);',
     replace: 'const end = terminated;',
     fails: [
-      'Phase > one that waits after a crash has started before (rules 1, 3)',
-      'When it ends > a crash loop is Running: the container will start again (rules 1, 4, 5)',
-      'When it ends > what waits to start again has not succeeded, even after 0 (rules 1, 5)',
+      'Phase > treats a container that is waiting after a crash as started (rules 1, 3)',
+      'Stopped containers > is Running during a crash loop, because the container will restart (rules 1, 4, 5)',
+      "Stopped containers > doesn't count a container waiting to restart as succeeded, even after exit code 0 (rules 1, 5)",
     ],
   },
   {
@@ -27,8 +27,8 @@ export const mutants: Mutant[] = [
     find: "if (!end) return 'not started';",
     replace: "if (!end) return waiting || !status ? 'not started' : 'failed';",
     fails: [
-      'Phase > a container of which nothing is known has not started (rules 1, 2)',
-      'Sidecars > a sidecar that has not started makes even a running Pod Pending (rules 2, 10)',
+      'Phase > treats a container with no known state as not started (rules 1, 2)',
+      "Sidecars > is Pending if a sidecar hasn't started, even with running containers (rules 2, 10)",
     ],
   },
   {
@@ -36,8 +36,8 @@ export const mutants: Mutant[] = [
     find: 'const main = stagesOf(containers);',
     replace: 'const main = (pod.status?.containerStatuses ?? []).map(stageOf);',
     fails: [
-      'Phase > a container of which nothing is known has not started (rules 1, 2)',
-      'Phase > statuses are found by name, in any order',
+      'Phase > treats a container with no known state as not started (rules 1, 2)',
+      'Phase > finds statuses by name, in any order',
     ],
   },
   {
@@ -45,15 +45,15 @@ export const mutants: Mutant[] = [
     find: '  const main = stagesOf(containers);',
     replace:
       "  if (pod.status?.phase === 'Running') return 'Running';\n  const main = stagesOf(containers);",
-    fails: ['Phase > the phase that the Pod had does not matter'],
+    fails: ["Phase > ignores the Pod's previous phase"],
   },
   {
     name: 'has-no-default-policy',
     find: "const { containers, initContainers = [], restartPolicy = 'Always' }",
     replace: "const { containers, initContainers = [], restartPolicy = 'Never' }",
     fails: [
-      'When it ends > with Always, or no policy, a Pod whose containers have all stopped is Running (rule 4)',
-      'When it ends > a crash loop is Running: the container will start again (rules 1, 4, 5)',
+      'Stopped containers > is Running when all containers have stopped, with Always or no policy (rule 4)',
+      'Stopped containers > is Running during a crash loop, because the container will restart (rules 1, 4, 5)',
     ],
   },
   {
@@ -61,7 +61,7 @@ export const mutants: Mutant[] = [
     find: "  if (restartPolicy === 'Always' && !ended) return 'Running';\n",
     replace: '',
     fails: [
-      'When it ends > with Always, or no policy, a Pod whose containers have all stopped is Running (rule 4)',
+      'Stopped containers > is Running when all containers have stopped, with Always or no policy (rule 4)',
     ],
   },
   {
@@ -69,8 +69,8 @@ export const mutants: Mutant[] = [
     find: "return restartPolicy === 'Never' || ended ? 'Failed' : 'Running';",
     replace: "return 'Failed';",
     fails: [
-      'When it ends > a failure is the end with Never, and not with OnFailure (rule 5)',
-      'When it ends > a crash loop is Running: the container will start again (rules 1, 4, 5)',
+      'Stopped containers > is Failed after a failure with Never, but not with OnFailure (rule 5)',
+      'Stopped containers > is Running during a crash loop, because the container will restart (rules 1, 4, 5)',
     ],
   },
   {
@@ -78,9 +78,9 @@ export const mutants: Mutant[] = [
     find: "return restartPolicy === 'Never' || ended ? 'Failed' : 'Running';",
     replace: "return 'Running';",
     fails: [
-      'When it ends > a failure is the end with Never, and not with OnFailure (rule 5)',
-      'When it ends > what waits to start again has not succeeded, even after 0 (rules 1, 5)',
-      'When it ends > a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)',
+      'Stopped containers > is Failed after a failure with Never, but not with OnFailure (rule 5)',
+      "Stopped containers > doesn't count a container waiting to restart as succeeded, even after exit code 0 (rules 1, 5)",
+      'Stopped containers > is Succeeded or Failed when ended is true, whatever the policy (rule 6)',
     ],
   },
   {
@@ -88,8 +88,8 @@ export const mutants: Mutant[] = [
     find: "main.every((stage) => stage === 'succeeded')",
     replace: "main.some((stage) => stage === 'succeeded')",
     fails: [
-      'When it ends > a failure is the end with Never, and not with OnFailure (rule 5)',
-      'When it ends > a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)',
+      'Stopped containers > is Failed after a failure with Never, but not with OnFailure (rule 5)',
+      'Stopped containers > is Succeeded or Failed when ended is true, whatever the policy (rule 6)',
     ],
   },
   {
@@ -97,8 +97,8 @@ export const mutants: Mutant[] = [
     find: "return terminated ? 'succeeded' : 'restarting';",
     replace: "return 'succeeded';",
     fails: [
-      'When it ends > what waits to start again has not succeeded, even after 0 (rules 1, 5)',
-      'When it ends > a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)',
+      "Stopped containers > doesn't count a container waiting to restart as succeeded, even after exit code 0 (rules 1, 5)",
+      'Stopped containers > is Succeeded or Failed when ended is true, whatever the policy (rule 6)',
     ],
   },
   {
@@ -106,7 +106,7 @@ export const mutants: Mutant[] = [
     find: "restartPolicy === 'Always' && !ended",
     replace: "restartPolicy === 'Always'",
     fails: [
-      'When it ends > a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)',
+      'Stopped containers > is Succeeded or Failed when ended is true, whatever the policy (rule 6)',
     ],
   },
   {
@@ -114,7 +114,7 @@ export const mutants: Mutant[] = [
     find: "restartPolicy === 'Never' || ended ?",
     replace: "restartPolicy === 'Never' ?",
     fails: [
-      'When it ends > a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)',
+      'Stopped containers > is Succeeded or Failed when ended is true, whatever the policy (rule 6)',
     ],
   },
   {
@@ -122,8 +122,8 @@ export const mutants: Mutant[] = [
     find: "  if (all.includes('running')) return 'Running';\n",
     replace: "  if (all.includes('running') && !ended) return 'Running';\n",
     fails: [
-      'When it ends > what still runs, or never started, comes first (rules 2, 3, 6)',
-      'Sidecars > a sidecar that runs keeps the Pod Running (rules 3, 10)',
+      'Stopped containers > gives running and unstarted containers precedence over ended (rules 2, 3, 6)',
+      'Sidecars > stays Running while a sidecar is running (rules 3, 10)',
     ],
   },
   {
@@ -131,7 +131,7 @@ export const mutants: Mutant[] = [
     find: "inits.includes('not started') || inits.includes('running')",
     replace: "inits.includes('not started')",
     fails: [
-      'Before it starts > an init container that runs or has not started keeps the Pod Pending (rule 8)',
+      "Init containers > stays Pending while an init container is running or hasn't started (rule 8)",
     ],
   },
   {
@@ -140,24 +140,22 @@ export const mutants: Mutant[] = [
     replace:
       "  if (inits.some((stage) => stage === 'not started' || stage === 'running') && !stagesOf(containers).includes('running')) return 'Pending';\n",
     fails: [
-      'Before it starts > an init container that runs or has not started keeps the Pod Pending (rule 8)',
+      "Init containers > stays Pending while an init container is running or hasn't started (rule 8)",
     ],
   },
   {
     name: 'fails-with-every-policy-before-it-starts',
     find: "restartPolicy === 'Never' && inits.includes('failed')",
     replace: "inits.includes('failed')",
-    fails: [
-      'Before it starts > one that fails fails the Pod with Never, and with no other policy (rule 7)',
-    ],
+    fails: ['Init containers > fails the Pod for a failed init container only with Never (rule 7)'],
   },
   {
     name: 'never-fails-before-it-starts',
     find: "  if (restartPolicy === 'Never' && inits.includes('failed')) return 'Failed';\n",
     replace: '',
     fails: [
-      'Before it starts > one that fails fails the Pod with Never, and with no other policy (rule 7)',
-      'Before it starts > a failure goes before all else (rules 7, 8)',
+      'Init containers > fails the Pod for a failed init container only with Never (rule 7)',
+      'Init containers > gives a failed init container precedence over everything else (rules 7, 8)',
     ],
   },
   {
@@ -165,44 +163,46 @@ export const mutants: Mutant[] = [
     find: "restartPolicy === 'Never' && inits.includes('failed')",
     replace:
       "restartPolicy === 'Never' && inits.every((stage) => stage === 'failed') && inits.length > 0",
-    fails: ['Before it starts > a failure goes before all else (rules 7, 8)'],
+    fails: [
+      'Init containers > gives a failed init container precedence over everything else (rules 7, 8)',
+    ],
   },
   {
     name: 'treats-sidecars-as-plain',
     find: 'stagesOf(initContainers.filter((container) => !isSidecar(container)))',
     replace: 'stagesOf(initContainers)',
     fails: [
-      'Sidecars > a sidecar that runs beside the others does not make the Pod Pending (rules 9, 10)',
+      "Sidecars > isn't Pending because of a sidecar running alongside the containers (rules 9, 10)",
     ],
   },
   {
     name: 'does-not-wait-for-a-sidecar-to-start',
     find: "  if (isSidecarStarting(pod)) return 'Pending';\n",
     replace: '',
-    fails: ['Sidecars > a new Pod is Pending until its sidecar is started (rule 9)'],
+    fails: ['Sidecars > keeps a new Pod Pending until its sidecar has started (rule 9)'],
   },
   {
     name: 'does-not-count-sidecars',
     find: '[...main, ...stagesOf(initContainers.filter(isSidecar))]',
     replace: '[...main]',
     fails: [
-      'Sidecars > a sidecar that has not started makes even a running Pod Pending (rules 2, 10)',
-      'Sidecars > a sidecar that runs keeps the Pod Running (rules 3, 10)',
+      "Sidecars > is Pending if a sidecar hasn't started, even with running containers (rules 2, 10)",
+      'Sidecars > stays Running while a sidecar is running (rules 3, 10)',
     ],
   },
   {
     name: 'lets-a-sidecar-fail-the-pod',
     find: "main.every((stage) => stage === 'succeeded')",
     replace: "all.every((stage) => stage === 'succeeded')",
-    fails: ['Sidecars > a sidecar that has stopped counts for nothing (rule 10)'],
+    fails: ['Sidecars > ignores a stopped sidecar (rule 10)'],
   },
   {
     name: 'keeps-the-type-of-the-other-condition',
     find: 'return { ...containers, type };',
     replace: 'return containers;',
     fails: [
-      'Ready > a Pod is as unready as its containers, with their reason and message (rule 11)',
-      'Ready > a Pod that is over is not ready, whatever its containers say (rule 11)',
+      "Ready > copies the reason and message when containers aren't ready (rule 11)",
+      'Ready > is never ready in a terminal phase, whatever its containers report (rule 11)',
     ],
   },
   {
@@ -210,22 +210,22 @@ export const mutants: Mutant[] = [
     find: "  if (restartPolicy === 'Never' && inits.includes('failed')) return 'Failed';",
     replace: `  if (isSidecarStarting(pod)) return 'Pending';
   if (restartPolicy === 'Never' && inits.includes('failed')) return 'Failed';`,
-    fails: ['Sidecars > a new Pod is Pending until its sidecar is started (rule 9)'],
+    fails: ['Sidecars > keeps a new Pod Pending until its sidecar has started (rule 9)'],
   },
   {
     name: 'keeps-the-conditions-in-a-plain-object',
     find: "conditions.some((condition) => condition.type === gate && condition.status === 'True');",
     replace:
       "Object.fromEntries(conditions.map((each) => [each.type, each.status === 'True']))[gate];",
-    fails: ['Ready > a gate can have any name (rule 12)'],
+    fails: ['Ready > handles any gate name (rule 12)'],
   },
   {
     name: 'ignores-the-gates',
     find: 'if (closed.length === 0) return',
     replace: 'if (closed) return',
     fails: [
-      'Ready > each readiness gate needs its condition, with the status True (rule 12)',
-      'Ready > the message names each gate that is missing (rule 12)',
+      'Ready > requires a True condition for every readiness gate (rule 12)',
+      'Ready > names every missing gate in the message (rule 12)',
     ],
   },
   {
@@ -234,97 +234,97 @@ export const mutants: Mutant[] = [
     replace:
       "conditions.every((condition) => condition.type !== gate || condition.status === 'True')",
     fails: [
-      'Ready > each readiness gate needs its condition, with the status True (rule 12)',
-      'Ready > the message names each gate that is missing (rule 12)',
+      'Ready > requires a True condition for every readiness gate (rule 12)',
+      'Ready > names every missing gate in the message (rule 12)',
     ],
   },
   {
     name: 'takes-unknown-for-open',
     find: "condition.type === gate && condition.status === 'True'",
     replace: "condition.type === gate && condition.status !== 'False'",
-    fails: ['Ready > each readiness gate needs its condition, with the status True (rule 12)'],
+    fails: ['Ready > requires a True condition for every readiness gate (rule 12)'],
   },
   {
     name: 'names-only-the-first-gate',
     find: "closed.join(', ')",
     replace: 'closed[0]',
-    fails: ['Ready > the message names each gate that is missing (rule 12)'],
+    fails: ['Ready > names every missing gate in the message (rule 12)'],
   },
   {
     name: 'reads-the-old-phase',
     find: 'const containers = containersReady(pod, phase);',
     replace:
       'const containers = containersReady(pod, (pod.status?.phase as PodPhase | undefined) ?? phase);',
-    fails: ['Ready > a Pod that is over is not ready, whatever its containers say (rule 11)'],
+    fails: ['Ready > is never ready in a terminal phase, whatever its containers report (rule 11)'],
   },
   {
     name: 'lets-an-ended-pod-run-again',
     find: "before === 'Succeeded' || before === 'Failed' ? before : podPhase(pod, ended)",
     replace: 'podPhase(pod, ended)',
-    fails: ['The next status > a Pod that has succeeded or failed stays so (rules 13, 14)'],
+    fails: ['Status updates > keeps a Succeeded or Failed phase (rules 13, 14)'],
   },
   {
     name: 'keeps-every-phase',
     find: "before === 'Succeeded' || before === 'Failed' ? before : podPhase(pod, ended)",
     replace: '(before as PodPhase | undefined) ?? podPhase(pod, ended)',
     fails: [
-      'The next status > a Pod that has succeeded or failed stays so (rules 13, 14)',
-      'The next status > the conditions are those of the new phase (rule 14)',
+      'Status updates > keeps a Succeeded or Failed phase (rules 13, 14)',
+      'Status updates > computes the conditions from the new phase (rule 14)',
     ],
   },
   {
     name: 'makes-conditions-of-the-old-phase',
     find: 'ownConditions(pod, phase)',
     replace: 'ownConditions(pod, (before as PodPhase | undefined) ?? phase)',
-    fails: ['The next status > the conditions are those of the new phase (rule 14)'],
+    fails: ['Status updates > computes the conditions from the new phase (rule 14)'],
   },
   {
     name: 'makes-conditions-of-the-new-phase',
     find: 'ownConditions(pod, phase)',
     replace: 'ownConditions(pod, podPhase(pod, ended))',
-    fails: ['The next status > a Pod that has succeeded or failed stays so (rules 13, 14)'],
+    fails: ['Status updates > keeps a Succeeded or Failed phase (rules 13, 14)'],
   },
   {
     name: 'promises-anew-each-time',
     find: 'phase, qosClass: promised,',
     replace: 'phase, qosClass: qosClass(pod),',
-    fails: ['The next status > the class is for life (rule 16)'],
+    fails: ['Status updates > never changes the QoS class (rule 16)'],
   },
   {
     name: 'throws-away-what-others-say',
     find: 'conditions: [...others, ...own]',
     replace: 'conditions: own',
     fails: [
-      'The next status > keeps the rest of the status, and conditions of others (rules 14, 16)',
+      "Status updates > keeps the rest of the status and other components' conditions (rules 14, 16)",
     ],
   },
   {
     name: 'appends-to-the-old-conditions',
     find: 'const others = conditions.filter(({ type }) => !own.some((condition) => condition.type === type));',
     replace: 'const others = conditions;',
-    fails: ['The next status > told again, it says the same (rules 13 to 16)'],
+    fails: ['Status updates > returns the same status when called again (rules 13 to 16)'],
   },
   {
     name: 'writes-into-the-old-conditions',
     find: '  return { ...pod.status, phase, qosClass: promised, conditions: [...others, ...own] };',
     replace:
       '  conditions.splice(0, conditions.length, ...others, ...own);\n  return { ...pod.status, phase, qosClass: promised, conditions };',
-    fails: ['The next status > the Pod that was given is not changed (rule 16)'],
+    fails: ["Status updates > doesn't modify the Pod (rule 16)"],
   },
   {
     name: 'stamps-every-condition-anew',
     find: 'lastTransitionTime: since ?? formatTime(now)',
     replace: 'lastTransitionTime: formatTime(now)',
     fails: [
-      'The next status > a condition remembers since when it has its status (rule 15)',
-      'The next status > another reason is no transition (rule 15)',
+      'Status updates > updates lastTransitionTime only when the status changes (rule 15)',
+      "Status updates > doesn't treat a new reason as a transition (rule 15)",
     ],
   },
   {
     name: 'keeps-the-time-of-another-status',
     find: 'old?.status === condition.status ? old.lastTransitionTime : undefined',
     replace: 'old?.lastTransitionTime',
-    fails: ['The next status > a condition remembers since when it has its status (rule 15)'],
+    fails: ['Status updates > updates lastTransitionTime only when the status changes (rule 15)'],
   },
   {
     name: 'takes-a-missing-condition-for-false',
@@ -332,7 +332,7 @@ export const mutants: Mutant[] = [
     replace:
       "const isSame = (old?.status ?? 'False') === condition.status;\n    return { ...condition, lastTransitionTime: isSame ? old?.lastTransitionTime : formatTime(now) };",
     fails: [
-      'The next status > the first status is a transition, and so is one after Unknown (rule 15)',
+      'Status updates > treats the first status, and a change from Unknown, as a transition (rule 15)',
     ],
   },
   {
@@ -340,53 +340,53 @@ export const mutants: Mutant[] = [
     find: 'old?.status === condition.status ?',
     replace: "old && (old.status === 'True') === (condition.status === 'True') ?",
     fails: [
-      'The next status > the first status is a transition, and so is one after Unknown (rule 15)',
+      'Status updates > treats the first status, and a change from Unknown, as a transition (rule 15)',
     ],
   },
   {
     name: 'takes-a-new-reason-for-a-transition',
     find: 'old?.status === condition.status ?',
     replace: 'old?.status === condition.status && old.reason === condition.reason ?',
-    fails: ['The next status > another reason is no transition (rule 15)'],
+    fails: ["Status updates > doesn't treat a new reason as a transition (rule 15)"],
   },
   {
     name: 'never-ends-a-pod',
     find: 'before : podPhase(pod, ended)',
     replace: 'before : podPhase(pod, false)',
-    fails: ['The next status > knows when the Pod has ended (rules 6, 13)'],
+    fails: ['Status updates > takes ended into account (rules 6, 13)'],
   },
   {
     name: 'drops-the-rest-of-the-status',
     find: 'return { ...pod.status, phase,',
     replace: 'return { phase,',
     fails: [
-      'The next status > keeps the rest of the status, and conditions of others (rules 14, 16)',
-      'The next status > told again, it says the same (rules 13 to 16)',
+      "Status updates > keeps the rest of the status and other components' conditions (rules 14, 16)",
+      'Status updates > returns the same status when called again (rules 13 to 16)',
     ],
   },
   {
     name: 'only-exit-code-1-is-a-failure',
     find: 'end.exitCode !== 0',
     replace: 'end.exitCode === 1',
-    fails: ['When it ends > every exit code but 0 is a failure (rules 1, 5)'],
+    fails: ['Stopped containers > treats every nonzero exit code as a failure (rules 1, 5)'],
   },
   {
     name: 'looks-at-ten-containers',
     find: 'const main = stagesOf(containers);',
     replace: 'const main = stagesOf(containers.slice(0, 10));',
-    fails: ['When it ends > each of many containers counts (rules 2, 5)'],
+    fails: ['Stopped containers > checks every one of many containers (rules 2, 5)'],
   },
   {
     name: 'a-gate-is-open-if-a-name-begins-alike',
     find: 'condition.type === gate &&',
     replace: 'condition.type.startsWith(gate) &&',
-    fails: ['Ready > each readiness gate needs its condition, with the status True (rule 12)'],
+    fails: ['Ready > requires a True condition for every readiness gate (rule 12)'],
   },
   {
     name: 'drops-conditions-whose-names-begin-alike',
     find: '!own.some((condition) => condition.type === type)',
     replace: '!own.some((condition) => type.startsWith(condition.type))',
-    fails: ['The next status > conditions of others stay, whatever their names are (rule 14)'],
+    fails: ["Status updates > keeps other components' conditions, whatever their names (rule 14)"],
   },
   {
     name: 'remembers-the-class-by-name',
@@ -396,28 +396,32 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
   const { metadata: { name } = {}, status } = given;
   if (name && !classes.has(name)) classes.set(name, status?.qosClass ?? qosClass(given));
   const pod = name ? { ...given, status: { ...status, qosClass: classes.get(name)! } } : given;`,
-    fails: ['The next status > a new Pod with an old name is another Pod (rules 13 to 16)'],
+    fails: [
+      'Status updates > treats a new Pod that reuses a name as a different Pod (rules 13 to 16)',
+    ],
   },
   {
     name: 'remembers-the-phase-by-name',
     find: 'export function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {\n  const { phase: before,',
     replace:
       "const phases = new Map<string, string>();\nexport function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {\n  const name = pod.metadata?.name ?? '';\n  if (name && pod.status?.phase) phases.set(name, pod.status.phase);\n  const { phase: before = phases.get(name),",
-    fails: ['The next status > a new Pod with an old name is another Pod (rules 13 to 16)'],
+    fails: [
+      'Status updates > treats a new Pod that reuses a name as a different Pod (rules 13 to 16)',
+    ],
   },
   {
     name: 'leaves-the-conditions-of-a-pod-that-has-ended',
     find: "  const phase = before === 'Succeeded' || before === 'Failed' ?",
     replace:
       "  if (before === 'Failed' && conditions.length > 0) return pod.status!;\n  const phase = before === 'Succeeded' || before === 'Failed' ?",
-    fails: ['The next status > a Pod that has succeeded or failed stays so (rules 13, 14)'],
+    fails: ['Status updates > keeps a Succeeded or Failed phase (rules 13, 14)'],
   },
   {
     name: 'sees-the-last-end-only-in-a-crash-loop',
     find: '(waiting && status',
     replace: "(waiting && (!waiting.reason || waiting.reason === 'CrashLoopBackOff') && status",
     fails: [
-      'Phase > only the state and the last end say whether a container has started (rules 1 to 3)',
+      'Phase > decides whether a container has started from its state and last termination alone (rules 1 to 3)',
     ],
   },
   {
@@ -426,7 +430,7 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
     replace:
       "if (running && status?.started === false) return 'not started';\n  if (running) return",
     fails: [
-      'Phase > only the state and the last end say whether a container has started (rules 1 to 3)',
+      'Phase > decides whether a container has started from its state and last termination alone (rules 1 to 3)',
     ],
   },
   {
@@ -434,7 +438,7 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
     find: 'terminated ?? (waiting && status?.lastState?.terminated)',
     replace: '((waiting || terminated) && status?.lastState?.terminated) || terminated',
     fails: [
-      'When it ends > only the exit code of the last end counts, however many came before (rules 1, 5)',
+      'Stopped containers > looks only at the latest exit code, however many restarts came before (rules 1, 5)',
     ],
   },
   {
@@ -443,7 +447,7 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
     replace:
       "  if (restartPolicy === 'OnFailure' && pod.status?.containerStatuses?.some((s) => s.restartCount > 6)) return 'Failed';\n  // All have stopped.",
     fails: [
-      'When it ends > only the exit code of the last end counts, however many came before (rules 1, 5)',
+      'Stopped containers > looks only at the latest exit code, however many restarts came before (rules 1, 5)',
     ],
   },
   {
@@ -452,7 +456,7 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
     replace:
       '  const main = stagesOf(containers);\n  ended ||= pod.metadata?.deletionTimestamp !== undefined;',
     fails: [
-      'When it ends > only the argument ended says that a Pod was stopped for good (rules 4 to 6)',
+      'Stopped containers > relies only on ended to know that the Pod was stopped permanently (rules 4 to 6)',
     ],
   },
   {
@@ -460,30 +464,26 @@ export function nextStatus(given: Pod, now: number, ended: boolean): PodStatus {
     find: '  const conditions = pod.status?.conditions ?? [];',
     replace:
       "  if (pod.metadata?.deletionTimestamp) return { type, status: 'False', reason: 'Terminating' };\n  const conditions = pod.status?.conditions ?? [];",
-    fails: [
-      'Ready > only its containers and its gates decide whether a Pod is ready (rules 11, 12)',
-    ],
+    fails: ['Ready > depends only on the containers and the readiness gates (rules 11, 12)'],
   },
   {
     name: 'takes-every-condition-of-others-for-a-gate',
     find: 'if (closed.length === 0) return',
     replace:
       "if (closed.length === 0 && !conditions.some((c) => c.type.includes('/') && c.status === 'False')) return",
-    fails: [
-      'Ready > only its containers and its gates decide whether a Pod is ready (rules 11, 12)',
-    ],
+    fails: ['Ready > depends only on the containers and the readiness gates (rules 11, 12)'],
   },
   {
     name: 'a-new-message-is-a-transition',
     find: 'old?.status === condition.status ?',
     replace:
       'old?.status === condition.status && (old.reason !== condition.reason || old.message === condition.message) ?',
-    fails: ['The next status > another message is no transition (rules 14, 15)'],
+    fails: ["Status updates > doesn't treat a new message as a transition (rules 14, 15)"],
   },
   {
     name: 'reads-the-last-end-of-any-container',
     find: '(waiting && status?.lastState?.terminated)',
     replace: 'status?.lastState?.terminated',
-    fails: ['Phase > the last end counts only for a container that waits (rules 1, 2)'],
+    fails: ['Phase > uses lastState only for a waiting container (rules 1, 2)'],
   },
 ];

@@ -116,10 +116,10 @@ export function told(scene: Scene): string {
     .join('; ');
 }
 
-/** `ended 1` is `ended with exit code 1`; `waits after 1` is `waits after exit code 1`. */
+/** `ended 1` is `terminated with exit code 1`; `waits after 1` is `waits after exit code 1`. */
 function inWords(known: Known): string {
   if (known === null) return 'has no status';
   if (known === 'says nothing') return 'has a status without a state';
   if (known === 'says nothing after 1') return 'has no state, only a lastState with exit code 1';
-  return known.replace('ended ', 'ended with ').replace(/(?=\d)/, 'exit code ');
+  return known.replace('ended ', 'terminated with ').replace(/(?=\d)/, 'exit code ');
 }

@@ -12,10 +12,10 @@ import {
   qosClass,
 } from 'course/kit';
 
-/** How far a container is. `restarting`: it has ended with 0, and waits to be started again. */
+/** Where a container is in its lifecycle. `restarting` means that it exited with 0 and is waiting to restart. */
 type Stage = 'not started' | 'running' | 'succeeded' | 'failed' | 'restarting';
 
-/** What the status of a container comes to. Without a status, nothing is known of the container. */
+/** Reduces a container's status to its stage. An undefined status means that nothing is known about the container. */
 function stageOf(status: ContainerStatus | undefined): Stage {
   const { running, terminated, waiting } = status?.state ?? {};
   if (running) return 'running';
@@ -26,8 +26,8 @@ function stageOf(status: ContainerStatus | undefined): Stage {
 }
 
 /**
- * The phase, from the Pod's spec and the statuses of its containers. The phase that the Pod had does not matter.
- * `ended`: the kubelet has stopped the Pod for good, and starts nothing in it again.
+ * Computes the phase from the Pod's spec and container statuses. The previous phase doesn't matter.
+ * `ended` means that the kubelet has stopped the Pod permanently and won't restart anything in it.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  */
@@ -46,7 +46,7 @@ export function podPhase(pod: Pod, ended: boolean): PodPhase {
   if (all.includes('not started')) return 'Pending';
   if (all.includes('running')) return 'Running';
 
-  // All have stopped. How a sidecar was stopped says nothing about the work.
+  // All have stopped. A sidecar's exit code says nothing about whether the work succeeded.
   const succeeded = main.every((stage) => stage === 'succeeded');
   if (restartPolicy === 'Always' && !ended) return 'Running';
   if (succeeded) return 'Succeeded';
@@ -54,7 +54,7 @@ export function podPhase(pod: Pod, ended: boolean): PodPhase {
 }
 
 /**
- * The condition on which Services rely: can the Pod answer requests? `phase` is the Pod's new phase.
+ * Returns the condition that Services rely on: can the Pod serve requests? `phase` is the Pod's new phase.
  *
  * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodReadyCondition.
  */
@@ -77,7 +77,7 @@ export function podReady(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * The status that the kubelet sends to the apiserver. `now` is in milliseconds since 1970. The arguments are not changed.
+ * Returns the status to send to the apiserver. `now` is in milliseconds since 1970. Doesn't modify its arguments.
  *
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, generateAPIPodStatus,
  * and pkg/kubelet/status/status_manager.go, updateLastTransitionTime.
@@ -87,7 +87,7 @@ export function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {
   const phase = before === 'Succeeded' || before === 'Failed' ? before : podPhase(pod, ended);
   const own = ownConditions(pod, phase).map((condition) => {
     const old = conditions.find(({ type }) => type === condition.type);
-    // Readers measure from this moment how long a Pod is ready.
+    // Clients use this timestamp to tell how long a Pod has been ready.
     const since = old?.status === condition.status ? old.lastTransitionTime : undefined;
     return { ...condition, lastTransitionTime: since ?? formatTime(now) };
   });
@@ -95,20 +95,20 @@ export function nextStatus(pod: Pod, now: number, ended: boolean): PodStatus {
   return { ...pod.status, phase, qosClass: promised, conditions: [...others, ...own] };
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The status of this container, undefined if there is none. */
+/** Returns this container's status, or undefined if it has none. */
 function findStatus({ status }: Pod, { name }: Container): ContainerStatus | undefined {
   const all = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return all.find((each) => each.name === name);
 }
 
-/** Is this init container a sidecar, which runs as long as the Pod does? */
+/** Whether this init container is a sidecar, which runs for as long as the Pod does. */
 function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-/** The kubelet's own conditions for a Pod in this phase, without their times. */
+/** Returns the kubelet's own conditions for a Pod in this phase, without timestamps. */
 function ownConditions(pod: Pod, phase: PodPhase): PodCondition[] {
   return [
     initialized(pod, phase),
@@ -118,7 +118,7 @@ function ownConditions(pod: Pod, phase: PodPhase): PodCondition[] {
   ];
 }
 
-// From the kit, for other files that import them from here.
+// Re-exported from the kit, because other files import them from here.
 export {
   containersReady,
   initialized,

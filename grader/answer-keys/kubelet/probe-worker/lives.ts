@@ -60,7 +60,7 @@ export function lifeOf(facts: Omit<Life, 'rounds'>): Life {
 export function told(facts: Omit<Life, 'rounds'>): string {
   const { type, success, failure, delay, never, isSidecar, events } = facts;
   const policy = never ? ', restartPolicy Never' : '';
-  return `a ${type} worker (successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}) whose ${isSidecar ? 'sidecar' : 'container'}, not started at first, goes through: ${events.join(', ')}`;
+  return `a ${type} worker (successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}) whose ${isSidecar ? 'sidecar' : 'container'}, initially not started, goes through these events: ${events.join(', ')}`;
 }
 
 /** A round every ten seconds. */

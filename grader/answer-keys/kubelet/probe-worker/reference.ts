@@ -9,11 +9,11 @@ import {
   parseTime,
 } from 'course/kit';
 
-/** What one try says. */
+/** The answer from one probe attempt. */
 export type Answer = 'success' | 'failure';
 
 /**
- * Asks one question about one container, again and again. Each new container with the same name is asked, too.
+ * Runs one probe repeatedly against one container, and against each new container with the same name.
  */
 export class ProbeWorker {
   readonly #type: ProbeType;
@@ -25,26 +25,26 @@ export class ProbeWorker {
   #inRow = 0;
   #isOnHold = false;
 
-  /** `container` is that of the Pod's spec. It has a probe of this type. */
+  /** `container` comes from the Pod's spec, and has a probe of this type. */
   constructor(type: ProbeType, container: Container) {
     this.#type = type;
     this.#container = container;
     this.#probe = withDefaults(container[`${type}Probe`] ?? {});
   }
 
-  /** The container that the worker knows, for example `containerd://4f1a`. Before the first, it is ''. */
+  /** The ID of the container being probed, such as `containerd://4f1a`, or '' until the worker has seen one. */
   get containerID(): string {
     return this.#containerID;
   }
 
-  /** What the worker believes about that container. Before the first, it is undefined. */
+  /** The current result for that container, or undefined until the worker has seen one. */
   get result(): ProbeResult | undefined {
     return this.#result;
   }
 
   /**
-   * One round. `pod` is the Pod as it is now, with its status. `now` is in milliseconds. `ask` makes one try; it throws if
-   * this was not possible. False: the work is over, and nobody calls `tick` again.
+   * Runs one round. `pod` is the current Pod, with its status, and `now` is in milliseconds. `ask` runs the probe once,
+   * and throws if it can't. Returns false when the work is done, after which `tick` isn't called again.
    */
   tick(pod: Pod, now: number, ask: () => Answer): boolean {
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return false;
@@ -62,13 +62,13 @@ export class ProbeWorker {
       return false;
     }
     if (this.#isDelayed(running.startedAt, now)) return true;
-    // Until the container is started, only the startup probe asks. From then on, only the others ask.
+    // Until the container has started, only the startup probe runs. After that, only the others do.
     if ((status.started === true) === (this.#type === 'startup')) return true;
     this.#count(answerOf(ask));
     return true;
   }
 
-  /** What the worker believed of the old container says nothing about the new one. */
+  /** Starts over, because the old container's result says nothing about the new one. */
   #meet(containerID: string): void {
     this.#containerID = containerID;
     this.#result = firstResult[this.#type];
@@ -95,17 +95,17 @@ export class ProbeWorker {
       this.#hold();
   }
 
-  /** The container has started, or the kubelet will kill it: do not disturb it, and count from one with the next. */
+  /** The container has started or is about to be killed, so leave it alone. The next one starts a new streak. */
   #hold(): void {
     this.#isOnHold = true;
     this.#inRow = 0;
   }
 }
 
-/** A container is alive until shown dead, and not ready until shown ready. Both do less harm if they are wrong. */
+/** A container is alive until proven dead, and unready until proven ready. Those are the safer ways to be wrong. */
 const firstResult = { liveness: 'success', readiness: 'failure', startup: 'unknown' } as const;
 
-/** Undefined if the try was not possible: that says nothing about the container. */
+/** Returns undefined if the probe couldn't run, which says nothing about the container. */
 function answerOf(ask: () => Answer): Answer | undefined {
   try {
     return ask();
@@ -115,7 +115,7 @@ function answerOf(ask: () => Answer): Answer | undefined {
 }
 
 /**
- * The status with `started` and `ready` as the probes have found.
+ * Returns the status with `started` and `ready` set from the probe results.
  */
 export function withProbeResults(
   container: Container,
@@ -129,15 +129,15 @@ export function withProbeResults(
   return { ...status, started, ready: started && hasPassed('readiness') };
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is already written.
 
-/** The status of the container with this name. A sidecar has its status among those of the init containers. */
+/** Returns the named container's status. A sidecar's status is listed with those of the init containers. */
 export function findStatus({ status }: Pod, name: string): ContainerStatus | undefined {
   const isOwn = (each: ContainerStatus) => each.name === name && Boolean(each.containerID);
   return status?.containerStatuses?.find(isOwn) ?? status?.initContainerStatuses?.find(isOwn);
 }
 
-/** A probe that says everything about its times and thresholds. */
+/** A probe with all of its timings and thresholds set. */
 export type FullProbe = Probe &
   Readonly<
     Record<
@@ -150,7 +150,7 @@ export type FullProbe = Probe &
     >
   >;
 
-/** A copy of the probe. What is absent or 0 has its default. */
+/** Returns a copy of the probe, with defaults for the fields that are missing or 0. */
 export function withDefaults(probe: Probe): FullProbe {
   return {
     ...probe,
@@ -162,7 +162,7 @@ export function withDefaults(probe: Probe): FullProbe {
   };
 }
 
-/** The end of one try: an HTTP status, an exit code, a TCP connection, a gRPC health status, or no answer in time. */
+/** The outcome of one attempt: an HTTP status, an exit code, a TCP connection, a gRPC health status or a timeout. */
 export type Outcome =
   | { readonly httpStatus: number }
   | { readonly exitCode: number }
@@ -170,7 +170,7 @@ export type Outcome =
   | { readonly health: 'UNKNOWN' | 'SERVING' | 'NOT_SERVING' | 'SERVICE_UNKNOWN' }
   | { readonly timedOut: true };
 
-/** Was this try a success? A redirect is one, because the container has answered. */
+/** Classifies an attempt as a success or failure. A redirect is a success, because the container responded. */
 export function resultOf(outcome: Outcome): Answer {
   const isGood =
     ('httpStatus' in outcome && outcome.httpStatus >= 200 && outcome.httpStatus < 400) ||

@@ -5,14 +5,14 @@ import type { Runs } from '../pods.ts';
 
 export function testContainers(): void {
   describe('Containers', () => {
-    it('what has not started is started, whatever the policy (rule 1)', () => {
+    it('starts a container that has never started, whatever the policy (rule 1)', () => {
       expectActions([
         ...underAll({ app: null, log: 'running' }, { start: ['app'] }),
         ...underAll({ app: 'running', log: 'created', web: null }, { start: ['log', 'web'] }),
       ]);
     });
 
-    it('what has exited is started again as the policy says (rule 2)', () => {
+    it('restarts an exited container according to the policy (rule 2)', () => {
       const main = { app: 'exited 1', log: 'exited 0', web: 'running' } as const;
       expectActions([
         [{ main }, { start: ['app', 'log'] }],
@@ -22,7 +22,7 @@ export function testContainers(): void {
       ]);
     });
 
-    it('only the exit code 0 is a success (rule 2)', () => {
+    it('treats only exit code 0 as success (rule 2)', () => {
       const main = {
         app: 'exited 137',
         log: 'exited 256',
@@ -32,14 +32,14 @@ export function testContainers(): void {
       expectActions([[{ policy: 'OnFailure', main }, { start: ['app', 'log', 'web'] }]]);
     });
 
-    it('what runs goes on (rule 3)', () => {
+    it('keeps a running container (rule 3)', () => {
       expectActions([
         ...underAll({ app: 'running', log: 'running' }, {}),
         ...underAll({ app: 'running (started)', log: 'running (still starting)' }, {}),
       ]);
     });
 
-    it('only the newest run of a container counts (rules 1 to 3)', () => {
+    it("looks only at a container's newest run (rules 1 to 3)", () => {
       expectActions([
         [{ policy: 'OnFailure', main: { app: ['exited 0', 'exited 1'], log: 'running' } }, {}],
         [{ policy: 'OnFailure', main: { app: ['exited 1', 'exited 0'] } }, { start: ['app'] }],
@@ -48,21 +48,21 @@ export function testContainers(): void {
       ]);
     });
 
-    it('a container can have any name (rule 1)', () => {
+    it('handles any container name (rule 1)', () => {
       expectActions([
         [{ main: { constructor: null, app: 'running' } }, { start: ['constructor'] }],
         [{ main: { constructor: 'running' as const, app: 'running' } }, {}],
       ]);
     });
 
-    it('a Pod can have many containers, with names that are alike (rules 1 to 3)', () => {
+    it('handles many containers with similar names (rules 1 to 3)', () => {
       const names = [...objectNames.slice(0, 6), ...namesLike('log')];
       const runs = names.map((name, i): [string, Runs] => [name, i % 4 === 3 ? null : 'running']);
       const main = Object.fromEntries(runs);
       expectActions([[{ main }, { start: names.filter((_, i) => i % 4 === 3) }]]);
     });
 
-    it('the attempt is that of the sandbox, which stays', () => {
+    it('keeps the sandbox and returns its attempt number', () => {
       expectActions([
         [
           { sandboxes: ['ready', 'not ready', 'not ready'], main: { app: 'running' } },
@@ -75,7 +75,7 @@ export function testContainers(): void {
       ]);
     });
 
-    it('a Pod that is over keeps its attempt, too (rule 4)', () => {
+    it('keeps the attempt number when the Pod is finished (rule 4)', () => {
       expectActions([
         [
           { policy: 'Never', removed: 3, main: { app: 'exited 0' } },
@@ -84,7 +84,7 @@ export function testContainers(): void {
       ]);
     });
 
-    it('when nothing goes on and nothing is to be started, the Pod is over (rule 4)', () => {
+    it('ends the Pod when there is nothing to keep or start (rule 4)', () => {
       expectActions([
         [{ policy: 'Never', main: { app: 'exited 0', log: 'exited 1' } }, { killPod: true }],
         [{ policy: 'OnFailure', main: { app: 'exited 0', log: 'exited 0' } }, { killPod: true }],

@@ -5,7 +5,7 @@ const main = { app: null, log: null };
 
 export function testInitContainers(): void {
   describe('Init containers', () => {
-    it('run one after the other, then the containers start together (rules 12, 13)', () => {
+    it('runs init containers one at a time, then starts the containers together (rules 12, 13)', () => {
       expectActions([
         [{ init: { one: null, two: null }, main }, { start: ['one'] }],
         [{ init: { one: 'running', two: null }, main }, {}],
@@ -15,7 +15,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('one that failed is started again, or the Pod has failed (rule 14)', () => {
+    it('restarts a failed init container, or ends the Pod with Never (rule 14)', () => {
       const init = { one: 'exited 0', two: 'exited 1', three: null } as const;
       expectActions([
         [{ policy: 'Always', init, main }, { start: ['two'] }],
@@ -24,7 +24,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('one that may or may not run counts as failed, and is killed first (rule 14)', () => {
+    it('treats an Unknown init container as failed, and kills it first (rule 14)', () => {
       const init = { one: 'unknown' } as const;
       const kill = [{ id: 'one-new', reason: 'Unknown' }] as const;
       expectActions([
@@ -40,7 +40,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('one that was made and never started is no failure (rule 13)', () => {
+    it("doesn't treat a Created init container as failed (rule 13)", () => {
       const init = { one: 'exited 0', two: 'created' } as const;
       expectActions([
         [{ init, main }, { start: ['two'] }],
@@ -48,7 +48,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('those before the current one have done their work, though nothing is left of them (rule 12)', () => {
+    it('counts earlier init containers as done, even if their runs are gone (rule 12)', () => {
       expectActions([
         [{ init: { one: null, two: 'running' }, main }, {}],
         [{ init: { one: null, two: 'exited 0', three: null }, main }, { start: ['three'] }],
@@ -56,7 +56,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('only the newest run of the last one that has a run counts (rules 12 to 14)', () => {
+    it('looks only at the newest run of the last init container that has one (rules 12 to 14)', () => {
       const policy = 'Never';
       expectActions([
         [{ policy, init: { one: 'exited 1', two: 'exited 0' }, main }, { start: ['app', 'log'] }],
@@ -71,7 +71,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('while a container runs, they have all done their work (rule 11)', () => {
+    it('counts all init containers as done while a container is running (rule 11)', () => {
       const init = { one: null, two: null };
       expectActions([
         [{ init, main: { app: 'running', log: null } }, { start: ['log'] }],
@@ -80,7 +80,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('in a new sandbox they run again, whatever has exited before (rules 11, 12)', () => {
+    it('reruns init containers in a new sandbox, whatever exited before (rules 11, 12)', () => {
       const sandboxes = ['ready', 'not ready'] as const;
       const before = { app: 'exited 1', log: 'exited 0' } as const;
       expectActions([
@@ -100,7 +100,7 @@ export function testInitContainers(): void {
       ]);
     });
 
-    it('one that works is left alone, and so are the containers (rule 13)', () => {
+    it('leaves a running init container and the containers alone (rule 13)', () => {
       expectActions([
         [{ init: { one: 'running (changed)' }, main }, {}],
         [{ init: { one: 'running (not alive)' }, main }, {}],

@@ -3,7 +3,7 @@ import { expectActions, underAll } from '../expected.ts';
 
 export function testKilling(): void {
   describe('Killing', () => {
-    it('a new image replaces the container, whatever the policy (rule 6)', () => {
+    it('replaces a container whose image changed, whatever the policy (rule 6)', () => {
       const kill = [{ id: 'log-new', reason: 'SpecChanged' }] as const;
       expectActions([
         ...underAll({ app: 'running', log: 'running (changed)' }, { kill, start: ['log'] }),
@@ -12,12 +12,12 @@ export function testKilling(): void {
       ]);
     });
 
-    it('of what may or may not run, there must not be two (rule 5)', () => {
+    it('kills an Unknown run before starting another (rule 5)', () => {
       const kill = [{ id: 'app-new', reason: 'Unknown' }] as const;
       expectActions(underAll({ app: 'unknown', log: 'running' }, { kill, start: ['app'] }));
     });
 
-    it('a new image is no reason to start again what has exited (rules 2, 6)', () => {
+    it("doesn't restart an exited container just because its image changed (rules 2, 6)", () => {
       const main = { app: 'exited 0 (image changed since)', log: 'running' } as const;
       expectActions([
         [{ main }, { start: ['app'] }],
@@ -26,7 +26,7 @@ export function testKilling(): void {
       ]);
     });
 
-    it('a failed probe kills; the policy says what then (rule 7)', () => {
+    it('kills a container that fails a probe, then follows the policy (rule 7)', () => {
       const liveness = { kill: [{ id: 'app-new', reason: 'LivenessProbe' }] } as const;
       const startup = { kill: [{ id: 'app-new', reason: 'StartupProbe' }] } as const;
       const start = ['app'];
@@ -48,7 +48,7 @@ export function testKilling(): void {
       ]);
     });
 
-    it('a new image comes before the probes, and liveness before startup (rules 6, 7)', () => {
+    it('checks the image before the probes, and liveness before startup (rules 6, 7)', () => {
       const kill = (reason: 'SpecChanged' | 'LivenessProbe') => [{ id: 'app-new', reason }];
       expectActions([
         ...underAll(
@@ -62,7 +62,7 @@ export function testKilling(): void {
       ]);
     });
 
-    it('a probe that has not decided kills nothing (rule 7)', () => {
+    it('kills nothing while a probe has no result yet (rule 7)', () => {
       const main = {
         app: 'running (startup not tried yet)',
         log: 'running (still starting)',
@@ -71,7 +71,7 @@ export function testKilling(): void {
       expectActions(underAll(main, {}));
     });
 
-    it('only a failure of the liveness or startup probe kills (rule 7)', () => {
+    it('kills only for a failed liveness or startup probe (rule 7)', () => {
       const runs = [
         'running (alive)',
         'running (liveness unknown)',
@@ -80,7 +80,7 @@ export function testKilling(): void {
       expectActions(runs.flatMap((app) => underAll({ app }, {})));
     });
 
-    it('image and probes matter only for a run that is Running (rules 1, 2, 5 to 7)', () => {
+    it('checks the image and probes only for a Running run (rules 1, 2, 5 to 7)', () => {
       const kill = [{ id: 'app-new', reason: 'Unknown' }] as const;
       expectActions([
         ...underAll({ app: 'created (image changed since)' }, { start: ['app'] }),
@@ -89,7 +89,7 @@ export function testKilling(): void {
       ]);
     });
 
-    it('each container is killed for a reason of its own, by its newest run (rules 5 to 7)', () => {
+    it('kills each container for its own reason, based on its newest run (rules 5 to 7)', () => {
       const kill = [
         { id: 'app-new', reason: 'Unknown' },
         { id: 'log-new', reason: 'LivenessProbe' },
@@ -100,7 +100,7 @@ export function testKilling(): void {
       ]);
     });
 
-    it('a Pod of which the last container is killed for good is over (rules 4, 7)', () => {
+    it("ends the Pod when its last container is killed and won't restart (rules 4, 7)", () => {
       expectActions([
         [{ policy: 'Never', main: { app: 'running (not alive)' } }, { killPod: true }],
         [

@@ -70,7 +70,7 @@ const life: fc.Arbitrary<Life> = fc
   });
 
 const longLife = [
-  'The kubelet kills the Pod, makes sandbox 0, starts copy.',
+  'The kubelet kills the Pod, creates sandbox 0, starts copy.',
   'The kubelet does nothing.',
   'copy exits with 0.',
   'The kubelet starts side.',
@@ -79,15 +79,15 @@ const longLife = [
   'app exits with 1.',
   'The kubelet starts app.',
   'The kubelet does nothing.',
-  'Somebody changes the image of app.',
+  'Someone changes the image of app.',
   'The kubelet kills app-4 (SpecChanged), starts app.',
   'The node reboots.',
-  'The kubelet kills the Pod, makes sandbox 1, starts copy.',
+  'The kubelet kills the Pod, creates sandbox 1, starts copy.',
 ];
 
 /** The kubelet compares and acts, again and again. */
 export function testLives(): void {
-  it('a long life: start, crash, new image, reboot (rules 1 to 16)', () => {
+  it('takes a Pod through a start, a crash, a new image and a reboot (rules 1 to 16)', () => {
     const runtime = new FakeRuntime(podWith(['copy', 'side'], ['app']));
     attachTrace(() => runtime.story);
     sync(runtime);
@@ -103,10 +103,10 @@ export function testLives(): void {
     sync(runtime);
     const wrong = runtime.story.findIndex((sentence, i) => sentence !== longLife[i]);
     const before = runtime.story[wrong - 1] ?? 'A new Pod.';
-    expect(runtime.story, `What came before: ${before}`).toEqual(longLife);
+    expect(runtime.story, `The previous event: ${before}`).toEqual(longLife);
   });
 
-  it('whatever happened to it, it is soon as it should be again (rules 1 to 16)', () => {
+  it('converges on the desired state after any sequence of events (rules 1 to 16)', () => {
     fc.assert(
       fc.property(life, (lived) => {
         const { inits, mains, happenings: list } = lived;
@@ -120,9 +120,9 @@ export function testLives(): void {
         }
         const wanted = [...inits.filter((name) => name.startsWith('side')), ...mains];
         const states = wanted.map((name) => `${name} ${runtime.stateOf(name)}`);
-        expect(runtime.problems, 'What must not be').toEqual([]);
-        expect(states, 'How it ends').toEqual(wanted.map((name) => `${name} Running`));
-        expect(isAtRest(), 'At last the kubelet has nothing more to do').toBe(true);
+        expect(runtime.problems, 'Things that must never happen').toEqual([]);
+        expect(states, 'The final state').toEqual(wanted.map((name) => `${name} Running`));
+        expect(isAtRest(), 'The kubelet eventually has nothing left to do').toBe(true);
       }),
       { numRuns: 30 },
     );

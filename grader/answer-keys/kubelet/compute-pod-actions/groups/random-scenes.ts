@@ -38,7 +38,7 @@ const places: Readonly<Record<string, (run: Runs) => Scene>> = {
     sandboxes: ['not ready'],
     main: { app },
   }),
-  'a container after an init container without a run (rules 11, 12)': (app) => ({
+  'a container whose init container has no run (rules 11, 12)': (app) => ({
     init: { one: null },
     main: { log: null, app },
   }),
@@ -46,11 +46,11 @@ const places: Readonly<Record<string, (run: Runs) => Scene>> = {
     init: { side: null, one },
     main: { app: null },
   }),
-  'a sidecar that is next (rule 15)': (side) => ({
+  'a sidecar whose turn is next (rule 15)': (side) => ({
     init: { side, two: null },
     main: { app: null },
   }),
-  'a sidecar beside a container that has ended (rules 15, 16)': (side) => ({
+  'a sidecar whose main container has exited (rules 15, 16)': (side) => ({
     init: { side, two: 'exited 0' },
     main: { app: 'exited 1' },
   }),
@@ -63,14 +63,14 @@ function expectAsReference(scenes: readonly Scene[]): void {
 /** Finds what the cases of the other tests have missed. */
 export function testRandomScenes(): void {
   for (const [place, sceneWith] of Object.entries(places))
-    it(`each state of ${place}`, () => {
+    it(`handles every state of ${place}`, () => {
       const policies = ['OnFailure', 'Never'] as const;
       expectAsReference(
         policies.flatMap((policy) => allRuns.map((run) => ({ ...sceneWith(run), policy }))),
       );
     });
 
-  it('random Pods, as they can be seen after any accident (rules 1 to 16)', () => {
+  it('handles random Pods in any state (rules 1 to 16)', () => {
     fc.assert(fc.property(casesOf(scene, 50), expectAsReference), { numRuns: 1 });
   });
 }

@@ -6,7 +6,7 @@ const over = { killPod: true };
 
 export function testSandbox(): void {
   describe('Sandbox', () => {
-    it('a new Pod gets its first sandbox and all of its containers (rules 8, 9)', () => {
+    it('creates the first sandbox for a new Pod and starts all its containers (rules 8, 9)', () => {
       const scene = { sandboxes: [], main: { app: null, log: null } };
       const start = ['app', 'log'];
       expectActions([
@@ -22,7 +22,7 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('when it is lost, everything begins anew (rules 8, 9)', () => {
+    it('starts over when the sandbox is lost (rules 8, 9)', () => {
       const main = { app: 'running', log: 'exited 0' } as const;
       const start = ['app', 'log'];
       expectActions([
@@ -53,12 +53,12 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('two that are ready are one too many (rules 8, 9)', () => {
+    it('starts over when two sandboxes are ready (rules 8, 9)', () => {
       const scene = { sandboxes: ['ready', 'ready'], main: { app: 'running' } } as const;
       expectActions([[scene, { ...anew, attempt: 2, start: ['app'] }]]);
     });
 
-    it('without an ip it cannot be used, unless the Pod uses the node’s (rules 8, 9)', () => {
+    it('replaces a sandbox with no IP, unless the Pod uses hostNetwork (rules 8, 9)', () => {
       const scene = { sandboxes: ['ready, no ip'], main: { app: 'running' } } as const;
       expectActions([
         [scene, { ...anew, attempt: 1, start: ['app'] }],
@@ -66,7 +66,7 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('the first init container comes first, and alone (rule 9)', () => {
+    it('starts only the first init container (rule 9)', () => {
       const lost = { sandboxes: ['not ready'] } as const;
       expectActions([
         [
@@ -88,7 +88,7 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('OnFailure does not start again what has succeeded (rules 9, 10)', () => {
+    it("doesn't restart containers that succeeded, with OnFailure (rules 9, 10)", () => {
       const lost = { policy: 'OnFailure', sandboxes: ['not ready'] } as const;
       expectActions([
         [
@@ -118,7 +118,7 @@ export function testSandbox(): void {
       ]);
     });
 
-    it('a Pod with Never is over only if it had a sandbox and a run (rule 10)', () => {
+    it('ends a Pod with Never only if it had both a sandbox and a run (rule 10)', () => {
       const lost = { policy: 'Never', sandboxes: ['not ready'] } as const;
       expectActions([
         [

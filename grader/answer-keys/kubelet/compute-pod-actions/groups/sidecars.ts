@@ -12,7 +12,7 @@ const running = { app: 'running' } as const;
 
 export function testSidecars(): void {
   describe('Sidecars', () => {
-    it('the next one starts as soon as a sidecar runs (rule 15)', () => {
+    it('starts the next container as soon as a sidecar is running (rule 15)', () => {
       expectActions([
         [{ init: { side: null, two: null }, main }, { start: ['side'] }],
         [{ init: { side: null, sidekick: null }, main }, { start: ['side'] }],
@@ -22,7 +22,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('a startup probe makes the next one wait (rule 15)', () => {
+    it("waits for a sidecar's startup probe before starting the next container (rule 15)", () => {
       expectActions([
         [{ init: { side: 'running (still starting)', two: null }, main }, {}],
         [{ init: { side: 'running (still starting)' }, main }, {}],
@@ -32,7 +32,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('one that has ended has not done its work: it comes back, with every policy (rule 15)', () => {
+    it("restarts an exited sidecar under every policy, and doesn't count it as done (rule 15)", () => {
       const lost = { kill: [{ id: 'side-new', reason: 'Unknown' }], start: ['side'] } as const;
       for (const policy of ['Always', 'OnFailure', 'Never'] as const)
         expectActions([
@@ -43,7 +43,7 @@ export function testSidecars(): void {
         ]);
     });
 
-    it('those before the current one are kept running (rule 15)', () => {
+    it('keeps the sidecars before the current init container running (rule 15)', () => {
       expectActions([
         [{ init: { side: 'exited 1', two: 'running' }, main }, { start: ['side'] }],
         [{ init: { side: null, two: 'running' }, main }, { start: ['side'] }],
@@ -56,7 +56,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('those after the current one must wait (rule 15)', () => {
+    it("doesn't start sidecars that come after the current init container (rule 15)", () => {
       expectActions([
         [{ init: { one: 'running', side: null }, main }, {}],
         [{ init: { one: 'exited 1', side: null }, main }, { start: ['one'] }],
@@ -68,7 +68,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('once a container runs, or was made, all of them are (rules 11, 15)', () => {
+    it('keeps all sidecars running once a container is Running or Created (rules 11, 15)', () => {
       const init = { side: 'running', two: null, sidekick: null } as const;
       expectActions([
         [{ init, main: running }, { start: ['sidekick'] }],
@@ -77,7 +77,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('they are killed and come back as containers are, with every policy (rule 15)', () => {
+    it('kills and restarts sidecars like containers, under every policy (rule 15)', () => {
       for (const policy of ['Always', 'Never'] as const)
         for (const [side, reason] of [
           ['unknown', 'Unknown'],
@@ -90,7 +90,7 @@ export function testSidecars(): void {
         }
     });
 
-    it('one that is up and has to be replaced does not stop the others (rule 15)', () => {
+    it("doesn't hold up the others while replacing a sidecar that was up (rule 15)", () => {
       const kill = (reason: KillReason) => [{ id: 'side-new', reason }];
       expectActions([
         [
@@ -108,7 +108,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('do not keep a Pod alive that has done its work (rule 16)', () => {
+    it("doesn't let sidecars keep a finished Pod alive (rule 16)", () => {
       const done = { app: 'exited 0' } as const;
       expectActions([
         [{ policy: 'Never', init: { side: 'running' }, main: done }, { killPod: true }],
@@ -121,7 +121,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('the arguments are not changed', () => {
+    it("doesn't modify its arguments", () => {
       const init = { side: 'running', one: 'exited 0' } as const;
       const main = { app: ['exited 1', 'exited 1'], log: 'running (changed)' } as const;
       const scenes: Scene[] = [
@@ -133,8 +133,8 @@ export function testSidecars(): void {
         const [pod, status] = argumentsOf(scene);
         attachCalls(() => ['computePodActions(pod, status, results)', ...told(scene).split('\n')]);
         const { args } = copyBack(computePodActions, pod, status, () => undefined);
-        expect(args[0], 'The Pod afterwards').toEqual(pod);
-        expect(args[1], 'The status afterwards').toEqual(status);
+        expect(args[0], 'The Pod after the call').toEqual(pod);
+        expect(args[1], 'The status after the call').toEqual(status);
       }
     });
 

@@ -11,43 +11,43 @@ import { callAll, copyBack } from '#suite';
 type Case = readonly [layers: readonly string[], seen: Readonly<Record<string, number>>];
 
 const cases: Readonly<Record<string, readonly Case[]>> = {
-  'the container sees all layers, and the higher file wins (rule 10)': [
+  'shows the files of all layers, and the higher file wins (rule 10)': [
     [['/bin/sh /etc/a', '/etc/a /etc/b'], { '/bin/sh': 1, '/etc/a': 2, '/etc/b': 2 }],
     [['/a /b', '', '/b', '/c'], { '/a': 1, '/b': 3, '/c': 4 }],
     [[], {}],
   ],
-  'a whiteout hides the file beside it, and is not seen itself (rule 11)': [
+  'hides the file next to a whiteout, and the whiteout itself (rule 11)': [
     [['/etc/key /etc/a /key', '/etc/.wh.key'], { '/etc/a': 1, '/key': 1 }],
     [['/.env /env', '/b', '/.wh..env /.wh.nothing'], { '/env': 1, '/b': 2 }],
   ],
-  'a whiteout hides a whole folder, but no name that begins alike (rule 11)': [
+  'hides a whole directory, but not names with the same prefix (rule 11)': [
     [['/app/a /app/lib/b /apple /app2/a', '/.wh.app'], { '/apple': 1, '/app2/a': 1 }],
     [['/a.b/c /a-b/c /x/a.b/c', '/.wh.a.b'], { '/a-b/c': 1, '/x/a.b/c': 1 }],
   ],
-  'only a name that begins with .wh. is a whiteout (rule 11)': [
+  'treats only names that start with .wh. as whiteouts (rule 11)': [
     [['/ab /le', '/a.wh.b /.whale'], { '/ab': 1, '/le': 1, '/a.wh.b': 2, '/.whale': 2 }],
   ],
-  'a whiteout hides nothing in its own layer or above it (rule 11)': [
+  "doesn't let a whiteout hide anything in its own layer or above (rule 11)": [
     [['/a', '/a /.wh.a'], { '/a': 2 }],
     [['/app/old', '/app/a /.wh.app /app/b'], { '/app/a': 2, '/app/b': 2 }],
     [['/a', '/.wh.a', '/a'], { '/a': 3 }],
   ],
-  'an opaque whiteout hides all that is lower in its folder (rule 12)': [
+  'hides all lower files in a directory with an opaque whiteout (rule 12)': [
     [['/www/a /www/img/b /www2/a', '/www/c', '/www/.wh..wh..opq'], { '/www2/a': 1 }],
     [['/a /etc/b', '/.wh..wh..opq /c'], { '/c': 2 }],
   ],
-  'an opaque whiteout hides nothing in its own layer or above it (rule 12)': [
+  "doesn't let an opaque whiteout hide anything in its own layer or above (rule 12)": [
     [['/www/old', '/www/a /www/.wh..wh..opq /www/b'], { '/www/a': 2, '/www/b': 2 }],
     [['/www/.wh..wh..opq', '/www/a'], { '/www/a': 2 }],
   ],
-  'a file replaces a folder (rule 13)': [
+  'replaces a directory with a file (rule 13)': [
     [['/log/a /log/b/c /logs', '/log'], { '/log': 2, '/logs': 1 }],
   ],
-  'a folder replaces a file (rule 13)': [
+  'replaces a file with a directory (rule 13)': [
     [['/log /lo', '/log/b/c'], { '/log/b/c': 2, '/lo': 1 }],
     [['/log', '/log/.wh.a'], {}],
   ],
-  'a hidden file does not come back (rule 13)': [
+  'never brings back a hidden file (rule 13)': [
     [['/log/a', '/log', '/log/b'], { '/log/b': 3 }],
     [['/log', '/log/a', '/log/.wh.a'], {}],
   ],
@@ -87,17 +87,17 @@ function expectAsReference(images: readonly ImageFiles[][]): void {
 
 /** The group of this part. */
 export function fileSystemGroup(): void {
-  describe('One file system', () => {
+  describe('Merging layers', () => {
     for (const [title, some] of Object.entries(cases)) it(title, () => some.forEach(expectSeen));
 
-    it('an empty file is a file (rule 10)', () => {
+    it('keeps an empty file (rule 10)', () => {
       expect(mergeLayers([{ '/a': 'text', '/b': '' }, { '/a': '' }])).toEqual({
         '/a': '',
         '/b': '',
       });
     });
 
-    it('the layers stay as they are, because other images share them (rules 10 and 11)', () => {
+    it("doesn't modify the layers, which other images share (rules 10 and 11)", () => {
       const layers = layersOf([
         ['/a', '/b'],
         ['/.wh.a', '/c'],
@@ -105,7 +105,7 @@ export function fileSystemGroup(): void {
       expect(copyBack(mergeLayers, layers).args).toEqual([layers]);
     });
 
-    it('random layers (rules 10 to 13)', () => {
+    it('merges random layers (rules 10 to 13)', () => {
       const image = fc.array(randomLayer, { minLength: 2, maxLength: 4 }).map(layersOf);
       fc.assert(fc.property(casesOf(image, 150), expectAsReference), { numRuns: 1 });
     });

@@ -26,7 +26,7 @@ function expectRemoved(
 
 /** The group of this part. */
 export function fullDiskGroup(): void {
-  describe('A full disk', () => {
+  describe('Garbage collection', () => {
     usageTests();
     thresholdTests();
     orderTests();
@@ -36,12 +36,12 @@ export function fullDiskGroup(): void {
 }
 
 function usageTests(): void {
-  it('the images take as much as their layers (rule 14)', () => {
+  it('adds up the sizes of the layers (rule 14)', () => {
     expect(diskUsage([image('a', 1, { one: 5, two: 5 }), image('b', 2, { db: 30 })])).toBe(40);
     expect(diskUsage([])).toBe(0);
   });
 
-  it('a layer counts once, however often it is listed (rule 14)', () => {
+  it('counts a layer once, however often it is listed (rule 14)', () => {
     const a = image('a', 1, { base: 60, one: 5 });
     expect(diskUsage([a, image('b', 2, { two: 7, base: 60 })])).toBe(72);
     expect(diskUsage([{ ...a, layers: [...a.layers, ...a.layers] }])).toBe(65);
@@ -51,18 +51,18 @@ function usageTests(): void {
 function thresholdTests(): void {
   const small = [image('a', 1, { one: 3 }), image('b', 2, { two: 3 }), image('c', 3, { three: 3 })];
 
-  it('images go from the high threshold on, and other bytes count (rule 15)', () => {
+  it('starts removing images at the high threshold, counting otherBytes (rule 15)', () => {
     expectRemoved(small, [], { otherBytes: 75 });
     expectRemoved(small, ['a', 'b'], { otherBytes: 76 });
   });
 
-  it('images go until the low threshold is reached, and no longer (rule 15)', () => {
+  it('stops removing images as soon as the low threshold is reached (rule 15)', () => {
     expectRemoved(small, ['a', 'b'], { otherBytes: 77 });
     expectRemoved(small, ['a', 'b', 'c'], { otherBytes: 78 });
     expectRemoved(small, [], { otherBytes: 41, highPercent: 50, lowPercent: 50 });
   });
 
-  it('the thresholds are percents of a large disk, and nothing is rounded (rule 15)', () => {
+  it('applies the percentages to a large disk without rounding (rule 15)', () => {
     const images = [image('a', 1, { one: 5e9 }), image('b', 2, { two: 5e9 })];
     const large = { capacity: 2e10, highPercent: 75, lowPercent: 50 };
     expectRemoved(images, [], { ...large, otherBytes: 5e9 - 1 });
@@ -79,22 +79,22 @@ function orderTests(): void {
     image('d', 20, { four: 8 }),
   ];
 
-  it('the image that was not used for the longest time goes first (rule 16)', () => {
+  it('removes the least recently used image first (rule 16)', () => {
     expectRemoved(mixed, ['b', 'd']);
   });
 
-  it('an image in use stays, even if the disk stays too full (rules 15 and 16)', () => {
+  it('keeps an image that is in use, even if the disk stays too full (rules 15 and 16)', () => {
     expectRemoved(mixed, ['d', 'a'], { inUse: ['b'] });
     expectRemoved(mixed, ['b'], { inUse: ['a', 'c', 'd'] });
   });
 
-  it('two images with the same time can both go (rule 16)', () => {
+  it('can remove two images with the same lastUsed (rule 16)', () => {
     const images = [image('a', 1, { one: 5 }), image('b', 1, { two: 5 })];
     const removed = imagesToRemove(images, [], { ...disk, otherBytes: 80 });
     expect(sorted(removed)).toEqual(digests(['a', 'b']));
   });
 
-  it('the lists that were given stay as they are (rule 16)', () => {
+  it("doesn't modify the input arrays (rule 16)", () => {
     const args = [mixed, digests(['c']), disk];
     expect(copyBack(imagesToRemove, ...args).args).toEqual(args);
   });
@@ -108,15 +108,15 @@ function sharingTests(): void {
     image('d', 4, { three: 8 }),
   ];
 
-  it('a layer that an image in use has is not freed (rules 14 and 15)', () => {
+  it("doesn't count a layer as freed while an image in use has it (rules 14 and 15)", () => {
     expectRemoved(images, ['a', 'c'], { inUse: ['b'] });
   });
 
-  it('a shared layer is freed with its last image (rules 14 and 15)', () => {
+  it('frees a shared layer with its last image (rules 14 and 15)', () => {
     expectRemoved(images, ['a', 'b']);
   });
 
-  it('an image that frees nothing goes when it is its turn (rule 16)', () => {
+  it('removes an image in its turn even if it frees nothing (rule 16)', () => {
     expectRemoved(images, ['b', 'c'], { inUse: ['a'] });
   });
 }
@@ -145,7 +145,7 @@ const randomNode: fc.Arbitrary<Node> = fc
   ]);
 
 function randomTest(): void {
-  it('random disks (rules 14 to 16)', () => {
+  it('handles random disks (rules 14 to 16)', () => {
     const expectAsReference = (nodes: readonly Node[]) => {
       const found = callAll(nodes.map((args) => ({ on: imagesToRemove, args })));
       for (const [i, node] of nodes.entries()) expect(found[i]).toEqual(reference(...node));

@@ -2,34 +2,34 @@ import { describe, expect, it } from 'vitest';
 import { fullName } from '#exercise/kubelet/image-store';
 
 const cases: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'a short name gets a registry, a folder and a tag (rules 1 to 3)': {
+  'adds a registry, library/ and a tag to a short name (rules 1 to 3)': {
     nginx: 'docker.io/library/nginx:latest',
     redis: 'docker.io/library/redis:latest',
   },
-  'a name without a slash has no registry, whatever it looks like (rule 1)': {
+  'finds no registry in a name without a slash, whatever it looks like (rule 1)': {
     'nginx:1.27': 'docker.io/library/nginx:1.27',
     'my.app': 'docker.io/library/my.app:latest',
     'localhost:5000': 'docker.io/library/localhost:5000',
     localhost: 'docker.io/library/localhost:latest',
   },
-  'a port is no tag (rules 1 and 3)': {
+  "doesn't mistake a port for a tag (rules 1 and 3)": {
     'hub:5000/shop': 'hub:5000/shop:latest',
     'localhost:5000/team/shop': 'localhost:5000/team/shop:latest',
   },
-  'a first part with a dot or a port is the registry, and so is localhost (rule 1)': {
+  'treats a first part with a dot or port, or localhost, as the registry (rule 1)': {
     'quay.io/team/shop:2': 'quay.io/team/shop:2',
     'hub:5000/team/shop:2': 'hub:5000/team/shop:2',
     'localhost/team/shop:2': 'localhost/team/shop:2',
     '10.0.0.7:5000/a/b/c:V2_rc-1': '10.0.0.7:5000/a/b/c:V2_rc-1',
   },
-  'any other first part belongs to the path (rules 1 and 2)': {
+  'treats any other first part as part of the path (rules 1 and 2)': {
     'team/shop:2.1': 'docker.io/team/shop:2.1',
     'team/my.tools/shop:2': 'docker.io/team/my.tools/shop:2',
     'localhost2/shop:2': 'docker.io/localhost2/shop:2',
     'my-localhost/shop:2': 'docker.io/my-localhost/shop:2',
     'library/nginx:2': 'docker.io/library/nginx:2',
   },
-  'only docker.io has the folder library, also if the name says docker.io (rule 2)': {
+  'adds library/ only on docker.io, even when docker.io is spelled out (rule 2)': {
     'quay.io/shop:2': 'quay.io/shop:2',
     'docker.io/nginx:2': 'docker.io/library/nginx:2',
     'docker.io/team/shop:2': 'docker.io/team/shop:2',
@@ -38,7 +38,7 @@ const cases: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'my-docker.io/shop:2': 'my-docker.io/shop:2',
     'localhost/shop:2': 'localhost/shop:2',
   },
-  'a name with a digest has no tag (rule 3)': {
+  'drops the tag from a name with a digest (rule 3)': {
     'nginx@sha256:a1': 'docker.io/library/nginx@sha256:a1',
     'nginx:1.27@sha256:a1': 'docker.io/library/nginx@sha256:a1',
     'hub:5000/shop@sha256:a1': 'hub:5000/shop@sha256:a1',

@@ -22,7 +22,7 @@ function expectPresent(found: StoredImage, image: string, policy: ImagePullPolic
   expect(inOrder(answer)).toEqual(
     inOrder({ outcome: 'Present', digest: found.digest, downloads: [], images }),
   );
-  expect(asked, 'The names that the registry was asked for').toEqual([]);
+  expect(asked, 'The names passed to resolve').toEqual([]);
 }
 
 /** What a pull stores belongs to the next step. */
@@ -33,22 +33,22 @@ function expectPulled(images: StoredImage[], image: string, policy: ImagePullPol
     outcome: 'Pulled',
     digest: newShop.digest,
   });
-  expect(asked, 'The names that the registry was asked for').toEqual([name]);
+  expect(asked, 'The names passed to resolve').toEqual([name]);
 }
 
 function presentTests(): void {
-  it('an image that is present runs, even if its tag has moved (rule 4)', () => {
+  it('uses an image that is present, even if its tag has moved (rule 4)', () => {
     expectPresent(old, shop, 'IfNotPresent');
     expectPresent(stored(newShop, 'quay.io/shop:2'), 'quay.io/shop:2', 'Never');
   });
 
-  it('a short name and a digest find the image, too (rule 4)', () => {
+  it('finds an image by its short name or its digest (rule 4)', () => {
     const nginx = stored(oldShop, 'docker.io/library/nginx:latest');
     expectPresent(nginx, 'nginx', 'IfNotPresent');
     expectPresent(nginx, 'nginx:other@sha256:a1', 'IfNotPresent');
   });
 
-  it('the image that was given keeps its lastUsed (rule 4)', () => {
+  it("doesn't modify lastUsed on the input image (rule 4)", () => {
     const request = { image: shop, policy: 'IfNotPresent' };
     const { args } = copyBack(ensureImage, [old], request, registryWith().resolve, now);
     expect(args[0]).toEqual([old]);
@@ -56,18 +56,18 @@ function presentTests(): void {
 }
 
 function pullTests(): void {
-  it('an image that is not present is pulled by its full name (rule 6)', () => {
+  it('pulls a missing image by its full name (rule 6)', () => {
     expectPulled([], 'nginx', 'IfNotPresent', 'docker.io/library/nginx:latest');
     expectPulled([], shop, 'Always');
   });
 
-  it('an image with a similar name is not the image (rules 4 and 6)', () => {
+  it("doesn't match an image with a similar name (rules 4 and 6)", () => {
     for (const name of ['quay.io/shop:10', 'quay.io/shop:2', 'my.quay.io/shop:1'])
       expectPulled([stored(oldShop, name)], shop, 'IfNotPresent');
     expectPulled([stored(newShop, shop)], 'quay.io/other@sha256:b2', 'IfNotPresent');
   });
 
-  it('Always asks the registry, even if the image is present (rule 6)', () => {
+  it('contacts the registry with Always, even if the image is present (rule 6)', () => {
     expectPulled([old], shop, 'Always');
     expectPulled([stored(newShop, shop)], shop, 'Always');
     expectPulled([stored(newShop, shop)], 'quay.io/shop@sha256:b2', 'Always');
@@ -75,7 +75,7 @@ function pullTests(): void {
 }
 
 function errorTests(): void {
-  it('Never does not ask for an image that is not present (rules 5 and 6)', () => {
+  it("doesn't pull a missing image with Never (rules 5 and 6)", () => {
     const { resolve, asked } = registryWith(newShop);
     const answer = ensureImage([database], { image: shop, policy: 'Never' }, resolve, now);
     expect(inOrder(answer)).toEqual({
@@ -83,17 +83,21 @@ function errorTests(): void {
       downloads: [],
       images: [database],
     });
-    expect(asked, 'The names that the registry was asked for').toEqual([]);
+    expect(asked, 'The names passed to resolve').toEqual([]);
   });
 
   for (const [title, policy, images] of [
-    ['a pull without an answer changes nothing', 'IfNotPresent', [database]],
-    ['Always fails without an answer, even if the image is present', 'Always', [old, database]],
+    ['changes nothing when a pull fails', 'IfNotPresent', [database]],
+    [
+      'fails with Always when the pull fails, even if the image is present',
+      'Always',
+      [old, database],
+    ],
   ] as const)
     it(`${title} (rule 6)`, () => {
       const { resolve, asked } = registryWith();
       const answer = ensureImage(images, { image: shop, policy }, resolve, now);
       expect(inOrder(answer)).toEqual({ outcome: 'ErrImagePull', downloads: [], images });
-      expect(asked, 'The names that the registry was asked for').toEqual([shop]);
+      expect(asked, 'The names passed to resolve').toEqual([shop]);
     });
 }

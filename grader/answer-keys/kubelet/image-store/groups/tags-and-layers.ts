@@ -35,7 +35,7 @@ const large = manifest('c3', { base: 60, libs: 9, v1: 5 });
 const repeating = { ...newShop, layers: [...newShop.layers, ...newShop.layers] };
 
 const pulls: Readonly<Record<string, readonly Pull[]>> = {
-  'a new image is stored with two names, and its layers are downloaded (rules 7 to 9)': [
+  'stores a new image under two names and downloads its layers (rules 7 to 9)': [
     { before: [], answer: newShop, downloads: ['base', 'v2'], after: [pulled] },
     {
       before: [database],
@@ -45,7 +45,7 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       after: [database, stored(oldShop, 'docker.io/library/nginx:latest', now)],
     },
   ],
-  'a layer that any image has is not downloaded (rule 9)': [
+  "doesn't download a layer that any image already has (rule 9)": [
     {
       before: sharing,
       answer: large,
@@ -53,7 +53,7 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       after: [...sharing, stored(large, shop, now)],
     },
   ],
-  'a layer that an image lists twice is downloaded once (rule 9)': [
+  'downloads a layer once, even if the image lists it twice (rule 9)': [
     {
       before: [],
       answer: repeating,
@@ -61,10 +61,10 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       after: [stored(repeating, shop, now)],
     },
   ],
-  'an image that is pulled again only gets a new lastUsed (rules 7 to 9)': [
+  'only updates lastUsed when an image is pulled again (rules 7 to 9)': [
     { before: [stored(newShop, shop)], answer: newShop, downloads: [], after: [pulled] },
   ],
-  'a second name of an image makes no second image (rules 7 and 8)': [
+  'adds a second name to an image without duplicating it (rules 7 and 8)': [
     {
       before: [database, stored(newShop, 'hub:5000/copy:1')],
       answer: newShop,
@@ -75,7 +75,7 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       ],
     },
   ],
-  'a tag that has moved leaves the old image, and this image stays (rules 7 and 8)': [
+  'takes a moved tag off the old image, but keeps that image (rules 7 and 8)': [
     {
       before: [old],
       answer: newShop,
@@ -83,7 +83,7 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       after: [{ ...old, names: [oldByDigest] }, pulled],
     },
   ],
-  'a tag can move to an image that the node has, and other tags stay (rules 7 and 8)': [
+  'moves a tag to an image the node already has, keeping other tags (rules 7 and 8)': [
     {
       before: [
         { ...newShop, names: [newByDigest], lastUsed: 50 },
@@ -94,7 +94,7 @@ const pulls: Readonly<Record<string, readonly Pull[]>> = {
       after: [{ ...old, names: [otherTag, oldByDigest] }, pulled],
     },
   ],
-  'a pull by digest gives one name, and moves no tag (rule 8)': [
+  'adds one name and moves no tag after a pull by digest (rule 8)': [
     {
       before: [old],
       image: `${shop}@sha256:b2`,
@@ -117,7 +117,7 @@ export function tagsAndLayersGroup(): void {
   describe('Tags and layers', () => {
     for (const [title, cases] of Object.entries(pulls)) it(title, () => cases.forEach(expectPull));
 
-    it('IfNotPresent stores a pulled image in the same way (rules 7 to 9)', () => {
+    it('stores a pulled image the same way with IfNotPresent (rules 7 to 9)', () => {
       const before = [stored(newShop, otherTag)];
       const { resolve } = registryWith(newShop);
       const found = ensureImage(before, { image: shop, policy: 'IfNotPresent' }, resolve, now);
@@ -127,7 +127,7 @@ export function tagsAndLayersGroup(): void {
       );
     });
 
-    it('a pull does not change the images that were given (rules 7 and 8)', () => {
+    it("doesn't modify the input images during a pull (rules 7 and 8)", () => {
       const request = { image: shop, policy: 'Always' };
       for (const images of [[old], [old, stored(newShop, otherTag)]]) {
         const { args } = copyBack(ensureImage, images, request, registryWith(newShop).resolve, now);

@@ -31,25 +31,25 @@ function conditionsTests(): void {
     };
   };
 
-  it('a new condition comes last (rules 1 and 2)', () => {
+  it('appends a new condition (rules 1 and 2)', () => {
     const fresh = makeFresh('True');
     const after = { ...fresh, lastHeartbeatTime: now, lastTransitionTime: now };
     expect(withCondition([], fresh, start)).toEqual([after]);
     const other = makeOld('False', 'DiskPressure');
     expect(withCondition([other], fresh, start)).toEqual([other, after]);
     const alike = makeOld('True', 'ReadyForDisks');
-    const message = 'ReadyForDisks is another type than Ready';
+    const message = 'ReadyForDisks is a different type from Ready';
     expect(withCondition([alike], fresh, start), message).toEqual([alike, after]);
   });
 
-  it('the same status: only the heartbeat moves (rule 2)', () => {
+  it('updates only the heartbeat time when the status is unchanged (rule 2)', () => {
     expect(findTimes(makeOld(), 'True')).toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: early,
     });
   });
 
-  it('another status is a transition (rule 2)', () => {
+  it('updates the transition time when the status changes (rule 2)', () => {
     for (const [before, after] of [
       ['False', 'True'],
       ['Unknown', 'True'],
@@ -61,23 +61,23 @@ function conditionsTests(): void {
       });
   });
 
-  it('an absent time of transition stays absent while the status is the same (rule 2)', () => {
+  it('leaves a missing transition time unset while the status is unchanged (rule 2)', () => {
     const { lastTransitionTime: _, ...timeless } = makeOld();
     expect(findTimes(timeless, 'True'), 'The same status').toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: undefined,
     });
-    expect(findTimes(timeless, 'False'), 'Another status').toEqual({
+    expect(findTimes(timeless, 'False'), 'A different status').toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: now,
     });
   });
 
-  it('the condition keeps its place, and others stay as they are (rule 1)', () => {
+  it('keeps the condition in its position and leaves the others alone (rule 1)', () => {
     const [first, last] = [makeOld('True', 'A'), makeOld('False', 'Z')];
     const after = withCondition([first, makeOld(), last], makeFresh('False'), start + 999);
     expect(after.map(({ type }) => type)).toEqual(['A', 'Ready', 'Z']);
-    expect([after[0], after[2]], 'The others').toEqual([first, last]);
+    expect([after[0], after[2]], 'The other conditions').toEqual([first, last]);
     expect(after[1]).toEqual({
       ...makeFresh('False'),
       lastHeartbeatTime: now,
@@ -85,11 +85,11 @@ function conditionsTests(): void {
     });
   });
 
-  it('the argument is not changed (rule 1)', () => {
+  it("doesn't modify its argument (rule 1)", () => {
     for (const status of ['True', 'False']) {
       const before = [makeOld('False', 'DiskPressure'), makeOld()];
       const { args } = copyBack(withCondition, before, makeFresh(status), start);
-      expect(args[0], 'The conditions that it was given').toEqual(before);
+      expect(args[0], 'The input conditions after the call').toEqual(before);
     }
   });
 }

@@ -26,7 +26,7 @@ function reportAll(...observations: [PressureType[], number][]): string[][] {
 function pressureTests(): void {
   const memory: PressureType[] = ['MemoryPressure'];
 
-  it('begins at once and ends five minutes after it was last seen (rule 3)', () => {
+  it('reports a pressure immediately, and clears it five minutes after it was last seen (rule 3)', () => {
     expect(reportAll([[], 0], [memory, 1000], [[], 2000])).toEqual([[], memory, memory]);
     const ends = reportAll([memory, 0], [[], 5 * minute - 1], [[], 5 * minute]);
     expect(ends, 'At the start, 1 ms before 5 minutes, after 5 minutes').toEqual([
@@ -36,16 +36,16 @@ function pressureTests(): void {
     ]);
   });
 
-  it('ends on every day of the year (rule 3)', () => {
+  it('clears a pressure on any day of the year (rule 3)', () => {
     // At the first moment, the last 32 bits of the time begin again at 0. At the second one, they become a negative number.
     for (const moment of [415 * 2 ** 32, 415 * 2 ** 32 + 2 ** 31]) {
       const { memory: before } = observePressures({}, memory, moment - minute);
-      const message = `Seen a minute before ${moment} ms, asked 5 minutes after it`;
+      const message = `Seen a minute before ${moment} ms, checked 5 minutes after it`;
       expect(observePressures(before, [], moment + 5 * minute).pressures, message).toEqual([]);
     }
   });
 
-  it('counts from the last time, not from the first (rule 3)', () => {
+  it('counts from when a pressure was last seen, not first seen (rule 3)', () => {
     const seenTwice = reportAll(
       ...([
         [memory, 0],
@@ -62,7 +62,7 @@ function pressureTests(): void {
     ]);
   });
 
-  it('each pressure has a time of its own (rule 3)', () => {
+  it('tracks each pressure separately (rule 3)', () => {
     const reported = reportAll(
       ...([
         [['DiskPressure'], 0],
@@ -79,7 +79,7 @@ function pressureTests(): void {
     ]);
   });
 
-  it('several pressures can be seen at once, and one that has ended can begin again (rule 3)', () => {
+  it('handles several pressures at once, and one that returns after clearing (rule 3)', () => {
     const both: PressureType[] = ['DiskPressure', 'MemoryPressure'];
     const reported = reportAll(
       [both, 0],
@@ -91,7 +91,7 @@ function pressureTests(): void {
     expect(reported).toEqual([both, both, [], memory, memory]);
   });
 
-  it('the arguments are not changed (rule 4)', () => {
+  it("doesn't modify its arguments (rule 4)", () => {
     const before = { ...observePressures({}, memory, start).memory };
     const { args } = copyBack(observePressures, before, ['DiskPressure'], start + 1);
     expect(args).toEqual([before, ['DiskPressure'], start + 1]);

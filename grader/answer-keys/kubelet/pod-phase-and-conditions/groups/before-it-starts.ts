@@ -3,8 +3,8 @@ import { type Case, expectPhases } from '../expected.ts';
 import type { Known } from '../pods.ts';
 
 export function testBeforeItStarts(): void {
-  describe('Before it starts', () => {
-    it('an init container that runs or has not started keeps the Pod Pending (rule 8)', () => {
+  describe('Init containers', () => {
+    it("stays Pending while an init container is running or hasn't started (rule 8)", () => {
       const pending: Known[] = ['runs', 'waits', 'says nothing', null];
       expectPhases([
         [{ init: { init: 'runs' }, main: { app: 'runs' } }, 'Pending'],
@@ -16,7 +16,7 @@ export function testBeforeItStarts(): void {
       ]);
     });
 
-    it('one that has ended well is in nobody’s way (rule 8)', () => {
+    it('ignores an init container that succeeded (rule 8)', () => {
       expectPhases([
         [{ init: { init: 'ended 0' }, main: { app: 'runs' } }, 'Running'],
         [{ init: { init: 'ended 0' }, main: { app: 'waits' } }, 'Pending'],
@@ -24,7 +24,7 @@ export function testBeforeItStarts(): void {
       ]);
     });
 
-    it('one that fails fails the Pod with Never, and with no other policy (rule 7)', () => {
+    it('fails the Pod for a failed init container only with Never (rule 7)', () => {
       const cases: Known[] = ['ended 1', 'waits after 1'];
       expectPhases(
         cases.flatMap((init): Case[] => [
@@ -36,7 +36,7 @@ export function testBeforeItStarts(): void {
       );
     });
 
-    it('a failure goes before all else (rules 7, 8)', () => {
+    it('gives a failed init container precedence over everything else (rules 7, 8)', () => {
       expectPhases([
         [{ policy: 'Never', init: { a: 'ended 1', b: 'waits' }, main: { app: 'runs' } }, 'Failed'],
         [{ policy: 'Never', init: { a: 'runs', b: 'ended 1' }, main: { app: null } }, 'Failed'],
@@ -44,7 +44,7 @@ export function testBeforeItStarts(): void {
       ]);
     });
 
-    it('one that has stopped in another way leaves the phase to the containers (rules 7, 8)', () => {
+    it('lets the containers decide when an init container stopped in any other way (rules 7, 8)', () => {
       expectPhases([
         [{ policy: 'OnFailure', init: { init: 'ended 1' }, main: { app: 'runs' } }, 'Running'],
         [
@@ -56,13 +56,13 @@ export function testBeforeItStarts(): void {
       expectPhases([[{ init: { init: 'ended 1' }, main: { app: 'ended 0' } }, 'Succeeded']], true);
     });
 
-    it('each init container counts, not only the first or the last (rule 8)', () => {
+    it('checks every init container, not just the first or last (rule 8)', () => {
       expectPhases([
         [{ init: { a: 'ended 0', b: 'waits', c: 'ended 0' }, main: { app: 'runs' } }, 'Pending'],
       ]);
     });
 
-    it('also when the Pod was stopped for good (rules 6 to 8)', () => {
+    it('checks init containers even when ended is true (rules 6 to 8)', () => {
       expectPhases(
         [
           [{ init: { init: 'runs' }, main: { app: 'waits' } }, 'Pending'],

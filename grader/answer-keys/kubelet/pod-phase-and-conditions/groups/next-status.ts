@@ -27,8 +27,8 @@ function askConditions(pod: Pod): ReturnType<typeof conditionsOf> {
 }
 
 export function testNextStatus(): void {
-  describe('The next status', () => {
-    it('has phase, class and the kubelet’s four conditions (rules 13 to 16)', () => {
+  describe('Status updates', () => {
+    it("includes the phase, the QoS class and the kubelet's four conditions (rules 13 to 16)", () => {
       const found = nextStatus(podOf({ main: { app: 'ready' } }), now, false);
       expect([found.phase, found.qosClass]).toEqual(['Running', 'BestEffort']);
       const yes = { status: 'True', lastTransitionTime: nowText };
@@ -38,22 +38,22 @@ export function testNextStatus(): void {
         ContainersReady: yes,
         PodScheduled: yes,
       });
-      expect(found.conditions, 'Each type once').toHaveLength(4);
+      expect(found.conditions, 'One condition of each type').toHaveLength(4);
     });
 
-    it('keeps the rest of the status, and conditions of others (rules 14, 16)', () => {
+    it("keeps the rest of the status and other components' conditions (rules 14, 16)", () => {
       const lb = { type: 'lb', status: 'False', reason: 'NoTarget', lastTransitionTime: earlier };
       const pod = podOf({ main: { app: 'ready' }, gates: ['lb'], conditions: [lb] });
       Object.assign(pod.status!, { podIP: '10.0.0.7', reason: 'NodeLost', message: 'n1' });
       const found = nextStatus(pod, now, false);
       const { conditions: _, ...others } = pod.status!;
-      expect(found, 'All fields that the Pod had before').toMatchObject(others);
+      expect(found, "The Pod's existing fields").toMatchObject(others);
       const { type, ...rest } = lb;
-      expect(conditionsOf(found)[type], 'A condition that is not the kubelet’s').toEqual(rest);
+      expect(conditionsOf(found)[type], "Another component's condition").toEqual(rest);
       expect(conditionsOf(found).Ready).toMatchObject({ reason: 'ReadinessGatesNotReady' });
     });
 
-    it('conditions of others stay, whatever their names are (rule 14)', () => {
+    it("keeps other components' conditions, whatever their names (rule 14)", () => {
       const types = ['Ready2', 'ReadyToServe', 'lb', 'Pod', 'constructor'];
       const conditions = types.map((type) => since(type, 'True'));
       const found = nextStatus(podOf({ main: { app: 'ready' }, conditions }), now, false);
@@ -61,7 +61,7 @@ export function testNextStatus(): void {
       expect(typesOf(found)).toEqual([...types, ...own].sort());
     });
 
-    it('a new Pod with an old name is another Pod (rules 13 to 16)', () => {
+    it('treats a new Pod that reuses a name as a different Pod (rules 13 to 16)', () => {
       const make = (uid: string, cpu?: string) => {
         const pod = podOf({ main: { app: 'ready' } });
         pod.metadata = { namespace: 'shop', name: 'db-0', uid };
@@ -73,17 +73,17 @@ export function testNextStatus(): void {
       const found = nextStatus(make('2', '1'), now, false);
       expect(found.phase, 'The old Pod has failed').toBe('Running');
       expect(found.qosClass, 'The old Pod was BestEffort').toBe('Burstable');
-      expect(conditionsOf(found).Ready?.lastTransitionTime, 'It is new').toBe(nowText);
+      expect(conditionsOf(found).Ready?.lastTransitionTime, 'The Pod is new').toBe(nowText);
     });
 
-    it('the class is for life (rule 16)', () => {
+    it('never changes the QoS class (rule 16)', () => {
       const pod = podOf({ main: { app: 'ready' } });
       pod.status!.qosClass = 'Guaranteed';
       const found = nextStatus(pod, now, false);
       expect(found.qosClass, 'It was Guaranteed when the Pod was created').toBe('Guaranteed');
     });
 
-    it('a condition remembers since when it has its status (rule 15)', () => {
+    it('updates lastTransitionTime only when the status changes (rule 15)', () => {
       const conditions = [since('Ready', 'False'), since('ContainersReady', 'True')];
       const found = nextStatus(podOf({ main: { app: 'ready' }, conditions }), now, false);
       expect(conditionsOf(found), 'Before: Ready False, ContainersReady True').toMatchObject({
@@ -92,7 +92,7 @@ export function testNextStatus(): void {
       });
     });
 
-    it('another reason is no transition (rule 15)', () => {
+    it("doesn't treat a new reason as a transition (rule 15)", () => {
       const before = { ...since('Ready', 'False'), reason: 'ContainersNotReady', message: 'x' };
       const pod = podOf({ policy: 'Never', main: { app: 'ended 1' }, conditions: [before] });
       expect(conditionsOf(nextStatus(pod, now, false)).Ready).toEqual({
@@ -102,7 +102,7 @@ export function testNextStatus(): void {
       });
     });
 
-    it('another message is no transition (rules 14, 15)', () => {
+    it("doesn't treat a new message as a transition (rules 14, 15)", () => {
       const unready = (names: string) => ({
         status: 'False',
         reason: 'ContainersNotReady',
@@ -111,10 +111,10 @@ export function testNextStatus(): void {
       });
       const conditions = [{ type: 'Ready', ...unready('app log') }];
       const { Ready } = askConditions(podOf({ main: { app: 'runs', log: 'ready' }, conditions }));
-      expect(Ready, 'log has become ready, but app has not').toEqual(unready('app'));
+      expect(Ready, "log has become ready, but app hasn't").toEqual(unready('app'));
     });
 
-    it('the first status is a transition, and so is one after Unknown (rule 15)', () => {
+    it('treats the first status, and a change from Unknown, as a transition (rule 15)', () => {
       for (const [app, status] of [
         ['ready', 'True'],
         ['runs', 'False'],
@@ -125,7 +125,7 @@ export function testNextStatus(): void {
         }
     });
 
-    it('a Pod that has succeeded or failed stays so (rules 13, 14)', () => {
+    it('keeps a Succeeded or Failed phase (rules 13, 14)', () => {
       for (const [phase, reason] of [
         ['Succeeded', 'PodCompleted'],
         ['Failed', 'PodFailed'],
@@ -136,43 +136,43 @@ export function testNextStatus(): void {
         );
         const pod = podOf({ phase, main: { app: 'runs' }, conditions });
         const found = nextStatus(pod, now, false);
-        expect(found.phase, `It was ${phase}, and a container runs`).toBe(phase);
-        expect(conditionsOf(found).Ready?.reason, `The reason of Ready (${phase})`).toBe(reason);
+        expect(found.phase, `It was ${phase}, and a container is running`).toBe(phase);
+        expect(conditionsOf(found).Ready?.reason, `The reason on Ready (${phase})`).toBe(reason);
       }
       for (const phase of ['Pending', 'Running']) {
         const found = nextStatus(podOf({ phase, main: { app: 'waits' } }), now, false);
-        expect(found.phase, `It was ${phase}, and a container waits`).toBe('Pending');
+        expect(found.phase, `It was ${phase}, and a container is waiting`).toBe('Pending');
       }
     });
 
-    it('knows when the Pod has ended (rules 6, 13)', () => {
+    it('takes ended into account (rules 6, 13)', () => {
       const pod = podOf({ main: { app: 'ended 0' } });
       expect(nextStatus(pod, now, false).phase, 'ended: false').toBe('Running');
       expect(nextStatus(pod, now, true).phase, 'ended: true').toBe('Succeeded');
     });
 
-    it('the Pod that was given is not changed (rule 16)', () => {
+    it("doesn't modify the Pod (rule 16)", () => {
       const given = podOf({ main: { app: 'ready' }, conditions: [since('Ready', 'False')] });
       const after = copyBack(nextStatus, given, now, false).args[0];
-      expect(after, 'The Pod afterwards').toEqual(given);
+      expect(after, 'The Pod after the call').toEqual(given);
     });
 
-    it('the conditions are those of the new phase (rule 14)', () => {
+    it('computes the conditions from the new phase (rule 14)', () => {
       const pod = podOf({ policy: 'Never', phase: 'Running', main: { app: 'ended 0' } });
       const found = nextStatus(pod, now, false);
-      expect(found.phase, 'It was Running, and app has ended with 0').toBe('Succeeded');
-      expect(conditionsOf(found).Ready?.reason, 'The reason of Ready').toBe('PodCompleted');
+      expect(found.phase, 'It was Running, and app has exited with 0').toBe('Succeeded');
+      expect(conditionsOf(found).Ready?.reason, 'The reason on Ready').toBe('PodCompleted');
     });
 
-    it('told again, it says the same (rules 13 to 16)', () => {
+    it('returns the same status when called again (rules 13 to 16)', () => {
       const pod = podOf({ policy: 'OnFailure', main: { app: 'ended 1', log: 'runs' } });
       const first = nextStatus(pod, now, false);
       const again = nextStatus({ ...pod, status: first }, now + 60_000, false);
-      expect(typesOf(again), 'The types of its conditions, a minute later').toEqual(typesOf(first));
+      expect(typesOf(again), 'The condition types, a minute later').toEqual(typesOf(first));
       for (const [type, condition] of Object.entries(conditionsOf(first)))
         expect(conditionsOf(again)[type], `${type}, a minute later`).toEqual(condition);
       const rest = (status: PodStatus) => ({ ...status, conditions: [] });
-      expect(rest(again), 'All but the conditions, a minute later').toEqual(rest(first));
+      expect(rest(again), 'Everything except the conditions, a minute later').toEqual(rest(first));
     });
   });
 }

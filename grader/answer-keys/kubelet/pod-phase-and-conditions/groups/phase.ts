@@ -5,7 +5,7 @@ import { ended, podOf } from '../pods.ts';
 
 export function testPhase(): void {
   describe('Phase', () => {
-    it('while a container has not started, the Pod is Pending (rule 2)', () => {
+    it("is Pending while any container hasn't started (rule 2)", () => {
       expectPhases([
         ...underAll({ app: 'waits' }, 'Pending'),
         ...underAll({ app: 'runs', log: 'waits' }, 'Pending'),
@@ -13,7 +13,7 @@ export function testPhase(): void {
       ]);
     });
 
-    it('one that runs is enough for Running, whatever became of the others (rule 3)', () => {
+    it('is Running if one container is running, however the others exited (rule 3)', () => {
       expectPhases([
         ...underAll({ app: 'runs' }, 'Running'),
         ...underAll({ app: 'runs', log: 'ended 1' }, 'Running'),
@@ -21,7 +21,7 @@ export function testPhase(): void {
       ]);
     });
 
-    it('a container of which nothing is known has not started (rules 1, 2)', () => {
+    it('treats a container with no known state as not started (rules 1, 2)', () => {
       expectPhases([
         ...underAll({ app: null }, 'Pending'),
         ...underAll({ app: 'says nothing' }, 'Pending'),
@@ -33,18 +33,18 @@ export function testPhase(): void {
       expect(podPhase(pod, false), 'A Pod without a status').toBe('Pending');
     });
 
-    it('one that waits after a crash has started before (rules 1, 3)', () => {
+    it('treats a container that is waiting after a crash as started (rules 1, 3)', () => {
       expectPhases([
         ...underAll({ app: 'runs', log: 'waits after 1' }, 'Running'),
         ...underAll({ app: 'waits after 0', log: 'runs' }, 'Running'),
       ]);
     });
 
-    it('the last end counts only for a container that waits (rules 1, 2)', () => {
+    it('uses lastState only for a waiting container (rules 1, 2)', () => {
       expectPhases(underAll({ app: 'runs', log: 'says nothing after 1' }, 'Pending'));
     });
 
-    it('only the state and the last end say whether a container has started (rules 1 to 3)', () => {
+    it('decides whether a container has started from its state and last termination alone (rules 1 to 3)', () => {
       const pulling = { state: { waiting: { reason: 'ImagePullBackOff' } } };
       expectPhases([
         [{ main: { app: 'runs' }, app: { started: false } }, 'Running'],
@@ -54,17 +54,17 @@ export function testPhase(): void {
       ]);
     });
 
-    it('statuses are found by name, in any order', () => {
+    it('finds statuses by name, in any order', () => {
       const pod = podOf({ main: { app: 'runs', log: 'ended 0' } });
       const statuses = pod.status!.containerStatuses!;
       statuses.reverse();
       statuses.unshift({ ...statuses[0]!, name: 'gone', state: { waiting: {} } });
-      expect(podPhase(pod, false), 'With the status of a container that is not in the spec').toBe(
+      expect(podPhase(pod, false), 'With a status for a container that is not in the spec').toBe(
         'Running',
       );
     });
 
-    it('the phase that the Pod had does not matter', () => {
+    it("ignores the Pod's previous phase", () => {
       expectPhases([
         [{ phase: 'Running', main: { app: 'waits' } }, 'Pending'],
         [{ phase: 'Pending', main: { app: 'runs' } }, 'Running'],

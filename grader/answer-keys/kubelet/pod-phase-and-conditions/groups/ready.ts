@@ -15,11 +15,11 @@ function makeGatedPod(...conditions: PodCondition[]) {
 
 export function testReady(): void {
   describe('Ready', () => {
-    it('a Pod is ready when its containers are (rules 11, 12)', () => {
+    it('is ready when all its containers are (rules 11, 12)', () => {
       expect(podReady(podOf({ main: { app: 'ready' } }), 'Running')).toEqual(isReady);
     });
 
-    it('a Pod is as unready as its containers, with their reason and message (rule 11)', () => {
+    it("copies the reason and message when containers aren't ready (rule 11)", () => {
       const scene: Scene = { main: { app: 'runs', log: 'ready' }, gates: ['lb'] };
       expect(podReady(podOf(scene), 'Running')).toEqual({
         type: 'Ready',
@@ -29,7 +29,7 @@ export function testReady(): void {
       });
     });
 
-    it('a Pod that is over is not ready, whatever its containers say (rule 11)', () => {
+    it('is never ready in a terminal phase, whatever its containers report (rule 11)', () => {
       const pod = podOf({ phase: 'Running', main: { app: 'ready' } });
       const over = { type: 'Ready', status: 'False' };
       const [failed, succeeded] = callAll(
@@ -39,7 +39,7 @@ export function testReady(): void {
       expect(succeeded, 'The phase is Succeeded').toEqual({ ...over, reason: 'PodCompleted' });
     });
 
-    it('each readiness gate needs its condition, with the status True (rule 12)', () => {
+    it('requires a True condition for every readiness gate (rule 12)', () => {
       expect(podReady(makeGatedPod(lb, dns), 'Running'), 'Both are True').toEqual(isReady);
       const closed = { type: 'Ready', status: 'False', reason: 'ReadinessGatesNotReady' };
       for (const status of ['False', 'Unknown']) {
@@ -53,7 +53,7 @@ export function testReady(): void {
       expect(fresh, 'The Pod has no conditions').toMatchObject(closed);
     });
 
-    it('only its containers and its gates decide whether a Pod is ready (rules 11, 12)', () => {
+    it('depends only on the containers and the readiness gates (rules 11, 12)', () => {
       const main = { app: 'ready' } as const;
       const conditions = [lb, { type: 'example.com/backup', status: 'False' }];
       const pods = [
@@ -67,24 +67,24 @@ export function testReady(): void {
       expect(deleted, 'The Pod has a deletionTimestamp, and app is still ready').toEqual(isReady);
     });
 
-    it('a gate can have any name (rule 12)', () => {
+    it('handles any gate name (rule 12)', () => {
       const pod = podOf({ main: { app: 'ready' }, gates: ['constructor'], conditions: [lb] });
-      expect(podReady(pod, 'Running'), 'There is no condition constructor').toMatchObject({
+      expect(podReady(pod, 'Running'), 'There is no condition named constructor').toMatchObject({
         status: 'False',
         reason: 'ReadinessGatesNotReady',
       });
     });
 
-    it('the message names each gate that is missing (rule 12)', () => {
+    it('names every missing gate in the message (rule 12)', () => {
       const { message } = podReady(makeGatedPod(lb), 'Running');
-      expect(message, 'The message without a condition dns').toContain('dns');
+      expect(message, 'The message when the dns condition is missing').toContain('dns');
       const none = podReady(makeGatedPod(), 'Running');
-      expect(none.message, 'The message without conditions').toMatch(/lb.*dns|dns.*lb/s);
+      expect(none.message, 'The message when there are no conditions').toMatch(/lb.*dns|dns.*lb/s);
     });
 
-    it('the Pod is not changed', () => {
+    it("doesn't modify the Pod", () => {
       const pod = makeGatedPod(lb);
-      expect(copyBack(podReady, pod, 'Running').args[0], 'The Pod afterwards').toEqual(pod);
+      expect(copyBack(podReady, pod, 'Running').args[0], 'The Pod after the call').toEqual(pod);
     });
   });
 }

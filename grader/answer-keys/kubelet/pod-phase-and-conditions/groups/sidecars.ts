@@ -9,7 +9,7 @@ import { allKnown, type Known, podOf, type Scene, told } from '../pods.ts';
 
 export function testSidecars(): void {
   describe('Sidecars', () => {
-    it('a sidecar that runs beside the others does not make the Pod Pending (rules 9, 10)', () => {
+    it("isn't Pending because of a sidecar running alongside the containers (rules 9, 10)", () => {
       expectPhases([
         [{ init: { side: 'runs, started' }, main: { app: 'runs' } }, 'Running'],
         [{ init: { side: 'runs' }, main: { app: 'runs' } }, 'Running'],
@@ -19,7 +19,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('a new Pod is Pending until its sidecar is started (rule 9)', () => {
+    it('keeps a new Pod Pending until its sidecar has started (rule 9)', () => {
       expectPhases([
         [{ init: { side: 'runs' }, main: { app: 'waits' } }, 'Pending'],
         [{ init: { side: 'runs' }, main: { app: null } }, 'Pending'],
@@ -29,7 +29,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('a sidecar that has not started makes even a running Pod Pending (rules 2, 10)', () => {
+    it("is Pending if a sidecar hasn't started, even with running containers (rules 2, 10)", () => {
       expectPhases([
         [{ init: { side: 'waits' }, main: { app: 'runs' } }, 'Pending'],
         [{ init: { side: null }, main: { app: 'runs' } }, 'Pending'],
@@ -37,7 +37,7 @@ export function testSidecars(): void {
       ]);
     });
 
-    it('a sidecar that runs keeps the Pod Running (rules 3, 10)', () => {
+    it('stays Running while a sidecar is running (rules 3, 10)', () => {
       const done: Case[] = [
         [{ policy: 'Never', init: { side: 'runs' }, main: { app: 'ended 0' } }, 'Running'],
         [{ policy: 'Never', init: { side: 'runs, started' }, main: { app: 'ended 1' } }, 'Running'],
@@ -46,7 +46,7 @@ export function testSidecars(): void {
       expectPhases(done, true);
     });
 
-    it('a sidecar that has stopped counts for nothing (rule 10)', () => {
+    it('ignores a stopped sidecar (rule 10)', () => {
       const stopped: Known[] = ['ended 0', 'ended 1', 'waits after 0', 'waits after 1'];
       expectPhases(
         stopped.flatMap((side): Case[] => [
@@ -59,7 +59,7 @@ export function testSidecars(): void {
       expectPhases([[{ init: { side: 'ended 1' }, main: { app: 'ended 0' } }, 'Succeeded']], true);
     });
 
-    it('each state of an init container and of a sidecar, under each policy (rules 7 to 10)', () => {
+    it('handles every init container and sidecar state under every policy (rules 7 to 10)', () => {
       const scenes = (['Always', 'OnFailure', 'Never'] as const).flatMap((policy) =>
         allKnown.flatMap((known): Scene[] => [
           { policy, init: { init: known, side: 'ended 1' }, main: { app: 'ended 0' } },
@@ -74,19 +74,19 @@ export function testSidecars(): void {
         );
     });
 
-    it('an init container is a sidecar by its own policy, not by that of the Pod', () => {
+    it("identifies a sidecar by its own restartPolicy, not the Pod's", () => {
       const pod = podOf({
         policy: 'Always',
         init: { init: 'runs' },
         main: { app: 'waits after 1' },
       });
-      expect(podPhase(pod, false), 'A plain init container that runs').toBe('Pending');
+      expect(podPhase(pod, false), 'A regular init container that is running').toBe('Pending');
       pod.spec!.initContainers![0]!.restartPolicy = 'Always';
       pod.status!.initContainerStatuses![0]!.started = true;
-      expect(podPhase(pod, false), 'The same as a sidecar that is started').toBe('Running');
+      expect(podPhase(pod, false), 'The same container as a started sidecar').toBe('Running');
     });
 
-    it('the phase of random Pods is what the rules say (rules 1 to 10)', () => {
+    it('computes the right phase for random Pods (rules 1 to 10)', () => {
       const property = fc.property(casesOf(anyPod, 400), (pods) => {
         const found = batch(
           podPhase,
@@ -125,5 +125,5 @@ const anyPod: fc.Arbitrary<Asked> = fc
   });
 
 function describePod({ scene, ended }: Asked): string {
-  return `${told(scene)}${ended ? '; the argument ended is true' : ''}`;
+  return `${told(scene)}${ended ? '; ended is true' : ''}`;
 }

@@ -3,15 +3,15 @@ import { type Case, expectPhases, underAll } from '../expected.ts';
 import { ended, type Known, type Scene } from '../pods.ts';
 
 export function testWhenItEnds(): void {
-  describe('When it ends', () => {
-    it('without Always, a Pod has Succeeded when all containers have (rule 5)', () => {
+  describe('Stopped containers', () => {
+    it('is Succeeded when all containers have succeeded, unless the policy is Always (rule 5)', () => {
       expectPhases([
         [{ policy: 'Never', main: { app: 'ended 0', log: 'ended 0' } }, 'Succeeded'],
         [{ policy: 'OnFailure', main: { app: 'ended 0', log: 'ended 0' } }, 'Succeeded'],
       ]);
     });
 
-    it('with Always, or no policy, a Pod whose containers have all stopped is Running (rule 4)', () => {
+    it('is Running when all containers have stopped, with Always or no policy (rule 4)', () => {
       expectPhases([
         [{ policy: 'Always', main: { app: 'ended 0' } }, 'Running'],
         [{ policy: 'Always', main: { app: 'ended 1', log: 'ended 0' } }, 'Running'],
@@ -19,14 +19,14 @@ export function testWhenItEnds(): void {
       ]);
     });
 
-    it('a failure is the end with Never, and not with OnFailure (rule 5)', () => {
+    it('is Failed after a failure with Never, but not with OnFailure (rule 5)', () => {
       expectPhases([
         [{ policy: 'Never', main: { app: 'ended 1', log: 'ended 0' } }, 'Failed'],
         [{ policy: 'OnFailure', main: { app: 'ended 1', log: 'ended 0' } }, 'Running'],
       ]);
     });
 
-    it('every exit code but 0 is a failure (rules 1, 5)', () => {
+    it('treats every nonzero exit code as a failure (rules 1, 5)', () => {
       const codes = [2, 137, 255, -1, 2 ** 32 - 1];
       expectPhases(
         codes.map(
@@ -38,7 +38,7 @@ export function testWhenItEnds(): void {
       );
     });
 
-    it('only the exit code of the last end counts, however many came before (rules 1, 5)', () => {
+    it('looks only at the latest exit code, however many restarts came before (rules 1, 5)', () => {
       const policy = 'OnFailure';
       const restarted = (code: number) => ({ restartCount: 200, lastState: ended(code) });
       const killed = { state: { terminated: { exitCode: 0, reason: 'OOMKilled' } } };
@@ -50,7 +50,7 @@ export function testWhenItEnds(): void {
       ]);
     });
 
-    it('each of many containers counts (rules 2, 5)', () => {
+    it('checks every one of many containers (rules 2, 5)', () => {
       const many = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`app${i}`, 'ended 0']));
       expectPhases([
         [{ policy: 'Never', main: many as Scene['main'] & object }, 'Succeeded'],
@@ -61,21 +61,21 @@ export function testWhenItEnds(): void {
       ]);
     });
 
-    it('a crash loop is Running: the container will start again (rules 1, 4, 5)', () => {
+    it('is Running during a crash loop, because the container will restart (rules 1, 4, 5)', () => {
       expectPhases([
         [{ main: { app: 'waits after 1' } }, 'Running'],
         [{ policy: 'OnFailure', main: { app: 'waits after 1' } }, 'Running'],
       ]);
     });
 
-    it('what waits to start again has not succeeded, even after 0 (rules 1, 5)', () => {
+    it("doesn't count a container waiting to restart as succeeded, even after exit code 0 (rules 1, 5)", () => {
       expectPhases([
         [{ policy: 'OnFailure', main: { app: 'waits after 0' } }, 'Running'],
         [{ policy: 'Never', main: { app: 'waits after 0' } }, 'Failed'],
       ]);
     });
 
-    it('a Pod that was stopped for good has Succeeded or Failed, whatever the policy (rule 6)', () => {
+    it('is Succeeded or Failed when ended is true, whatever the policy (rule 6)', () => {
       const failures: Known[] = ['ended 1', 'waits after 0', 'waits after 1'];
       expectPhases(
         [
@@ -87,14 +87,14 @@ export function testWhenItEnds(): void {
       );
     });
 
-    it('only the argument ended says that a Pod was stopped for good (rules 4 to 6)', () => {
+    it('relies only on ended to know that the Pod was stopped permanently (rules 4 to 6)', () => {
       expectPhases([
         [{ isBeingDeleted: true, main: { app: 'ended 0' } }, 'Running'],
         [{ isBeingDeleted: true, policy: 'OnFailure', main: { app: 'ended 1' } }, 'Running'],
       ]);
     });
 
-    it('what still runs, or never started, comes first (rules 2, 3, 6)', () => {
+    it('gives running and unstarted containers precedence over ended (rules 2, 3, 6)', () => {
       expectPhases(
         [
           ...underAll({ app: 'ended 0', log: 'runs' }, 'Running'),

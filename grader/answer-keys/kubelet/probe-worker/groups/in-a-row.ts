@@ -5,7 +5,7 @@ import { F, open, probe, resultsAfter, S, types } from './set-up.ts';
 
 /** The group of this part. */
 export function inARowGroup(): void {
-  describe('In a row', () => {
+  describe('Thresholds', () => {
     firstResultTests();
     countingTests();
     noAnswerTests();
@@ -13,7 +13,7 @@ export function inARowGroup(): void {
 }
 
 function firstResultTests(): void {
-  it('a readiness worker asks a new container, and believes its first success (rules 1 and 2)', () => {
+  it('probes a new container for readiness and accepts its first success (rules 1 and 2)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S])).toEqual([S]);
     expect(worker.containerID).toBe('a');
@@ -24,7 +24,7 @@ function firstResultTests(): void {
     ['readiness', F],
     ['startup', 'unknown'],
   ] as const)
-    it(`the first result of a ${type} worker is ${first} (rule 1)`, () => {
+    it(`starts a ${type} worker with the result ${first} (rule 1)`, () => {
       const worker = new ProbeWorker(type, containerWith(type));
       worker.tick(podWith(open(type)), later, probe(new Error('no answer')).ask);
       expect({ containerID: worker.containerID, result: worker.result }).toEqual({
@@ -33,12 +33,12 @@ function firstResultTests(): void {
       });
     });
 
-  it('the first result does not depend on what the status says (rule 1)', () => {
+  it('sets the initial result regardless of the container status (rule 1)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith({ more: { ready: true } }), [F])).toEqual([F]);
   });
 
-  it('a new container gets the first result again (rule 1)', () => {
+  it('resets to the initial result for a new container (rule 1)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S])).toEqual([S]);
     worker.tick(podWith({ id: 'b' }), later, probe(new Error('no answer')).ask);
@@ -50,21 +50,21 @@ function firstResultTests(): void {
 }
 
 function countingTests(): void {
-  it('each tick asks once and gives true (rule 2)', () => {
+  it('probes once per tick and returns true (rule 2)', () => {
     for (const type of types) {
       const { ask, asked } = probe(S);
       const worker = new ProbeWorker(type, containerWith(type));
       expect(worker.tick(podWith(open(type)), later, ask), `tick of a ${type} worker`).toBe(true);
-      expect(asked.times, `How often one tick of a ${type} worker asked`).toBe(1);
+      expect(asked.times, `Calls to ask in one tick of a ${type} worker`).toBe(1);
     }
   });
 
-  it('by default, one success and three failures in a row are enough (rule 2)', () => {
+  it('needs one success or three consecutive failures by default (rule 2)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S, F, F, F, F, S])).toEqual([S, S, S, F, F, S]);
   });
 
-  it('thirty failures in a row can be needed, and a long row does not matter (rule 2)', () => {
+  it('supports a threshold of 30, and recovers after a long streak (rule 2)', () => {
     const container = containerWith('readiness', { failureThreshold: 30 });
     const worker = new ProbeWorker('readiness', container);
     const results = resultsAfter(worker, podWith(), [S, ...Array<Answer>(30).fill(F), S]);
@@ -77,7 +77,7 @@ function countingTests(): void {
     expect(resultsAfter(worker, podWith({ id: 'b' }), [S]), 'The next container').toEqual([S]);
   });
 
-  it('each worker has a row of its own (rule 2)', () => {
+  it('keeps a separate streak for each worker (rule 2)', () => {
     const [a, b] = [1, 2].map(() => new ProbeWorker('readiness', containerWith('readiness')));
     resultsAfter(b!, podWith(), [S]);
     for (let i = 0; i < 3; i += 1) {
@@ -90,12 +90,12 @@ function countingTests(): void {
     ]);
   });
 
-  it('failures with a success between them are not in a row (rule 2)', () => {
+  it('ends a streak of failures on a success (rule 2)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S, F, F, S, F, F, S, F])).toEqual(Array(8).fill(S));
   });
 
-  it('successThreshold successes in a row are needed, and a failure ends the row (rule 2)', () => {
+  it('needs successThreshold consecutive successes, and a failure ends the streak (rule 2)', () => {
     const container = containerWith('readiness', { successThreshold: 3, failureThreshold: 1 });
     const worker = new ProbeWorker('readiness', container);
     expect(resultsAfter(worker, podWith(), [S, S, F, S, S, S, S, F])).toEqual([
@@ -112,7 +112,7 @@ function countingTests(): void {
 }
 
 function noAnswerTests(): void {
-  it('if ask throws, nothing changes, and the row goes on after it (rule 3)', () => {
+  it('changes nothing and keeps the streak when ask throws (rule 3)', () => {
     const container = containerWith('readiness', { failureThreshold: 2 });
     const worker = new ProbeWorker('readiness', container);
     const { ask } = probe(S, F, new Error('no route to host'), F);
@@ -127,7 +127,7 @@ function noAnswerTests(): void {
     ]);
   });
 
-  it('it does not matter what ask throws, or how often (rule 3)', () => {
+  it('ignores what ask throws, and how often (rule 3)', () => {
     const container = containerWith('liveness', { failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
     const kinds = [new Error('timeout'), new TypeError('fetch failed')];

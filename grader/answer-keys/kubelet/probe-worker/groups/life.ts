@@ -15,14 +15,14 @@ import { F, open, probe, resultsAfter, S, types } from './set-up.ts';
 
 /** The group of this part. */
 export function lifeGroup(): void {
-  describe('The life of a container', () => {
+  describe('Container lifecycle', () => {
     stoppedTests();
     deletedTests();
   });
 }
 
 function stoppedTests(): void {
-  it('a container that has crashed is not asked, and its result is failure (rule 7)', () => {
+  it('sets failure for a crashed container without probing it (rule 7)', () => {
     const { ask, asked } = probe(S);
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     worker.tick(podWith({ state: terminated }), later, ask);
@@ -32,7 +32,7 @@ function stoppedTests(): void {
     });
   });
 
-  it('this is so for every worker and every state that is not running (rules 7 and 8)', () => {
+  it('sets failure for every probe type and every state other than running (rules 7 and 8)', () => {
     for (const type of types)
       for (const state of [waiting, terminated, {}])
         for (const started of [true, false]) {
@@ -48,7 +48,7 @@ function stoppedTests(): void {
         }
   });
 
-  it('a Pod that has succeeded or failed needs no worker (rule 6)', () => {
+  it('stops when the Pod has succeeded or failed (rule 6)', () => {
     for (const phase of ['Succeeded', 'Failed']) {
       const { ask, asked } = probe(S);
       const worker = new ProbeWorker('readiness', containerWith('readiness'));
@@ -66,7 +66,7 @@ function stoppedTests(): void {
     expect(worker.tick({}, later, probe(S).ask), 'A Pod without a status').toBe(true);
   });
 
-  it('a container that has terminated and will not start again ends its worker (rule 8)', () => {
+  it("stops when the container has terminated and won't restart (rule 8)", () => {
     const goesOn = (restartPolicy: string, state = terminated, more = {}) => {
       const worker = new ProbeWorker('liveness', containerWith('liveness', {}, more));
       return worker.tick(podWith({ restartPolicy, state }), later, probe(S).ask);
@@ -81,7 +81,7 @@ function stoppedTests(): void {
     expect(goesOn('Never', terminated, sidecar), 'Never, but a sidecar').toBe(true);
   });
 
-  it('a container that stops before it is started ends its worker, too (rule 8)', () => {
+  it('also stops when the container terminates before it has started (rule 8)', () => {
     for (const type of types) {
       const worker = new ProbeWorker(type, containerWith(type));
       const pod = podWith({ started: false, state: terminated, restartPolicy: 'Never' });
@@ -89,13 +89,13 @@ function stoppedTests(): void {
     }
   });
 
-  it('a sidecar is asked like any other container (rules 1 and 2)', () => {
+  it('probes a sidecar like any other container (rules 1 and 2)', () => {
     const sidecar = containerWith('readiness', {}, { restartPolicy: 'Always' });
     const worker = new ProbeWorker('readiness', sidecar);
     expect(resultsAfter(worker, withNeighbours(podWith(), true), [S])).toEqual([S]);
   });
 
-  it('a new container that has crashed already is known, and has failed (rules 1 and 7)', () => {
+  it('records a new container that has already crashed, and sets failure (rules 1 and 7)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     worker.tick(podWith({ id: 'b', state: waiting }), later, probe(S).ask);
     expect({ containerID: worker.containerID, result: worker.result }).toEqual({
@@ -106,7 +106,7 @@ function stoppedTests(): void {
 }
 
 function deletedTests(): void {
-  it('while a Pod is being deleted, no container is found dead (rule 9)', () => {
+  it('never reports a container as dead while its Pod is being deleted (rule 9)', () => {
     for (const type of ['liveness', 'startup'] as const) {
       const { ask, asked } = probe(F);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 2 }));
@@ -120,7 +120,7 @@ function deletedTests(): void {
     }
   });
 
-  it('a deletion counts also when the time to end is over (rule 9)', () => {
+  it('honors a deletion even after the grace period has expired (rule 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = { ...podWith(), metadata: { deletionTimestamp: formatTime(start) } };
     expect({ tick: worker.tick(pod, later, probe(F).ask), result: worker.result }).toEqual({
@@ -129,7 +129,7 @@ function deletedTests(): void {
     });
   });
 
-  it('while a Pod is being deleted, it can become unready (rule 9)', () => {
+  it('lets a Pod become unready while it is being deleted (rule 9)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     resultsAfter(worker, podWith(), Array(10).fill(S));
     const pod = podWith({ deleted: true });
@@ -137,7 +137,7 @@ function deletedTests(): void {
     expect(worker.tick(pod, later, probe(F).ask)).toBe(true);
   });
 
-  it('a deletion counts also during the delay, and before the container is started (rule 9)', () => {
+  it('honors a deletion during the initial delay and before the container has started (rule 9)', () => {
     for (const type of ['liveness', 'startup'] as const) {
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
       const delayed = podWith({ ...open(type), deleted: true });
@@ -154,7 +154,7 @@ function deletedTests(): void {
     }
   });
 
-  it('if a Pod is being deleted, a container that has stopped has failed all the same (rules 7 and 9)', () => {
+  it('still sets failure for a stopped container while the Pod is being deleted (rules 7 and 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = podWith({ deleted: true, state: terminated });
     expect({ tick: worker.tick(pod, later, probe(S).ask), result: worker.result }).toEqual({

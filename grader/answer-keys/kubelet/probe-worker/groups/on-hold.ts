@@ -16,7 +16,7 @@ export function onHoldGroup(): void {
 
 function holdingTests(): void {
   for (const type of ['liveness', 'startup'] as const)
-    it(`a ${type} worker does not ask again after its failure (rules 10 and 11)`, () => {
+    it(`stops a ${type} worker from probing after its failure (rules 10 and 11)`, () => {
       const { ask, asked } = probe(F, S);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
       const pod = podWith(open(type));
@@ -28,7 +28,7 @@ function holdingTests(): void {
       });
     });
 
-  it('a startup worker does not ask again after its success (rules 10 and 11)', () => {
+  it('stops a startup worker from probing after its success (rules 10 and 11)', () => {
     const { ask, asked } = probe(S, F);
     const worker = new ProbeWorker('startup', containerWith('startup', { failureThreshold: 1 }));
     const pod = podWith({ started: false });
@@ -45,7 +45,7 @@ function holdingTests(): void {
     });
   });
 
-  it('a liveness worker goes on after a success, a readiness worker after any answer (rule 10)', () => {
+  it('keeps probing liveness after a success, and readiness after any answer (rule 10)', () => {
     const liveness = new ProbeWorker('liveness', containerWith('liveness'));
     expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'liveness').toEqual([S, S, S, F]);
     const container = containerWith('readiness', { failureThreshold: 1 });
@@ -53,7 +53,7 @@ function holdingTests(): void {
     expect(resultsAfter(readiness, podWith(), [F, S, F, S]), 'readiness').toEqual([F, S, F, S]);
   });
 
-  it('on hold, it does not matter that the container stops or the Pod is being deleted (rule 11)', () => {
+  it('ignores a stopped container or a deleted Pod while on hold (rule 11)', () => {
     const container = containerWith('liveness', { failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), later, probe(F).ask);
@@ -66,7 +66,7 @@ function holdingTests(): void {
 }
 
 function endOfHoldTests(): void {
-  it('a new container ends the hold, and its answers count from one (rule 11)', () => {
+  it('ends the hold and starts a new streak for a new container (rule 11)', () => {
     const { ask, asked } = probe(F);
     const worker = new ProbeWorker('liveness', containerWith('liveness', { failureThreshold: 2 }));
     for (let i = 0; i < 3; i += 1) worker.tick(podWith(), later, ask);
@@ -74,16 +74,16 @@ function endOfHoldTests(): void {
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      'After one failure of the next',
+      'After the next container fails once',
     ).toEqual({ timesAsked: 3, result: S });
     worker.tick(next, later, ask);
     expect(
       { timesAsked: asked.times, result: worker.result },
-      'After two failures of the next',
+      'After the next container fails twice',
     ).toEqual({ timesAsked: 4, result: F });
   });
 
-  it('a container needs two minutes to start, then hangs, and the next one starts (rules 1 to 11)', () => {
+  it('follows a container that takes two minutes to start, hangs and is replaced (rules 1 to 11)', () => {
     const container = containerWith('startup', { failureThreshold: 30 }, { livenessProbe: {} });
     const startup = new ProbeWorker('startup', container);
     const liveness = new ProbeWorker('liveness', container);
@@ -104,7 +104,7 @@ function endOfHoldTests(): void {
     callAll(tickBoth(podWith({ id: 'b', started: false }), later));
     expect(
       { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
-      'The next one starts',
+      'The next container starts',
     ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
   });
 }

@@ -10,7 +10,7 @@ import { types, valuesOf } from './set-up.ts';
 
 /** Lives in which two rules meet. Each is lived by all three workers, with thresholds of 2. */
 const meetings: Readonly<Record<string, Life['events']>> = {
-  'a first result is no final answer (rules 1, 2 and 10)': [
+  "doesn't treat the initial result as final (rules 1, 2 and 10)": [
     'answers',
     'starts up',
     'fails',
@@ -19,7 +19,7 @@ const meetings: Readonly<Record<string, Life['events']>> = {
     'fails',
     'fails',
   ],
-  'a container that has stopped puts no worker on hold (rules 7 and 10)': [
+  "doesn't go on hold because a container stopped (rules 7 and 10)": [
     'crashes',
     'answers',
     'starts up',
@@ -27,14 +27,14 @@ const meetings: Readonly<Record<string, Life['events']>> = {
     'answers',
     'answers',
   ],
-  'a final answer stays when the container stops or the Pod is deleted (rules 9 and 11)': [
+  'keeps a final result when the container stops or the Pod is deleted (rules 9 and 11)': [
     'answers',
     'answers',
     'crashes',
     'is deleted',
     'crashes',
   ],
-  'after each hold, the next container counts from one (rule 11)': [
+  'starts a new streak for the next container after every hold (rule 11)': [
     'answers',
     'answers',
     'is replaced',
@@ -44,7 +44,7 @@ const meetings: Readonly<Record<string, Life['events']>> = {
     'fails',
     'is replaced',
   ],
-  'a tick without an answer ends no row and begins no hold (rules 3 and 10)': [
+  "doesn't end a streak or go on hold when a tick has no answer (rules 3 and 10)": [
     'fails',
     'breaks',
     'starts up',
@@ -53,7 +53,7 @@ const meetings: Readonly<Record<string, Life['events']>> = {
     'fails',
     'answers',
   ],
-  'a Pod that is deleted or has ended keeps a result (rules 6 and 9)': [
+  'keeps a result for a Pod that is deleted or finished (rules 6 and 9)': [
     'starts up',
     'fails',
     'fails',
@@ -81,12 +81,12 @@ export function randomLifeTest(): void {
             isSidecar,
             events,
           });
-          attachCalls(() => [`One tick every 10 seconds of ${told(one)}`]);
+          attachCalls(() => [`One tick every 10 seconds for ${told(one)}`]);
           checkLife(one);
         }
     });
 
-  it('in random lives of a container, every tick follows the rules (rules 1 to 11)', () => {
+  it('follows the rules on every tick of random container lifecycles (rules 1 to 11)', () => {
     fc.assert(fc.property(life, checkLife), { numRuns: 150 });
   });
 }

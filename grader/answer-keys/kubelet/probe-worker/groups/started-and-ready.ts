@@ -33,7 +33,7 @@ function startedAndReadyTests(): void {
     return { started: found.started, ready: found.ready };
   };
 
-  it('a running container without probes is started and ready (rules 12 and 13)', () => {
+  it('marks a running container without probes as started and ready (rules 12 and 13)', () => {
     expect(flags([], {})).toEqual({ started: true, ready: true });
     expect(flags([], {}, { running: {} }), 'Without startedAt').toEqual({
       started: true,
@@ -41,7 +41,7 @@ function startedAndReadyTests(): void {
     });
   });
 
-  it('a container that does not run is neither (rules 12 and 13)', () => {
+  it("marks a container that isn't running as neither started nor ready (rules 12 and 13)", () => {
     const all = { startup: S, readiness: S } as const;
     expect(flags([], {}, waiting), 'Without probes').toEqual({ started: false, ready: false });
     expect(flags(['startup', 'readiness'], all, terminated)).toEqual({
@@ -58,17 +58,17 @@ function startedAndReadyTests(): void {
     });
   });
 
-  it('with a startup probe it is started by a success, not before (rule 12)', () => {
+  it('sets started only once the startup probe succeeds (rule 12)', () => {
     expect(flags(['startup'], { startup: S }), 'success').toEqual({ started: true, ready: true });
     expect(flags(['startup'], { startup: 'unknown' }), 'unknown').toEqual({
       started: false,
       ready: false,
     });
     expect(flags(['startup'], { startup: F }), 'failure').toEqual({ started: false, ready: false });
-    expect(flags(['startup'], {}), 'nothing known').toEqual({ started: false, ready: false });
+    expect(flags(['startup'], {}), 'No result yet').toEqual({ started: false, ready: false });
   });
 
-  it('with a readiness probe it is ready by a success, not before (rule 13)', () => {
+  it('sets ready only once the readiness probe succeeds (rule 13)', () => {
     expect(flags(['readiness'], { readiness: S }), 'success').toEqual({
       started: true,
       ready: true,
@@ -77,10 +77,10 @@ function startedAndReadyTests(): void {
       started: true,
       ready: false,
     });
-    expect(flags(['readiness'], {}), 'nothing known').toEqual({ started: true, ready: false });
+    expect(flags(['readiness'], {}), 'No result yet').toEqual({ started: true, ready: false });
   });
 
-  it('without a start it is not ready, and liveness does not count (rule 13)', () => {
+  it("isn't ready before it has started, and ignores liveness (rule 13)", () => {
     const unstarted = { startup: 'unknown', readiness: S } as const;
     expect(flags(['startup', 'readiness'], unstarted)).toEqual({ started: false, ready: false });
     expect(flags(['liveness'], { liveness: F }), 'A failed liveness probe').toEqual({
@@ -89,11 +89,11 @@ function startedAndReadyTests(): void {
     });
   });
 
-  it('all other fields stay, and the argument is not changed (rule 13)', () => {
+  it("keeps all other fields and doesn't modify the argument (rule 13)", () => {
     const given = { ...status(), lastState: terminated, started: false, ready: false };
     const found = withProbeResults({ name: 'app' }, given, believing({}));
     expect(found).toEqual({ ...given, started: true, ready: true });
     const { args } = copyBack(withProbeResults, { name: 'app' }, given, believing({}));
-    expect(args[1], 'The argument afterwards').toEqual(given);
+    expect(args[1], 'The argument after the call').toEqual(given);
   });
 }

@@ -7,14 +7,14 @@ import { F, open, probe, S, types } from './set-up.ts';
 
 /** The group of this part. */
 export function whenToAskGroup(): void {
-  describe('When to ask', () => {
+  describe('When to probe', () => {
     delayTests();
     startedTests();
   });
 }
 
 function delayTests(): void {
-  it('asks after the initial delay, and not before (rule 4)', () => {
+  it("doesn't probe until the initial delay has passed (rule 4)", () => {
     const { ask, asked } = probe(F);
     const container = containerWith('liveness', { initialDelaySeconds: 10, failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
@@ -30,7 +30,7 @@ function delayTests(): void {
     });
   });
 
-  it('asks at exactly the end of the initial delay (rule 4)', () => {
+  it('probes at the exact moment the initial delay ends (rule 4)', () => {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
@@ -40,16 +40,16 @@ function delayTests(): void {
     expect(asked.times, 'After 10 seconds').toBe(1);
   });
 
-  it('startup and readiness have their delay, too (rule 4)', () => {
+  it('applies the delay to startup and readiness probes too (rule 4)', () => {
     for (const type of ['startup', 'readiness'] as const) {
       const { ask, asked } = probe(S);
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
       worker.tick(podWith(open(type)), start + 9_000, ask);
-      expect(asked.times, `How often ${type} asked after 9 of 10 seconds`).toBe(0);
+      expect(asked.times, `Calls to ask by the ${type} worker after 9 of 10 seconds`).toBe(0);
     }
   });
 
-  it('the delay counts from the start of each container (rule 4)', () => {
+  it("measures the delay from each container's start (rule 4)", () => {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
@@ -65,7 +65,7 @@ function delayTests(): void {
     expect(asked.times, 'Container b has run for 5 of 10 seconds').toBe(1);
   });
 
-  it('a probe has its delay also after a startup probe (rule 4)', () => {
+  it('applies the delay even after a startup probe (rule 4)', () => {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 120 }, { startupProbe: {} });
     const worker = new ProbeWorker('liveness', container);
@@ -75,25 +75,25 @@ function delayTests(): void {
     expect(asked.times, 'After 120 seconds').toBe(1);
   });
 
-  it('a container that has run for a month is still asked (rule 4)', () => {
+  it('still probes a container that has been running for a month (rule 4)', () => {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 30 * 86_400_000, ask);
-    expect(asked.times, 'How often tick called ask').toBe(1);
+    expect(asked.times, 'The number of calls to ask').toBe(1);
   });
 
-  it('without startedAt there is no delay (rule 4)', () => {
+  it('skips the delay when there is no startedAt (rule 4)', () => {
     const { ask, asked } = probe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith({ state: { running: {} }, startTime: formatTime(start) }), start, ask);
-    expect(asked.times, 'How often tick called ask').toBe(1);
+    expect(asked.times, 'The number of calls to ask').toBe(1);
   });
 }
 
 function startedTests(): void {
-  it('liveness and readiness wait until the container is started (rule 5)', () => {
+  it('holds back liveness and readiness until the container has started (rule 5)', () => {
     for (const type of ['liveness', 'readiness'] as const) {
       const { ask, asked } = probe(F);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
@@ -101,11 +101,14 @@ function startedTests(): void {
       expect(worker.tick(pod, later, ask), `${type}: tick`).toBe(true);
       delete pod.status!.containerStatuses![0]!.started;
       worker.tick(pod, later, ask);
-      expect(asked.times, `How often ${type} asked while started is false or absent`).toBe(0);
+      expect(
+        asked.times,
+        `Calls to ask by the ${type} worker while started is false or missing`,
+      ).toBe(0);
     }
   });
 
-  it('a worker asks in each tick, also while the Pod is pending and not ready (rules 2 and 5)', () => {
+  it('probes on every tick, even while the Pod is Pending and not ready (rules 2 and 5)', () => {
     const probes = { startupProbe: {}, livenessProbe: {}, readinessProbe: {} };
     for (const type of types) {
       const { ask, asked } = probe(F);
@@ -119,11 +122,11 @@ function startedTests(): void {
           args: [pod, now, ask],
         })),
       );
-      expect(asked.times, `How often ${type} asked in two ticks`).toBe(2);
+      expect(asked.times, `Calls to ask by the ${type} worker in two ticks`).toBe(2);
     }
   });
 
-  it('startup asks until the container is started, and no more (rule 5)', () => {
+  it('runs the startup probe only until the container has started (rule 5)', () => {
     const { ask, asked } = probe(F);
     const worker = new ProbeWorker('startup', containerWith('startup'));
     worker.tick(podWith({ started: false }), later, ask);
