@@ -87,8 +87,8 @@ export const scene: Scene = {
     return (
       (await act(stage, endings, 'four Pods whose containers exit after two seconds')) ??
       (await changeImage(stage)) ??
-      (await act(stage, preparations, 'two Pods with an init container, setup. One fails')) ??
-      (await act(stage, [pair], 'a Pod whose sidecar, side, crashes')) ??
+      (await act(stage, preparations, 'two Pods with an init container named setup. One fails')) ??
+      (await act(stage, [pair], 'a Pod with a crashing sidecar named side')) ??
       "Every node's kubelet now asks your function what to start and what to stop."
     );
   },

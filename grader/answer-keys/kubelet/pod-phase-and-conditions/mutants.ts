@@ -172,7 +172,7 @@ export const mutants: Mutant[] = [
     find: 'stagesOf(initContainers.filter((container) => !isSidecar(container)))',
     replace: 'stagesOf(initContainers)',
     fails: [
-      "Sidecars > isn't Pending because of a sidecar running alongside the containers (rules 9, 10)",
+      "Sidecars > doesn't become Pending just because a sidecar is still running (rules 9, 10)",
     ],
   },
   {

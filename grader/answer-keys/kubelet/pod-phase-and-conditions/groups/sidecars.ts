@@ -9,7 +9,7 @@ import { allKnown, type Known, podOf, type Scene, told } from '../pods.ts';
 
 export function testSidecars(): void {
   describe('Sidecars', () => {
-    it("isn't Pending because of a sidecar running alongside the containers (rules 9, 10)", () => {
+    it("doesn't become Pending just because a sidecar is still running (rules 9, 10)", () => {
       expectPhases([
         [{ init: { side: 'runs, started' }, main: { app: 'runs' } }, 'Running'],
         [{ init: { side: 'runs' }, main: { app: 'runs' } }, 'Running'],
