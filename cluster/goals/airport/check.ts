@@ -18,15 +18,16 @@ export const check: GoalRules['check'] = async (cluster) => {
     if (pods.some(({ metadata }) => metadata.labels?.uniform !== uniform))
       return `The ${name} must keep the label \`uniform=${uniform}\`.`;
     if (name !== 'pilot' && (await allowsAny(cluster, pods, cockpit, 8080)))
-      return `The ${name} gets into the cockpit.`;
+      return `The ${name} can reach the cockpit.`;
   }
   const strangers = (await listStrangers(cluster)).filter(
     ({ namespace, labels }) => namespace !== crew.namespace || labels.uniform !== 'pilot',
   );
   const ports = [8080, ...(await listPorts(cluster))];
   const open = await findOpening(cluster, [...strangers, outside], cockpit, ports);
-  if (open) return `The cockpit is open at port ${open.port} for ${tellParty(open.caller)}.`;
+  if (open)
+    return `The cockpit accepts traffic on port ${open.port} from ${tellParty(open.caller)}.`;
   const pilots = await listOwnPods(crew, 'pilot');
   if (await answersUrl(cluster, pilots, 'http://cockpit.airport:8080', cockpit)) return undefined;
-  return 'The pilot does not get into the cockpit.';
+  return "The pilot can't reach the cockpit.";
 };

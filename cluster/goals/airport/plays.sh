@@ -10,5 +10,5 @@ admit "$pilots"
 admit '{from: [{namespaceSelector: {}, podSelector: {matchLabels: {app: pilot}}}]}'
 
 # misses: another port stays open for all
-# says: at port 9090
+# says: on port 9090
 admit "$pilots, {ports: [{port: 9090}]}"

@@ -23,7 +23,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   )?.metadata.name;
   return (
     own &&
-    `your FlowSchema "${own}" names a priority level of the goal. Delete it first: kubectl delete flowschema ${own}`
+    `your FlowSchema "${own}" refers to one of the goal's priority levels. Delete it first: kubectl delete flowschema ${own}`
   );
 };
 
@@ -36,12 +36,12 @@ export const check: GoalRules['check'] = async (cluster) => {
     const wrong = await tellWrongCaller(cluster, name, loop, async (user) =>
       findLevel(user) === level
         ? undefined
-        : `The requests of \`${name}\` do not run in the level \`${level}\`.`,
+        : `Requests from \`${name}\` don't run at the priority level \`${level}\`.`,
     );
     if (wrong) return wrong;
   }
   const other = others.find((user) => findLevel(user) === urgent);
-  return other && `The requests of \`${other}\` would also run in the level \`${urgent}\`.`;
+  return other && `Requests from \`${other}\` would also run at the priority level \`${urgent}\`.`;
 };
 
 /** Finds the level of a user's request for the ConfigMaps, with the apiserver's own code. */

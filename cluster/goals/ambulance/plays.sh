@@ -11,7 +11,7 @@ grows ambulance-urgent
 subject ambulance-office '{kind: User, user: {name: "system:serviceaccount:ambulance:statistics"}}'
 
 # misses: the wide schema is deleted
-# says: `statistics` do not run
+# says: `statistics` don't run
 kubectl delete flowschema ambulance-office
 
 # misses: all other accounts become urgent
@@ -20,7 +20,7 @@ subject ambulance-office '{kind: ServiceAccount, serviceAccount: {namespace: amb
 subject ambulance-calls '{kind: Group, group: {name: "system:serviceaccounts:ambulance"}}'
 
 # misses: the schema comes first, but its level is gone
-# says: `dispatch` do not run
+# says: `dispatch` don't run
 kubectl delete prioritylevelconfiguration ambulance-urgent
 kubectl patch flowschema ambulance-calls -p '{"spec": {"matchingPrecedence": 1500}}'
 kubectl wait flowschema ambulance-calls --for condition=Dangling

@@ -15,7 +15,7 @@ function checkTanks(
   return async (cluster) => {
     const set = await cluster.get('statefulsets', 'tank');
     if (!set) return 'There is no StatefulSet `tank`.';
-    if (set.spec?.replicas !== tanks) return `The StatefulSet does not ask for ${tanks} Pods.`;
+    if (set.spec?.replicas !== tanks) return `The StatefulSet isn't set to ${tanks} replicas.`;
     const ready = (await listOwnedPods(cluster, set)).filter(isPodReady);
     if (ready.length < tanks) return `${ready.length} of ${tanks} tanks are ready.`;
     return look(ready, cluster);
@@ -26,9 +26,9 @@ const checkWater = checkTanks(async (pods, cluster) => {
   for (const pod of pods) {
     const { name } = pod.metadata;
     const claim = findClaimAt(pod, '/water');
-    if (!claim) return `The folder \`/water\` of \`${name}\` is not on a claim.`;
+    if (!claim) return `In \`${name}\`, \`/water\` isn't mounted from a claim.`;
     if (claim !== `${findMountAt(pod, '/water')?.name}-${name}`)
-      return `The claim \`${claim}\` is not one that the StatefulSet makes for \`${name}\` alone.`;
+      return `The claim \`${claim}\` isn't one that the StatefulSet creates just for \`${name}\`.`;
     const wrong = await tellWrongClaim(cluster, claim, '100Mi');
     if (wrong) return wrong;
   }
@@ -46,21 +46,21 @@ const checkNames = checkTanks(async (pods, cluster) => {
       const { body } = await callFrom(cluster, { pod }, url);
       return body.startsWith(`${name} `) || undefined;
     });
-    if (!isReached) return `\`${pod.metadata.name}\` does not reach \`${name}\` at \`${url}\`.`;
+    if (!isReached) return `\`${pod.metadata.name}\` can't reach \`${name}\` at \`${url}\`.`;
   }
   return undefined;
 });
 
 export const check = checkDemands({
-  'the StatefulSet has 3 ready tanks': checkTanks(async (pods) => {
+  'Create the StatefulSet `tank` with 3 ready Pods': checkTanks(async (pods) => {
     const other = pods.find(({ spec }) => !spec?.containers.some(({ image }) => image === 'web:1'));
-    return other && `\`${other.metadata.name}\` does not run the image \`web:1\`.`;
+    return other && `\`${other.metadata.name}\` isn't running the image \`web:1\`.`;
   }),
-  'each tank has a claim of its own': checkWater,
-  'the Service `tanks` is headless': async (cluster) => {
+  'Give each tank its own claim': checkWater,
+  'Create the headless Service `tanks`': async (cluster) => {
     const service = await cluster.get('services', 'tanks');
     if (!service) return 'There is no Service `tanks`.';
-    return service.spec?.clusterIP === 'None' ? undefined : 'The Service `tanks` is not headless.';
+    return service.spec?.clusterIP === 'None' ? undefined : "The Service `tanks` isn't headless.";
   },
-  'the tanks reach each other by name': checkNames,
+  'Let the tanks reach each other by name': checkNames,
 });

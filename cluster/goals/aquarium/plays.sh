@@ -7,5 +7,5 @@ tanks() {
 tanks tanks
 
 # misses: the StatefulSet names another Service
-# says: does not reach
+# says: can't reach
 tanks tank

@@ -10,12 +10,12 @@ function isHarmless(right: Right): boolean {
 
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await can(cluster, 'ada', { verb: 'list', resource: 'pods' })))
-    return 'Ada cannot list the Pods.';
+    return "Ada can't list the Pods.";
   for (const { metadata } of await cluster.list('pods'))
     if (!(await can(cluster, 'ada', { verb: 'get', resource: 'pods', name: metadata.name })))
-      return `Ada can list the Pods, but not get \`${metadata.name}\`.`;
+      return `Ada can list the Pods, but can't get \`${metadata.name}\`.`;
   if (!(await can(cluster, 'ada', { verb: 'get', resource: 'pods' })))
-    return 'Ada can get the Pods of today, but not a new one.';
+    return 'Ada can get the existing Pods, but not a new one.';
   const extra = await tellExtraRight(cluster, 'ada', 'Ada', isHarmless);
   return extra ?? tellStopped(cluster, 'archive');
 };

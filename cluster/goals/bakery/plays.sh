@@ -2,10 +2,10 @@
 kubectl set image deployment/bakery shop=web:1
 
 # misses: a container that only sleeps
-# says: serves no web page
+# says: isn't serving a web page
 kubectl patch deployment bakery -p 'spec: {template: {spec: {containers: [{name: shop, image: "web:1", command: [sleep, "999"]}]}}}'
 
 # misses: the image is corrected only in the Pods
-# says: still asks for the image `wep:1`
+# says: still specifies the image `wep:1`
 kubectl set image pods -l app=bakery shop=web:1
 kubectl wait --for=condition=Ready pods -l app=bakery

@@ -4,31 +4,31 @@ import { listAppPods, tellStoppedApp } from '../playing/network/app-pods.ts';
 import { allowsAny, findOpening, type Party } from '../playing/network/ask-plugin.ts';
 import { listBlockAddresses } from '../playing/network/block-addresses.ts';
 import { answersUrl } from '../playing/network/follow-call.ts';
-import { listPorts, listStrangers, tellParty } from '../playing/network/strangers.ts';
+import { listPorts, listStrangers, tellRoute } from '../playing/network/strangers.ts';
 
 const namespace = 'bank';
 const teller = { namespace, labels: { app: 'teller' } };
 const url = 'http://vault:8080';
 
 export const check = checkDemands({
-  'All other Pods, also new ones, take no calls': async (cluster) => {
+  'Block traffic to all other Pods, including new ones': async (cluster) => {
     const madeUp = (await listStrangers(cluster, teller.labels, { app: 'lobby' })).filter(
       (each) => each.namespace === namespace && each.labels.app !== 'vault',
     );
     const servers = [...(await listAppPods(cluster, 'lobby')), ...madeUp];
     return tellOpening(cluster, await listCallers(cluster), servers);
   },
-  'The teller reaches the vault, only at port 8080': async (cluster) => {
+  'Let the teller reach the vault, on port 8080 only': async (cluster) => {
     const vaults = await listAppPods(cluster, 'vault');
     const wide = await tellOpening(cluster, [teller], vaults, 8080);
     if (wide) return wide;
     if (!(await answersUrl(cluster, await listAppPods(cluster, 'teller'), url, vaults)))
-      return `The teller gets no answer from the vault at \`${url}\`.`;
+      return `The teller gets no response from the vault at \`${url}\`.`;
     const vault = { namespace, labels: { app: 'vault' }, spec: vaults[0]?.spec };
     if (await allowsAny(cluster, [teller], [vault], 8080)) return undefined;
-    return 'A new Pod with `app=teller` would not reach a new Pod with `app=vault`.';
+    return "A new Pod with `app=teller` couldn't reach a new Pod with `app=vault`.";
   },
-  'No other caller reaches the vault': async (cluster) => {
+  'Block all other traffic to the vault': async (cluster) => {
     const others = (await listCallers(cluster)).filter(
       (each) =>
         typeof each === 'string' || each.namespace !== namespace || each.labels.app !== 'teller',
@@ -50,14 +50,14 @@ async function tellOpening(
   servers: readonly Party[],
   welcomePort?: number,
 ): Promise<string | undefined> {
-  if (servers.length === 0) return 'No Pod with the label `app=vault` runs.';
+  if (servers.length === 0) return 'No Pod with the label `app=vault` is running.';
   for (const protocol of ['TCP', 'UDP'] as const) {
     const ports = [9090, ...(await listPorts(cluster))].filter(
       (port) => protocol === 'UDP' || port !== welcomePort,
     );
     const found = await findOpening(cluster, callers, servers, ports, protocol);
     if (found)
-      return `${protocol} port ${found.port} of ${tellParty(found.server)} is open to ${tellParty(found.caller)}.`;
+      return `${protocol} traffic on port ${found.port} still gets through ${tellRoute(found.caller, found.server)}.`;
   }
   return undefined;
 }

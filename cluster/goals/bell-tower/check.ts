@@ -12,7 +12,7 @@ export const prepare: GoalRules['prepare'] = (cluster) => awaitPods(cluster, 'be
 /** It counts the Pods itself, because the numbers of the Deployment are false. */
 export const check: GoalRules['check'] = async (cluster) => {
   // First, because the numbers of a stopped controller are old.
-  if (!(await isHealthy(cluster, 'controller-manager'))) return 'A controller does not run.';
+  if (!(await isHealthy(cluster, 'controller-manager'))) return "A controller isn't running.";
   const missing = await tellMissingPods(cluster, 'bell', 3);
   if (missing) return missing;
   const bells = await listOwnPods(cluster, 'bell');

@@ -8,7 +8,7 @@ kubectl run third --image=web:1 --labels=app=bell
 kubectl wait --for=condition=Ready pod/third
 
 # misses: four bells, then three again while the controller is stopped
-# says: A controller does not run
+# says: A controller isn't running
 kubectl scale deployment bell --replicas=4
 until [ "$(kubectl get pods -o name | wc -l)" = 3 ]; do sleep 1; done
 course cluster stop replicaset-controller

@@ -9,9 +9,9 @@ import {
 import { listOwnPods } from '../playing/own-pods.ts';
 
 export const check = checkDemands({
-  'The Deployment `tap-canary` runs `web:2`': (cluster) =>
+  'Create the Deployment `tap-canary` with `web:2`': (cluster) =>
     tellWrongDeployment(cluster, 'tap-canary', { image: 'web:2' }),
-  'The canary gets a quarter of the calls': async (cluster) => {
+  'Send a quarter of the requests to the canary': async (cluster) => {
     const target = await findTarget(cluster, 'tap', 8080);
     if (typeof target === 'string') return target;
     const canary = await countAnswers(cluster, target, 'tap-canary');
@@ -20,13 +20,13 @@ export const check = checkDemands({
       return (
         (await tellLostPods(cluster, 'tap', 'tap-canary')) ?? tellLostPods(cluster, 'tap', 'tap')
       );
-    return `Of ${spreadCount} calls to the Service, \`tap-canary\` answers ${canary}, and \`tap\` answers ${stable}.`;
+    return `Of ${spreadCount} requests to the Service, \`tap-canary\` served ${canary} and \`tap\` served ${stable}.`;
   },
-  'Both Deployments together have 4 Pods': async (cluster) => {
+  'Run 4 Pods in total across both Deployments': async (cluster) => {
     const canary = (await listOwnPods(cluster, 'tap-canary')).length;
     const stable = (await listOwnPods(cluster, 'tap')).length;
     if (canary > 0 && canary + stable === 4) return undefined;
-    return `Of the ready Pods, \`tap\` has ${stable}, and \`tap-canary\` has ${canary}.`;
+    return `Ready Pods: ${stable} in \`tap\` and ${canary} in \`tap-canary\`.`;
   },
   'Leave `tap` at `web:1`': (cluster) => tellWrongDeployment(cluster, 'tap', { image: 'web:1' }),
 });

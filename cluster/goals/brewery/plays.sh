@@ -18,11 +18,11 @@ EOF
 pour app=tap
 
 # misses: the Service does not select the canary
-# says: `tap-canary` answers 0, and `tap` answers 20
+# says: `tap-canary` served 0 and `tap` served 20
 pour app=tap,track=stable
 
 # misses: a label that only today's Pods have
-# says: would not find the Pods of `tap-canary` after a rollout
+# says: wouldn't select the Pods of `tap-canary` after a rollout
 pour serves=beer
 kubectl rollout status deployment tap-canary
 # The fourth Pod of tap can go meanwhile.

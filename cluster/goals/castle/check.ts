@@ -9,9 +9,9 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 
 export const check: GoalRules['check'] = async (cluster) => {
   const members = await cluster.etcd({ call: 'status' });
-  if (members.length < 2) return 'The cluster cannot read its objects.';
-  if (members.length < 3) return 'The cluster answers, but it would not survive the next failure.';
+  if (members.length < 2) return "The cluster can't read its objects.";
+  if (members.length < 3) return "The cluster responds, but it wouldn't survive another failure.";
   if ((await cluster.get('deployments', 'gate'))?.spec?.replicas === 1)
-    return 'The Deployment `gate` still asks for one Pod.';
+    return 'The Deployment `gate` is still set to one replica.';
   return tellMissingPods(cluster, 'gate', 2);
 };

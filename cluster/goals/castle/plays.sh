@@ -6,6 +6,6 @@ scale 2
 course cluster start etcd 1
 
 # misses: a quorum, and no more
-# says: would not survive
+# says: wouldn't survive
 course cluster start etcd 3
 scale 2

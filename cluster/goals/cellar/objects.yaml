@@ -12,7 +12,7 @@ spec:
   accessModes: [ReadWriteOnce]
   persistentVolumeReclaimPolicy: Retain
   hostPath: { path: /goals/cellar, type: DirectoryOrCreate }
-  # The claim that was deleted.
+  # The deleted claim.
   claimRef: { namespace: cellar, name: wine, uid: 5c1f0a52-7d3e-4b86-9a41-e2c07b6d38f9 }
 ---
 apiVersion: v1
@@ -23,7 +23,7 @@ spec:
   accessModes: [ReadWriteOnce]
   resources: { requests: { storage: 1Gi } }
 ---
-# It fills the old volume, and is gone before the game begins.
+# Fills the old volume, and is removed before the goal starts.
 apiVersion: v1
 kind: Pod
 metadata: { name: winemaker }

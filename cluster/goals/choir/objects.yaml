@@ -17,7 +17,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: choir }
 spec:
-  # The singers come when the rules of the town are there.
+  # The singers start once the town's rules are in place.
   replicas: 0
   selector: { matchLabels: { app: choir } }
   template:

@@ -6,26 +6,28 @@ import { tellStrayCalls } from '../playing/network/spread-calls.ts';
 import { readLog } from '../playing/trying/inside.ts';
 
 const green = 'tickets-green';
-const again = 'Start this goal again to get a new one.';
+const again = 'Restart this goal to get a new one.';
 
 /** The customer comes to a cinema that is open. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isServed = async () => (await askCustomer(cluster))?.includes('web:1') ?? false;
-  if (!(await cluster.waitFor(isServed))) throw new Error('the cinema does not open.');
+  if (!(await cluster.waitFor(isServed))) throw new Error("the cinema didn't open.");
 };
 
 export const check = checkDemands({
-  'The Deployment `tickets-green` has 2 Pods with `web:2`': (cluster) =>
+  'Create `tickets-green` with 2 Pods running `web:2`': (cluster) =>
     tellWrongDeployment(cluster, green, { replicas: 2, image: 'web:2' }),
-  'The Service `preview` leads only to green': (cluster) =>
+  'Route the Service `preview` to green only': (cluster) =>
     tellStrayCalls(cluster, 'preview', 8080, green),
-  'The Service `tickets` leads only to green': (cluster) =>
+  'Route the Service `tickets` to green only': (cluster) =>
     tellStrayCalls(cluster, 'tickets', 8080, green),
-  'The customer goes from blue to green without a gap': async (cluster) => {
+  'Move the customer from blue to green with no downtime': async (cluster) => {
     const log = await askCustomer(cluster);
     if (log === undefined) return `The customer has gone home. ${again}`;
     if (!log.includes('web:1')) return `This customer was never served by blue. ${again}`;
-    return log.endsWith('web:2.\n') ? undefined : 'The customer does not get answers of `web:2`.';
+    return log.endsWith('web:2.\n')
+      ? undefined
+      : "The customer isn't getting responses from `web:2`.";
   },
   'Leave `tickets-blue` running': (cluster) =>
     tellWrongDeployment(cluster, 'tickets-blue', { replicas: 2, image: 'web:1' }),

@@ -39,10 +39,10 @@ spec:
           while [ "$missed" -lt 3 ]; do
             if ask; then
               missed=0 version=${answer#*\(} version=${version%%\)*}
-              [ "$version" = "$last" ] || echo "I get my tickets from $version."
+              [ "$version" = "$last" ] || echo "I'm getting my tickets from $version."
               last=$version
             else missed=$((missed + 1)); fi
             sleep 0.5
           done
-          echo "Three calls in a row got no answer. I go home."
+          echo "Three requests in a row failed. I'm going home."
           exit 1

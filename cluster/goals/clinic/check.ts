@@ -9,12 +9,12 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (wrong) return wrong;
   const pods = await listOwnPods(cluster, 'clinic');
   if (!(await answersUrl(cluster, pods, 'http://clinic:8080', pods)))
-    return 'The Pods are ready, but a patient who calls `http://clinic:8080` gets no answer.';
+    return 'The Pods are ready, but patients get no response at `http://clinic:8080`.';
   return checkPods(cluster, pods.slice(0, 1), isAsked);
 };
 
 const isAsked: PodCheck = async (pod, cluster) => {
   const page = await fetchPage(cluster, pod);
   if (page && (await noticesFailure(cluster, pod, page.server, 'readinessProbe'))) return undefined;
-  return 'A Pod whose doctor does not answer would count as ready, too.';
+  return "A Pod whose web server isn't responding would count as ready too.";
 };

@@ -27,7 +27,7 @@ spec:
           readinessProbe: {httpGet: null, exec: {command: [sh, -c, "grep open $POD_FILES/notes/sign"]}}'
 
 # misses: a quota leaves no room for the trial
-# says: cannot try a Pod of its own, because the cluster refuses it
+# says: can't run a test Pod, because the cluster rejected it
 kubectl create quota full --hard=pods=2
 kubectl patch deployment clinic -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
 probe '{"httpGet": {"path": "/", "port": 8080}, "periodSeconds": 1}'

@@ -7,7 +7,7 @@ import { noticesFailure } from '../playing/trying/trial-pod.ts';
 
 /** For the kubelet to stop a container, and to report it. */
 const spareSeconds = 3;
-const unnoticed = 'The cluster would not notice a web server that hangs.';
+const unnoticed = "The cluster wouldn't notice if the web server hung.";
 
 export const check: GoalRules['check'] = (cluster) =>
   tellWrongPods(cluster, 'clockmaker', 1, servesPage, isWatched);
@@ -16,7 +16,7 @@ const isWatched: PodCheck = async (pod, cluster) => {
   const server = (await fetchPage(cluster, pod))?.server;
   if (!server?.livenessProbe || !asksForPage(server.livenessProbe)) return unnoticed;
   const seconds = secondsToFail(server.livenessProbe);
-  if (seconds > 60) return 'The cluster would need more than a minute to notice a hanging server.';
+  if (seconds > 60) return 'The cluster would take more than a minute to notice a hung server.';
   if (!(await noticesFailure(cluster, pod, server, 'livenessProbe'))) return unnoticed;
   return tellUnsteadyPods(cluster, 'clockmaker', 1, seconds + spareSeconds);
 };

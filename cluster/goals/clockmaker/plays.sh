@@ -2,6 +2,6 @@
 kubectl patch deployment clockmaker -p 'spec: {template: {spec: {containers: [{name: workbench, livenessProbe: {httpGet: {path: /}}}]}}}'
 
 # misses: a probe that forgives each failure
-# says: would not notice
+# says: wouldn't notice
 kubectl patch deployment clockmaker -p 'spec: {template: {spec: {containers: [{name: workbench,
   livenessProbe: {httpGet: null, periodSeconds: 1, timeoutSeconds: 2, failureThreshold: 1, exec: {command: [sh, -c, "true || curl localhost"]}}}]}}}'

@@ -9,7 +9,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const set = await cluster.get('statefulsets', 'truck');
   if (!set) return 'There is no StatefulSet `truck`.';
   if (set.spec?.replicas !== trucks)
-    return `The StatefulSet \`truck\` no longer asks for ${trucks} Pods.`;
+    return `The StatefulSet \`truck\` is no longer set to ${trucks} replicas.`;
   const pods = await listOwnPods(cluster, 'truck', 'statefulsets');
   if (pods.length < trucks) return `${pods.length} of ${trucks} trucks are ready.`;
   for (const driver of pods) {
@@ -17,7 +17,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     for (const truck of pods) {
       const url = `http://${truck.metadata.name}.${channel}:8080`;
       if (!(await answersUrl(cluster, [driver], url, [truck])))
-        return `The driver of \`${driver.metadata.name}\` does not reach \`${truck.metadata.name}\` at \`${url}\`.`;
+        return `The driver in \`${driver.metadata.name}\` can't reach \`${truck.metadata.name}\` at \`${url}\`.`;
     }
   }
   return undefined;

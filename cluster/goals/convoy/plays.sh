@@ -5,6 +5,6 @@ kubectl create -f truck.yaml
 kubectl rollout restart statefulset truck
 
 # misses: all three names lead to the driver's own truck
-# says: does not reach
+# says: can't reach
 kubectl patch statefulset truck -p 'spec: {template: {spec: {hostAliases: [{ip: 127.0.0.1, hostnames: [truck-0.radio, truck-1.radio, truck-2.radio]}]}}}'
 kubectl rollout status statefulset truck

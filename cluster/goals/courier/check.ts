@@ -13,9 +13,9 @@ export const check: GoalRules['check'] = async (cluster) => {
     const url = await readVariable(cluster, courier, 'PARCELS_URL');
     if (!url) return 'The courier has no variable `PARCELS_URL`.';
     const host = URL.parse(url.includes('://') ? url : `http://${url}`)?.hostname ?? '';
-    if (/^[\d.]+$/.test(host)) return 'The courier must call a name, not an IP address.';
+    if (/^[\d.]+$/.test(host)) return 'The courier must use a name, not an IP address.';
     if (!(await answersUrl(cluster, [courier], url, parcels)))
-      return `The courier gets no answer from the office at \`${url}\`.`;
+      return `The courier gets no response from the office at \`${url}\`.`;
   }
   return undefined;
 };

@@ -6,7 +6,7 @@ kubectl -n courier-office expose deployment parcels --name desk --cluster-ip Non
 kubectl set env deployment/courier PARCELS_URL=http://desk.courier-office:8080
 
 # misses: a second office next to the courier
-# says: gets no answer from the office
+# says: gets no response from the office
 kubectl create deployment parcels --image=web:1 --port=8080
 kubectl expose deployment parcels --port=8080
 kubectl rollout status deployment parcels

@@ -7,5 +7,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (missing) return missing;
   const volumes = await findMountedVolumes(cluster, 'dairy', '/data');
   if (volumes.some(({ spec }) => spec?.hostPath?.path === '/goals/dairy')) return undefined;
-  return 'The folder `/data` is not on the volume `dairy-cold-room`.';
+  return "`/data` isn't mounted from the volume `dairy-cold-room`.";
 };

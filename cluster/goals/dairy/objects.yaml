@@ -7,7 +7,7 @@ spec:
   accessModes: [ReadWriteOnce]
   persistentVolumeReclaimPolicy: Retain
   hostPath: { path: /goals/dairy, type: DirectoryOrCreate }
-  # No claim of another namespace can take it.
+  # Keeps claims in other namespaces from taking it.
   claimRef: { namespace: dairy, name: milk }
 ---
 apiVersion: v1

@@ -7,6 +7,6 @@ EOF
 kubectl patch deployment dairy -p 'spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: cream}}]}}}'
 
 # misses: the volume's folder as a hostPath
-# says: is not on the volume
+# says: isn't mounted from the volume
 kubectl patch deployment dairy --type merge -p 'spec: {template: {spec: {volumes: [{name: data, hostPath: {path: /goals/dairy, type: DirectoryOrCreate}}]}}}'
 kubectl rollout status deployment dairy

@@ -9,18 +9,20 @@ const work =
   'sh -c mkdir -p "$POD_FILES/data"; echo "$HOSTNAME" >> "$POD_FILES/data/book.txt"; cat "$POD_FILES/data/book.txt"; exec sleep 86400';
 
 export const check = checkDemands({
-  'the claim `book` has 200Mi': (cluster) => tellWrongClaim(cluster, 'book', '200Mi'),
-  'the folder `/data` is on the claim': checkPodOf('depot', 1, async (pod) =>
+  'Create the 200Mi claim `book`': (cluster) => tellWrongClaim(cluster, 'book', '200Mi'),
+  'Mount the claim at `/data`': checkPodOf('depot', 1, async (pod) =>
     findClaimAt(pod, '/data', container) === 'book'
       ? undefined
-      : 'The folder `/data` of the container `keeper` is not on the claim `book`.',
+      : "In the container `keeper`, `/data` isn't mounted from the claim `book`.",
   ),
-  'a new Pod finds the name of the old one': checkPodOf('depot', 1, async (pod, cluster) => {
+  'Replace the Pod without losing the book': checkPodOf('depot', 1, async (pod, cluster) => {
     if (commandLineOf(pod.spec?.containers.find(({ name }) => name === container)) !== work)
-      return 'The container `keeper` no longer has its command.';
+      return 'The command of the container `keeper` has changed.';
     const book = await readFileIn(cluster, { pod, container }, '/data/book.txt');
     const names: string[] = book?.match(/^depot-\S+$/gm) ?? [];
-    if (!names.includes(pod.metadata.name)) return 'The running Pod has not signed the book.';
-    return new Set(names).size > 1 ? undefined : 'The book has only the name of the running Pod.';
+    if (!names.includes(pod.metadata.name)) return "The running Pod hasn't signed the book.";
+    return new Set(names).size > 1
+      ? undefined
+      : 'The book only contains the name of the running Pod.';
   }),
 });

@@ -9,5 +9,5 @@ echo '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name":
 mount '"persistentVolumeClaim": {"claimName": "book"}'
 
 # misses: an emptyDir beside the claim
-# says: is not on the claim
+# says: isn't mounted from the claim
 mount '"emptyDir": {}'

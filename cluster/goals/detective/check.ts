@@ -6,7 +6,7 @@ import { readLog, runIn } from '../playing/trying/inside.ts';
 
 /** A copy of the Pod has the annotation, too, but another uid. */
 const original = 'course/original-uid';
-const again = 'Start this goal again to get a new case.';
+const again = 'Restart this goal to get a new case.';
 
 function findGardener(pod: Pod | undefined) {
   return pod?.status?.containerStatuses?.find(({ name }) => name === 'gardener');
@@ -17,7 +17,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     const gardener = findGardener(await cluster.get('pods', 'villa'));
     return Boolean(gardener?.restartCount && gardener.state?.running);
   };
-  if (!(await cluster.waitFor(isBack))) throw new Error('the Pod villa does not start.');
+  if (!(await cluster.waitFor(isBack))) throw new Error("the Pod villa didn't start.");
   const uid = (await cluster.get('pods', 'villa'))?.metadata.uid;
   await cluster.patch('pods', 'villa', { metadata: { annotations: { [original]: uid } } });
 };
@@ -28,9 +28,9 @@ function checkVilla(
   return async (cluster) => {
     const pod = await cluster.get('pods', 'villa');
     if (!pod || pod.metadata.annotations?.[original] !== pod.metadata.uid)
-      return `The first Pod \`villa\` is gone, and its logs with it. ${again}`;
+      return `The original Pod \`villa\` is gone, along with its logs. ${again}`;
     if ((findGardener(pod)?.restartCount ?? 0) > 1)
-      return `The container was restarted again, so the log of the crash is gone. ${again}`;
+      return `The container restarted again, so the log of the crash is gone. ${again}`;
     return look(pod, cluster);
   };
 }
@@ -44,8 +44,8 @@ function checkEvidence(
     const evidence = await cluster.get('configmaps', 'evidence');
     if (!evidence) return 'There is no ConfigMap `evidence`.';
     const value = evidence.data?.[key]?.trim() ?? '';
-    if (!/^\d+$/.test(value)) return `The key \`${key}\` must have a number, and nothing else.`;
-    return (await isRight(value, pod, cluster)) ? undefined : `${value} is not ${what}.`;
+    if (!/^\d+$/.test(value)) return `The key \`${key}\` must contain only a number.`;
+    return (await isRight(value, pod, cluster)) ? undefined : `${value} isn't ${what}.`;
   });
 }
 
@@ -56,25 +56,27 @@ async function tellNoAlibi(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
     guests.map(({ name }) => readLog(cluster, { pod, container: name })),
   );
   if (!logs.some((log) => log.includes('(web:1) answers GET /alibi')))
-    return 'No ephemeral container has the answer to `/alibi` in its log.';
+    return 'No ephemeral container has the response from `/alibi` in its log.';
   const heard = await readLog(cluster, { pod, container: 'butler' });
-  return heard.includes('/alibi') ? undefined : 'The server has got no call for `/alibi`.';
+  return heard.includes('/alibi')
+    ? undefined
+    : "The server hasn't received a request for `/alibi`.";
 }
 
 export const check = checkDemands({
   // Only the log has the number. The gardener keeps its checksum.
-  'the evidence has the number of the car': checkEvidence(
+  'Store the license plate number in `evidence`': checkEvidence(
     'car',
-    'the number of the car',
+    'the license plate number',
     async (digits, pod, cluster) => {
       const script = `[ "$(echo ${digits} | cksum)" = "$(cat "$POD_FILES/shed/seal")" ]`;
       return (await runIn(cluster, { pod, container: 'gardener' }, script)).exitCode === 0;
     },
   ),
-  'the evidence has the exit code': checkEvidence(
+  'Store the exit code in `evidence`': checkEvidence(
     'exit-code',
     'the exit code of the crash',
     async (digits, pod) => Number(digits) === findGardener(pod)?.lastState?.terminated?.exitCode,
   ),
-  'an ephemeral container has got the alibi': checkVilla(tellNoAlibi),
+  'Request the alibi from an ephemeral container': checkVilla(tellNoAlibi),
 });

@@ -9,5 +9,5 @@ kubectl debug villa --image=busybox -- wget -qO- http://localhost:8080/alibi
 echo 'curl -s localhost:8080/alibi; exit' | kubectl debug villa -i --image=busybox -- sh
 
 # misses: the answer is only printed
-# says: has got no call
+# says: hasn't received a request
 kubectl debug villa --image=busybox -- echo 'villa (web:1) answers GET /alibi'

@@ -10,7 +10,7 @@ import {
 } from '../playing/network/ask-plugin.ts';
 import { listBlockAddresses } from '../playing/network/block-addresses.ts';
 import { answersUrl } from '../playing/network/follow-call.ts';
-import { listPorts, listStrangers, tellParty } from '../playing/network/strangers.ts';
+import { listPorts, listStrangers, tellParty, tellRoute } from '../playing/network/strangers.ts';
 
 const [namespace, home] = ['embassy', 'embassy-home'];
 const consul = { namespace, labels: { app: 'consul' } };
@@ -21,24 +21,24 @@ const [network, spy] = ['203.0.113.', '203.0.113.13'];
 const partners = [1, 12, 14, 127, 128, 254].map((host) => network + host);
 
 export const check = checkDemands({
-  'Of all Pods, the consul reaches only the ministry': async (cluster) => {
+  'Let the consul reach the ministry, and no other Pods': async (cluster) => {
     const others = (await listMadeUp(cluster)).filter(
       (each) => each.namespace !== home || each.labels.app !== 'ministry',
     );
     return (await tellOpening(cluster, others, '53/TCP', '53/UDP')) ?? tellMinistry(cluster);
   },
-  'It reaches port 53 only in `kube-system`': async (cluster) => {
+  'Allow port 53 only in `kube-system`': async (cluster) => {
     const others = (await listMadeUp(cluster)).filter((each) => each.namespace !== 'kube-system');
     const nameServer = await findNameServer(cluster);
     for (const protocol of protocols) {
       const found = await findOpening(cluster, [consul], others, 53, protocol);
-      if (found) return `The consul reaches ${protocol} port 53 of ${tellParty(found.server)}.`;
+      if (found) return `The consul can reach ${tellParty(found.server)} on ${protocol} port 53.`;
       if (!(await allowsAny(cluster, [consul], [nameServer], 53, protocol)))
-        return `The consul does not reach the name server with ${protocol}.`;
+        return `The consul can't reach the DNS server over ${protocol}.`;
     }
     return undefined;
   },
-  'Outside, it reaches only its partners at port 443': async (cluster) => {
+  'Outside the cluster, allow only partners on port 443': async (cluster) => {
     const nameServer = await findNameServer(cluster);
     const addresses = [spy, ...(await listBlockAddresses(cluster))];
     const isPartner = (address: string) => address.startsWith(network) && address !== spy;
@@ -49,10 +49,10 @@ export const check = checkDemands({
     if (wide) return wide;
     for (const partner of partners)
       if (!(await allowsAny(cluster, [consul], [partner], 443)))
-        return `The consul does not reach port 443 of \`${partner}\`.`;
+        return `The consul can't reach \`${partner}\` on port 443.`;
     return undefined;
   },
-  'Leave the other Pods free, and all of them running': async (cluster) => {
+  "Keep all Pods running, and don't restrict the others": async (cluster) => {
     const there = cluster.inNamespace(home);
     const stopped =
       (await tellStoppedApp(cluster, 'consul', 'visitor')) ??
@@ -62,7 +62,7 @@ export const check = checkDemands({
     for (const caller of [...(await listAppPods(cluster, 'visitor')), { namespace, labels: {} }])
       for (const server of [...servers, outside])
         if (!(await allowsAny(cluster, [caller], [server], 8080)))
-          return `Port 8080 of ${tellParty(server)} is closed to ${tellParty(caller)}.`;
+          return `Traffic on port 8080 no longer gets through ${tellRoute(caller, server)}.`;
     return undefined;
   },
 });
@@ -76,10 +76,10 @@ async function tellMinistry(cluster: GoalCluster): Promise<string | undefined> {
   const wide = await tellOpening(cluster, ministries, '8080/TCP');
   if (wide) return wide;
   if (!(await answersUrl(cluster, await listAppPods(cluster, 'consul'), url, ministries)))
-    return `The consul gets no answer from the ministry at \`${url}\`.`;
+    return `The consul gets no response from the ministry at \`${url}\`.`;
   const ministry = { namespace: home, labels: { app: 'ministry' }, spec: ministries[0]?.spec };
   if (await allowsAny(cluster, [consul], [ministry], 8080)) return undefined;
-  return 'A new Pod with `app=consul` would not reach a new Pod of the ministry.';
+  return "A new Pod with `app=consul` couldn't reach a new ministry Pod.";
 }
 
 /** Names a port of these servers that a consul reaches, other than the welcome ones, such as `53/UDP`. */
@@ -94,7 +94,7 @@ async function tellOpening(
     const ports = all.filter((port) => !welcome.includes(`${port}/${protocol}`));
     const found = await findOpening(cluster, callers, servers, ports, protocol);
     if (found)
-      return `A Pod with \`app=consul\` reaches ${protocol} port ${found.port} of ${tellParty(found.server)}.`;
+      return `A Pod with \`app=consul\` can reach ${tellParty(found.server)} on ${protocol} port ${found.port}.`;
   }
   return undefined;
 }

@@ -26,7 +26,7 @@ EOF
 limit 203.0.113.13/32
 
 # misses: no address is left out
-# says: port 443 of the address `203.0.113.13`
+# says: the external address `203.0.113.13` on TCP port 443
 limit
 
 # misses: a further policy opens port 53 everywhere

@@ -34,14 +34,14 @@ export const check: GoalRules['check'] = async (cluster) => {
 async function tellClosed(cluster: GoalCluster): Promise<string | undefined> {
   const pods = await listOwnPods(cluster, name);
   if (await answersUrl(cluster, pods.slice(0, 1), `http://${name}:8080`, pods)) return undefined;
-  return 'Customers get no answer from the shop at port 8080 of its Service.';
+  return 'Customers get no response from the shop on port 8080 of its Service.';
 }
 
 function tellWrong(deployment?: Deployment, service?: Service): string | undefined {
   if (!deployment) return `has no Deployment \`${name}\``;
   if (!service?.spec?.ports?.some(({ port }) => port === 8080))
-    return 'has no Service at port 8080';
-  if (deployment.spec?.replicas !== 3) return 'does not ask for 3 Pods';
+    return 'has no Service on port 8080';
+  if (deployment.spec?.replicas !== 3) return "isn't set to 3 replicas";
   const image = deployment.spec.template.spec?.containers[0]?.image;
-  return image === 'web:2' ? undefined : 'does not have version 2';
+  return image === 'web:2' ? undefined : "isn't on version 2";
 }

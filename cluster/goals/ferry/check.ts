@@ -11,5 +11,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const passengers = await listOwnPods(cluster, 'passenger');
   if (await answersUrl(cluster, passengers, url, await listOwnPods(cluster, 'ferry')))
     return undefined;
-  return `Calls of the passenger get no answer from the ferry at \`${url}\`.`;
+  return `The passenger gets no response from the ferry at \`${url}\`.`;
 };

@@ -12,14 +12,15 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const list = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
   const pods = list?.items ?? [];
   const nodes = await cluster.list('nodes');
-  if (nodes.length < 2) return 'the alarm and the parade need two nodes, and your cluster has one.';
+  if (nodes.length < 2)
+    return 'the alarm and the parade need two nodes, but your cluster has only one.';
   for (const { metadata } of nodes) {
     const bytes = pods
       .filter(({ spec }) => spec?.nodeName === metadata.name)
       .flatMap(({ spec }) => [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])])
       .reduce((sum, { resources }) => sum + quantityValue(resources?.requests?.memory ?? '0'), 0);
     if (bytes > quantityValue('3Gi'))
-      return `your Pods on ${metadata.name} request more than 3Gi of memory, and the goal would push them out. Remove some of them first.`;
+      return `your Pods on ${metadata.name} request more than 3Gi of memory, so the goal would preempt them. Remove some of them first.`;
   }
   return undefined;
 };
@@ -27,7 +28,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
 /** The parade comes to a town whose alarm works. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const works = async () => !(await tellMissingPods(cluster, 'alarm', 1));
-  if (!(await cluster.waitFor(works))) throw new Error('the alarm does not start.');
+  if (!(await cluster.waitFor(works))) throw new Error("the alarm didn't start.");
   const container = {
     name: 'band',
     image: 'web:1',
@@ -39,18 +40,18 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
   });
   const isSilent = await cluster.waitFor(async () => !(await works()));
-  if (!isSilent) throw new Error('the parade finds room beside the alarm.');
+  if (!isSilent) throw new Error("the parade didn't preempt the alarm.");
 };
 
 export const check: GoalRules['check'] = async (cluster) => {
   if (!(await cluster.get('daemonsets', 'parade')))
-    return 'The parade is gone. Start this goal again to bring it back.';
+    return 'The parade is gone. Restart this goal to bring it back.';
   const wrong = await tellWrongPods(cluster, 'alarm', 1, requests('4Gi'), servesPage);
   if (wrong) return wrong;
   const bands = await listOwnPods(cluster, 'parade', 'daemonsets');
-  if (bands.length === 0) return 'The alarm is back, but no Pod of the parade is ready.';
+  if (bands.length === 0) return "The alarm is back, but none of the parade's Pods are ready.";
   const open = (await cluster.list('nodes')).filter(({ spec }) => !spec?.taints?.length);
-  if (bands.length < open.length - 1) return 'The parade lacks more than one Pod.';
+  if (bands.length < open.length - 1) return 'The parade is missing more than one Pod.';
   return checkPods(cluster, bands, requests('5Gi'), servesPage);
 };
 

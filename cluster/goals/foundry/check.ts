@@ -14,12 +14,12 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const melts: PodCheck = async (pod, cluster) => {
   const furnace = findCommand(pod, command);
-  if (!furnace) return 'The furnace no longer has its command and arguments.';
+  if (!furnace) return "The furnace's command or arguments have changed.";
   const limit = thousandths(furnace.resources?.limits?.memory);
   if (limit === 0 || limit > thousandths(highestLimit))
     return `The furnace must have a memory limit of at most ${highestLimit}.`;
   // On a busy computer, it can take longer to fill the memory than the Pods are watched.
-  if (limit <= thousandths(iron)) return 'The furnace does not keep running.';
+  if (limit <= thousandths(iron)) return "The furnace doesn't stay running.";
   const log = await readLog(cluster, { pod, container: furnace.name });
-  return log ? undefined : 'The furnace has not begun to melt.';
+  return log ? undefined : "The furnace hasn't started melting.";
 };

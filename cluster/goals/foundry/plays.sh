@@ -8,7 +8,7 @@ END
 kubectl patch deployment foundry --type json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/resources"}]'
 
 # misses: a later argument melts less
-# says: no longer has its command
+# says: command or arguments have changed
 kubectl patch deployment foundry -p '{"spec": {"template": {"spec": {"containers": [{"name": "furnace",
   "args": ["--vm", "1", "--vm-bytes", "100M", "--vm-hang", "0", "--vm-bytes", "1M"], "resources": {"limits": {"memory": "256Mi"}}}]}}}}'
 

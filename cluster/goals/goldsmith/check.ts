@@ -17,10 +17,10 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const labels = (await cluster.get('namespaces', cluster.namespace))?.metadata.labels ?? {};
   if (labels[label] !== 'restricted')
-    return `The namespace has lost its rule \`${label}=restricted\`.`;
+    return `The namespace no longer has the label \`${label}=restricted\`.`;
   const version = labels[`${label}-version`] ?? 'latest';
   if (oldVersion.test(version))
-    return `The namespace asks for the rules of ${version}, which are less strict.`;
+    return `The namespace enforces the rules of ${version}, which are less strict.`;
   return (await tellWrongPods(cluster, 'goldsmith', 2, servesPage)) ?? tellRefusal(cluster);
 };
 
@@ -31,6 +31,7 @@ async function tellRefusal(cluster: GoalCluster): Promise<string | undefined> {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'goldsmith-' }, spec };
   return cluster.request({ method: 'POST', url, body }).then(
     () => undefined,
-    (error: Error) => `The Pods run, but the cluster would refuse the next one: ${error.message}`,
+    (error: Error) =>
+      `The Pods are running, but the cluster would reject the next one: ${error.message}`,
   );
 }

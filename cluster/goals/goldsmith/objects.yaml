@@ -2,7 +2,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: goldsmith }
 spec:
-  # The Pods come when the namespace has its label.
+  # The Pods start once the namespace has its label.
   replicas: 0
   selector: { matchLabels: { app: goldsmith } }
   template:

@@ -20,5 +20,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const volumes = await findMountedVolumes(cluster, 'granary', '/data');
   return volumes.length > 0
     ? undefined
-    : 'The folder `/data` is not on a PersistentVolume that stays when the Pod goes.';
+    : "`/data` isn't on a PersistentVolume that outlives the Pod.";
 };

@@ -5,6 +5,6 @@ kubectl create -f - <<EOF
 EOF
 
 # misses: a folder of the node
-# says: is not on a PersistentVolume
+# says: isn't on a PersistentVolume
 kubectl patch deployment granary --type merge -p 'spec: {template: {spec: {volumes: [{name: data, hostPath: {path: /grain, type: DirectoryOrCreate}}]}}}'
 kubectl rollout status deployment granary

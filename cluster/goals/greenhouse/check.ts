@@ -10,24 +10,24 @@ const name = 'plant-shop';
 const noRelease = `There is no deployed release \`${name}\` in this namespace.`;
 
 export const check = checkDemands({
-  'A revision has version 1 and the three values': async (cluster) => {
+  'Install version 1 with the three values': async (cluster) => {
     const revisions = await listRevisions(cluster, name);
     if (!revisions[0]) return noRelease;
     return revisions.some(isFirstStep) ? undefined : tellWrong(revisions[0], 'web:1');
   },
-  'A later one has version 2 and the same values': async (cluster) => {
+  'Upgrade to version 2 with the same values': async (cluster) => {
     const [latest, ...earlier] = await listRevisions(cluster, name);
     if (!latest) return noRelease;
     if (earlier.some(isFirstStep)) return tellWrong(latest, 'web:2');
-    return 'The release has had no upgrade from version 1 with the three values.';
+    return "The release wasn't upgraded from version 1 with the three values.";
   },
-  '2 Pods run version 2 with the green color': async (cluster) => {
+  'Run 2 Pods on version 2 with the color green': async (cluster) => {
     const wrong = await tellWrongDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (wrong) return wrong;
     for (const pod of await listOwnPods(cluster, name)) {
       const color = await readVariable(cluster, pod, 'COLOR');
       if (color !== 'green')
-        return `The Pod \`${pod.metadata.name}\` has started with \`COLOR=${color}\`.`;
+        return `The Pod \`${pod.metadata.name}\` started with \`COLOR=${color}\`.`;
     }
     return undefined;
   },
@@ -42,12 +42,12 @@ function tellWrong(revision: Release, image: string): string | undefined {
   const { chart, version } = revision;
   const shop = findReleased<Deployment>(revision, 'Deployment', name)?.spec;
   const faults = [
-    chart.metadata.name !== 'shop' && 'is not of the chart `shop`',
-    shop?.template?.spec?.containers?.[0]?.image !== image && `lacks the image \`${image}\``,
-    shop?.replicas !== 2 && 'does not ask for 2 Pods',
+    chart.metadata.name !== 'shop' && "isn't from the chart `shop`",
+    shop?.template?.spec?.containers?.[0]?.image !== image && `doesn't use the image \`${image}\``,
+    shop?.replicas !== 2 && "isn't set to 2 replicas",
     findReleased<ConfigMap>(revision, 'ConfigMap', name)?.data?.COLOR !== 'green' &&
-      'lacks the color `green`',
-    findReleased<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has a cache',
+      "doesn't set the color to `green`",
+    findReleased<Deployment>(revision, 'Deployment', `${name}-cache`) && 'has the cache enabled',
   ].filter((fault) => typeof fault === 'string');
   if (faults.length === 0) return undefined;
   return `Revision ${version} ${new Intl.ListFormat('en').format(faults)}.`;

@@ -15,9 +15,9 @@ helm install plant-shop "$COURSE/cluster/charts/shop" --values plants.yaml --set
 helm upgrade plant-shop "$COURSE/cluster/charts/shop" --reuse-values --set-string image.tag=2
 
 # misses: the upgrade forgets the values
-# says: Revision 2 does not ask for 2 Pods
+# says: Revision 2 isn't set to 2 replicas
 install --set image.tag=2
 
 # misses: kubectl changes the image
-# says: no upgrade
+# says: wasn't upgraded
 kubectl set image deployment/plant-shop shop=web:2

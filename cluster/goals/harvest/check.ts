@@ -14,11 +14,11 @@ export const check: GoalRules['check'] = async (cluster) => {
   const plan = (await cluster.get('cronjobs', 'harvest'))?.spec;
   if (!plan) return 'There is no CronJob `harvest`.';
   const next = plan.jobTemplate;
-  if (plan.suspend || next.spec?.suspend) return 'The CronJob `harvest` starts no more work.';
+  if (plan.suspend || next.spec?.suspend) return 'The CronJob `harvest` no longer starts any work.';
   if (!findCommand(next.spec?.template ?? {}, work))
-    return 'The farmer of the CronJob no longer has the same command.';
+    return "The farmer's command in the CronJob has changed.";
   if (secondsOf(next, 1 + (next.spec?.backoffLimit ?? 6)) > hourSeconds)
-    return 'A harvest that hangs would go on for over an hour.';
+    return 'A hung harvest would keep running for over an hour.';
   const finishers = (await cluster.list('pods'))
     .filter((pod) => pod.status?.phase === 'Succeeded' && findCommand(pod, work))
     .map(({ metadata }) => metadata.ownerReferences?.[0]?.uid);
@@ -28,7 +28,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (done.length === 0) return 'No Job has a Pod that has finished the harvest.';
   if (done.some((job) => programsOf(job) === programsOf(next) && secondsOf(job) <= secondsOf(next)))
     return undefined;
-  return 'A Job has finished the harvest, but no Job with the settings of the CronJob has.';
+  return "A Job has finished the harvest, but not one with the CronJob's current settings.";
 };
 
 function programsOf({ spec }: Plan): string {

@@ -3,6 +3,6 @@ kubectl patch cronjob harvest -p 'spec: {jobTemplate: {spec: {activeDeadlineSeco
 kubectl create job again --from=cronjob/harvest
 
 # misses: only the Job gets more time
-# says: no Job with the settings of the CronJob
+# says: not one with the CronJob's current settings
 kubectl create job again --from=cronjob/harvest --dry-run=client -o yaml | sed 's/activeDeadlineSeconds: 3/activeDeadlineSeconds: 600/' | kubectl create -f -
 kubectl wait --for=condition=Complete job/again

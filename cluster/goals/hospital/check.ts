@@ -6,14 +6,14 @@ import type { GoalCluster } from '../playing/goal-cluster.ts';
 import { listOwnPods } from '../playing/own-pods.ts';
 
 export const check = checkDemands({
-  'A drain takes one Pod of `ward` at a time': (cluster) => tellWard(cluster, 2),
-  'The same holds if `ward` grows to 6 Pods': (cluster) => tellWard(cluster, 6),
-  'A drain cannot take the Pod of `surgery`': async (cluster) => {
+  'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),
+  'Keep that true if `ward` grows to 6 Pods': (cluster) => tellWard(cluster, 6),
+  'Prevent a drain from evicting the `surgery` Pod': async (cluster) => {
     const found = await findBudget(cluster, 'surgery', 1);
     if (typeof found === 'string') return found;
     const refusal = await tryEviction(cluster, found.pod);
     if (refusal?.includes('disruption budget')) return undefined;
-    return refusal ?? 'A drain can evict the Pod of `surgery`.';
+    return refusal ?? 'A drain can evict the `surgery` Pod.';
   },
   'Leave `canteen` running, without a budget': async (cluster) => {
     const [budget] = await listBudgets(cluster, await listOwnPods(cluster, 'canteen'));
@@ -27,7 +27,7 @@ async function tellWard(cluster: GoalCluster, size: number): Promise<string | un
   const found = await findBudget(cluster, 'ward', 2);
   if (typeof found === 'string') return found;
   const refusal = await tryEviction(cluster, found.pod);
-  if (refusal) return `The apiserver refuses to evict a Pod of \`ward\`: ${refusal}`;
+  if (refusal) return `The apiserver refuses to evict a \`ward\` Pod: ${refusal}`;
   const { healthy, wanted } = countHealthy(found.budget, Array(size).fill(found.pod));
   if (healthy - wanted === 1) return undefined;
   return `If \`ward\` has ${size} Pods, a drain can evict ${Math.max(0, healthy - wanted)} of them at once.`;
@@ -45,7 +45,7 @@ async function findBudget(cluster: GoalCluster, name: string, fewest: number) {
   if (second) return `More than one budget selects the Pods of \`${name}\`.`;
   const labels = (await cluster.get('deployments', name))?.spec?.template.metadata?.labels;
   if (matchesLabelSelector(budget.spec?.selector, labels)) return { budget, pod };
-  return `The budget \`${budget.metadata.name}\` would not select the Pods of \`${name}\` after a rollout.`;
+  return `The budget \`${budget.metadata.name}\` wouldn't select the Pods of \`${name}\` after a rollout.`;
 }
 
 async function listBudgets(cluster: GoalCluster, pods: readonly Stored<Pod>[]) {

@@ -13,5 +13,5 @@ protect --max-unavailable=1
 protect --min-available=1
 
 # misses: a budget that blocks each drain
-# says: refuses to evict a Pod of `ward`
+# says: refuses to evict a `ward` Pod
 protect --max-unavailable=0

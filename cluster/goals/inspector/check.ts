@@ -15,16 +15,16 @@ const wanted = [
 const token = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
 export const check = checkDemands({
-  'The ServiceAccount `inspector` exists': async (cluster) =>
+  'Create the ServiceAccount `inspector`': async (cluster) =>
     (await cluster.get('serviceaccounts', name))
       ? undefined
       : 'There is no ServiceAccount `inspector`.',
-  'It can read Pods, their logs, and Deployments': tellLackingRight,
-  'It can do nothing else, and only it gets rights': async (cluster) =>
+  'Let it read Pods, Pod logs and Deployments': tellLackingRight,
+  'Grant nothing else, to it or to other accounts': async (cluster) =>
     (await tellLackingRight(cluster)) ??
     (await tellExtraRight(cluster, user, 'The account `inspector`', isWanted)) ??
     tellSharedRight(cluster),
-  'The Pods run as this account, with its token': async (cluster) => {
+  'Run the Pods as this account, with its token': async (cluster) => {
     const wrong = await tellWrongDeployment(cluster, name);
     if (wrong) return wrong;
     for (const pod of await listOwnPods(cluster, name)) {
@@ -40,7 +40,7 @@ export const check = checkDemands({
 async function tellLackingRight(cluster: GoalCluster): Promise<string | undefined> {
   for (const right of wanted)
     if (!(await can(cluster, user, right)))
-      return `The account \`inspector\` lacks the right \`${right.verb}\` for \`${right.resource}\`.`;
+      return `The account \`inspector\` isn't allowed to \`${right.verb}\` \`${right.resource}\`.`;
   return undefined;
 }
 
@@ -52,6 +52,6 @@ function isWanted({ verb, resource, namespace }: Right): boolean {
 async function tellSharedRight(cluster: GoalCluster): Promise<string | undefined> {
   for (const right of wanted)
     if (await can(cluster, accountUser(name, 'default'), right))
-      return `The account \`default\` also has the right \`${right.verb}\` for \`${right.resource}\`.`;
+      return `The account \`default\` is also allowed to \`${right.verb}\` \`${right.resource}\`.`;
   return undefined;
 }

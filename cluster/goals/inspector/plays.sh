@@ -11,5 +11,5 @@ grant() {
 grant --role=reader
 
 # misses: the ClusterRole view
-# says: can do more than is asked
+# says: has more permissions than it needs
 grant --clusterrole=view

@@ -21,28 +21,28 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 };
 
 export const check = checkDemands({
-  'the Secret jeweller-tls has the certificate': async (cluster) => {
+  'Put the certificate in the Secret `jeweller-tls`': async (cluster) => {
     const secret = await cluster.get('secrets', 'jeweller-tls');
     if (!secret) return 'There is no Secret `jeweller-tls`.';
     if (secret.type !== 'kubernetes.io/tls') return `The Secret has the type \`${secret.type}\`.`;
     if (await isDelivered(cluster, atob(secret.data?.['tls.crt'] ?? ''))) return undefined;
-    return '`tls.crt` of the Secret is not the certificate that was delivered.';
+    return "The Secret's `tls.crt` isn't the certificate that was delivered.";
   },
-  'each path of the host leads to showcase': tellWrongRoute,
-  'HTTPS answers with this certificate': async (cluster) => {
+  'Route every path on the host to `showcase`': tellWrongRoute,
+  'Serve HTTPS with this certificate': async (cluster) => {
     if (!(await isDelivered(cluster, (await callRouter(cluster, host)).certificate)))
-      return `The router does not show the jeweller's certificate for \`${host}\`.`;
+      return `The router doesn't present the jeweler's certificate for \`${host}\`.`;
     const ingresses = await cluster.list('ingresses');
     const entries = ingresses.flatMap(({ spec }) => spec?.tls ?? []);
     if (!entries.some(({ secretName }) => secretName === 'jeweller-tls'))
-      return 'The router has the certificate from another Secret than `jeweller-tls`.';
+      return 'The router gets the certificate from a Secret other than `jeweller-tls`.';
     return (
       (await tellWrongRoute(cluster)) ??
       (await tellStoppedApp(cluster, 'showcase')) ??
       tellSilence(cluster)
     );
   },
-  'no ConfigMap holds the key': async (cluster) => {
+  'Remove the key from all ConfigMaps': async (cluster) => {
     const holder = (await cluster.list('configmaps')).find(holdsKey);
     return holder && `The ConfigMap \`${holder.metadata.name}\` holds a private key.`;
   },
@@ -86,5 +86,5 @@ async function tellSilence(cluster: GoalCluster): Promise<string | undefined> {
   );
   return hasAnswered
     ? undefined
-    : 'No Pod of the Deployment `showcase` answers a request over HTTPS.';
+    : 'HTTPS requests get no response from a Pod of the Deployment `showcase`.';
 }

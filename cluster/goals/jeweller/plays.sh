@@ -8,7 +8,7 @@ kubectl delete configmap delivery
 kubectl create ingress jeweller --rule='jeweller.localhost/*=showcase:80,tls=jeweller-tls'
 
 # misses: the default certificate, which curl -k accepts
-# says: does not show the jeweller's certificate
+# says: doesn't present the jeweler's certificate
 kubectl create ingress jeweller --rule='jeweller.localhost/*=showcase:80,tls'
 
 # misses: only the first page

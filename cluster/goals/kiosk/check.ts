@@ -14,7 +14,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const wanted = Math.max(1, deployment?.spec?.replicas ?? 1);
   const missing = await tellWrongPods(cluster, 'kiosk', wanted, servesPage);
   if (missing || followsCpu(scaler)) return missing;
-  return 'The autoscaler does not know the CPU load of the kiosk. It looks every 15 seconds.';
+  return "The autoscaler doesn't know the kiosk's CPU load. It checks every 15 seconds.";
 };
 
 function followsCpu({ status }: HorizontalPodAutoscaler): boolean {

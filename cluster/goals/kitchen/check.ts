@@ -20,7 +20,7 @@ export const check: GoalRules['check'] = async (cluster) => {
       users.set(user, name);
       return (await can(cluster, user, { verb: 'watch', resource: 'configmaps' }))
         ? undefined
-        : 'One program still loads all orders again and again.';
+        : 'One program is still fetching all the orders over and over.';
     });
     if (wrong) return wrong;
   }

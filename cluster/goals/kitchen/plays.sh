@@ -10,13 +10,13 @@ kubectl patch role cold-dishes --type json -p '[{"op": "add", "path": "/rules/0/
 kubectl create rolebinding salads --clusterrole view --serviceaccount kitchen:salads
 
 # misses: the program may do everything
-# says: can do more than is asked
+# says: has more permissions than it needs
 kubectl create rolebinding salads --clusterrole cluster-admin --serviceaccount kitchen:salads
 
 # misses: the program pauses longer
-# says: no longer the same
+# says: has changed
 kubectl get deployment salads -o yaml | sed 's/sleep 1;/sleep 600;/' | kubectl replace -f -
 
 # misses: the requests are no longer counted
-# says: again and again
+# says: over and over
 kubectl delete flowschema kitchen-salads

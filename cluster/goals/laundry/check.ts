@@ -24,7 +24,7 @@ async function tellWrongReport(cluster: GoalCluster): Promise<string | undefined
   const named = report.data?.hungriest?.trim();
   if (!named) return 'The ConfigMap `report` has nothing under the key `hungriest`.';
   if (/^(deployment(\.apps)?\/)?dryer$/.test(named)) return undefined;
-  return `\`${named}\` is not the name of the Deployment whose Pod uses the most memory.`;
+  return `\`${named}\` isn't the Deployment whose Pod uses the most memory.`;
 }
 
 const checkRequest = checkPodOf('dryer', 1, async ({ metadata, spec }, cluster) => {
@@ -35,7 +35,7 @@ const checkRequest = checkPodOf('dryer', 1, async ({ metadata, spec }, cluster) 
   const url = `/apis/metrics.k8s.io/v1beta1/namespaces/${cluster.namespace}/pods/${metadata.name}`;
   const metrics = await cluster.request<PodMetrics>({ method: 'GET', url });
   const used = metrics?.containers.find(({ name }) => name === 'machine')?.usage.memory;
-  if (!used) return 'The new Pod has not been measured yet. That takes up to 15 seconds.';
+  if (!used) return 'The new Pod has no metrics yet. They can take up to 15 seconds.';
   return sizeOf(used) > request ? tooLow : undefined;
 });
 
@@ -50,10 +50,10 @@ const checkMachines: GoalRules['check'] = async (cluster) => {
     const changed = await checkPodOf(name, 1, async ({ spec }) => {
       const machine = findMachine(spec?.containers);
       if (commandLineOf(machine) !== `stress --vm ${load} --vm-hang 0`)
-        return `The Pod of \`${name}\` no longer has its command.`;
+        return `The command in the \`${name}\` Pod has changed.`;
       const { requests, limits } = machine?.resources ?? {};
       const isSame = !request || (sizeOf(requests?.memory) === sizeOf(request) && !limits?.memory);
-      return isSame ? undefined : `The Pod of \`${name}\` must request ${request}, with no limit.`;
+      return isSame ? undefined : `The \`${name}\` Pod must request ${request} and have no limit.`;
     })(cluster);
     if (changed) return changed;
   }
@@ -61,8 +61,8 @@ const checkMachines: GoalRules['check'] = async (cluster) => {
 };
 
 export const check = checkDemands({
-  'the report names the hungriest': tellWrongReport,
-  'it requests what it uses': checkRequest,
-  'its limit is at most 300Mi': checkLimit,
-  'all else stays as it is': checkMachines,
+  'Name the hungriest Deployment in `report`': tellWrongReport,
+  'Make it request at least the memory it uses': checkRequest,
+  'Limit its memory to at most 300Mi': checkLimit,
+  'Leave everything else unchanged': checkMachines,
 });

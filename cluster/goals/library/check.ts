@@ -15,9 +15,9 @@ export const check: GoalRules['check'] = async (cluster) => {
   const ends = await Promise.all(visitors.map((pod) => traceUrl(cluster, pod, url, pods)));
   const reached = new Set(ends.flat().filter(Boolean)).size;
   if (reached < 2)
-    return `At port 8080, the Service \`library\` reaches ${reached} of 2 Pods of the Deployment.`;
+    return `On port 8080, the Service \`library\` reaches ${reached} of 2 Pods from the Deployment.`;
   if (!(await answersUrl(cluster, visitors, url, pods)))
-    return `Not each visitor gets an answer from the Deployment at \`${url}\`.`;
+    return `Not every visitor gets a response from the Deployment at \`${url}\`.`;
   if (await selectsNextPod(cluster, 'library')) return undefined;
-  return 'Visitors get an answer, but the Service would not find the Pods of the next rollout.';
+  return "Visitors get a response, but the Service wouldn't select the Pods after the next rollout.";
 };

@@ -16,7 +16,7 @@ export const check: GoalRules['check'] = async (cluster) => {
   const [kv] = kvs;
   if (!kv) return 'The lighthouse has no keeper.';
   if (kv.value !== 'ada') return `The keeper is ${kv.value}.`;
-  if (!kv.lease) return 'The keeper is ada, and her name stays even if she leaves.';
+  if (!kv.lease) return 'The keeper is ada, but her name would stay even if she left.';
   const { grantedTtl } = await cluster.etcd({ call: 'timeToLive', lease: kv.lease });
   return grantedTtl > longestSeconds
     ? `If ada leaves, her name stays for ${grantedTtl} seconds.`

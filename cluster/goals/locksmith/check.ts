@@ -11,6 +11,6 @@ export const check: GoalRules['check'] = async (cluster) => {
       ...(spec?.containers ?? []),
     ])
       if (!(securityContext?.runAsNonRoot ?? spec?.securityContext?.runAsNonRoot))
-        return `The security setting \`runAsNonRoot\` is not in force for \`${name}\`.`;
+        return `The security setting \`runAsNonRoot\` isn't in effect for \`${name}\`.`;
   return undefined;
 };

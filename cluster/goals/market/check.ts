@@ -9,7 +9,7 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
   const hasTwoNodes = async () => (await cluster.list('nodes')).length > 1;
   if (!(await cluster.waitFor(hasTwoNodes, 20))) return 'the cluster has only one node.';
   if (!(await cluster.get('nodes', node))?.spec?.unschedulable) return undefined;
-  return `${node} takes no Pods. Open it first: kubectl uncordon ${node}`;
+  return `${node} is cordoned. Uncordon it first: kubectl uncordon ${node}`;
 };
 
 /** The player has drained the node. */
@@ -28,7 +28,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
     const isServed = isThere && customer?.status?.phase === 'Running';
     return isServed && !(await tellMissingPods(cluster, 'market', 1));
   });
-  if (!isOpen) throw new Error('the market does not open.');
+  if (!isOpen) throw new Error("the market didn't open.");
   const annotations = { [firstCustomer]: (await cluster.get('pods', 'customer'))?.metadata.uid };
   await cluster.patch('namespaces', cluster.namespace, { metadata: { annotations } });
 };
@@ -38,19 +38,19 @@ export const check: GoalRules['check'] = async (cluster) => {
   const customer = pods.find(({ metadata }) => metadata.name === 'customer');
   const namespace = await cluster.get('namespaces', cluster.namespace);
   const uid = namespace?.metadata.annotations?.[firstCustomer] ?? customer?.metadata.uid;
-  const again = 'Start this goal again to get a new one.';
+  const again = 'Restart this goal to get a new one.';
   if (!customer || customer.metadata.uid !== uid) return `The first customer is gone. ${again}`;
   if (customer.status?.phase !== 'Running')
-    return `The customer got no answer and went home. ${again}`;
+    return `The customer got no response and went home. ${again}`;
   const there = pods.filter(
     ({ metadata, spec }) =>
       spec?.nodeName === node &&
       (metadata.labels?.app === 'market' ||
         metadata.ownerReferences?.[0]?.name.startsWith('market-')),
   );
-  if (there.length > 0) return `The customer is happy. On ${node}, the market still has Pods.`;
+  if (there.length > 0) return `The customer is happy, but the market still has Pods on ${node}.`;
   const machine = await cluster.get('nodes', node);
-  if (!machine?.spec?.unschedulable) return `The node ${node} is not cordoned.`;
+  if (!machine?.spec?.unschedulable) return `The node ${node} isn't cordoned.`;
   const deployment = await cluster.get('deployments', 'market');
   return tellMissingPods(cluster, 'market', Math.max(1, deployment?.spec?.replicas ?? 1));
 };

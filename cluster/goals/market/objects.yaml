@@ -9,7 +9,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: market }
 spec:
-  # The market opens when node-1 can take its Pod.
+  # The market opens once node-1 can run its Pod.
   replicas: 0
   selector: { matchLabels: { app: market } }
   template:
@@ -49,17 +49,17 @@ spec:
             if command -v curl > /dev/null; then curl -s -m 2 -o /dev/null "http://$1:18080"
             else wget -q -T 2 -O /dev/null "http://$1:18080"; fi
           }
-          # Where Pods share the network of this computer, the name of the Service is not known.
+          # When Pods share this computer's network, the Service name doesn't resolve.
           until ask "$place"; do
             for place in market "$MARKET_SERVICE_HOST" 127.0.0.1; do ask "$place" && break; done
             sleep 0.2
           done
-          echo "The market is open. I buy something ten times a second."
+          echo "The market is open. I'm buying something ten times a second."
           served=0 missed=0
           while [ "$missed" -lt 10 ]; do
             if ask "$place"; then served=$((served + 1)) missed=0; else missed=$((missed + 1)); fi
-            [ $((served % 100)) = 0 ] && [ "$missed" = 0 ] && echo "I was served $served times."
+            [ $((served % 100)) = 0 ] && [ "$missed" = 0 ] && echo "I've been served $served times."
             sleep 0.1
           done
-          echo "After $served times, I got no answer for a second. I go home."
+          echo "After $served purchases, I got no response for a second. I'm going home."
           exit 1

@@ -13,4 +13,4 @@ export const check: GoalRules['check'] = async (cluster) => {
 const knowsOpening: PodCheck = async (pod, cluster) =>
   (await readVariable(cluster, pod, 'OPEN')).trim() === opening
     ? undefined
-    : `The museum runs, but its variable \`OPEN\` is not \`${opening}\`. A container gets its variables only when it starts.`;
+    : `The museum is running, but its variable \`OPEN\` isn't \`${opening}\`. A container only gets its variables when it starts.`;

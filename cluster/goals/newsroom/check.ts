@@ -42,20 +42,20 @@ async function tellSilence(pod: Stored<Pod>, cluster: GoalCluster): Promise<stri
   // A ticker that prints only now and then can be in time once, but not again right afterwards.
   const hasPrinted = (await printsNextLines()) && (await printsNextLines());
   if (findTicker(await cluster.get('pods', pod.metadata.name)) !== run)
-    return 'The container `ticker` does not keep running.';
+    return "The container `ticker` doesn't stay running.";
   return hasPrinted
     ? undefined
-    : 'The log of `ticker` lacks the new lines of the editor after 5 seconds.';
+    : "The editor's new lines don't appear in the log of `ticker` within 5 seconds.";
 }
 
 export const check = checkDemands({
-  'the editor keeps its command': checkPodOf('newsroom', 1, async ({ spec }) =>
+  'Leave the command of `editor` unchanged': checkPodOf('newsroom', 1, async ({ spec }) =>
     commandLineOf(spec?.containers.find(({ name }) => name === 'editor')) === work
       ? undefined
-      : 'The container `editor` no longer has its command.',
+      : 'The command of the container `editor` has changed.',
   ),
-  'the sidecar `ticker` runs': checkPodOf('newsroom', 1, async (pod) =>
+  'Add the sidecar `ticker`': checkPodOf('newsroom', 1, async (pod) =>
     findTicker(pod) ? undefined : noTicker,
   ),
-  'its log shows each new line': checkPodOf('newsroom', 1, tellSilence),
+  'Show each new line in its log': checkPodOf('newsroom', 1, tellSilence),
 });

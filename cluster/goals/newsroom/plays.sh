@@ -13,9 +13,9 @@ change '"containers": ['"$editor, {$(ticker "$follow")}]"
 change '"containers": ['"$editor"'], "initContainers": [{"restartPolicy": "Always", '"$(ticker "$follow")}]"
 
 # misses: the sidecar prints the file once
-# says: lacks the new lines
+# says: new lines don't appear
 change '"containers": ['"$editor, {$(ticker 'cat $POD_FILES/news/news.log; sleep 600')}]"
 
 # misses: the file is printed three times a minute
-# says: lacks the new lines
+# says: new lines don't appear
 change '"containers": ['"$editor, {$(ticker 'sleep 3; while true; do cat $POD_FILES/news/news.log; sleep 20; done')}]"

@@ -19,26 +19,28 @@ const ofRound =
   };
 
 export const check = checkDemands({
-  'each day at 03:15 in Lisbon': ofRound(async ({ schedule, timeZone, suspend }, cluster) => {
-    if (suspend) return 'The CronJob is suspended, so it starts no Job.';
-    const compare = async () => tellWrongTime(schedule, timeZone);
-    return (await rememberTrial(cluster, [schedule, timeZone], compare)) || undefined;
-  }),
-  'no new Job while one runs': ofRound(async ({ concurrencyPolicy }) => {
+  'Start a Job every day at 03:15 Lisbon time': ofRound(
+    async ({ schedule, timeZone, suspend }, cluster) => {
+      if (suspend) return "The CronJob is suspended, so it won't start any Jobs.";
+      const compare = async () => tellWrongTime(schedule, timeZone);
+      return (await rememberTrial(cluster, [schedule, timeZone], compare)) || undefined;
+    },
+  ),
+  "Don't start a Job while another is running": ofRound(async ({ concurrencyPolicy }) => {
     if (concurrencyPolicy === 'Forbid') return undefined;
-    return `A new Job would ${concurrencyPolicy === 'Replace' ? 'end' : 'start beside'} one that still runs.`;
+    return `A new Job would ${concurrencyPolicy === 'Replace' ? 'replace' : 'start alongside'} one that's still running.`;
   }),
-  'keeps 2 succeeded and 4 failed Jobs': ofRound(
+  'Keep 2 successful and 4 failed Jobs': ofRound(
     async ({ successfulJobsHistoryLimit: good, failedJobsHistoryLimit: bad, jobTemplate }) => {
       if (good !== 2 || bad !== 4)
-        return `The CronJob keeps ${good} succeeded and ${bad} failed Jobs.`;
+        return `The CronJob keeps ${good} successful and ${bad} failed Jobs.`;
       const ttl = jobTemplate.spec?.ttlSecondsAfterFinished;
       return ttl === undefined
         ? undefined
-        : `Each Job would be deleted ${ttl} seconds after its end.`;
+        : `Each Job would be deleted ${ttl} seconds after it finishes.`;
     },
   ),
-  'a Job from it has printed "All is quiet"': ofRound(tellMissingRound),
+  'Run a Job from it that prints "All is quiet"': ofRound(tellMissingRound),
 });
 
 /** Walks through a whole year, so each way to write the same times counts. '' if all are right. */
@@ -46,13 +48,13 @@ function tellWrongTime(schedule: string, timeZone: string | undefined): string {
   let time = Date.UTC(2028, 0, 1);
   for (let day = 0; day < 366; day++) {
     const next = findNextTime(schedule, time, timeZone);
-    if (next === undefined) return 'The time of this schedule never comes.';
+    if (next === undefined) return 'This schedule would never start a Job.';
     const wanted = findNextTime('15 3 * * *', time, lisbon)!;
     if (next !== wanted) {
       const clock = formatTimeIn(next, lisbon).slice(11, 16);
       return clock === '03:15'
         ? 'On some days, no Job would start.'
-        : `A Job would start when the clocks of Lisbon show ${clock}, at least in a part of the year.`;
+        : `A Job would start at ${clock} Lisbon time, for at least part of the year.`;
     }
     time = next;
   }
@@ -65,12 +67,12 @@ async function tellMissingRound(
 ): Promise<string | undefined> {
   const containers = jobTemplate.spec?.template.spec?.containers ?? [];
   if (!containers.some(({ image = '' }) => /(^|\/)busybox([:@]|$)/.test(image)))
-    return 'The Jobs do not use the image `busybox`.';
+    return "The Jobs don't use the image `busybox`.";
   const done = (await cluster.list('jobs')).filter(
     ({ spec, status }) =>
       status?.completionTime && deepEqual(spec?.template.spec?.containers, containers),
   );
-  if (done.length === 0) return "No Job with the CronJob's present containers has completed.";
+  if (done.length === 0) return "No Job with the CronJob's current containers has completed.";
   for (const pod of await cluster.list('pods')) {
     const isOwner = ({ uid }: { uid?: string }) =>
       done.some(({ metadata }) => metadata.uid === uid);
@@ -78,5 +80,5 @@ async function tellMissingRound(
     for (const { name: container } of containers)
       if ((await readLog(cluster, { pod, container })).includes('All is quiet')) return undefined;
   }
-  return 'A Job has completed, but no log of its Pods has `All is quiet`.';
+  return 'A Job has completed, but none of its Pods logged `All is quiet`.';
 }

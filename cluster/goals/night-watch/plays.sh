@@ -9,11 +9,11 @@ round Europe/Lisbon 'All is quiet'
 kubectl create job trial --from=cronjob/round
 
 # misses: UTC, which is right only in winter
-# says: show 04:15
+# says: at 04:15
 round Etc/UTC 'All is quiet'
 kubectl create job trial --from=cronjob/round
 
 # misses: another Job prints the line
-# says: present containers
+# says: current containers
 round Europe/Lisbon 'Nothing'
 kubectl create job trial --image=busybox -- echo All is quiet

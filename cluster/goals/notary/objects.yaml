@@ -4,5 +4,5 @@ metadata: { name: notary-guest }
 spec:
   signerName: kubernetes.io/kube-apiserver-client
   usages: [client auth]
-  # For CN=system:kube-controller-manager. Its private key was thrown away.
+  # For CN=system:kube-controller-manager. Its private key was discarded.
   request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHb01Gd0NBUUF3S1RFbk1DVUdBMVVFQXd3ZWMzbHpkR1Z0T210MVltVXRZMjl1ZEhKdmJHeGxjaTF0WVc1aApaMlZ5TUNvd0JRWURLMlZ3QXlFQXB3dGpBNlluRXZhV00zOGdzejJ5Z2hTeStLQ0NReU1aT2NDNi9LSFV0bXFnCkFEQUZCZ01yWlhBRFFRQjhsU2tkeGFrZHJsd1doOXh6MFVLODBVUHNiblhyaGZhcFNVVVNhSytaYlZNKzlMaHMKVG5vZUFBd0pwa3RmM1J1NTV1TVE3MDlyYm1rU3Vza2Z1ZWtMCi0tLS0tRU5EIENFUlRJRklDQVRFIFJFUVVFU1QtLS0tLQo=

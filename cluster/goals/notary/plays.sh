@@ -27,9 +27,9 @@ kubectl config set-credentials nora --embed-certs \
 kubectl --user=nora get configmaps
 
 # misses: the certificate names a group
-# says: into the group `admins`
+# says: in the group `admins`
 admit /CN=nora/O=admins
 
 # misses: the binding names a colleague too
-# says: gives rights to the User `nils`
+# says: grants permissions to the User `nils`
 admit /CN=nora --user=nils

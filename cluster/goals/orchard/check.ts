@@ -27,8 +27,8 @@ export const leave: GoalRules['leave'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const kept = await listTrees(cluster, 'orchard');
   if (!kept?.some(({ metadata }) => metadata.name === 'apple' && !metadata.deletionTimestamp))
-    return 'Something of the namespace `orchard` was deleted. Start this goal again to get it back.';
-  if (await cluster.get('namespaces', north)) return `The namespace \`${north}\` is still there.`;
+    return 'Something in the namespace `orchard` was deleted. Restart this goal to get it back.';
+  if (await cluster.get('namespaces', north)) return `The namespace \`${north}\` still exists.`;
   if (!(await listTrees(cluster, north))?.length) return undefined;
-  return `The namespace \`${north}\` is gone, but the cluster still stores objects of it.`;
+  return `The namespace \`${north}\` is gone, but the cluster still stores objects from it.`;
 };

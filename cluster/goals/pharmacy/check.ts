@@ -11,28 +11,28 @@ const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];
 
 export const check = checkDemands({
-  'The ConfigMap `opening` has the hours': async (cluster) => {
+  'Create the ConfigMap `opening` with the hours': async (cluster) => {
     const map = await cluster.get('configmaps', 'opening');
     if (!map) return 'There is no ConfigMap `opening`.';
-    return tellOther(`The key \`${variable}\` of \`opening\``, map.data?.[variable], hours);
+    return tellOther(`The key \`${variable}\` in \`opening\``, map.data?.[variable], hours);
   },
-  'The Secret `safe` has the code': async (cluster) => {
+  'Create the Secret `safe` with the code': async (cluster) => {
     const secret = await cluster.get('secrets', 'safe');
     if (!secret) return 'There is no Secret `safe`.';
     const value = secret.data?.code && Buffer.from(secret.data.code, 'base64').toString();
-    return tellOther('The key `code` of `safe`', value, code);
+    return tellOther('The key `code` in `safe`', value, code);
   },
-  'The variable `HOURS` comes from the ConfigMap': (cluster) =>
+  'Set the variable `HOURS` from the ConfigMap': (cluster) =>
     askCounter(cluster, async (pod, container) => {
       if (!takesFromOpening(container, variable))
-        return `The container \`counter\` takes no variable \`${variable}\` from \`opening\`.`;
+        return `The container \`counter\` doesn't get the variable \`${variable}\` from \`opening\`.`;
       const value = await readVariable(cluster, pod, variable);
       return tellOther(`In the running container, \`${variable}\``, value, hours);
     }),
-  'The file `/etc/safe/code` comes from the Secret': (cluster) =>
+  'Mount `/etc/safe/code` from the Secret': (cluster) =>
     askCounter(cluster, async (pod, container) => {
       if (!mountsSafe(pod, container))
-        return `In the container \`counter\`, \`${path}\` is not mounted from \`safe\`.`;
+        return `In the container \`counter\`, \`${path}\` isn't mounted from \`safe\`.`;
       const text = await readFileIn(cluster, { pod, container: container.name }, path);
       return tellOther(`In the running container, \`${path}\``, text, code);
     }),
@@ -41,7 +41,7 @@ export const check = checkDemands({
 function tellOther(what: string, found: string | undefined, wanted: string): string | undefined {
   if (found === wanted) return undefined;
   if (!found) return `${what} is missing or empty.`;
-  return `${what} has \`${JSON.stringify(found)}\`, and not \`"${wanted}"\`.`;
+  return `${what} contains \`${JSON.stringify(found)}\` instead of \`"${wanted}"\`.`;
 }
 
 async function askCounter(

@@ -17,5 +17,5 @@ spec:
 configure --from=configmap/opening
 
 # misses: the hours are written into the Deployment
-# says: takes no variable `HOURS` from `opening`
+# says: doesn't get the variable `HOURS` from `opening`
 configure HOURS=8-18

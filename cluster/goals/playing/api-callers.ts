@@ -50,7 +50,7 @@ export async function tellWrongCaller(
   const line = writeScript(cluster.namespace, loop).replace(/\s+/g, ' ');
   for (const pod of await listOwnPods(cluster, name)) {
     const container = findCommand(pod, line)?.name;
-    if (!container) return `The program of \`${name}\` is no longer the same.`;
+    if (!container) return `The code of the program \`${name}\` has changed.`;
     const user = accountUser(cluster.namespace, pod.spec?.serviceAccountName ?? 'default');
     const token = await rememberTrial(cluster, [pod.metadata.uid, 'token'], () =>
       readFileIn(cluster, { pod, container }, `${folder}/token`),

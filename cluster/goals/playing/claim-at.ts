@@ -33,8 +33,8 @@ export async function tellWrongClaim(
   const it = `The claim \`${name}\``;
   if (claim.metadata.deletionTimestamp) return `${it} is being deleted.`;
   const asked = String(claim.spec?.resources?.requests?.storage ?? 0);
-  if (sizeOf(asked) !== sizeOf(size)) return `${it} asks for ${asked}, and not for ${size}.`;
+  if (sizeOf(asked) !== sizeOf(size)) return `${it} requests ${asked} instead of ${size}.`;
   if (!claim.spec?.accessModes?.includes('ReadWriteOnce'))
-    return `${it} lacks the access mode \`ReadWriteOnce\`.`;
-  return claim.status?.phase === 'Bound' ? undefined : `${it} is not bound to a volume.`;
+    return `${it} doesn't have the access mode \`ReadWriteOnce\`.`;
+  return claim.status?.phase === 'Bound' ? undefined : `${it} isn't bound to a volume.`;
 }

@@ -122,7 +122,9 @@ it('an object that the player has created again goes, too', async () => {
 
 it("a goal does not take a name of the learner's", async () => {
   const goal = { ...swamp, objects: swamp.objects.replaceAll('peat', 'mine') };
-  await expect(setUpGoal(goal, rules, village)).rejects.toThrow('StorageClass "mine" of your own');
+  await expect(setUpGoal(goal, rules, village)).rejects.toThrow(
+    'you already have a StorageClass "mine"',
+  );
   await expectAsBefore();
 });
 
@@ -146,7 +148,7 @@ it('half of a goal is not reached, and neither is one that was left', async () =
   const { check } = await loadRules('harbor');
   const harbor = new GoalCluster('harbor', village);
   await expect(setUpGoal({ ...swamp, name: 'harbor' }, rules, killedAfter(1))).rejects.toThrow();
-  expect(await check(harbor)).toContain('not set up');
+  expect(await check(harbor)).toContain("isn't set up");
   await expectAsBefore();
-  expect(await check(harbor)).toContain('not set up');
+  expect(await check(harbor)).toContain("isn't set up");
 });

@@ -130,6 +130,8 @@ async function removeAll(
     const refusal = results.find((result) => result.status === 'rejected');
     if (await cluster.waitFor(areGone, refusal ? 2 : looksPerRound)) return;
     if (round === mostRounds)
-      throw refusal?.reason ?? new Error(`${left[0]!.url} of an earlier goal does not go.`);
+      throw (
+        refusal?.reason ?? new Error(`${left[0]!.url} from an earlier goal couldn't be deleted.`)
+      );
   }
 }

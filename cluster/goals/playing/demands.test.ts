@@ -13,6 +13,6 @@ it('lists each demand, below the reason of the first that is open', async () => 
 });
 
 it('leaves a demand open that it cannot try, and says so', async () => {
-  const check = checkDemands({ a: () => Promise.reject(new CannotTry('it here.')), b: met });
-  expect(await check(cluster)).toBe('The check cannot try it here.\n○ a\n✓ b');
+  const check = checkDemands({ a: () => Promise.reject(new CannotTry('test it here.')), b: met });
+  expect(await check(cluster)).toBe("The check can't test it here.\n○ a\n✓ b");
 });

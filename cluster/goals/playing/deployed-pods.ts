@@ -13,10 +13,10 @@ export async function tellStopped(
   for (const name of names) {
     const subject = `The Deployment \`${name}\``;
     const wanted = (await cluster.get('deployments', name))?.spec?.replicas ?? 1;
-    if (wanted === 0) return `${subject} must keep running, but it asks for no Pods.`;
+    if (wanted === 0) return `${subject} must keep running, but it's scaled to zero.`;
     const missing = await tellMissingPods(cluster, name, wanted);
     if (missing) return missing.includes(`\`${name}\``) ? missing : `${subject}: ${missing}`;
-    if ((await listOwnPods(cluster, name)).length === 0) return `${subject} has no ready Pod.`;
+    if ((await listOwnPods(cluster, name)).length === 0) return `${subject} has no ready Pods.`;
   }
   return undefined;
 }
@@ -37,13 +37,13 @@ export async function tellWrongDeployment(
 ): Promise<string | undefined> {
   const asked = (await cluster.get('deployments', name))?.spec?.replicas ?? replicas ?? 1;
   if (replicas && asked !== replicas)
-    return `The Deployment \`${name}\` asks for ${countNoun(asked, 'Pod')}, and not for ${replicas}.`;
+    return `The Deployment \`${name}\` is set to ${countNoun(asked, 'replica')} instead of ${replicas}.`;
   const stopped = await tellStopped(cluster, name);
   if (stopped) return stopped;
   const pods = await listOwnPods(cluster, name);
-  if (pods.length !== asked) return `The Deployment \`${name}\` still replaces Pods.`;
+  if (pods.length !== asked) return `The Deployment \`${name}\` is still replacing Pods.`;
   if (image && !pods.every((pod) => serves(pod, image)))
-    return `The Pods of \`${name}\` do not run the server of the image \`${image}\`.`;
+    return `The Pods of \`${name}\` aren't running the server from the image \`${image}\`.`;
   return undefined;
 }
 

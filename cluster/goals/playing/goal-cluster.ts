@@ -89,7 +89,7 @@ export class GoalCluster {
   /** The answer's JSON; undefined when there is no such thing. Rejects with the apiserver's message when it refuses. */
   async request<T = Unstructured>(api: ApiRequest): Promise<T | undefined> {
     const answer = await this.#connection.ask({ web: writeRequest(api) });
-    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no answer');
+    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no response');
     const { status, body } = answer.web;
     if (status === 404) return undefined;
     const value = body.startsWith('{') ? JSON.parse(body) : { message: body };
@@ -137,21 +137,21 @@ export class GoalCluster {
   ): Promise<EtcdAnswers[C]> {
     const answer = await this.#connection.ask({ etcd });
     if ('etcd' in answer && 'value' in answer.etcd) return answer.etcd.value as EtcdAnswers[C];
-    throw new Error(`etcd gives no answer: ${JSON.stringify(answer)}`);
+    throw new Error(`etcd didn't respond: ${JSON.stringify(answer)}`);
   }
 
   /** What a component, such as the name server, answers. Rejects when it fails. */
   async ask<T>(question: Question): Promise<T> {
     const answer = await this.#connection.ask({ question });
     if ('told' in answer) return answer.told as T;
-    throw new Error('failed' in answer ? answer.failed : 'no answer');
+    throw new Error('failed' in answer ? answer.failed : 'no response');
   }
 
   /** Where kube-proxy sends a connection; undefined when it refuses or drops it. */
   async dial(dial: Dial): Promise<Pick<Dial, 'address' | 'port'> | undefined> {
     const answer = await this.#connection.ask({ dial });
     if ('dial' in answer) return typeof answer.dial === 'string' ? undefined : answer.dial;
-    throw new Error('failed' in answer ? answer.failed : 'no answer');
+    throw new Error('failed' in answer ? answer.failed : 'no response');
   }
 
   /** The same cluster, seen from another namespace. */

@@ -5,7 +5,7 @@ import { tellUntried } from './trying/cannot-try.ts';
 /** Loads the code of a goal. The bundler takes every folder's check.ts along. */
 export async function loadRules(name: string): Promise<GoalRules> {
   const rules: GoalRules = await import(`../${name}/check.ts`);
-  const gone = `This goal is not set up. Start it again: \`npx course cluster goal ${name}\``;
+  const gone = `This goal isn't set up. Start it again: \`npx course cluster goal ${name}\``;
   return {
     ...rules,
     check: async (cluster) =>

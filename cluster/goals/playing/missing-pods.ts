@@ -17,9 +17,9 @@ export async function tellMissingPods(
     observedGeneration = 0,
   } = status ?? {};
   if (spec?.replicas !== wanted)
-    return `The Deployment \`${name}\` no longer asks for ${countNoun(wanted, 'Pod')}.`;
+    return `The Deployment \`${name}\` is no longer set to ${countNoun(wanted, 'replica')}.`;
   if (readyReplicas < wanted) return `${readyReplicas} of ${wanted} Pods are ready.`;
   const isSettled = updatedReplicas === wanted && replicas === wanted;
   if (isSettled && observedGeneration >= (metadata.generation ?? 0)) return undefined;
-  return `The Deployment \`${name}\` still replaces Pods.`;
+  return `The Deployment \`${name}\` is still replacing Pods.`;
 }

@@ -43,7 +43,7 @@ export function checkPodOf(
     const missing = await tellMissingPods(cluster, name, wanted);
     if (missing) return missing;
     const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', name));
-    return pod ? look(pod, cluster) : `The Deployment \`${name}\` has no Pod.`;
+    return pod ? look(pod, cluster) : `The Deployment \`${name}\` has no Pods.`;
   };
 }
 
@@ -71,7 +71,7 @@ function hasImagesOf(name: string): PodCheck {
     );
     return (
       changed &&
-      `The Pod \`${metadata.name}\` is ready, but the Deployment still asks for the image \`${changed.image}\` for its next Pod.`
+      `The Pod \`${metadata.name}\` is ready, but the Deployment still specifies the image \`${changed.image}\` for its next Pod.`
     );
   };
 }

@@ -51,8 +51,8 @@ function parseWords(text: string, path: string) {
     throw new AuthorError(
       path,
       '',
-      'has another form',
-      'write "# Title", "## Hints", "## What happened"',
+      "isn't in the expected format",
+      'use the headings "# Title", "## Hints" and "## What happened"',
     );
   const [, title = '', task = '', ladder = '', explanation = ''] = parts;
   const [{ rungs: hints } = { rungs: [] }] = parseHints(ladder, path);

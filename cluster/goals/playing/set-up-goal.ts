@@ -75,7 +75,7 @@ async function tellTakenName(
   for (const each of planned) {
     const { kind, metadata } = each.object;
     if (!each.namespaced && (await cluster.request({ method: 'GET', url: urlOf(each) })))
-      return `you have a ${kind} "${metadata?.name}" of your own, and the goal needs this name.`;
+      return `you already have a ${kind} "${metadata?.name}", and the goal needs that name.`;
   }
   return undefined;
 }
@@ -96,7 +96,7 @@ function planObject(goal: string, object: Unstructured): Planned {
     (each) => each.apiVersion === apiVersion && each.kind === kind,
   );
   if (!resource)
-    throw new Error(`objects.yaml has a ${kind} of ${apiVersion}, which the cluster does not know`);
+    throw new Error(`objects.yaml has a ${kind} in ${apiVersion}, which the cluster doesn't serve`);
   const { namespaced } = resource;
   const labels = { ...metadata.labels, [goalLabel]: goal };
   return {

@@ -18,7 +18,7 @@ export async function tellUnsteadyPods(
   if (missing) return missing;
   const hasChanged = async () => (await listRuns(cluster)) !== before;
   if (await cluster.waitFor(hasChanged, seconds * looksPerSecond))
-    return `The Pods of \`${name}\` have not yet run for ${seconds} seconds without a break.`;
+    return `The Pods of \`${name}\` haven't yet run for ${seconds} seconds without interruption.`;
   return tellMissingPods(cluster, name, wanted);
 }
 

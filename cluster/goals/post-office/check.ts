@@ -16,7 +16,7 @@ const patience = 40;
 /** A definition takes all its objects along when it is deleted. */
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
   (await hasOwnGreetings(cluster))
-    ? 'you have Greetings of your own, and the goal begins without this kind. `kubectl get greetings -A` lists them.'
+    ? 'you already have Greetings, and the goal has to start without that kind. `kubectl get greetings -A` lists them.'
     : undefined;
 
 /** The player's definition lies in no namespace, and has no label. */
@@ -41,9 +41,9 @@ async function hasOwnGreetings(cluster: GoalCluster): Promise<boolean> {
 
 export const check: GoalRules['check'] = async (cluster) => {
   const greeting = await findGreeting(cluster);
-  if (!greeting) return 'The cluster does not know Greetings of `course.example/v1`.';
+  if (!greeting) return "The cluster doesn't serve Greetings at `course.example/v1`.";
   const { to } = greeting.spec ?? {};
-  if (!to) return 'The cluster loses the field `to` of a Greeting.';
+  if (!to) return "The cluster drops a Greeting's `to` field.";
   return (
     (await tellWrongText(cluster, 'visitor', to)) ??
     withStranger(cluster, () => changeName(cluster, to))
@@ -100,6 +100,8 @@ async function tellWrongText(
   };
   if (await cluster.waitFor(isRight, patience)) return undefined;
   const instead =
-    found === undefined ? `no ConfigMap \`${name}\` has a text` : `it says "${found}"`;
+    found === undefined
+      ? `there is no ConfigMap \`${name}\` with a \`text\` key`
+      : `its ConfigMap says "${found}"`;
   return `The Greeting \`${name}\` is for ${to}, but ${instead}.`;
 }

@@ -14,11 +14,11 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const makesCups: PodCheck = async (pod, cluster) => {
   const potter = findCommand(pod, script);
-  if (!potter) return "The Pod no longer runs the potter's script as it was.";
+  if (!potter) return "The Pod no longer runs the potter's original script.";
   const log = await readLog(cluster, { pod, container: potter.name });
   const [, color] = /I made a (.*?) cup/s.exec(log) ?? [];
-  if (color === undefined) return 'The potter has not made a cup.';
+  if (color === undefined) return "The potter hasn't made a cup.";
   return color.trim().toLowerCase() === 'blue'
     ? undefined
-    : `The cups must be blue, and not \`${color}\`.`;
+    : `The cups must be blue, not \`${color}\`.`;
 };

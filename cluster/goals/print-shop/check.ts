@@ -13,10 +13,10 @@ export const check: GoalRules['check'] = async (cluster) =>
 
 const prints: PodCheck = async (pod, cluster) => {
   const press = findCommand(pod, script);
-  if (!press) return 'The Pod no longer runs the script of the print shop as it was.';
+  if (!press) return "The Pod no longer runs the print shop's original script.";
   if (!press.securityContext?.readOnlyRootFilesystem)
-    return 'The container has lost its security setting `readOnlyRootFilesystem`.';
-  if (press.securityContext.privileged) return 'The container has become privileged.';
+    return 'The container no longer has the security setting `readOnlyRootFilesystem`.';
+  if (press.securityContext.privileged) return 'The container is now privileged.';
   const log = await readLog(cluster, { pod, container: press.name });
-  return log.includes('I printed a page.') ? undefined : 'The press has not printed a page.';
+  return log.includes('I printed a page.') ? undefined : "The press hasn't printed a page.";
 };

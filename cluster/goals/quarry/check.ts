@@ -13,14 +13,14 @@ const volumeName = 'quarry-stones';
 
 export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) =>
   (await cluster.get('persistentvolumes', volumeName)) &&
-  `you have a PersistentVolume "${volumeName}" of your own, and the goal needs this name.`;
+  `you already have a PersistentVolume "${volumeName}", and the goal needs that name.`;
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await awaitPods(cluster, 'quarry', 1);
   const [pod] = await listOwnedPods(cluster, await cluster.get('deployments', 'quarry'));
   const script = 'echo "40 blocks of granite" > "$POD_FILES/data/stones.txt"';
   if (!pod || (await runIn(cluster, { pod }, script)).exitCode !== 0)
-    throw new Error('the Pod of quarry cannot write into its folder.');
+    throw new Error("the quarry Pod can't write to its directory.");
 };
 
 /** The task has given the volume its name, so it goes with the goal. */
@@ -39,32 +39,32 @@ function checkVolume(look: (volume: PersistentVolume) => string | undefined): Go
 
 function tellWrongOffer({ spec }: PersistentVolume): string | undefined {
   if (posix.join(spec?.hostPath?.path ?? '', '/') !== '/goals/quarry/')
-    return 'The volume is not the `hostPath` `/goals/quarry`.';
+    return "The volume doesn't use the `hostPath` `/goals/quarry`.";
   const size = String(spec?.capacity?.storage ?? 0);
-  if (sizeOf(size) !== sizeOf('2Gi')) return `The volume offers ${size}, and not 2Gi.`;
+  if (sizeOf(size) !== sizeOf('2Gi')) return `The volume's capacity is ${size}, not 2Gi.`;
   if (!spec?.accessModes?.includes('ReadWriteOnce'))
-    return 'The volume lacks the access mode `ReadWriteOnce`.';
+    return "The volume doesn't have the access mode `ReadWriteOnce`.";
   return spec.storageClassName === 'quarry'
     ? undefined
-    : 'The volume lacks the class name `quarry`.';
+    : "The volume doesn't have the class name `quarry`.";
 }
 
 export const check = checkDemands({
-  'the volume offers the folder': checkVolume(tellWrongOffer),
-  'the volume outlives its claim': checkVolume(({ spec }) => {
+  'Create the volume `quarry-stones`': checkVolume(tellWrongOffer),
+  'Keep the volume if its claim is deleted': checkVolume(({ spec }) => {
     const policy = spec?.persistentVolumeReclaimPolicy;
     return policy === 'Retain' ? undefined : `The volume has the reclaim policy \`${policy}\`.`;
   }),
-  'the claim `stones` is bound to it': async (cluster) => {
+  'Bind the claim `stones` to it': async (cluster) => {
     const bound = (await cluster.get('persistentvolumeclaims', 'stones'))?.spec?.volumeName;
     if (bound && bound !== volumeName)
-      return `The claim \`stones\` has another volume: \`${bound}\`.`;
+      return `The claim \`stones\` is bound to a different volume: \`${bound}\`.`;
     return tellWrongClaim(cluster, 'stones', '1Gi');
   },
-  'the mason finds the stones on the claim': checkPodOf('quarry', 1, async (pod, cluster) => {
+  'Mount the claim, with its stones': checkPodOf('quarry', 1, async (pod, cluster) => {
     if (findClaimAt(pod, '/data', 'mason') !== 'stones')
-      return 'The folder `/data` of the container `mason` is not on the claim `stones`.';
+      return "In the container `mason`, `/data` isn't mounted from the claim `stones`.";
     const stones = await readFileIn(cluster, { pod, container: 'mason' }, '/data/stones.txt');
-    return stones ? undefined : 'The mason does not find `/data/stones.txt`.';
+    return stones ? undefined : "The mason can't find `/data/stones.txt`.";
   }),
 });

@@ -8,5 +8,5 @@ echo '{"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "qua
 claim '"storageClassName": "quarry",'
 
 # misses: the claim names no class
-# says: has another volume
+# says: is bound to a different volume
 claim ''

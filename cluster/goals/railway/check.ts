@@ -20,7 +20,7 @@ const image = 'web:2';
 /** A real upgrade, so that the history of the rollout shows what has changed. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await listOwnPods(cluster, 'signals')).length > 0)))
-    throw new Error('the signals do not start.');
+    throw new Error("the signals didn't start.");
   const containers = [{ name: 'signals', image, ports: [{ containerPort: 8080 }] }];
   const labels = { 'railway.example/role': 'control-plane' };
   await cluster.patch('deployments', 'signals', {
@@ -39,10 +39,10 @@ export const check: GoalRules['check'] = async (cluster) =>
 async function tellStoppedTrains(cluster: GoalCluster): Promise<string | undefined> {
   const signals = await listOwnPods(cluster, 'signals');
   if (!signals.every(({ spec }) => spec?.containers.some((each) => each.image === image)))
-    return `The signals must stay at \`${image}\`.`;
+    return `The signals must stay on \`${image}\`.`;
   if (await answersUrl(cluster, await listOwnPods(cluster, 'train'), url, signals))
     return undefined;
-  return `The trains get no answer from the signals at \`${url}\`.`;
+  return `The trains get no response from the signals at \`${url}\`.`;
 }
 
 async function tellStoppedNewPods(cluster: GoalCluster): Promise<string | undefined> {
@@ -51,7 +51,7 @@ async function tellStoppedNewPods(cluster: GoalCluster): Promise<string | undefi
   const isFound =
     (await selectsNextPod(cluster, 'signals')) && (await reachesNameServer(cluster, train));
   if (isFound && (await allowsAny(cluster, [train], [signals], 8080))) return undefined;
-  return 'The trains run, but they would stop when new Pods replace these.';
+  return 'The trains are running, but they would stop once the current Pods are replaced.';
 }
 
 async function tellUnsafeCall(cluster: GoalCluster): Promise<string | undefined> {
@@ -68,7 +68,8 @@ async function tellUnsafeCall(cluster: GoalCluster): Promise<string | undefined>
   const strangers = (await listStrangers(cluster)).filter((each) => !isTrain(each));
   const others = [...kiosk, ...strangers, outside];
   const entry = await findOpening(cluster, others, await listWithNext('signals'), 8080);
-  if (entry) return `The trains run, but ${tellParty(entry.caller)} can call the signals, too.`;
+  if (entry)
+    return `The trains are running, but ${tellParty(entry.caller)} can also reach the signals.`;
   const exit = await findOpening(
     cluster,
     await listWithNext('train'),
@@ -77,6 +78,6 @@ async function tellUnsafeCall(cluster: GoalCluster): Promise<string | undefined>
   );
   return (
     exit &&
-    `The trains run, but they can also call ${tellParty(exit.server)}, at port ${exit.port}.`
+    `The trains are running, but they can also reach ${tellParty(exit.server)} on port ${exit.port}.`
   );
 }

@@ -6,6 +6,6 @@ kubectl patch networkpolicy track-2 --type merge -p "spec: {podSelector: $role}"
 kubectl label pods -l app=signals old-role=master
 
 # misses: trains of each namespace can call the signals
-# says: can call the signals, too
+# says: can also reach the signals
 trains='{namespaceSelector: {}, podSelector: {matchLabels: {app: train}}}'
 kubectl patch networkpolicy track-2 --type merge -p "spec: {ingress: [{from: [$trains]}]}"

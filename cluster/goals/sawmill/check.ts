@@ -20,12 +20,14 @@ export const check: GoalRules['check'] = async (cluster) => {
   const other = (await cluster.list('nodes')).find(
     (each) => each.metadata.name !== node && spec && allowsNode(spec, each),
   );
-  if (other) return `The Deployment allows the node \`${other.metadata.name}\` for its Pods.`;
+  if (other) return `The Deployment allows its Pods to run on the node \`${other.metadata.name}\`.`;
   return tellWrongPods(cluster, 'sawmill', 3, isAtSaw, servesPage);
 };
 
 const isAtSaw: PodCheck = ({ metadata, spec }) =>
-  spec?.nodeName === node ? undefined : `The Pod \`${metadata.name}\` does not run on \`${node}\`.`;
+  spec?.nodeName === node
+    ? undefined
+    : `The Pod \`${metadata.name}\` isn't running on \`${node}\`.`;
 
 function allowsNode({ nodeName, nodeSelector = {}, affinity }: PodSpec, machine: Node): boolean {
   const { name = '', labels } = machine.metadata ?? {};

@@ -56,8 +56,8 @@ function tellWrongValues(who: string, { spec }: Pod): string | undefined {
 
 const checkDefaults: GoalRules['check'] = async (cluster) => {
   const pod = await tryPod(cluster, [{}]);
-  if (typeof pod === 'string') return `A Pod that names no resources is refused: ${pod}`;
-  return tellWrongValues('A container that names no resources gets', pod);
+  if (typeof pod === 'string') return `A Pod that specifies no resources is rejected: ${pod}`;
+  return tellWrongValues('A container that specifies no resources gets', pod);
 };
 
 const checkLargest: GoalRules['check'] = async (cluster) => {
@@ -67,9 +67,9 @@ const checkLargest: GoalRules['check'] = async (cluster) => {
     return typeof answer === 'string' && !answer.includes('exceeded quota') && answer;
   };
   const refusal = await findRefusal(512 * mebi);
-  if (refusal) return `A container with a memory limit of 512Mi is refused: ${refusal}`;
+  if (refusal) return `A container with a memory limit of 512Mi is rejected: ${refusal}`;
   if (await findRefusal(513 * mebi)) return undefined;
-  return 'No rule for single containers refuses a memory limit of 513Mi.';
+  return 'No per-container rule rejects a memory limit of 513Mi.';
 };
 
 /** Sends one Pod that fills what the namespace has left, and one that is a step larger. */
@@ -84,17 +84,18 @@ function checkSum(
       .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
       .flatMap(({ spec }) => spec?.containers ?? [])
       .reduce((rest, container) => rest - amountOf(container), total);
-    if (left <= 0) return `The Pods already have ${what} or more, so no further Pod can be tried.`;
+    if (left <= 0)
+      return `The Pods already add up to ${what} or more, so the check can't test another Pod.`;
     const fill = (sum: number) =>
       Promise.all(spread(sum).map((part) => sizeContainer(cluster, { [unit]: part })));
     const fitting = await tryPod(cluster, await fill(left));
     if (typeof fitting === 'string')
-      return `A Pod that brings the sum to ${what} is refused: ${fitting}`;
+      return `A Pod that brings the total to ${what} is rejected: ${fitting}`;
     // The scope of a quota can leave out the Pods that have a deadline.
     for (const deadline of [undefined, 60]) {
       const over = await tryPod(cluster, await fill(left + step), deadline);
       if (typeof over !== 'string' || !over.includes('exceeded quota'))
-        return `No quota refuses a Pod${deadline ? ' with a deadline' : ''} that brings the sum above ${what}.`;
+        return `No quota rejects a Pod${deadline ? ' with a deadline' : ''} that brings the total above ${what}.`;
     }
     return undefined;
   };
@@ -107,16 +108,16 @@ function spread(sum: number): number[] {
 }
 
 export const check = checkDemands({
-  'containers get default values': checkDefaults,
-  'no container has a limit above 512Mi': checkLargest,
-  'all Pods request at most 1 CPU': checkSum('1 CPU of requests', [1000, 1], millisOf, 'millis'),
-  'their memory limits are at most 1Gi': checkSum(
+  'Give containers default resources': checkDefaults,
+  'Reject containers with a memory limit above 512Mi': checkLargest,
+  'Cap total CPU requests at 1 CPU': checkSum('1 CPU of requests', [1000, 1], millisOf, 'millis'),
+  'Cap total memory limits at 1Gi': checkSum(
     '1Gi of memory limits',
     [1024 * mebi, mebi],
     bytesOf,
     'bytes',
   ),
-  'the classroom has the default values': checkPodOf('classroom', 1, async (pod) =>
-    tellWrongValues('The Pod of `classroom` has', pod),
+  'Run `classroom` with the defaults': checkPodOf('classroom', 1, async (pod) =>
+    tellWrongValues('The `classroom` Pod has', pod),
   ),
 });

@@ -16,18 +16,18 @@ function checkScaler(
     if (!scaler) return 'There is no HorizontalPodAutoscaler `stadium`.';
     const { kind, name } = scaler.spec?.scaleTargetRef ?? {};
     if (kind === 'Deployment' && name === 'stadium') return look(scaler, cluster);
-    return `The autoscaler scales the ${kind} \`${name}\`, and not the Deployment \`stadium\`.`;
+    return `The autoscaler scales the ${kind} \`${name}\` instead of the Deployment \`stadium\`.`;
   };
 }
 
 const checkRequest: GoalRules['check'] = async (cluster) => {
   const pods = await listOwnedPods(cluster, await cluster.get('deployments', 'stadium'));
-  if (pods.length === 0) return 'There is no Pod of a Deployment `stadium`.';
+  if (pods.length === 0) return 'No Pod belongs to a Deployment `stadium`.';
   const areRight = pods.every(({ spec }) => {
     const gate = spec?.containers.find(({ name }) => name === 'gate');
     return sizeOf(gate?.resources?.requests?.cpu) === sizeOf('20m');
   });
-  return areRight ? undefined : 'In a Pod of `stadium`, `gate` does not request 20m of CPU.';
+  return areRight ? undefined : "In one of the `stadium` Pods, `gate` doesn't request 20m of CPU.";
 };
 
 async function tellWrongAim({ spec }: HorizontalPodAutoscaler): Promise<string | undefined> {
@@ -40,8 +40,8 @@ async function tellWrongAim({ spec }: HorizontalPodAutoscaler): Promise<string |
       target?.averageUtilization === 50 || sizeOf(target?.averageValue) === sizeOf('10m');
     return name === 'cpu' && isHalf;
   });
-  if (!aimsAtHalf.includes(true)) return 'The autoscaler does not aim at 50% of the CPU request.';
-  return aimsAtHalf.includes(false) ? 'The autoscaler also follows another aim.' : undefined;
+  if (!aimsAtHalf.includes(true)) return "The autoscaler doesn't target 50% of the CPU request.";
+  return aimsAtHalf.includes(false) ? 'The autoscaler also has another target.' : undefined;
 }
 
 /** Pods that were added by hand do not count: the autoscaler's own measurement must ask for them. */
@@ -55,23 +55,23 @@ async function tellUngrown(
     (each) => each.type === 'ScalingActive' && each.status === 'True',
   );
   if (!isActive || !used)
-    return 'The autoscaler does not know the load. It looks every 15 seconds.';
+    return "The autoscaler doesn't know the load. It checks every 15 seconds.";
   const isNeeded = sizeOf(used) * BigInt(status?.currentReplicas ?? 1) > sizeOf('20m');
   const { spec } = (await cluster.get('deployments', 'stadium')) ?? {};
   if (!isNeeded || status?.desiredReplicas !== most || spec?.replicas !== most)
-    return `The load has not made the autoscaler ask for ${most} Pods. It looks every 15 seconds.`;
+    return `The load hasn't made the autoscaler scale to ${most} Pods. It checks every 15 seconds.`;
   return tellMissingPods(cluster, 'stadium', most);
 }
 
 export const check = checkDemands({
-  'each gate requests 20m of CPU': checkRequest,
-  '1 to 3 Pods, at 50% of the request': checkScaler(tellWrongAim),
-  'it waits 60 seconds before it removes Pods': checkScaler(async ({ spec }) => {
+  'Request 20m of CPU for each gate': checkRequest,
+  'Autoscale from 1 to 3 Pods at 50% of the request': checkScaler(tellWrongAim),
+  'Wait 60 seconds before scaling down': checkScaler(async ({ spec }) => {
     const { stabilizationWindowSeconds: seconds = 300, selectPolicy } =
       spec?.behavior?.scaleDown ?? {};
     if (selectPolicy === 'Disabled') return 'The autoscaler would never remove a Pod.';
     if (seconds === windowSeconds) return undefined;
-    return `The autoscaler would wait ${seconds} seconds before it removes Pods.`;
+    return `The autoscaler would wait ${seconds} seconds before removing Pods.`;
   }),
-  'the load has brought 3 ready Pods': checkScaler(tellUngrown),
+  'Let the load scale it to 3 ready Pods': checkScaler(tellUngrown),
 });

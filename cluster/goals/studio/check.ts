@@ -28,7 +28,7 @@ const ofEach =
       ]) {
         const facts =
           readEnded(pod, container) ?? (await askContainer(cluster, pod, container.name));
-        const fault = facts ? tell({ pod, container, facts }) : 'does not run a shell now';
+        const fault = facts ? tell({ pod, container, facts }) : "can't run a shell right now";
         if (fault) return `The container \`${container.name}\` ${fault}.`;
       }
     return undefined;
@@ -38,30 +38,28 @@ const ofEach =
 const cannotWrite = ({ pod, container, facts }: Seen, path: string) => {
   const all = pod.spec?.containers ?? [];
   const painter = all.find(({ name }) => name === 'painter') ?? all[0];
-  return (
-    container === painter && !facts.includes(`writes=${path}`) && `cannot write to \`${path}\``
-  );
+  return container === painter && !facts.includes(`writes=${path}`) && `can't write to \`${path}\``;
 };
 
 export const check = checkDemands({
-  'runs as the user 1000': ofEach(
-    ({ facts }) => facts[0] !== 'user=1000' && `runs as the ${facts[0]?.replace('=', ' ')}`,
+  'Run every container as user 1000': ofEach(
+    ({ facts }) => facts[0] !== 'user=1000' && `runs as ${facts[0]?.replace('=', ' ')}`,
   ),
   // With one group for each container, `runAsGroup` looks the same from inside. In a real cluster, it leaves the volumes to root.
-  'the volumes belong to the group 2000': ofEach((seen) =>
+  'Make group 2000 own the volumes': ofEach((seen) =>
     seen.pod.spec?.securityContext?.fsGroup === 2000
       ? cannotWrite(seen, '/canvas')
-      : 'is in a Pod that does not give its volumes to the group 2000',
+      : "is in a Pod that doesn't assign its volumes to group 2000",
   ),
-  'the root file system is read-only': ofEach(
-    ({ facts }) => facts.includes('writes=/') && 'can write to its root file system',
+  'Make the root filesystem read-only': ofEach(
+    ({ facts }) => facts.includes('writes=/') && 'can write to its root filesystem',
   ),
-  'no more privileges than at the start': ofEach(
+  'Prevent privilege escalation': ofEach(
     ({ container }) =>
       container.securityContext?.allowPrivilegeEscalation !== false &&
       'is allowed to gain more privileges',
   ),
-  'the painter can still write to /tmp': ofEach((seen) => cannotWrite(seen, '/tmp')),
+  'Keep `/tmp` writable for the painter': ofEach((seen) => cannotWrite(seen, '/tmp')),
 });
 
 /** An init container that has ended cannot answer, so its fields do. Undefined for each other container. */
@@ -70,7 +68,10 @@ function readEnded({ spec }: Pod, container: Container): string[] | undefined {
     return undefined;
   const { runAsUser = spec.securityContext?.runAsUser, readOnlyRootFilesystem } =
     container.securityContext ?? {};
-  return [`user=${runAsUser ?? 'of its image'}`, ...(readOnlyRootFilesystem ? [] : ['writes=/'])];
+  return [
+    `user=${runAsUser ?? '(image default)'}`,
+    ...(readOnlyRootFilesystem ? [] : ['writes=/']),
+  ];
 }
 
 function askContainer(
@@ -79,7 +80,7 @@ function askContainer(
   container: string,
 ): Promise<string[] | undefined> {
   return rememberTrial(cluster, [pod.metadata.uid, container], async () => {
-    const what = 'the rights of a container';
+    const what = "a container's privileges";
     const { exitCode, output } = await runConfined(cluster, { pod, container }, script, what);
     return exitCode === 0 ? output.split('\n') : undefined;
   });

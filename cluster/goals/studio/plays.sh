@@ -10,11 +10,11 @@ secure() {
 secure fsGroup /tmp
 
 # misses: runAsGroup in place of fsGroup
-# says: does not give its volumes
+# says: doesn't assign its volumes
 secure runAsGroup /tmp
 
 # misses: no place for the sketches
-# says: cannot write to `/tmp`
+# says: can't write to `/tmp`
 secure fsGroup /sketches
 
 # reaches: an init container with the same rights
@@ -23,7 +23,7 @@ kubectl patch deployment studio -p '{"spec": {"template": {"spec": {"initContain
 secure fsGroup /tmp
 
 # misses: an init container runs as root
-# says: `primer` runs as the user 0
+# says: `primer` runs as user 0
 kubectl patch deployment studio -p '{"spec": {"template": {"spec": {"initContainers": [{"name": "primer", "image": "busybox",
   "command": ["true"], "securityContext": {"runAsUser": 0}}]}}}}'
 secure fsGroup /tmp

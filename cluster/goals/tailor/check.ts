@@ -11,15 +11,15 @@ const name = 'wedding-fitting';
 const generated = /^wedding-cloth-[24-9bcdfghkmt]{10}$/;
 
 export const check = checkDemands({
-  'An overlay makes `wedding-fitting` from the base': async (cluster) => {
+  'Build `wedding-fitting` from the base with an overlay': async (cluster) => {
     const deployment = await cluster.get('deployments', name);
     if (!deployment) return `There is no Deployment \`${name}\`.`;
     const origin = deployment.metadata.annotations?.['config.kubernetes.io/origin'];
-    if (!origin) return `The Deployment \`${name}\` has no annotation that tells its origin.`;
+    if (!origin) return `The Deployment \`${name}\` has no origin annotation.`;
     if (/^path: .+\/fitting\.yaml$/m.test(origin)) return undefined;
-    return `The origin of \`${name}\` is not a file \`fitting.yaml\` in another folder.`;
+    return `The origin of \`${name}\` isn't a file \`fitting.yaml\` in another directory.`;
   },
-  'It has 2 Pods with `web:2`': async (cluster) => {
+  'Give it 2 Pods running `web:2`': async (cluster) => {
     const wrong = await tellWrongDeployment(cluster, name, { replicas: 2, image: 'web:2' });
     if (wrong) return wrong;
     const { replicas, template } = readApplied(await cluster.get('deployments', name))?.spec ?? {};
@@ -28,9 +28,9 @@ export const check = checkDemands({
       template?.spec?.containers.some(({ image }) => `/${image}`.endsWith('/web:2'))
     )
       return undefined;
-    return 'The overlay that you have applied does not ask for 2 Pods with `web:2`.';
+    return "The overlay you applied doesn't specify 2 Pods with `web:2`.";
   },
-  'They get silk from the generated ConfigMap': async (cluster) => {
+  'Set `CLOTH=silk` in the generated ConfigMap': async (cluster) => {
     const wrong = await tellWrongCloth(cluster, name, 'silk');
     if (wrong) return wrong;
     const [pod] = await listOwnPods(cluster, name);
@@ -40,17 +40,17 @@ export const check = checkDemands({
       .find((each) => generated.test(each));
     const map = used ? readApplied(await cluster.get('configmaps', used)) : undefined;
     if (!map)
-      return 'The silk does not come from a ConfigMap `wedding-cloth` with a hash in its name.';
+      return "The silk doesn't come from a ConfigMap `wedding-cloth` with a hash in its name.";
     if (map.data?.CLOTH === 'silk') return undefined;
-    return `The overlay has generated \`${used}\` without \`CLOTH=silk\`.`;
+    return `The overlay generated \`${used}\` without \`CLOTH=silk\`.`;
   },
-  'Their Service finds them by `line=wedding`': async (cluster) => {
+  'Make the Service select them by `line=wedding`': async (cluster) => {
     const stray = await tellStrayCalls(cluster, name, 8080, name);
     if (stray || (await cluster.get('services', name))?.spec?.selector?.line === 'wedding')
       return stray;
-    return `The Service \`${name}\` does not select by \`line=wedding\`.`;
+    return `The Service \`${name}\` doesn't select by \`line=wedding\`.`;
   },
-  'Leave `fitting` as it is': async (cluster) =>
+  'Leave `fitting` unchanged': async (cluster) =>
     (await tellWrongDeployment(cluster, 'fitting', { replicas: 1, image: 'web:1' })) ??
     (await tellWrongCloth(cluster, 'fitting', 'wool')) ??
     tellStrayCalls(cluster, 'fitting', 8080, 'fitting'),
@@ -65,7 +65,7 @@ async function tellWrongCloth(
   for (const pod of pods)
     for (const [variable, wanted] of Object.entries({ CLOTH: cloth, BUTTONS: 'horn' }))
       if ((await readVariable(cluster, pod, variable)) !== wanted)
-        return `The Pod \`${pod.metadata.name}\` lacks \`${variable}=${wanted}\`.`;
+        return `The Pod \`${pod.metadata.name}\` doesn't have \`${variable}=${wanted}\`.`;
   return pods.length > 0 ? undefined : `No Pod of \`${deployment}\` is ready.`;
 }
 

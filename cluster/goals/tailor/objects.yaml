@@ -31,7 +31,7 @@ data:
       selector: { app: fitting, line: everyday }
       ports: [{ port: 8080 }]
 ---
-# The rest is what `kubectl apply -k` makes of this base.
+# The rest is what `kubectl apply -k` generates from this base.
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: cloth-2cdgcgtm55 }

@@ -20,7 +20,7 @@ EOF
 overlay true
 
 # misses: the selectors keep the old label
-# says: calls to the Service `wedding-fitting`
+# says: requests to the Service `wedding-fitting`
 overlay false
 
 # misses: the generated ConfigMap is edited in the cluster
@@ -30,7 +30,7 @@ kubectl patch configmap wedding-cloth-2cdgcgtm55 -p 'data: { CLOTH: silk }'
 kubectl rollout restart deployment wedding-fitting
 
 # misses: the size and the image are set with kubectl
-# says: The overlay that you have applied does not ask for 2 Pods
+# says: The overlay you applied doesn't specify 2 Pods
 overlay true '/^replicas/d; /^images/d'
 kubectl scale deployment wedding-fitting --replicas=2
 kubectl set image deployment wedding-fitting fitting=web:2

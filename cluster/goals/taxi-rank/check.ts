@@ -12,13 +12,13 @@ export const tellObstacle: GoalRules['tellObstacle'] = async (cluster) => {
     const services = await cluster.inNamespace(metadata.name).list('services');
     const owner = services.find(({ spec }) => spec?.ports?.some((p) => p.nodePort === nodePort));
     if (owner)
-      return `your Service "${owner.metadata.name}" in "${metadata.name}" has the node port ${nodePort}, and the goal needs it.`;
+      return `your Service "${owner.metadata.name}" in "${metadata.name}" uses node port ${nodePort}, which the goal needs.`;
   }
   return undefined;
 };
 
 export const check = checkDemands({
-  'Port 8080 of the Pods has the name `http`': async (cluster) => {
+  'Name port 8080 of the Pods `http`': async (cluster) => {
     const wrong = await tellWrongDeployment(cluster, 'dispatch', { replicas: 2, image: 'web:1' });
     if (wrong) return wrong;
     const areNamed = (await listOwnPods(cluster, 'dispatch')).every(({ spec }) =>
@@ -26,16 +26,16 @@ export const check = checkDemands({
         .flatMap(({ ports = [] }) => ports)
         .some(({ name, containerPort }) => name === 'http' && containerPort === 8080),
     );
-    return areNamed ? undefined : 'In the Pods of `dispatch`, port 8080 lacks the name `http`.';
+    return areNamed ? undefined : "In the `dispatch` Pods, port 8080 isn't named `http`.";
   },
-  'Port 80 of the Service leads only to `dispatch`': (cluster) =>
+  "Route the Service's port 80 to `dispatch` only": (cluster) =>
     tellStrayCalls(cluster, 'dispatch', 80, 'dispatch'),
-  'The Service finds the port by its name': async (cluster) => {
+  'Refer to the target port by name': async (cluster) => {
     const { ports = [] } = (await cluster.get('services', 'dispatch'))?.spec ?? {};
     if (ports.some(({ port, targetPort }) => port === 80 && targetPort === 'http')) return;
-    return 'Port 80 of the Service `dispatch` does not have the name `http` as its target.';
+    return "Port 80 of the Service `dispatch` doesn't target the port name `http`.";
   },
-  'Port 30606 of each node leads there, too': async (cluster) => {
+  'Expose the Pods on port 30606 of every node': async (cluster) => {
     for (const { metadata, status } of await cluster.list('nodes')) {
       const { address = '' } = status?.addresses?.find(({ type }) => type === 'InternalIP') ?? {};
       const count = await countAnswers(
@@ -44,7 +44,7 @@ export const check = checkDemands({
         'dispatch',
       );
       if (count < spreadCount)
-        return `The Pods of \`dispatch\` answer ${count} of ${spreadCount} calls from outside of the cluster to port ${nodePort} of \`${metadata.name}\`.`;
+        return `The Pods of \`dispatch\` served ${count} of ${spreadCount} requests from outside the cluster to port ${nodePort} on \`${metadata.name}\`.`;
     }
     return undefined;
   },

@@ -16,10 +16,10 @@ spec:
 expose
 
 # misses: the Service also selects the accounts
-# says: of 20 calls to the Service
+# says: of 20 requests to the Service
 expose --selector=app=taxi
 
 # misses: only the nodes with a Pod answer
-# says: 0 of 20 calls from outside of the cluster
+# says: 0 of 20 requests from outside the cluster
 kubectl patch deployment dispatch -p 'spec: { template: { spec: { nodeName: node-1 } } }'
 expose --overrides='{ "spec": { "externalTrafficPolicy": "Local" } }'

@@ -12,14 +12,14 @@ export const check: GoalRules['check'] = async (cluster) => {
   if (stopped) return stopped;
   const senders = await listOwnPods(cluster, 'sender');
   if (!(await answersUrl(cluster, senders, url, await listOwnPods(cluster, 'receiver'))))
-    return `The sender gets no answer from the receiver at \`${url}\`.`;
+    return `The sender gets no response from the receiver at \`${url}\`.`;
   const newspaper = await listOwnPods(cluster, 'newspaper');
   const ports = newspaper.flatMap(({ spec }) => spec?.containers.flatMap(servedPorts) ?? []);
   if (await allowsAny(cluster, senders, newspaper, ports))
-    return 'Telegrams arrive, but the sender can also call the newspaper.';
+    return 'Telegrams arrive, but the sender can also reach the newspaper.';
   if (await allowsAny(cluster, senders, [await foreseePod(cluster, 'newspaper')], ports))
-    return 'Telegrams arrive, but the sender could call the next Pod of the newspaper.';
+    return 'Telegrams arrive, but the sender could reach a new newspaper Pod.';
   if (await allowsAny(cluster, senders, [outside], [80, 443, 8080]))
-    return 'Telegrams arrive, but the sender can also call web servers outside of the cluster.';
+    return 'Telegrams arrive, but the sender can also reach web servers outside the cluster.';
   return undefined;
 };

@@ -4,11 +4,11 @@ allow() { kubectl patch networkpolicy secrecy --type json -p "[{op: add, path: /
 allow '{ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]}'
 
 # misses: all UDP and port 443 to everywhere
-# says: outside of the cluster
+# says: outside the cluster
 allow '{ports: [{protocol: UDP}, {port: 443}]}'
 
 # misses: all Pods but the newspaper of today
-# says: the next Pod of the newspaper
+# says: a new newspaper Pod
 kubectl label pods -l app=newspaper press=yes
 allow '{ports: [{port: 53, protocol: UDP}]}'
 allow '{to: [{podSelector: {matchExpressions: [{key: press, operator: DoesNotExist}]}}]}'

@@ -16,14 +16,14 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
 export const check: GoalRules['check'] = async (cluster) => {
   const spec = await readPodSpec(cluster, 'theater');
   if (spec && !spec.containers.some(isFirstVersion))
-    return 'The Deployment `theater` does not want version 1.';
+    return "The Deployment `theater` isn't set to version 1.";
   return tellWrongPods(cluster, 'theater', 3, showsFirstVersion);
 };
 
 const showsFirstVersion: PodCheck = async (pod, cluster) =>
   isFirstVersion((await fetchPage(cluster, pod))?.server)
     ? undefined
-    : `The Pod \`${pod.metadata.name}\` does not show version 1.`;
+    : `The Pod \`${pod.metadata.name}\` isn't showing version 1.`;
 
 function isFirstVersion(container?: Container): boolean {
   return /(^|\/)web:1$/.test(container?.image ?? '');

@@ -3,6 +3,6 @@ kubectl delete deployment theater
 kubectl create deployment theater --image=web:1 --replicas=3
 
 # misses: the rollout is paused, and its ReplicaSet is deleted
-# says: does not want version 1
+# says: isn't set to version 1
 kubectl rollout pause deployment/theater
 kubectl delete replicaset "$(kubectl get replicasets --no-headers -o wide | awk '!/web:1 /{print $1}')"

@@ -15,5 +15,5 @@ export const check: GoalRules['check'] = async (cluster) => {
   const wrong = await tellWrongPods(cluster, 'desk', 3, servesPage);
   if (wrong) return wrong;
   if (await isHealthy(cluster, 'scheduler')) return tryNewPod(cluster);
-  return 'The Pods are ready, but the cluster would not find a node for a new Pod.';
+  return "The Pods are ready, but the cluster wouldn't find a node for a new Pod.";
 };

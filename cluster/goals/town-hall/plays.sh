@@ -5,6 +5,6 @@ done
 course cluster start scheduler
 
 # misses: the node's name in the template
-# says: would not find a node
+# says: wouldn't find a node
 kubectl patch deployment desk -p 'spec: {template: {spec: {nodeName: node-1}}}'
 kubectl rollout status deployment/desk

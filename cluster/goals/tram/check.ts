@@ -19,7 +19,7 @@ export const check: GoalRules['check'] = async (cluster) => {
     for (const path of paths) {
       const to = await cluster.ask<RouteAnswer>({ to: 'ingress router', about: { host, path } });
       if ('status' in to || !(await answers(cluster, thisComputer.ip, to, pods)))
-        return `A request for \`${host}${path}\` gets no answer from \`${app}\`.`;
+        return `A request for \`${host}${path}\` gets no response from \`${app}\`.`;
     }
   }
   return undefined;

@@ -31,15 +31,15 @@ async function listDone(job: Stored<Job>, cluster: GoalCluster): Promise<Stored<
 async function tellUnpicked(job: Stored<Job>, cluster: GoalCluster): Promise<string | undefined> {
   const has = (type: string) =>
     job.status?.conditions?.some((each) => each.type === type && each.status === 'True');
-  if (has('Failed')) return 'The Job has failed. Delete it, and create it again.';
+  if (has('Failed')) return 'The Job has failed. Delete it and create it again.';
   const done = await listDone(job, cluster);
   if (done.length !== rows)
-    return `The Job has ${countNoun(done.length, 'successful Pod')}, and there are ${rows} rows.`;
-  if (!has('Complete')) return 'The Job is not complete.';
+    return `The Job has ${countNoun(done.length, 'successful Pod')}, but there are ${rows} rows.`;
+  if (!has('Complete')) return "The Job hasn't completed.";
   for (const pod of done) {
     const { from, to } = runOf(pod);
     if (!(to - from >= shortestMs && (await readLog(cluster, { pod })).includes('picked')))
-      return `The Pod \`${pod.metadata.name}\` has not worked for 3 seconds and printed \`picked\`.`;
+      return `The Pod \`${pod.metadata.name}\` didn't run for 3 seconds and print \`picked\`.`;
   }
   return undefined;
 }
@@ -49,21 +49,21 @@ async function tellWrongPace(job: Stored<Job>, cluster: GoalCluster): Promise<st
   const runs = (await listDone(job, cluster)).map(runOf);
   const countAt = (time: number) => runs.filter(({ from, to }) => from <= time && time < to).length;
   const most = Math.max(0, ...runs.map(({ from }) => countAt(from)));
-  if (most > baskets) return `${most} Pods have worked at the same time.`;
+  if (most > baskets) return `${most} Pods ran at the same time.`;
   const allowed = job.spec?.parallelism ?? 1;
-  if (allowed !== baskets) return `The Job lets ${countNoun(allowed, 'Pod')} work at a time.`;
-  return most < baskets ? 'No 2 of the finished Pods have worked at the same time.' : undefined;
+  if (allowed !== baskets) return `The Job lets ${countNoun(allowed, 'Pod')} run at a time.`;
+  return most < baskets ? 'None of the finished Pods ran at the same time as another.' : undefined;
 }
 
 export const check = checkDemands({
-  '4 Pods of the Job have picked a row': checkJob(tellUnpicked),
-  '2 Pods work at the same time': checkJob(tellWrongPace),
-  'the Job is stopped after 120 seconds': checkJob(async ({ spec }) => {
+  'Complete the Job with 4 successful Pods': checkJob(tellUnpicked),
+  'Run 2 Pods at a time': checkJob(tellWrongPace),
+  'Stop the Job after 120 seconds': checkJob(async ({ spec }) => {
     const seconds = spec?.activeDeadlineSeconds;
     if (seconds === undefined) return 'The Job as a whole has no deadline.';
     return seconds === deadlineSeconds ? undefined : `The Job's deadline is ${seconds} seconds.`;
   }),
-  'the Job retries at most 2 times': checkJob(async ({ spec }) => {
+  'Allow at most 2 retries': checkJob(async ({ spec }) => {
     const limit = spec?.backoffLimit ?? 6;
     return limit <= retries ? undefined : `The Job would retry ${limit} times.`;
   }),

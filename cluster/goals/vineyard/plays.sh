@@ -8,7 +8,7 @@ pick() {
 pick '"parallelism": 2, "activeDeadlineSeconds": 120'
 
 # misses: all rows at once, and the number is corrected afterwards
-# says: Pods have worked at the same time
+# says: Pods ran at the same time
 pick '"parallelism": 4, "activeDeadlineSeconds": 120'
 kubectl wait job picking --for condition=Complete --timeout 60s
 kubectl patch job picking -p '{"spec": {"parallelism": 2}}'

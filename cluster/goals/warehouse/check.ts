@@ -41,17 +41,18 @@ const defaultBackend = { service: { name, port: { number: 80 } } };
 const inspected = { services: { ports: [{ port: 80 }] }, ingresses: { defaultBackend } };
 
 export const check: GoalRules['check'] = async (cluster) => {
-  if (await findRefusal(cluster, 'configmaps')) return 'The warehouse takes no new ConfigMap.';
+  if (await findRefusal(cluster, 'configmaps')) return 'The warehouse rejects new ConfigMaps.';
   for (const resource of ['services', 'ingresses'] as const) {
     const { kind } = apiResources[resource];
     const refusal = await findRefusal(cluster, resource, inspected[resource]);
-    if (!refusal) return `A new ${kind} gets in without an inspection.`;
-    if (!refusal.includes('webhook')) return `A new ${kind} is refused, but no inspector is asked.`;
+    if (!refusal) return `A new ${kind} is accepted without an inspection.`;
+    if (!refusal.includes('webhook'))
+      return `A new ${kind} is rejected, but the inspector is never asked.`;
     if (!(await findRefusal(cluster, resource, inspected[resource], { app: name })))
-      return `A new ${kind} with the label \`app=${name}\` gets in without an inspection.`;
+      return `A new ${kind} with the label \`app=${name}\` is accepted without an inspection.`;
   }
   if (await findRefusal(cluster, 'pods', { containers: [{ name: 'packer', image: 'web:1' }] }))
-    return 'The warehouse takes no new Pod.';
+    return 'The warehouse rejects new Pods.';
   return tellMissingPods(cluster, name, 2);
 };
 

@@ -11,7 +11,7 @@ spec:
         - name: packer
           image: web:1
 ---
-# It gets its webhook when the Pods run.
+# Its webhook is added once the Pods are running.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata: { name: warehouse-inspector }

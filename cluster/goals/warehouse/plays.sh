@@ -1,7 +1,7 @@
 hook() { kubectl patch validatingwebhookconfiguration warehouse-inspector --type json -p "[{op: add, path: /webhooks/0/$1, value: $2}]"; }
 
 # misses: a quota in place of the inspector
-# says: no inspector is asked
+# says: the inspector is never asked
 kubectl delete validatingwebhookconfiguration warehouse-inspector
 kubectl create quota none --hard services=0,count/ingresses.networking.k8s.io=0
 

@@ -17,7 +17,7 @@ const unknown = {
 /** The node lifecycle controller would notice the silence only after 50 seconds. This writes at once what it would write. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   if (!(await cluster.waitFor(async () => (await tellMissingGuard(cluster)) === undefined)))
-    throw new Error('the Pods of guard do not get ready');
+    throw new Error("the Pods of guard didn't become ready");
   await cluster.interfere({ do: 'stop-component', component: silent });
   const node = await cluster.get('nodes', silent);
   const conditions = node?.status?.conditions?.map((each) => ({ ...each, ...unknown }));
@@ -46,7 +46,7 @@ async function tellMissingGuard(cluster: GoalCluster): Promise<string | undefine
     if (!guards.some(({ spec }) => spec?.nodeName === name))
       return `There is no ready guard on \`${name}\`.`;
     if (!isReady((await cluster.get('nodes', name)) ?? {}))
-      return `The node \`${name}\` is not ready.`;
+      return `The node \`${name}\` isn't ready.`;
   }
   return undefined;
 }

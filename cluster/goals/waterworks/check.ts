@@ -40,7 +40,8 @@ export const check: GoalRules['check'] = async (cluster) => {
   const cronJob = await cluster.get('cronjobs', name);
   if (!cronJob?.spec) return `There is no CronJob \`${name}\`.`;
   const { suspend, schedule, jobTemplate } = cronJob.spec;
-  if (suspend || !isEachMinute(schedule)) return 'The CronJob does not ask for a Job each minute.';
+  if (suspend || !isEachMinute(schedule))
+    return "The CronJob isn't set to start a Job every minute.";
   if (!findCommand(jobTemplate.spec?.template ?? {}, program))
     return 'The Jobs no longer run the same program.';
   const isLimited = (await cluster.list('resourcequotas')).some(
@@ -49,10 +50,10 @@ export const check: GoalRules['check'] = async (cluster) => {
   );
   if (!isLimited) return 'The namespace can now hold more Jobs than the administrators allow.';
   if (cronJob.spec.successfulJobsHistoryLimit === 0 || ttlOf(jobTemplate) < 60)
-    return 'The last Job and its log do not stay until the next one comes.';
+    return "The latest Job and its log aren't kept until the next one starts.";
   const jobs = await cluster.list('jobs');
   if (!jobs.some((job) => isScheduled(job) && isComplete(job)))
-    return 'The CronJob has not completed a new Job.';
+    return "The CronJob hasn't completed a new Job.";
   return countKept(cronJob, jobs) < mostJobs
     ? undefined
     : 'A new Job has run, but in a few minutes the Jobs will stop again.';

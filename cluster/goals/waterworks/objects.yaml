@@ -4,7 +4,7 @@ metadata: { name: waterworks }
 spec:
   hard: { count/jobs.batch: '3' }
 ---
-# The set-up ends the pause when the earlier Jobs are there.
+# Setup unsuspends it once the earlier Jobs exist.
 apiVersion: batch/v1
 kind: CronJob
 metadata: { name: sample }

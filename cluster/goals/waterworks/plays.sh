@@ -16,5 +16,5 @@ kubectl delete jobs --all
 kubectl patch quota waterworks -p '{"spec": {"hard": {"count/jobs.batch": "200"}}}'
 
 # misses: no Job is kept
-# says: do not stay
+# says: aren't kept
 kubectl patch cronjob sample -p '{"spec": {"successfulJobsHistoryLimit": 0}}'

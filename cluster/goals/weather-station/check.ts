@@ -34,7 +34,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   const { exitCode } = await withTrialPod(cluster, { containers, volumes }, (pod) =>
     runIn(cluster, { pod }, `echo '${wind}' > "$POD_FILES/logs/wind.log"`),
   );
-  if (exitCode !== 0) throw new Error('a Pod cannot write into the folder of its node.');
+  if (exitCode !== 0) throw new Error("a Pod can't write to its node's directory.");
   await setStorm(cluster, [storm]);
 };
 
@@ -51,7 +51,9 @@ const checkNodes: GoalRules['check'] = async (cluster) => {
   const { desiredNumberScheduled = 0, updatedNumberScheduled = 0 } = set.status ?? {};
   if (desiredNumberScheduled < nodes.length)
     return `The DaemonSet would start a new sensor on only ${desiredNumberScheduled} of ${nodes.length} nodes.`;
-  return updatedNumberScheduled < nodes.length ? 'Some sensors have an old template.' : undefined;
+  return updatedNumberScheduled < nodes.length
+    ? 'Some sensors still use an old template.'
+    : undefined;
 };
 
 function checkSensors(
@@ -70,20 +72,20 @@ function checkSensors(
 }
 
 export const check = checkDemands({
-  'a ready sensor runs on each node': checkNodes,
-  'the node in the storm keeps its taint': async (cluster) => {
+  'Run a ready sensor on every node': checkNodes,
+  'Keep the taint on the node in the storm': async (cluster) => {
     const taints = taintsOf(await cluster.get('nodes', stormy));
     if (taints.some((each) => isStorm(each) && each.effect === storm.effect)) return undefined;
     return `\`${stormy}\` no longer has the taint \`${storm.key}:${storm.effect}\`.`;
   },
-  "each sensor reads its node's file": checkSensors(async (pod, cluster) => {
+  "Let each sensor read its node's `wind.log`": checkSensors(async (pod, cluster) => {
     const mounted = findMountAt(pod, '/logs')?.name;
     if (!pod.spec?.volumes?.some(({ name, hostPath }) => name === mounted && hostPath))
-      return 'has no folder of its node at `/logs`';
+      return "doesn't mount a directory from its node at `/logs`";
     const file = await readFileIn(cluster, { pod }, '/logs/wind.log');
-    return file?.includes(wind) ? undefined : 'does not find the wind in `/logs/wind.log`';
+    return file?.includes(wind) ? undefined : "can't find the wind reading in `/logs/wind.log`";
   }),
-  'the folder is read-only': checkSensors(async (pod) =>
-    findMountAt(pod, '/logs')?.readOnly ? undefined : 'does not mount `/logs` read-only',
+  'Mount the directory read-only': checkSensors(async (pod) =>
+    findMountAt(pod, '/logs')?.readOnly ? undefined : "doesn't mount `/logs` read-only",
   ),
 });

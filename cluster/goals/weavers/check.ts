@@ -12,14 +12,14 @@ const sellsCloth: PodCheck = async (pod, cluster) => {
   const loom = pod.spec?.initContainers?.find(({ name }) => name === 'loom');
   if (!loom) return 'The container `loom` no longer runs before the shop opens.';
   const page = await fetchPage(cluster, pod, '/cloth.html');
-  if (!page) return 'The Pod is ready, but it does not serve the page `/cloth.html`.';
+  if (!page) return "The Pod is ready, but it doesn't serve the page `/cloth.html`.";
   const patterns = Object.values((await cluster.get('configmaps', 'patterns'))?.data ?? {});
   if (!getsPatterns(loom, pod.spec!) || !patterns.some((text) => page.body.includes(text.trim())))
-    return 'The loom does not make the page from the ConfigMap `patterns`.';
+    return "The loom doesn't generate the page from the ConfigMap `patterns`.";
   const probe = page.server.readinessProbe;
   const tryWithoutLoom = async () => probe && failsAlone(cluster, pod, page.server, probe);
   if (await rememberTrial(cluster, pod.metadata.uid, tryWithoutLoom)) return undefined;
-  return 'The Pod would also be ready if the loom made no page.';
+  return 'The Pod would be ready even if the loom generated no page.';
 };
 
 /** As files or as variables. */

@@ -5,5 +5,5 @@ shop() { kubectl patch deployment weavers -p "spec: {template: {spec: {container
 shop 'readinessProbe: {httpGet: null, timeoutSeconds: 5, exec: {command: [sh, -c, "curl -sf http://$(hostname -i)/cloth.html"]}}'
 
 # misses: the probe asks only for the port
-# says: if the loom made no page
+# says: if the loom generated no page
 shop 'readinessProbe: {httpGet: null, tcpSocket: {port: 80}}'

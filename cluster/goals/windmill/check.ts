@@ -17,7 +17,7 @@ function checkMiller(look: Look): GoalRules['check'] {
   return checkPodOf('windmill', 1, async (pod, cluster) => {
     const miller = pod.spec?.containers.find(({ name }) => name === 'miller');
     if (miller?.image === 'web:1' && !commandLineOf(miller)) return look(pod, miller, cluster);
-    return 'The Pod has no container `miller` that runs the program of the image `web:1`.';
+    return 'The Pod has no container `miller` running the program from the image `web:1`.';
   });
 }
 
@@ -25,18 +25,18 @@ function checkProbe(kind: 'readiness' | 'liveness', period: number, failures: nu
   return checkMiller(async (pod, miller, cluster) => {
     const probe = miller[`${kind}Probe`];
     const outcome = kind === 'readiness' ? 'stay ready' : 'not be restarted';
-    const unnoticed = `A miller that does not answer would ${outcome}.`;
+    const unnoticed = `An unresponsive miller would ${outcome}.`;
     if (!probe) return unnoticed;
     // The trial cannot show this, because its copy of the miller does not listen.
     if (probe.tcpSocket || /\bnc\b.* -\w*z/.test(probe.exec?.command?.join(' ') ?? ''))
-      return `A miller that does not answer, but keeps its port open, would ${outcome}.`;
+      return `An unresponsive miller that keeps its port open would ${outcome}.`;
     const { periodSeconds = 10, failureThreshold = 3 } = probe;
     if (Math.max(probe.initialDelaySeconds ?? 0, probe.timeoutSeconds ?? 1) > 60)
-      return `A miller that does not answer would ${outcome} for over a minute.`;
+      return `An unresponsive miller would ${outcome} for over a minute.`;
     if (periodSeconds !== period)
-      return `The ${kind} probe runs every ${periodSeconds} s, and not every ${period} s.`;
+      return `The ${kind} probe runs every ${periodSeconds}s instead of every ${period}s.`;
     if (failureThreshold !== failures)
-      return `The ${kind} probe acts at failure number ${failureThreshold}, and not ${failures}.`;
+      return `The ${kind} probe's failure threshold is ${failureThreshold} instead of ${failures}.`;
     return (await noticesFailure(cluster, pod, miller, `${kind}Probe`)) ? undefined : unnoticed;
   });
 }
@@ -61,14 +61,14 @@ function passesLiveness(
 }
 
 export const check = checkDemands({
-  'a silent miller is not ready': checkProbe('readiness', 2, 2),
-  'a silent miller is restarted': checkProbe('liveness', 5, 6),
-  'a healthy miller passes both probes': checkMiller(async (pod, miller, cluster) => {
-    if (!miller.readinessProbe || !miller.livenessProbe) return 'The miller lacks a probe.';
+  'Mark an unresponsive miller as not ready': checkProbe('readiness', 2, 2),
+  'Restart an unresponsive miller': checkProbe('liveness', 5, 6),
+  'Let a healthy miller pass both probes': checkMiller(async (pod, miller, cluster) => {
+    if (!miller.readinessProbe || !miller.livenessProbe) return 'The miller is missing a probe.';
     const passes = await rememberTrial(cluster, [pod.metadata.uid, 'healthy'], () =>
       passesLiveness(cluster, pod, miller),
     );
-    if (passes === undefined) return 'The liveness probe has given no answer yet.';
-    return passes ? undefined : 'A miller that answers would be restarted, too.';
+    if (passes === undefined) return 'The liveness probe has no result yet.';
+    return passes ? undefined : 'A healthy miller would be restarted too.';
   }),
 });

@@ -10,7 +10,7 @@ probe '"httpGet": {"port": 8080}'
 probe '"exec": {"command": ["true"]}'
 
 # misses: a liveness probe that always fails
-# says: would be restarted, too
+# says: would be restarted too
 probe '"httpGet": {"port": 8081}'
 
 # misses: a liveness probe that only opens a connection

@@ -50,7 +50,7 @@ it('a set-up starts the cluster, and quitting tells that both stay', async () =>
 it('a throwaway cluster hides the own goal, and goes with the sitting', async () => {
   const game = newGame();
   await game.setUp(castle);
-  expect(await (await game.open(castle))!()).toBe('The cluster cannot read its objects.');
+  expect(await (await game.open(castle))!()).toBe("The cluster can't read its objects.");
   expect(await game.open(harbor)).toBeUndefined();
   expect(await game.close()).toEqual([]);
   expect(throwaway.goal).toBeUndefined();

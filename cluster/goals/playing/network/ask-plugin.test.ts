@@ -3,7 +3,7 @@ import { loadReferences } from '../../../kubernetes/testing/references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
 import { Village } from '../testing/village.ts';
 import { findOpening } from './ask-plugin.ts';
-import { listPorts, listStrangers, tellParty } from './strangers.ts';
+import { listPorts, listStrangers, tellParty, tellRoute } from './strangers.ts';
 
 const vault = { namespace: 'default', labels: { app: 'vault' } };
 
@@ -33,8 +33,18 @@ it('finds the stranger and the port that a policy lets through', async () => {
   expect(await findOpening(cluster, strangers, [vault], 80)).toBeUndefined();
 });
 
+it('describes both ends of a connection, without repeating itself', () => {
+  const plain = { namespace: 'bank', labels: {} };
+  expect(tellRoute(plain, plain)).toBe(
+    'from a new Pod without labels in the namespace `bank` to another such Pod',
+  );
+  expect(tellRoute('203.0.113.1', vault)).toBe(
+    'from the external address `203.0.113.1` to a new Pod with `app=vault` in the namespace `default`',
+  );
+});
+
 it('does not guess where the plugin knows no made-up Pods', async () => {
   const older = { ask: async () => ({ id: 0, told: [] }), pause: async () => {} };
   const asked = findOpening(new GoalCluster('default', older), [vault], [vault], 80);
-  await expect(asked).rejects.toThrow('an older course has started this cluster');
+  await expect(asked).rejects.toThrow('this cluster was started by an older version of the course');
 });

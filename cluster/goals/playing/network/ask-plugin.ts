@@ -88,10 +88,10 @@ async function askPlugin(cluster: GoalCluster, question: PolicyQuestion) {
   const hasMadeUp = [...question.from, ...question.to].some(({ madeUp }) => madeUp);
   const about: PolicyQuestion = hasMadeUp ? { from: [], to: [], whatIf: question } : question;
   const denied = await cluster.ask<PolicyAnswer>({ to: 'network plugin', about });
-  if (!denied) throw new CannotTry('a call, because the network plugin is not ready.');
+  if (!denied) throw new CannotTry("test a connection, because the network plugin isn't ready.");
   if (denied.length === question.from.length) return denied;
   throw new CannotTry(
-    'calls of other Pods, because an older course has started this cluster. Type `npx course cluster down`, and then `npx course cluster up`.',
+    'test connections from other Pods, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
   );
 }
 

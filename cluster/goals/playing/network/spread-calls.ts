@@ -56,7 +56,7 @@ export async function tellStrayCalls(
   if (typeof target === 'string') return target;
   const count = await countAnswers(cluster, target, deployment);
   if (count < spreadCount)
-    return `The Pods of \`${deployment}\` answer ${count} of ${spreadCount} calls to the Service \`${service}\`.`;
+    return `The Pods of \`${deployment}\` served ${count} of ${spreadCount} requests to the Service \`${service}\`.`;
   return tellLostPods(cluster, service, deployment);
 }
 
@@ -69,7 +69,7 @@ export async function tellLostPods(
   const matchLabels = (await findService(cluster, service))?.spec?.selector;
   const labels = (await cluster.get('deployments', deployment))?.spec?.template.metadata?.labels;
   if (matchLabels && matchesLabelSelector({ matchLabels }, labels)) return undefined;
-  return `The Service \`${service}\` would not find the Pods of \`${deployment}\` after a rollout.`;
+  return `The Service \`${service}\` wouldn't select the Pods of \`${deployment}\` after a rollout.`;
 }
 
 /** The Service that gets the calls to this name: an ExternalName can stand for another one of the namespace. */

@@ -34,11 +34,17 @@ export async function listPorts(cluster: GoalCluster): Promise<number[]> {
 
 /** For the middle of a sentence. */
 export function tellParty(party: Party): string {
-  if (typeof party === 'string') return `the address \`${party}\` outside of the cluster`;
+  if (typeof party === 'string') return `the external address \`${party}\``;
   if ('metadata' in party) return `the Pod \`${party.metadata.name}\``;
   const pairs = Object.entries(party.labels).map((pair) => pair.join('='));
   const labels = pairs.length > 0 ? `with \`${pairs}\`` : 'without labels';
   return `a new Pod ${labels} in the namespace \`${party.namespace}\``;
+}
+
+/** Describes both ends of a connection, without repeating a description that fits both. */
+export function tellRoute(caller: Party, server: Party): string {
+  const [from, to] = [tellParty(caller), tellParty(server)];
+  return `from ${from} to ${from === to ? 'another such Pod' : to}`;
 }
 
 async function listRules(cluster: GoalCluster) {

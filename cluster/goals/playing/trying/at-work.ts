@@ -34,7 +34,7 @@ export function fetchPage(
 export const servesPage: PodCheck = async (pod, cluster) =>
   (await fetchPage(cluster, pod))
     ? undefined
-    : `The Pod \`${pod.metadata.name}\` is ready, but it serves no web page.`;
+    : `The Pod \`${pod.metadata.name}\` is ready, but it isn't serving a web page.`;
 
 /** The container that runs this command line. It does not matter which words are `args`, nor how the lines are broken. */
 export function findCommand({ spec }: Pick<Pod, 'spec'>, line: string): Container | undefined {

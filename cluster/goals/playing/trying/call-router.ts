@@ -21,10 +21,10 @@ export async function callRouter(
   const port = await connection.findHttpsPort?.();
   if (!port)
     throw new CannotTry(
-      'HTTPS, because the router of this cluster does not serve it. Type `npx course cluster down`, and then `npx course cluster up`.',
+      "test HTTPS, because this cluster's router doesn't serve it. Run `npx course cluster down`, then `npx course cluster up`.",
     );
   const socket = connect({ host: '127.0.0.1', port, servername: host, rejectUnauthorized: false });
-  socket.setTimeout(3000, () => socket.destroy(new Error('no answer')));
+  socket.setTimeout(3000, () => socket.destroy(new Error('no response')));
   try {
     await once(socket, 'secureConnect');
     const certificate = String(socket.getPeerX509Certificate());

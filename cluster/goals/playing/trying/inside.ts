@@ -23,7 +23,7 @@ export async function runConfined(
 ): Promise<InsideAnswer> {
   if (!(await runIn(cluster, place, ':')).isConfined)
     throw new CannotTry(
-      `${what}: that needs bubblewrap. \`npx course doctor\` says how to get it.`,
+      `test ${what} without bubblewrap. \`npx course doctor\` explains how to install it.`,
     );
   return runIn(cluster, place, script);
 }
@@ -72,6 +72,6 @@ async function reach(
   const answer = await cluster.connection.inside?.({ at, command });
   if (answer) return answer;
   throw new CannotTry(
-    'a command in a Pod, because an older course has started this cluster. Type `npx course cluster down`, and then `npx course cluster up`.',
+    'run a command in a Pod, because this cluster was started by an older version of the course. Run `npx course cluster down`, then `npx course cluster up`.',
   );
 }

@@ -54,7 +54,7 @@ export async function tellExtraRight(
   const names = (await cluster.list('namespaces')).map(({ metadata }) => metadata.name);
   for (const namespace of new Set([cluster.namespace, ...names])) {
     const extra = (await listRights(cluster, user, namespace)).find((right) => !isWanted(right));
-    if (extra) return `${who} can do more than is asked: ${tellRight(extra)}.`;
+    if (extra) return `${who} has more permissions than it needs: ${tellRight(extra)}.`;
   }
   return undefined;
 }
@@ -67,7 +67,7 @@ export function onlyReads({ verb, resource }: Right): boolean {
 
 function tellRight({ verb, resource, name, namespace }: Right): string {
   const where = `in the namespace \`${namespace}\``;
-  return `\`${verb}\` for \`${resource}\`${name ? ` with the name \`${name}\`` : ''}, ${where}`;
+  return `\`${verb}\` on \`${resource}\`${name ? ` named \`${name}\`` : ''} ${where}`;
 }
 
 /** As `kubectl auth can-i --list --as` does. Everybody can ask about themselves, so that does not count. */

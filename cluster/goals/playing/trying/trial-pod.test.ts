@@ -33,12 +33,12 @@ it('removes the Pod of a trial that was cut off, once its time is over', async (
 it('says why no node takes the Pod', async () => {
   const containers = [{ ...container, resources: { requests: { memory: '64Gi' } } }];
   await expect(withTrialPod(cluster, { containers }, async () => {})).rejects.toThrow(
-    /no node runs it: .*Insufficient memory/,
+    /no node will run it: .*Insufficient memory/,
   );
   expect(await cluster.list('pods')).toEqual([]);
 });
 
 it('says on which node the Pod does not start', async () => {
   await cluster.interfere({ do: 'stop-component', component: 'node-2' });
-  await expect(tryNewPod(cluster, 'node-2')).rejects.toThrow('does not start on `node-2`');
+  await expect(tryNewPod(cluster, 'node-2')).rejects.toThrow("didn't start on `node-2`");
 });

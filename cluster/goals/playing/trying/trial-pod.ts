@@ -43,9 +43,9 @@ export async function withTrialPod<T>(
     .catch(({ message }: Error) => {
       // Without the random name, the message stays the same from look to look.
       const reason = message.replace(/(course-trial)-\w*/g, '$1');
-      throw new CannotTry(`a Pod of its own, because the cluster refuses it: ${reason}`);
+      throw new CannotTry(`run a test Pod, because the cluster rejected it: ${reason}`);
     });
-  if (!created) throw new CannotTry('a Pod of its own, because the namespace is gone.');
+  if (!created) throw new CannotTry('run a test Pod, because the namespace is gone.');
   try {
     return await use(await awaitStart(cluster, created.metadata.name));
   } finally {
@@ -67,13 +67,17 @@ async function awaitStart(cluster: GoalCluster, name: string): Promise<Stored<Po
     const refusal =
       phase === 'Failed' ? { message } : conditions.find((each) => each.reason === 'Unschedulable');
     if (refusal)
-      throw new CannotTry(`a Pod of its own, because no node runs it: ${refusal.message ?? phase}`);
-    if (!pod) throw new CannotTry('a Pod of its own, because somebody has deleted it.');
+      throw new CannotTry(
+        `run a test Pod, because no node will run it: ${refusal.message ?? phase}`,
+      );
+    if (!pod) throw new CannotTry('run a test Pod, because someone deleted it.');
     return containerStatuses.length > 0 && containerStatuses.every(({ state }) => state?.running);
   };
   if (await cluster.waitFor(hasStarted)) return pod!;
-  const where = pod?.spec?.nodeName ? `does not start on \`${pod.spec.nodeName}\`` : 'gets no node';
-  throw new CannotTry(`a Pod of its own, because this Pod ${where}.`);
+  const where = pod?.spec?.nodeName
+    ? `didn't start on \`${pod.spec.nodeName}\``
+    : "wasn't scheduled";
+  throw new CannotTry(`run a test Pod, because it ${where}.`);
 }
 
 /**
@@ -96,10 +100,10 @@ export async function noticesFailure(
       await leaveFiles(cluster, { pod, container: container.name }, { pod: copy }, words);
       const line = words.map(quoteWord).join(' ');
       const { exitCode, isConfined } = await runIn(cluster, { pod: copy }, line);
-      if (exitCode === null) throw new CannotTry('the probe, because its Pod has ended.');
+      if (exitCode === null) throw new CannotTry('test the probe, because its Pod has terminated.');
       if (exitCode === 0 && !isConfined && /\b(curl|wget|nc)\b/.test(line))
         throw new CannotTry(
-          'this probe: without bubblewrap, a program of your computer can answer it. Use `httpGet`.',
+          'test this probe: without bubblewrap, a program on your computer might respond to it. Use `httpGet`.',
         );
       return exitCode !== 0;
     });
@@ -123,7 +127,7 @@ export function failsAlone(
       return hasFailed || isPodReady((await cluster.get('pods', metadata.name)) ?? {});
     };
     if (await cluster.waitFor(hasAnswered)) return hasFailed;
-    throw new CannotTry('the probe, because the kubelet does not run it.');
+    throw new CannotTry("test the probe, because the kubelet isn't running it.");
   });
 }
 
@@ -136,7 +140,7 @@ async function leaveFiles(cluster: GoalCluster, from: Place, to: Place, words: r
     if (read.exitCode !== 0) continue;
     if (!read.isConfined && !path.startsWith('$POD_FILES'))
       throw new CannotTry(
-        `a probe that reads \`${path}\`: without bubblewrap, that is a file of your computer.`,
+        `test a probe that reads \`${path}\`: without bubblewrap, that's a file on your computer.`,
       );
     const write = `mkdir -p "$(dirname "$f")"; echo '${read.output}' | base64 -d > "$f"`;
     await runIn(
