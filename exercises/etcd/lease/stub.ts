@@ -21,34 +21,34 @@ import {
   type WriteTxn,
 } from 'course/kit';
 
-/** The longest TTL that a client can ask for, in seconds. */
+/** The longest TTL that a client can request, in seconds. */
 const maxTtl = 9_000_000_000;
 
-/** What the lessor remembers of a lease. */
+/** What the lessor stores for each lease. */
 interface Lease {
-  /** The time to live that was granted, in seconds. */
+  /** The granted time to live, in seconds. */
   readonly ttl: number;
-  /** The time at which the lease runs out, in milliseconds. */
+  /** The time at which the lease expires, in milliseconds. */
   expiry: number;
 }
 
 /**
- * Owns the leases of one etcd server. It has no clock, so each caller gives it the time: `now`, in milliseconds.
+ * Manages the leases of one etcd server. It has no clock, so callers pass the time as `now`, in milliseconds.
  *
  * Upstream: etcd 3.4, lease/lessor.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/lease/lessor.go
  */
 export class Lessor implements Leases {
-  // Given, up to `#find`.
+  // Provided, down to `#find`.
 
   readonly #store: RangeDeleter;
-  /** The shortest TTL that a lease can have, in seconds. */
+  /** The minimum TTL, in seconds. */
   readonly #minTtl: number;
-  /** Whether this server is the leader. The others are followers. */
+  /** Whether this server is the leader rather than a follower. */
   #primary = false;
-  /** All leases, by their ids. */
+  /** All leases, by id. */
   readonly #leases = new Map<number, Lease>();
-  /** Each key that has a lease, with the id of this lease. */
+  /** Maps each attached key to the id of its lease. */
   readonly #leaseOf = new Map<string, number>();
 
   constructor(store: RangeDeleter, minTtl = 2) {
@@ -56,29 +56,29 @@ export class Lessor implements Leases {
     this.#minTtl = minTtl;
   }
 
-  /** Whether the lease exists. A lease that has run out exists until `revoke`. */
+  /** Whether the lease exists. An expired lease exists until `revoke`. */
   has(id: number): boolean {
     return this.#leases.has(id);
   }
 
-  /** The ids of all leases. On the leader, the lease that runs out first comes first. Otherwise, the smaller id does. */
+  /** The ids of all leases, sorted by expiry on the leader, and otherwise by id. */
   leases(): number[] {
     const endOf = ({ expiry }: Lease) => (this.#primary ? expiry : 0);
     const inOrder = [...this.#leases].sort(([a, x], [b, y]) => endOf(x) - endOf(y) || a - b);
     return inOrder.map(([id]) => id);
   }
 
-  /** The id of the key's lease; 0 if it has none. */
+  /** The id of the key's lease, or 0 if it has none. */
   leaseOf(key: string): number {
     return this.#leaseOf.get(key) ?? 0;
   }
 
-  /** Takes the key off its lease, if it has one. */
+  /** Detaches the key from its lease, if it has one. */
   detach(key: string): void {
     this.#leaseOf.delete(key);
   }
 
-  /** This server is now the leader. Each lease gets its full TTL again, and `extend` milliseconds more. */
+  /** Makes this server the leader. Every lease is reset to its full TTL, plus `extend` milliseconds. */
   promote(now: number, extend = 0): void {
     this.#primary = true;
     for (const lease of this.#leases.values()) this.#renew(lease, now + extend);
@@ -89,7 +89,7 @@ export class Lessor implements Leases {
     this.#primary = false;
   }
 
-  /** The keys of a lease, in any order. */
+  /** The keys attached to a lease, in no particular order. */
   #keysOf(id: number): string[] {
     return [...this.#leaseOf.keys()].filter((key) => this.#leaseOf.get(key) === id);
   }
@@ -101,58 +101,58 @@ export class Lessor implements Leases {
     return lease;
   }
 
-  /** Makes a lease that runs out `ttl` seconds after `now`. Gives its id, and the TTL that was granted. */
+  /** Creates a lease that expires `ttl` seconds after `now`. Returns its id and the granted TTL. */
   grant(id: number, ttl: number, now: number): LeaseGrantResponse {
     // TODO step 1, Granting (rules 1 to 3).
     throw new NotImplemented('step 1: grant');
   }
 
-  /** What a client can learn of a lease: the seconds left as `ttl`, those granted, and its keys. */
+  /** Returns a lease's remaining seconds as `ttl`, along with its granted TTL and its keys. */
   timeToLive(id: number, now: number): LeaseTimeToLiveResponse {
     // TODO step 1, Granting (rules 4 and 5).
     throw new NotImplemented('step 1: timeToLive');
   }
 
-  /** Puts the key on the lease. */
+  /** Attaches the key to the lease. */
   attach(key: string, id: number): void {
     // TODO step 2, Revoking (rule 6).
     throw new NotImplemented('step 2: attach');
   }
 
-  /** Ends the lease and deletes its keys. Gives the revision of the store after that. */
+  /** Ends the lease and deletes its keys. Returns the store's resulting revision. */
   revoke(id: number): LeaseRevokeResponse {
     // TODO step 2, Revoking (rules 7 to 9).
     throw new NotImplemented('step 2: revoke');
   }
 
-  /** The ids of the leases that have run out. The server then sends a `revoke` for each to all servers. */
+  /** Returns the ids of the expired leases. The server then sends all servers a `revoke` for each one. */
   expired(now: number): number[] {
-    // TODO step 3, Running out (rules 10 and 11).
+    // TODO step 3, Expiring (rules 10 and 11).
     throw new NotImplemented('step 3: expired');
   }
 
-  /** Gives the lease its full TTL again. `promote` calls this, too. */
+  /** Resets the lease to its full TTL. `promote` calls this too. */
   #renew(lease: Lease, now: number): void {
-    // TODO step 3, Running out (rule 12).
+    // TODO step 3, Expiring (rule 12).
     throw new NotImplemented('step 3: #renew');
   }
 
-  /** A client says that it is alive. Gives the id of its lease, and the seconds left from `now` on. */
+  /** Handles a client's keep-alive. Returns the lease's id and the seconds remaining from `now`. */
   keepAlive(id: number, now: number): LeaseKeepAliveResponse {
-    // TODO step 3, Running out (rules 12 and 13).
+    // TODO step 3, Expiring (rules 12 and 13).
     throw new NotImplemented('step 3: keepAlive');
   }
 }
 
 /**
- * A store whose puts can name a lease. It tells the lessor which key is on which lease.
+ * A store whose puts can specify a lease. It tells the lessor which key is attached to which lease.
  *
  * Upstream: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
  * https://github.com/etcd-io/etcd/blob/v3.4.23/etcdserver/apply.go
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore_txn.go
  */
 export class LeasedStore implements MultiVersionStore {
-  // Given, up to `compact`. Each put calls your #putOn, and each deletion calls your #deleteOn.
+  // Provided, down to `compact`. Every put calls your #putOn, and every deletion calls your #deleteOn.
 
   readonly #store: MultiVersionStore;
   readonly #leases: Leases;
@@ -170,7 +170,7 @@ export class LeasedStore implements MultiVersionStore {
     return this.#deleteOn(this.#store, key, options);
   }
 
-  /** Opens a write of several changes. */
+  /** Opens a write that groups several changes. */
   write(): WriteTxn {
     const txn = this.#store.write();
     return {
@@ -201,13 +201,13 @@ export class LeasedStore implements MultiVersionStore {
     return this.#store.compact(revision);
   }
 
-  /** Puts the key into `on`, which is the store or an open write, and on its lease. */
+  /** Puts the key in `on` (the store or an open write) and attaches it to its lease. */
   #putOn(on: KeyOperations, key: string, value: string, options: PutOptions): PutResponse {
     // TODO step 4, Putting with a lease (rules 14 to 16).
     throw new NotImplemented('step 4: #putOn');
   }
 
-  /** Deletes keys in `on`, which is the store or an open write, and takes them off their leases. */
+  /** Deletes keys from `on` (the store or an open write) and detaches them from their leases. */
   #deleteOn(on: KeyOperations, key: string, options: DeleteRangeOptions): DeleteRangeResponse {
     // TODO step 4, Putting with a lease (rule 17).
     throw new NotImplemented('step 4: #deleteOn');

@@ -29,7 +29,7 @@ function alone(stage: LoneStage): Promise<Mismatch | undefined> {
 
 async function write(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 1: The scene makes three changes in an empty store.',
+    'Step 1: The scene makes three changes to an empty store.',
     'etcdctl put color blue; etcdctl put size big; etcdctl put color green',
   );
   const puts = [
@@ -42,7 +42,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     const read = await board.ask<RangeResponse>('store.range', key);
     const kv = read.value?.kvs?.[0];
     const answered = tellRevision(put);
-    const rule = 'each put to count as a new revision and version (step 1)';
+    const rule = 'each put to create a new revision and version (step 1)';
     const mismatch =
       board.compare(key, {
         rule,
@@ -66,7 +66,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     board.set({ name: you, mine: true, note: `at ${answered}` });
     const travels = { from: you, to: key, label: `put ${value}` };
     if (key === 'size' && !mismatch)
-      board.stage.seen('Another key gets revision 3.', { ...travels, mine: put.mine });
+      board.stage.seen('A different key gets revision 3.', { ...travels, mine: put.mine });
     else
       await board.tell(put, { asked: `put("${key}", "${value}")`, answered, meaning: '', travels });
     if (mismatch) return mismatch;
@@ -81,7 +81,7 @@ async function readPast(board: Board): Promise<Mismatch | undefined> {
   );
   const read = await board.ask<RangeResponse>('store.range', 'color', { revision: 2 });
   board.remove('color', 'size');
-  const mismatch = await comparePast(board, 'each old value to stay readable (step 2)', read, {
+  const mismatch = await comparePast(board, 'old values to stay readable (step 2)', read, {
     color: ['blue', 'blue', 'green'],
     size: ['no key', 'big', 'big'],
   });
@@ -98,7 +98,7 @@ async function remove(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step('Step 3: The scene deletes color.', 'etcdctl del color');
   const done = await board.ask<DeleteRangeResponse>('store.deleteRange', 'color');
   board.set({ name: you, mine: true, note: `at ${tellRevision(done)}` });
-  const rule = 'color to end at revision 5, and its past to stay (step 3)';
+  const rule = 'color to be deleted at revision 5, with its history kept (step 3)';
   const mismatch = await comparePast(board, rule, done, {
     color: ['blue', 'blue', 'green', 'no key'],
     size: ['no key', 'big', 'big', 'big'],
@@ -106,7 +106,7 @@ async function remove(board: Board): Promise<Mismatch | undefined> {
   await board.tell(done, {
     asked: 'deleteRange("color")',
     answered: tellRevision(done),
-    meaning: mismatch ? '' : 'A deletion is one more change.',
+    meaning: mismatch ? '' : 'A deletion is just another change.',
     travels: { from: you, to: rowOf('color'), label: 'delete' },
   });
   return mismatch;
@@ -114,19 +114,19 @@ async function remove(board: Board): Promise<Mismatch | undefined> {
 
 async function compact(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 4: The store must forget its history before revision 4.',
+    'Step 4: The scene compacts the history before revision 4.',
     'etcdctl compaction 4',
   );
   const done = await board.ask<PutResponse>('store.compact', 4);
   const { value: count } = await board.ask<number>('store.versionCount');
-  const rule = 'revisions 2 and 3 to be refused as too old, and the rest to stay (step 4)';
+  const rule = 'revisions 2 and 3 to be rejected as too old, and the rest to be kept (step 4)';
   const mismatch =
     (await comparePast(board, rule, done, {
       color: ['too old', 'too old', 'green', 'no key'],
       size: ['too old', 'too old', 'big', 'big'],
     })) ??
     board.compare('history', {
-      rule: 'the store to drop color = blue, which nobody can read now (step 4)',
+      rule: 'the store to discard color = blue, which is no longer readable (step 4)',
       wanted: ['3 changes'],
       came: [`${count} changes`],
       mine: done.mine,
@@ -134,7 +134,7 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
   await board.tell(done, {
     asked: 'compact(4)',
     answered: tellRevision(done),
-    meaning: mismatch ? '' : 'size was written at 3, but it is still needed.',
+    meaning: mismatch ? '' : "size was written at 3, but it's still needed.",
     travels: { from: you, to: rowOf('color'), label: 'compact 4' },
   });
   return mismatch;
@@ -153,7 +153,7 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
     (each) => `${each?.kv?.modRevision}: ${each?.type} ${each?.kv?.key}`,
   );
   board.remove('history');
-  const rule = 'each change from revision 5 on, in order (step 5)';
+  const rule = 'every change from revision 5 on, in order (step 5)';
   const wanted = ['5: DELETE color', '6: PUT size'];
   const mismatch = board.compare('watcher', { rule, wanted, came, mine: changes.mine });
   await board.tell(changes, {
@@ -188,7 +188,7 @@ async function comparePast(
 async function putInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/color`;
   const board = new Board(stage, exercise, [{ name: 'etcd' }, { name: you, mine: true }]);
-  await stage.step('Now the scene writes to the etcd of your cluster.', `etcdctl put ${key} blue`);
+  await stage.step("Now the scene writes to your cluster's etcd.", `etcdctl put ${key} blue`);
   await stage.etcd({ call: 'put', key, value: 'blue' });
   await stage.show(clusterPut, ({ args, result }: Call<string[], PutResponse>) => {
     if (args[0] !== key) return undefined;
@@ -197,11 +197,11 @@ async function putInCluster(stage: Stage): Promise<string> {
     return {
       asked: `put("${key}", "blue")`,
       answered: `revision ${result.revision}`,
-      meaning: 'The earlier revisions are the work of your cluster.',
+      meaning: 'Your cluster wrote the earlier revisions.',
       travels: { from: 'etcd', to: you, label: 'put blue' },
     };
   });
-  return 'All that your cluster knows is now in your store.';
+  return 'Everything your cluster knows is now in your store.';
 }
 
 function rowOf(key: string): string {

@@ -11,6 +11,6 @@ interface StorePart {
 export const simulation: Simulation<StorePart> = {
   title: 'Revisions on a timeline',
   about:
-    'Three clients write to one store, and watchers follow the changes. Sometimes, the store is compacted. Write something, read an old revision, cut a watcher off, and compact the store before the watcher comes back.',
+    'Three clients write to one store while watchers follow the changes. Every so often, the store is compacted. Try writing something, reading an old revision, or disconnecting a watcher and compacting the store before it reconnects.',
   begin: ({ MvccStore }, seed) => new StoreWorld(new MvccStore(), seededRandom(seed)),
 };

@@ -17,7 +17,7 @@ import {
 } from 'course/kit';
 
 /**
- * The store at the heart of etcd: every change makes a revision, and every revision can be read until it is compacted.
+ * The store at the heart of etcd. Every change creates a revision, and every revision is readable until it's compacted.
  *
  * Upstream: etcd 3.4, mvcc/kvstore.go, mvcc/kvstore_txn.go, mvcc/key_index.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore.go
@@ -26,8 +26,9 @@ import {
  */
 export class MvccStore implements MultiVersionStore {
   /**
-   * All that the store keeps: its changes, oldest first. A put adds its key-value, a deletion adds `deletion(...)`, which
-   * has version 0. An object in this list never changes, because readers of the past and other callers have it too.
+   * Everything the store holds: its changes, oldest first. A put appends its key-value, and a deletion appends
+   * `deletion(...)`, which has version 0. Never modify these objects, because past readers and other callers share
+   * them.
    */
   #history: KeyValue[] = [];
   #revision = 1;
@@ -35,19 +36,19 @@ export class MvccStore implements MultiVersionStore {
 
   /** Sets `key` to `value`. Throws EtcdError `EmptyKey`. */
   put(key: string, value: string, options: PutOptions = {}): PutResponse {
-    // TODO step 1, Revisions and versions (rules 1 to 4). `#nextRevision()` below begins the new revision.
+    // TODO step 1, Revisions and versions (rules 1 to 4). `#nextRevision()` below starts the new revision.
     throw new NotImplemented('step 1: put');
   }
 
-  /** What `key` held at `revision`; undefined if it did not exist then. */
+  /** Returns the key-value of `key` at `revision`, or undefined if it didn't exist then. */
   #at(key: string, revision: number): KeyValue | undefined {
-    // TODO step 1, Revisions and versions: which change of the key is the last one?
-    // TODO step 2, Reading the past: which was the last one at `revision`?
-    // TODO step 3, Deleting: and if that change is a deletion?
+    // TODO step 1, Revisions and versions: what's the key's last change?
+    // TODO step 2, Reading the past: what was its last change at `revision`?
+    // TODO step 3, Deleting: what if that change is a deletion?
     throw new NotImplemented('step 1: #at');
   }
 
-  /** Given, but for two refusals: reads a key or a range of keys, now or in the past. */
+  /** Provided, except for two error checks: reads a key or a range of keys, now or in the past. */
   range(key: string, options: RangeOptions = {}): RangeResponse {
     if (key === '') throw new EtcdError('EmptyKey');
     const revision = options.revision || this.#revision;
@@ -59,60 +60,60 @@ export class MvccStore implements MultiVersionStore {
     return answerRange(found, options, this.#revision);
   }
 
-  /** Deletes what `range` with the same `key` and `rangeEnd` would find. Throws EtcdError `EmptyKey`. */
+  /** Deletes whatever `range` would find for the same `key` and `rangeEnd`. Throws EtcdError `EmptyKey`. */
   deleteRange(key: string, options: DeleteRangeOptions = {}): DeleteRangeResponse {
     // TODO step 3, Deleting (rules 7 to 9)
     throw new NotImplemented('step 3: deleteRange');
   }
 
-  /** Forgets what no reader at `revision` or later can ask for. Throws EtcdError `Compacted` or `FutureRev`. */
+  /** Discards the changes that no read at `revision` or later needs. Throws EtcdError `Compacted` or `FutureRev`. */
   compact(revision: number): CompactionResponse {
     // TODO step 4, Compaction (rules 10 to 12)
     throw new NotImplemented('step 4: compact');
   }
 
-  /** The changes at or after `fromRevision`, oldest first. Throws EtcdError `Compacted`. */
+  /** Returns the changes at or after `fromRevision`, oldest first. Throws EtcdError `Compacted`. */
   changes(fromRevision: number): KeyValueEvent[] {
     // TODO step 5, Reading the changes (rules 13 and 14)
     throw new NotImplemented('step 5: changes');
   }
 
-  // Given: all that follows is finished.
+  // Provided: everything below is finished.
 
-  /** Revision of the last change; 1 for an empty store. */
+  /** The revision of the latest change, or 1 for an empty store. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** Revision of the last compaction; 0 when there was none. */
+  /** The revision of the latest compaction, or 0 if there hasn't been one. */
   get compactRevision(): number {
     return this.#compactRevision;
   }
 
-  /** How many changes the store still keeps. */
+  /** The number of changes that the store still holds. */
   get versionCount(): number {
     return this.#history.length;
   }
 
-  /** All keys of a range that the history knows, whether they exist or not. */
+  /** Every key in the range that appears in the history, including deleted ones. */
   #keysIn(key: string, rangeEnd: string | undefined): string[] {
     if (rangeEnd === undefined) return [key];
     const known = new Set(this.#history.map((change) => change.key));
     return [...known].filter((each) => isInRange(each, key, rangeEnd));
   }
 
-  /** Only in the copy that a `write()` works on: the revision that all its changes share. */
+  /** The revision that all of a write's changes share. Set only on the copy that `write()` works on. */
   #shared: number | undefined;
 
-  /** Begins a new revision and gives its number. Only the changes of one `write()` stay in the same revision. */
+  /** Starts a new revision and returns its number. Only the changes within one `write()` share a revision. */
   #nextRevision(): number {
     this.#revision = this.#shared ?? this.#revision + 1;
     return this.#revision;
   }
 
   /**
-   * Opens a write: all changes made through it share one revision, and nobody else sees them before `end()`. It works on a
-   * copy of the store, which then takes the store's place. If you add a field to the store, copy it here, too.
+   * Opens a write. All its changes share one revision and are invisible to others until `end()`. It works on a copy of
+   * the store, which then replaces the original. If you add a field to the store, copy it here too.
    */
   write(): WriteTxn {
     const copy = new MvccStore();
@@ -135,7 +136,7 @@ export class MvccStore implements MultiVersionStore {
   }
 }
 
-/** Given: the deletion of a key, as the history keeps it and as watchers are told it. No put has version 0. */
+/** Provided: a key's tombstone, as stored in the history and sent to watchers. A put never has version 0. */
 function deletion(key: string, revision: number): KeyValue {
   return { key, value: '', createRevision: 0, modRevision: revision, version: 0, lease: 0 };
 }

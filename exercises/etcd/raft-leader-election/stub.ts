@@ -12,33 +12,33 @@ import {
 } from 'course/kit';
 
 /**
- * The half of a Raft node that decides who leads: terms, votes, timers.
+ * The half of a Raft node that elects the leader: terms, votes and timers.
  *
- * Whoever runs the node calls `tick()` at even intervals and `step(message)` for each message that arrives, and sends
- * what they give. Node ids are whole numbers from 1; 0 stands for nobody.
+ * The surrounding program calls `tick()` at regular intervals and `step(message)` for each incoming message, and sends
+ * the messages they return. Node ids are integers starting at 1, and 0 means nobody.
  *
  * Upstream: the extended Raft paper, sections 5.1, 5.2 and 5.4.1; etcd raft/raft.go.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/raft/raft.go
  */
 export class Election implements ElectionHalf {
-  /** What this node is now. */
+  /** This node's current role. */
   role: RaftRole = 'follower';
-  /** The present term; 0 before the first election. It never goes down. */
+  /** The current term, or 0 before the first election. It never decreases. */
   term = 0;
-  /** The node that this node voted for in the present term; 0 for none. */
+  /** The node that this one voted for in the current term, or 0 for none. */
   vote = 0;
-  /** The leader of the present term; 0 if this node does not know it. */
+  /** The leader of the current term, or 0 if it's unknown. */
   leader = 0;
-  /** Given: `this.#random.intn(n)` is a random number from 0 to n-1. */
+  /** Provided: `this.#random.intn(n)` returns a random number from 0 to n-1. */
   readonly #random: Random;
 
-  /** `config.hardState` is what a node had on disk when it stopped. A new node has none. */
+  /** `config.hardState` is what the node had on disk when it stopped. A new node has none. */
   constructor(private readonly config: ElectionConfig) {
     this.#random = seededRandom(config.seed);
     // TODO step 1, Waiting for a leader (rules 1 and 3).
   }
 
-  /** One tick passes. Gives the messages to send, [] for none. */
+  /** Advances time by one tick. Returns the messages to send, or [] for none. */
   tick(): Message[] {
     // TODO step 1, Waiting for a leader (rules 2 and 3): a follower.
     // TODO step 3, Winning (rules 9 and 10): a candidate.
@@ -46,9 +46,9 @@ export class Election implements ElectionHalf {
     throw new NotImplemented('step 1: tick');
   }
 
-  /** A message arrives from another node. Gives the messages to send, [] for none. */
+  /** Handles a message from another node. Returns the messages to send, or [] for none. */
   step(message: Message): Message[] {
-    // TODO step 5, Terms (rules 13 and 14): messages of an older or a newer term.
+    // TODO step 5, Terms (rules 13 and 14): messages from an older or newer term.
     switch (message.type) {
       case 'MsgVote':
         return [this.#answerVote(message)];
@@ -62,25 +62,25 @@ export class Election implements ElectionHalf {
     }
   }
 
-  /** A candidate asks for the vote of this node. Gives the answer. */
+  /** Handles a candidate's vote request. Returns the response. */
   #answerVote(request: MsgVote): Message {
-    // TODO step 2, Votes (rules 4 to 6). `#to(request.from)` begins the answer.
+    // TODO step 2, Votes (rules 4 to 6). `#to(request.from)` returns the response's common fields.
     throw new NotImplemented('step 2: answerVote');
   }
 
-  /** A node answers the request of this node for its vote. */
+  /** Handles a response to this node's vote request. */
   #countVote(answer: MsgVoteResp): Message[] {
     // TODO step 3, Winning (rules 7 and 8).
     throw new NotImplemented('step 3: countVote');
   }
 
-  /** The leader of the present term has sent a message. */
+  /** Handles a message from the leader of the current term. */
   #follow(leader: number): Message[] {
     // TODO step 4, Leading and following (rule 12).
     throw new NotImplemented('step 4: follow');
   }
 
-  /** Given: answers a message of an older term. A leader or candidate of that term learns the present one. */
+  /** Provided: responds to a message from an older term, telling a stale leader or candidate the current one. */
   #refuseOld({ type, from }: Message): Message[] {
     const nothing = { index: 0, rejectHint: 0, logTerm: 0 };
     if (type === 'MsgVote') return [{ ...this.#to(from), type: 'MsgVoteResp', reject: true }];
@@ -89,13 +89,13 @@ export class Election implements ElectionHalf {
     return [];
   }
 
-  /** Given: the same content to all other nodes, for example `#toOthers({ type: 'MsgHeartbeat', commit: 0 })`. */
+  /** Provided: sends the same content to all other nodes, as in `#toOthers({ type: 'MsgHeartbeat', commit: 0 })`. */
   #toOthers(content: Content): Message[] {
     const others = this.config.voters.filter((id) => id !== this.config.id);
     return others.map((to) => ({ ...this.#to(to), ...content }));
   }
 
-  /** Given: what every message to this node has. */
+  /** Provided: the fields that every message to the given node has. */
   #to(to: number): { from: number; to: number; term: number } {
     return { from: this.config.id, to, term: this.term };
   }
@@ -105,7 +105,7 @@ type Content =
   | { type: 'MsgVote'; index: number; logTerm: number }
   | { type: 'MsgHeartbeat'; commit: number };
 
-/** Is the log of the candidate at least as up to date as `mine`? */
+/** Whether the candidate's log is at least as up to date as `mine`. */
 function isUpToDate(request: MsgVote, mine: LogEnd): boolean {
   // TODO step 2, Votes (rule 5).
   throw new NotImplemented('step 2: isUpToDate');

@@ -22,7 +22,7 @@ interface ElectionParts {
 export const simulation: Simulation<LogPart, ElectionParts> = {
   title: 'A Raft cluster',
   about:
-    'Nodes elect a leader, clients propose values, and sometimes a node crashes. Stop nodes, cut them off, or delay their messages. Which node leads, and which entries are kept? In the picture, 2c is an entry of term 2 with the value c. 2· is the empty entry with which a leader of term 2 begins. A bar follows the last committed entry.',
+    'Nodes elect a leader, clients propose values, and sometimes a node crashes. Stop nodes, disconnect them, or delay their messages. Which node leads, and which entries survive? In the picture, 2c is an entry from term 2 with the value c, and 2· is the empty entry that the leader of term 2 starts with. A bar follows the last committed entry.',
   uses: ['etcd/raft-leader-election'],
   begin: ({ Replication }, seed, others) =>
     new RaftWorld({ Replication, Election: others['etcd/raft-leader-election'].Election }, seed),

@@ -14,18 +14,18 @@ import {
   type TxnResponse,
 } from 'course/kit';
 
-// The first part is etcd's: one request that says "if these conditions hold then this, else that". The rest is its
-// clients': everything they do, they do with such requests.
+// The first part is server code: one request that says "if these conditions hold, then this, else that". The rest is
+// client code, built entirely from such requests.
 
-/** Given: does a condition hold for what its key holds now? `kv` is absent when the key does not exist. */
+/** Provided: whether a condition holds for its key's current key-value. `kv` is absent if the key doesn't exist. */
 export const holds = conditionHolds;
 
-/** Given: refuses what is wrong in any store, such as an empty key, or a branch that puts a key twice. */
+/** Provided: rejects requests that are always invalid, such as an empty key or a branch that puts a key twice. */
 export const checkRequest = checkTxnRequest;
 
 /**
- * If all conditions hold, the operations of `success`, else those of `failure`. All changes are one change of the
- * store. A refused request changes nothing.
+ * Runs the `success` operations if all conditions hold, and the `failure` operations otherwise. All changes share one
+ * revision. A rejected request changes nothing.
  *
  * Upstream: etcd 3.4, etcdserver/apply.go, Txn.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/etcdserver/apply.go
@@ -36,20 +36,20 @@ export function txn(store: MultiVersionStore, request: TxnRequest): TxnResponse 
   throw new NotImplemented('step 1: txn');
 }
 
-/** All that a client needs of etcd: to send a transaction and to get the answer. */
+/** All that a client needs from etcd: a way to send a transaction and get its response. */
 export type Etcd = Pick<KeyValueStore, 'txn'>;
 
-/** How a compareAndSwap or compareAndDelete ended. */
+/** The outcome of a compareAndSwap or compareAndDelete. */
 export interface Attempt {
   readonly succeeded: boolean;
-  /** The store's revision afterwards: that of the change if it succeeded. */
+  /** The store's revision afterward. On success, that's the revision of the change. */
   readonly revision: number;
-  /** If it did not succeed: what the key holds instead; absent when the key does not exist. */
+  /** On failure, the key's current key-value. Absent if the key doesn't exist. */
   readonly current?: KeyValue;
 }
 
 /**
- * Puts `value`, without a lease, if the key still is at `modRevision`; with 0, if the key does not exist. One request.
+ * Puts `value`, without a lease, if the key is still at `modRevision` (0 means it must not exist). Sends one request.
  *
  * Upstream: etcd 3.5.16, client/v3/kubernetes/client.go, OptimisticPut.
  * https://github.com/etcd-io/etcd/blob/v3.5.16/client/v3/kubernetes/client.go
@@ -60,21 +60,21 @@ export function compareAndSwap(
   modRevision: number,
   value: string,
 ): Attempt {
-  // TODO step 2, Compare and swap, compare and delete (rules 5, 7 and 8). `foundIn(answer)` below gives what a range found.
+  // TODO step 2, Conditional writes (rules 5, 7 and 8). `foundIn(answer)` below returns what a range found.
   throw new NotImplemented('step 2: compareAndSwap');
 }
 
-/** Deletes the key if it holds `value`. One request. */
+/** Deletes the key if it holds `value`. Sends one request. */
 export function compareAndDelete(etcd: Etcd, key: string, value: string): Attempt {
-  // TODO step 2, Compare and swap, compare and delete (rules 6 to 8)
+  // TODO step 2, Conditional writes (rules 6 to 8)
   throw new NotImplemented('step 2: compareAndDelete');
 }
 
 /**
- * Changes the value of a key, however many others do so at the same time. Gives the revision at which the key got its
- * present value.
+ * Updates a key's value safely, however many other clients are updating it too. Returns the revision at which the key
+ * got its current value.
  *
- * After Kubernetes v1.32, apiserver, pkg/storage/etcd3/store.go, GuaranteedUpdate.
+ * Based on Kubernetes v1.32, apiserver, pkg/storage/etcd3/store.go, GuaranteedUpdate.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/storage/etcd3/store.go
  */
 export function update(
@@ -82,69 +82,69 @@ export function update(
   key: string,
   change: (value: string | undefined) => string,
 ): number {
-  // TODO step 3, Read, change, write (rules 9 to 11). `read(etcd, { op: 'range', key })` below reads the key.
+  // TODO step 3, Read-modify-write (rules 9 to 11). `read(etcd, { op: 'range', key })` below reads the key.
   throw new NotImplemented('step 3: update');
 }
 
 /** A place in the queue for a lock. */
 export interface Claim {
   readonly key: string;
-  /** createRevision of the key: the place in the queue. No later claim has the same. */
+  /** The key's createRevision, which sets its place in the queue. No later claim has the same one. */
   readonly createRevision: number;
   readonly held: boolean;
-  /** Only if not held: the key whose deletion to wait for, and the first revision that a watch has to report. */
+  /** Only if the lock isn't held: the key whose deletion to wait for, and the revision to start watching from. */
   readonly waitFor?: { readonly key: string; readonly startRevision: number };
 }
 
 /**
- * Queues up for `lock`, or looks how the queue stands if `owner` is in it already. One request.
+ * Joins the queue for `lock`, or checks the queue if `owner` is already in it. Sends one request.
  *
  * Upstream: etcd 3.4, clientv3/concurrency/mutex.go, Lock.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/clientv3/concurrency/mutex.go
  */
 export function acquire(etcd: Etcd, lock: string, owner: string, lease = 0): Claim {
-  // TODO step 4, The queue for a lock (rules 12 to 14). `queue(lock)` below is the operation that reads the queue.
+  // TODO step 4, Acquiring a lock (rules 12 to 14). `queue(lock)` below is the operation that reads the queue.
   throw new NotImplemented('step 4: acquire');
 }
 
 /**
- * Carries out `operations` if `claim`, which was held, still stands, and gives etcd's answer. One request.
+ * Runs `operations` if `claim`, which held the lock, is still valid, and returns etcd's response. Sends one request.
  *
  * Upstream: etcd 3.4, clientv3/concurrency/mutex.go, IsOwner.
  * https://github.com/etcd-io/etcd/blob/v3.4.23/clientv3/concurrency/mutex.go
  */
 export function whileHeld(etcd: Etcd, claim: Claim, operations: readonly RequestOp[]): TxnResponse {
-  // TODO step 5, Held, lost, given up (rules 15 and 16)
+  // TODO step 5, Using and releasing a lock (rules 15 and 16)
   throw new NotImplemented('step 5: whileHeld');
 }
 
-/** Gives up a claim, whether held or waiting. False when it did not stand any more. One request. */
+/** Releases a claim, whether it's held or waiting. Returns false if it was no longer valid. Sends one request. */
 export function release(etcd: Etcd, claim: Claim): boolean {
-  // TODO step 5, Held, lost, given up (rules 15 and 17)
+  // TODO step 5, Using and releasing a lock (rules 15 and 17)
   throw new NotImplemented('step 5: release');
 }
 
-// Given: all that follows is finished.
+// Provided: everything below is finished.
 
-/** Whose claim on `lock` is the oldest, if there is one. Elections read the same: it is the leader. */
+/** The owner of the oldest claim on `lock`, if any. In an election, that's the leader. */
 export function holder(etcd: Etcd, lock: string): string | undefined {
   const oldest = read(etcd, { ...queue(lock), limit: 1 });
   return oldest?.key.slice(`${lock}/`.length);
 }
 
-/** The operation that reads all claims on a lock, the oldest first: the keys that begin with `<lock>/`. */
+/** The operation that reads all claims on a lock, oldest first. They're the keys that start with `<lock>/`. */
 function queue(lock: string): RequestOp & { op: 'range' } {
   const key = `${lock}/`;
   const sort = { target: 'create', order: 'ascend' } as const;
   return { op: 'range', key, rangeEnd: prefixEnd(key), sort };
 }
 
-/** Reads with a request of its own, and gives the first key-value that it finds. */
+/** Sends a separate read request, and returns the first key-value found. */
 function read(etcd: Etcd, range: RequestOp & { op: 'range' }): KeyValue | undefined {
   return foundIn(etcd.txn({ compare: [], success: [range], failure: [] }))[0];
 }
 
-/** The key-values that the last operation of a transaction found; it must be a range. */
+/** The key-values found by a transaction's last operation, which must be a range. */
 function foundIn({ responses }: TxnResponse): readonly KeyValue[] {
   return (responses.at(-1) as RangeResponse).kvs;
 }

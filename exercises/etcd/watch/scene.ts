@@ -12,7 +12,7 @@ import {
 const exercise = 'etcd/watch';
 const you = 'your hub';
 const clusterDrain = 'WatchHub.drain';
-const tooLate = 'too late';
+const tooLate = 'too far behind';
 
 /** Three watchers follow a key, each with the options of one step. Then two of them end. */
 export const scene: Scene = {
@@ -40,11 +40,11 @@ async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
 
 async function watchWhatComes(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 1: Watcher 1 starts to watch the key a after revision 2. Then a and b change.',
+    'Step 1: Watcher 1 starts watching the key a after revision 2. Then a and b change.',
     'etcdctl watch a',
   );
   await watcher.start();
-  const rule = 'each new change of a, once (step 1)';
+  const rule = 'each new change to a, exactly once (step 1)';
   await change(board, ['a', 'w'], ['b', 'w'], ['a', 'x']);
   const mismatch = await watcher.drain(rule, ['3: a=w', '5: a=x']);
   if (mismatch) return mismatch;
@@ -54,23 +54,23 @@ async function watchWhatComes(board: Board, watcher: Watcher): Promise<Mismatch 
 
 async function replay(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 2: Watcher 2 asks for the changes of a from revision 3 on.',
+    'Step 2: Watcher 2 asks for the changes to a from revision 3 on.',
     'etcdctl watch a --rev=3',
   );
   await watcher.start({ startRevision: 3 });
-  const rule = 'each change of a from revision 3 on (step 2)';
+  const rule = 'every change to a from revision 3 on (step 2)';
   return watcher.drain(rule, ['3: a=w', '5: a=x', '6: a=y']);
 }
 
 async function filter(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   board.remove('watcher 2');
   await board.stage.step(
-    'Step 3: Watcher 3 wants only the deletions of a, with the value before.',
+    'Step 3: Watcher 3 wants only deletions of a, with the previous value.',
     'etcdctl put a z; etcdctl del a',
   );
   await watcher.start({ filters: ['noput'], prevKv: true });
   await change(board, ['a', 'z'], ['a']);
-  return watcher.drain('only the deletion, with the value before (step 3)', ['8: del a, was z']);
+  return watcher.drain('only the deletion, with the previous value (step 3)', ['8: del a, was z']);
 }
 
 async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
@@ -80,18 +80,18 @@ async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefi
   );
   await board.ask('hub.cancel', watcher.id);
   await change(board, ['a', 'v'], ['a']);
-  return watcher.drain('no event after the cancel (step 4)', []);
+  return watcher.drain('no events after cancel (step 4)', []);
 }
 
 async function comeTooLate(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   board.remove('watcher 3');
   await board.stage.step(
-    'Watcher 1 still needs revision 7, but the store forgets all up to revision 8.',
+    'Watcher 1 still needs revision 7, but the store is compacted at revision 8.',
     'etcdctl compaction 8',
   );
   await board.ask('store.compact', 8);
   await change(board);
-  return watcher.drain('watcher 1 to hear that it is too late (step 4)', [tooLate]);
+  return watcher.drain('watcher 1 to learn that it is too far behind (step 4)', [tooLate]);
 }
 
 /** Makes changes in the store, and draws its history. One without a value is a deletion. */
@@ -133,7 +133,7 @@ class Watcher {
       asked: `drain(${this.#name})`,
       answered: told.join(', ') || 'no events',
       meaning: '',
-      travels: { from: you, to: this.#name, label: told.length > 0 ? 'news' : 'no news' },
+      travels: { from: you, to: this.#name, label: told.length > 0 ? 'events' : 'no events' },
     });
     return mismatch;
   }
@@ -144,7 +144,7 @@ async function watchInCluster(stage: Stage): Promise<string> {
   const parts = [{ name: you, mine: true }, { name: 'etcdctl' }];
   const board = new Board(stage, exercise, parts);
   await stage.step(
-    'Now the scene watches a key in the etcd of your cluster, and writes it.',
+    "Now the scene watches a key in your cluster's etcd, then writes to it.",
     `etcdctl watch ${key}`,
     `etcdctl put ${key} x`,
   );
@@ -156,9 +156,9 @@ async function watchInCluster(stage: Stage): Promise<string> {
     const text = tellEvent(event);
     board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
     const travels = { from: you, to: 'etcdctl', label: 'news' };
-    return { asked: 'drain(the watcher of etcdctl)', answered: text, meaning: '', travels };
+    return { asked: "drain(etcdctl's watcher)", answered: text, meaning: '', travels };
   });
-  return 'Each controller in your cluster now hears of changes through your hub.';
+  return 'Every controller in your cluster now receives changes through your hub.';
 }
 
 function tellResponse(response: WatchResponse): string[] {

@@ -49,8 +49,8 @@ export class StoreWorld implements SimulationRun {
     return [
       ...this.watchers.map(({ id, away }) =>
         away
-          ? { id: `connect-${id}`, label: `connect watcher ${id} again` }
-          : { id: `cut-${id}`, label: `cut watcher ${id} off` },
+          ? { id: `connect-${id}`, label: `reconnect watcher ${id}` }
+          : { id: `cut-${id}`, label: `disconnect watcher ${id}` },
       ),
       ...this.compactions(),
       ...this.watches(),
@@ -94,11 +94,11 @@ export class StoreWorld implements SimulationRun {
     const { revision, compactRevision } = this.store;
     const why =
       compactRevision >= revision
-        ? { why: `The newest revision, ${revision}, is compacted already; write first.` }
+        ? { why: `The latest revision, ${revision}, is already compacted. Write something first.` }
         : {};
     return [
-      { id: 'compact-half', label: `compact at ${this.half}, half of all`, ...why },
-      { id: 'compact-newest', label: `compact at ${revision}, the newest`, ...why },
+      { id: 'compact-half', label: `compact at ${this.half}, halfway`, ...why },
+      { id: 'compact-newest', label: `compact at ${revision}, the latest`, ...why },
     ];
   }
 
@@ -106,7 +106,7 @@ export class StoreWorld implements SimulationRun {
     const { revision, compactRevision } = this.store;
     const why =
       this.watchers.length >= mostWatchers
-        ? { why: `There are ${mostWatchers} watchers; the picture has room for no more.` }
+        ? { why: `The picture only has room for ${mostWatchers} watchers.` }
         : {};
     return [
       { id: 'watch-next', label: `watch from ${revision + 1}, the next`, ...why },
@@ -119,7 +119,7 @@ export class StoreWorld implements SimulationRun {
         id: 'watch-first',
         label: 'watch from revision 1',
         ...(compactRevision === 0 && {
-          why: 'Nothing is compacted yet, so this is the oldest revision.',
+          why: 'Nothing has been compacted yet, so this is the oldest revision.',
         }),
         ...why,
       },
@@ -130,13 +130,13 @@ export class StoreWorld implements SimulationRun {
     const { revision } = this.store;
     const at = this.reader?.revision ?? revision;
     return [
-      { id: 'read-newest', label: `read at ${revision}, the newest` },
+      { id: 'read-newest', label: `read at ${revision}, the latest` },
       offer(
         'read-back',
-        `read the revision before, at ${at - 1}`,
+        `read the previous revision, ${at - 1}`,
         at <= 1 && 'Revision 1 is the first.',
       ),
-      { id: 'read-on', label: `read the revision after, at ${at + 1}` },
+      { id: 'read-on', label: `read the next revision, ${at + 1}` },
     ];
   }
 
@@ -164,7 +164,7 @@ export class StoreWorld implements SimulationRun {
     const version = this.store.range(first!).kvs[0]?.version;
     this.said.push(
       chosen.length === 1
-        ? `${puts} ${first}=${value}. This makes revision ${revision}, and version ${version} of ${first}.`
+        ? `${puts} ${first}=${value}. That creates revision ${revision} and version ${version} of ${first}.`
         : `${puts} ${listNames(chosen)} to ${value} in one write. They share revision ${revision}.`,
     );
   }
@@ -174,8 +174,8 @@ export class StoreWorld implements SimulationRun {
     const { revision, deleted } = this.store.deleteRange(key);
     this.said.push(
       deleted > 0
-        ? `${who} ${verb} ${key}. This makes revision ${revision}, a tombstone for ${key}.`
-        : `${who} ${verb} ${key}, but the store has no ${key}. Nothing changes, so the revision stays ${revision}.`,
+        ? `${who} ${verb} ${key}. That creates revision ${revision}, with a tombstone for ${key}.`
+        : `${who} ${verb} ${key}, but there is no ${key}. Nothing changes, so the revision stays at ${revision}.`,
     );
   }
 
@@ -198,12 +198,12 @@ export class StoreWorld implements SimulationRun {
     this.store.compact(revision);
     const kept = this.countKept();
     this.said.push(
-      `${what} at revision ${revision}. It forgets ${countNoun(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
+      `${what} at revision ${revision}. It discards ${countNoun(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
     );
     for (const { id, next } of late)
       if (next <= revision)
         this.said.push(
-          `Watcher ${id} is cut off and needs all changes from revision ${next} on. The store does not have all of them any more.`,
+          `Watcher ${id} is disconnected and needs every change from revision ${next} on, but the store no longer has them all.`,
         );
   }
 
@@ -238,15 +238,15 @@ export class StoreWorld implements SimulationRun {
     const watcher = this.watchers[id - 1]!;
     watcher.away = true;
     watcher.held = byReader;
-    const what = byReader ? `You cut watcher ${id} off` : `Watcher ${id} loses its connection`;
-    this.said.push(`${what}. The next revision that it needs is ${watcher.next}.`);
+    const what = byReader ? `You disconnect watcher ${id}` : `Watcher ${id} loses its connection`;
+    this.said.push(`${what}. It needs revision ${watcher.next} next.`);
   }
 
   private connect(id: number): void {
     const watcher = this.watchers[id - 1]!;
     watcher.away = false;
     watcher.held = false;
-    this.ask(watcher, `Watcher ${id} is connected again. It`);
+    this.ask(watcher, `Watcher ${id} reconnects. It`);
   }
 
   /** What it asks for, and the answer at once, before anything else happens. */
@@ -270,7 +270,7 @@ export class StoreWorld implements SimulationRun {
       this.said.push(
         ids.length === 1
           ? `Watcher ${ids[0]} ${what}`
-          : `Watchers ${listNames(ids.map(String))} ${what.replace('is told', 'are told')}`,
+          : `Watchers ${listNames(ids.map(String))} ${what.replace('receives', 'receive')}`,
       );
   }
 
@@ -282,7 +282,7 @@ export class StoreWorld implements SimulationRun {
     this.reader = { revision, answer: typeof answer === 'string' ? answer : answer.kvs };
     this.said.push(
       typeof answer === 'string'
-        ? `You ask for revision ${revision}. The store refuses: "${answer}".`
+        ? `You ask for revision ${revision}. The store rejects the read: "${answer}".`
         : `You read at revision ${revision}: ${answer.kvs.map(({ key, value }) => `${key}=${value}`).join(', ') || 'no keys'}.`,
     );
   }

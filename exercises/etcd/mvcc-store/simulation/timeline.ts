@@ -102,8 +102,8 @@ class Sheet {
     this.canvas.put(1, row, `watcher ${id}`, tone);
     const lost = next <= this.compacted;
     if (!away) this.cursor(next, row, `▲ next: ${next}`, tone);
-    else if (lost) this.cursor(next, row, `△ cut off, ${next} is compacted`, 'bad');
-    else this.cursor(next, row, `△ cut off, needs ${next}`, tone);
+    else if (lost) this.cursor(next, row, `△ offline, ${next} is compacted`, 'bad');
+    else this.cursor(next, row, `△ offline, needs ${next}`, tone);
   }
 
   reader({ revision, answer }: Reader, row: number): void {
@@ -111,7 +111,7 @@ class Sheet {
     this.cursor(revision, row, `▲ at ${revision}`, 'strong');
     const seen =
       typeof answer === 'string'
-        ? `is refused: ${answer}`
+        ? `is rejected: ${answer}`
         : `sees ${answer.map(({ key, value }) => `${key}=${value}`).join('  ') || 'no keys'}`;
     this.canvas.put(1, row + 1, seen, typeof answer === 'string' ? 'bad' : 'strong');
   }

@@ -27,7 +27,7 @@ export class Watcher {
     if (typeof changes === 'string') return [this.startAnew(store, changes)];
     const told = [...revisionsOf(changes)].map(([revision, events]) => ({
       revision,
-      what: `is told of revision ${revision}: ${events.map(eventText).join(', ')}.`,
+      what: `receives revision ${revision}: ${events.map(eventText).join(', ')}.`,
     }));
     this.next = Math.max(this.next, store.revision + 1);
     return told;
@@ -38,7 +38,7 @@ export class Watcher {
     this.next = store.revision + 1;
     return {
       revision: asked,
-      what: `is refused: "${refusal}". It can never learn what it missed. So it lists all keys at revision ${store.revision} and watches from revision ${this.next} on.`,
+      what: `gets an error: "${refusal}". It can't find out what it missed, so it relists all keys at revision ${store.revision} and watches from revision ${this.next} on.`,
     };
   }
 }

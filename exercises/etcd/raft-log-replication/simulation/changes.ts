@@ -29,20 +29,20 @@ function roleChange(was: PeerView, now: PeerView): string[] {
   if (role === 'candidate' && (was.role !== 'candidate' || was.term !== term))
     return [
       was.role === 'candidate'
-        ? `Node ${id} got no majority in time, so it tries again as a candidate of term ${term}.`
-        : `Node ${id} has heard from no leader for too long, so it becomes a candidate of term ${term} and votes for itself.`,
+        ? `Node ${id} didn't win a majority in time, so it tries again in term ${term}.`
+        : `Node ${id} hasn't heard from a leader in time, so it becomes a candidate in term ${term} and votes for itself.`,
     ];
   if (role === 'leader' && (was.role !== 'leader' || was.term !== term))
-    return [`Node ${id} has the votes of a majority, so it leads in term ${term}.`];
+    return [`Node ${id} wins a majority of the votes and becomes the leader of term ${term}.`];
   if (was.role === 'leader' && role === 'follower')
     return [
-      `Node ${id}, leader of term ${was.term}, hears of term ${term} and does not lead any more.`,
+      `Node ${id}, the leader of term ${was.term}, sees term ${term} and steps down.`,
     ];
   if (was.role === 'candidate' && role === 'follower')
     return [
       now.leader > 0
-        ? `Node ${id} gives up, because node ${now.leader} leads in term ${term}.`
-        : `Node ${id} gives up, because another node is in term ${term} already.`,
+        ? `Node ${id} gives up, because node ${now.leader} is the leader of term ${term}.`
+        : `Node ${id} gives up, because another node is already in term ${term}.`,
     ];
   if (now.leader !== was.leader && now.leader > 0)
     return [`Node ${id} follows node ${now.leader} in term ${term}.`];
@@ -56,7 +56,7 @@ function logChange(was: PeerView, now: PeerView): string[] {
     ({ index, term, data }) => `entry ${index} (term ${term}${data === '' ? '' : `, "${data}"`})`,
   );
   return [
-    `Node ${now.id} deletes ${what.join(', ')}, because the leader has something else there. ${lost.length === 1 ? 'It was' : 'They were'} never committed.`,
+    `Node ${now.id} discards ${what.join(', ')}, because the leader's log differs there. ${lost.length === 1 ? 'It was' : 'They were'} never committed.`,
   ];
 }
 

@@ -120,11 +120,11 @@ function abbreviateMessage(message: Message): string {
     case 'MsgHeartbeat':
       return `heartbeat ${term}`;
     case 'MsgHeartbeatResp':
-      return `I am here ${term}`;
+      return `I'm here ${term}`;
     case 'MsgApp':
       return `${entries(message.entries)} ${term}`;
     case 'MsgAppResp':
-      return message.reject ? `no: does not fit ${term}` : `I have up to ${message.index} ${term}`;
+      return message.reject ? `no: doesn't match ${term}` : `I have up to ${message.index} ${term}`;
   }
 }
 

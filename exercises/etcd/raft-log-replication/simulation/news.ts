@@ -38,8 +38,8 @@ function lostSentences(events: readonly TracedEvent[]): string[] {
     const nodes = [...new Set(lost.map(({ to }) => to))].sort().map(String);
     const to = `${nodes.length === 1 ? 'node' : 'nodes'} ${listNames(nodes)}`;
     return lost.length === 1
-      ? `${upperFirst(nameOf(lost[0]!))} to ${to} does not arrive: ${why}.`
-      : `${lost.length} messages to ${to} do not arrive: ${nodes.length > 1 ? why.replace('the node does', 'the nodes do') : why}.`;
+      ? `${upperFirst(nameOf(lost[0]!))} to ${to} doesn't arrive: ${why}.`
+      : `${lost.length} messages to ${to} don't arrive: ${nodes.length > 1 ? why.replace('the node does', 'the nodes do') : why}.`;
   });
 }
 

@@ -19,7 +19,7 @@ export class Promises {
       .slice(known)
       .map(
         ({ property, seen }) =>
-          `${property} is broken: ${seen}. Raft promises that ${safetyProperties[property]}.`,
+          `${property} is violated: ${seen}. Raft guarantees that ${safetyProperties[property]}.`,
       );
   }
 }

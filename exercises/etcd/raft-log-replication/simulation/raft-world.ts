@@ -51,7 +51,7 @@ export class RaftWorld implements SimulationRun {
     this.inHand = true;
     this.interfere(id);
     if (first && this.inHand)
-      this.said.push('From now on, no node crashes by chance. You decide what happens.');
+      this.said.push('From now on, nodes no longer crash at random. You decide what happens.');
   }
 
   frame(): Frame {
@@ -74,8 +74,8 @@ export class RaftWorld implements SimulationRun {
     this.silence.pass(nodes.trace.tick);
     this.views = this.cluster.views();
     this.said = [
-      `${size === 3 ? 'Three' : 'Five'} nodes start with empty logs in term 0. There is no leader. Each node has waited for one for ${nodes.trace.tick} ticks.`,
-      `${size === 3 ? 'Two' : 'Three'} of them are a majority.`,
+      `${size === 3 ? 'Three' : 'Five'} nodes start with empty logs in term 0. They have been waiting for a leader for ${nodes.trace.tick} ticks.`,
+      `${size === 3 ? 'Two' : 'Three'} of them make a majority.`,
     ];
   }
 
@@ -89,7 +89,7 @@ export class RaftWorld implements SimulationRun {
         break;
       case 'hold': {
         const held = countNoun(this.cluster.hold(node), 'message');
-        this.said = [`${held} of node ${node} will arrive ${holdUp} ticks later.`];
+        this.said = [`${held} from node ${node} will arrive ${holdUp} ticks late.`];
         break;
       }
       case 'storm':
@@ -97,8 +97,8 @@ export class RaftWorld implements SimulationRun {
         this.cluster.setStorm(verb === 'storm');
         this.said = [
           verb === 'storm'
-            ? 'From now on, one message in three gets lost.'
-            : 'No more messages get lost by chance.',
+            ? 'From now on, one in three messages is dropped.'
+            : 'Messages are no longer dropped at random.',
         ];
         break;
       default:
@@ -137,11 +137,11 @@ export class RaftWorld implements SimulationRun {
   private quiet(): string {
     const { length } = this.cluster.nodes.network.flights;
     if (length > 0)
-      return `No node sends anything new. ${countNoun(length, 'message')} ${length === 1 ? 'is' : 'are'} still on the way.`;
+      return `No node sends anything new. ${countNoun(length, 'message')} ${length === 1 ? 'is' : 'are'} still in flight.`;
     if (leadersOf(this.views).length > 0) return 'No node sends anything.';
     const longest = Math.max(...this.views.map(({ id }) => this.silence.of(id)));
     const { electionTick } = timing;
-    return `There is no leader, and no node sends anything. The longest wait is ${countNoun(longest, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
+    return `There's no leader, and no node sends anything. The longest wait so far is ${countNoun(longest, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
   }
 
   private mishap(): void {

@@ -8,40 +8,40 @@ export function readerChoices(cluster: RaftCluster, views: readonly PeerView[]):
     ...views.map(({ id, running }) =>
       running
         ? { id: `stop-${id}`, label: `stop node ${id}` }
-        : { id: `start-${id}`, label: `start node ${id} again` },
+        : { id: `start-${id}`, label: `restart node ${id}` },
     ),
     ...views.map(({ id }) =>
       cluster.isCutOff(id)
-        ? { id: `join-${id}`, label: `connect node ${id} again` }
-        : { id: `cut-${id}`, label: `cut node ${id} off from all others` },
+        ? { id: `join-${id}`, label: `reconnect node ${id}` }
+        : { id: `cut-${id}`, label: `disconnect node ${id}` },
     ),
     ...views.map((view) => offerProposal(view, cluster.nextValue)),
     ...views.map(({ id }) => offerHold(id, cluster)),
     offerPartition(views),
-    offer('mend', 'repair all links', cluster.isWhole && 'All links work.'),
+    offer('mend', 'repair all links', cluster.isWhole && 'All links are working.'),
     cluster.storms
-      ? { id: 'calm', label: 'let no messages get lost' }
-      : { id: 'storm', label: 'let one message in three get lost' },
+      ? { id: 'calm', label: 'stop dropping messages' }
+      : { id: 'storm', label: 'drop one in three messages' },
     views.length === 5
-      ? { id: 'three', label: 'begin again with three nodes' }
-      : { id: 'five', label: 'begin again with five nodes' },
+      ? { id: 'three', label: 'start over with three nodes' }
+      : { id: 'five', label: 'start over with five nodes' },
   ];
 }
 
 function offerProposal({ id, running, role }: PeerView, value: string): Choice {
   const choice = { id: `propose-${id}`, label: `propose "${value}" to node ${id}` };
-  if (!running) return { ...choice, why: `Node ${id} does not run.` };
+  if (!running) return { ...choice, why: `Node ${id} isn't running.` };
   if (role === 'leader') return choice;
-  return { ...choice, why: `Only a leader takes proposals; node ${id} is a ${role}.` };
+  return { ...choice, why: `Only the leader accepts proposals, and node ${id} is a ${role}.` };
 }
 
 function offerHold(id: number, cluster: RaftCluster): Choice {
-  const choice = { id: `hold-${id}`, label: `delay messages of node ${id}` };
+  const choice = { id: `hold-${id}`, label: `delay messages from node ${id}` };
   if (cluster.flightsOf(id).length > 0) return choice;
-  return { ...choice, why: `Nothing of node ${id} is under way.` };
+  return { ...choice, why: `Node ${id} has no messages in flight.` };
 }
 
 function offerPartition(views: readonly PeerView[]): Choice {
   const [minority, majority] = twoParts(views);
-  return { id: 'part', label: `part ${minority.join(', ')} from ${majority.join(', ')}` };
+  return { id: 'part', label: `partition ${minority.join(', ')} from ${majority.join(', ')}` };
 }

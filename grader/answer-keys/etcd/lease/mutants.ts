@@ -108,7 +108,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'makes-a-revision-for-each-key',
-    find: '    const txn = this.#store.write();\n    // Each server deletes in the same order, so that all have the same history.\n    for (const key of this.#keysOf(id).sort(compareBytes)) {\n      txn.deleteRange(key);\n',
+    find: '    const txn = this.#store.write();\n    // Every server deletes in the same order, so their histories stay identical.\n    for (const key of this.#keysOf(id).sort(compareBytes)) {\n      txn.deleteRange(key);\n',
     replace:
       '    let txn = this.#store.write();\n    for (const key of this.#keysOf(id).sort(compareBytes)) {\n      txn.deleteRange(key);\n      txn.end();\n      txn = this.#store.write();\n',
     fails: ['Revoking > revoke deletes all keys of the lease at one revision (rule 7)'],
@@ -161,7 +161,7 @@ export const mutants: Mutant[] = [
     find: 'now >= this.#find(id).expiry',
     replace: 'now > this.#find(id).expiry',
     fails: [
-      'Running out > a lease runs out in the very millisecond of its time, and not one earlier (rule 10)',
+      'Expiring > a lease runs out in the very millisecond of its time, and not one earlier (rule 10)',
     ],
   },
   {
@@ -170,7 +170,7 @@ export const mutants: Mutant[] = [
     replace:
       '    const ids = this.leases().filter((id) => now >= this.#find(id).expiry);\n    for (const id of ids) this.revoke(id);\n    return ids;',
     fails: [
-      'Running out > expired changes nothing: until revoke, the lease exists and has its keys (rule 10)',
+      'Expiring > expired changes nothing: until revoke, the lease exists and has its keys (rule 10)',
     ],
   },
   {
@@ -179,7 +179,7 @@ export const mutants: Mutant[] = [
     replace:
       '    const ids = this.leases().filter((id) => now >= this.#find(id).expiry);\n    for (const id of ids) this.#find(id).expiry = Infinity;\n    return ids;',
     fails: [
-      'Running out > expired changes nothing: until revoke, the lease exists and has its keys (rule 10)',
+      'Expiring > expired changes nothing: until revoke, the lease exists and has its keys (rule 10)',
     ],
   },
   {
@@ -188,22 +188,22 @@ export const mutants: Mutant[] = [
     replace:
       '    return this.leases().filter((id) => now >= this.#find(id).expiry).sort((a, b) => a - b);',
     fails: [
-      'Running out > each lease runs out at its own time, and they come in this order (rule 10)',
+      'Expiring > each lease runs out at its own time, and they come in this order (rule 10)',
     ],
   },
   {
     name: 'lets-leases-run-out-on-a-follower',
     find: '    if (!this.#primary) return [];\n',
     replace: '',
-    fails: ['Running out > on a follower, nothing runs out (rule 11)'],
+    fails: ['Expiring > on a follower, nothing runs out (rule 11)'],
   },
   {
     name: 'keeps-nothing-alive',
     find: '    this.#renew(lease, now);\n    return',
     replace: '    return',
     fails: [
-      'Running out > keepAlive gives the full TTL again, counted from now (rules 12 and 13)',
-      'Running out > random calls of the lessor give what a simple model gives',
+      'Expiring > keepAlive gives the full TTL again, counted from now (rules 12 and 13)',
+      'Expiring > random calls of the lessor give what a simple model gives',
     ],
   },
   {
@@ -211,8 +211,8 @@ export const mutants: Mutant[] = [
     find: 'lease.expiry = now + lease.ttl * 1000;',
     replace: 'lease.expiry += lease.ttl * 1000;',
     fails: [
-      'Running out > keepAlive gives the full TTL again, counted from now (rules 12 and 13)',
-      'Running out > keepAlive adds nothing up, however often it is called (rule 12)',
+      'Expiring > keepAlive gives the full TTL again, counted from now (rules 12 and 13)',
+      'Expiring > keepAlive adds nothing up, however often it is called (rule 12)',
     ],
   },
   {
@@ -220,21 +220,21 @@ export const mutants: Mutant[] = [
     find: 'lease.expiry = now + lease.ttl * 1000;',
     replace: 'lease.expiry = Math.max(lease.expiry, now + lease.ttl * 1000);',
     fails: [
-      'Running out > only the clock of the new leader counts, even if it shows an earlier time (rule 12)',
+      'Expiring > only the clock of the new leader counts, even if it shows an earlier time (rule 12)',
     ],
   },
   {
     name: 'renews-only-what-has-not-run-out',
     find: '    lease.expiry = now + lease.ttl * 1000;',
     replace: '    if (now < lease.expiry) lease.expiry = now + lease.ttl * 1000;',
-    fails: ['Running out > a lease that had run out under the old leader lives again (rule 12)'],
+    fails: ['Expiring > a lease that had run out under the old leader lives again (rule 12)'],
   },
   {
     name: 'revives-a-lease-that-has-run-out',
     find: "    if (now >= lease.expiry) throw new EtcdError('LeaseNotFound');\n",
     replace: '',
     fails: [
-      'Running out > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
+      'Expiring > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
     ],
   },
   {
@@ -242,7 +242,7 @@ export const mutants: Mutant[] = [
     find: 'if (now >= lease.expiry)',
     replace: 'if (now > lease.expiry)',
     fails: [
-      'Running out > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
+      'Expiring > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
     ],
   },
   {
@@ -250,7 +250,7 @@ export const mutants: Mutant[] = [
     find: "    if (now >= lease.expiry) throw new EtcdError('LeaseNotFound');\n",
     replace: '    if (now >= lease.expiry) this.revoke(id);\n    this.#find(id);\n',
     fails: [
-      'Running out > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
+      'Expiring > keepAlive comes too late when the lease has run out, even if it still exists (rule 13)',
     ],
   },
   {
@@ -349,7 +349,7 @@ export const mutants: Mutant[] = [
     find: 'lease.expiry = now + lease.ttl * 1000',
     replace: 'lease.expiry = now + ((lease.ttl * 1000) | 0)',
     fails: [
-      'Running out > a lease of a year lasts a year, also when it is renewed (rules 10 and 12)',
+      'Expiring > a lease of a year lasts a year, also when it is renewed (rules 10 and 12)',
     ],
   },
   {
@@ -357,7 +357,7 @@ export const mutants: Mutant[] = [
     find: 'return this.leases().filter(',
     replace: 'return this.leases().slice(0, 1000).filter(',
     fails: [
-      'Running out > one client calls again and again, and all others are silent (rules 10 and 13)',
+      'Expiring > one client calls again and again, and all others are silent (rules 10 and 13)',
     ],
   },
   {
@@ -376,7 +376,7 @@ export const mutants: Mutant[] = [
     name: 'cuts-the-time-that-is-left-to-32-bits',
     find: 'now >= this.#find(id).expiry',
     replace: '((this.#find(id).expiry - now) | 0) <= 0',
-    fails: ['Running out > a lease of 30 days has not run out after a day (rule 10)'],
+    fails: ['Expiring > a lease of 30 days has not run out after a day (rule 10)'],
   },
   {
     name: 'takes-an-empty-value-for-no-key',
@@ -420,7 +420,7 @@ export const mutants: Mutant[] = [
     find: 'now + granted * 1000',
     replace: '(now >>> 0) + granted * 1000',
     fails: [
-      'Running out > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
+      'Expiring > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
     ],
   },
   {
@@ -428,7 +428,7 @@ export const mutants: Mutant[] = [
     find: 'now + lease.ttl * 1000',
     replace: '(now >>> 0) + lease.ttl * 1000',
     fails: [
-      'Running out > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
+      'Expiring > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
     ],
   },
   {
@@ -436,7 +436,7 @@ export const mutants: Mutant[] = [
     find: 'now >= this.#find(id).expiry',
     replace: 'now >= this.#find(id).expiry && now < this.#find(id).expiry + 3_600_000',
     fails: [
-      'Running out > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
+      'Expiring > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
     ],
   },
   {
@@ -474,7 +474,7 @@ export const mutants: Mutant[] = [
     replace:
       '    if (now + lease.ttl * 1000 - lease.expiry >= 100) this.#renew(lease, now);\n    return',
     fails: [
-      'Running out > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
+      'Expiring > now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)',
     ],
   },
   {

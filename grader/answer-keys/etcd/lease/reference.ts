@@ -20,33 +20,33 @@ import {
   type WriteTxn,
 } from 'course/kit';
 
-/** The longest TTL that a client can ask for, in seconds. */
+/** The longest TTL that a client can request, in seconds. */
 const maxTtl = 9_000_000_000;
 
-/** What the lessor remembers of a lease. */
+/** What the lessor stores for each lease. */
 interface Lease {
-  /** The time to live that was granted, in seconds. */
+  /** The granted time to live, in seconds. */
   readonly ttl: number;
-  /** The time at which the lease runs out, in milliseconds. */
+  /** The time at which the lease expires, in milliseconds. */
   expiry: number;
 }
 
 /**
- * Owns the leases of one etcd server. It has no clock, so each caller gives it the time: `now`, in milliseconds.
+ * Manages the leases of one etcd server. It has no clock, so callers pass the time as `now`, in milliseconds.
  *
  * Upstream: etcd 3.4, lease/lessor.go.
  */
 export class Lessor implements Leases {
-  // Given, up to `#find`.
+  // Provided, down to `#find`.
 
   readonly #store: RangeDeleter;
-  /** The shortest TTL that a lease can have, in seconds. */
+  /** The minimum TTL, in seconds. */
   readonly #minTtl: number;
-  /** Whether this server is the leader. The others are followers. */
+  /** Whether this server is the leader rather than a follower. */
   #primary = false;
-  /** All leases, by their ids. */
+  /** All leases, by id. */
   readonly #leases = new Map<number, Lease>();
-  /** Each key that has a lease, with the id of this lease. */
+  /** Maps each attached key to the id of its lease. */
   readonly #leaseOf = new Map<string, number>();
 
   constructor(store: RangeDeleter, minTtl = 2) {
@@ -54,29 +54,29 @@ export class Lessor implements Leases {
     this.#minTtl = minTtl;
   }
 
-  /** Whether the lease exists. A lease that has run out exists until `revoke`. */
+  /** Whether the lease exists. An expired lease exists until `revoke`. */
   has(id: number): boolean {
     return this.#leases.has(id);
   }
 
-  /** The ids of all leases. On the leader, the lease that runs out first comes first. Otherwise, the smaller id does. */
+  /** The ids of all leases, sorted by expiry on the leader, and otherwise by id. */
   leases(): number[] {
     const endOf = ({ expiry }: Lease) => (this.#primary ? expiry : 0);
     const inOrder = [...this.#leases].sort(([a, x], [b, y]) => endOf(x) - endOf(y) || a - b);
     return inOrder.map(([id]) => id);
   }
 
-  /** The id of the key's lease; 0 if it has none. */
+  /** The id of the key's lease, or 0 if it has none. */
   leaseOf(key: string): number {
     return this.#leaseOf.get(key) ?? 0;
   }
 
-  /** Takes the key off its lease, if it has one. */
+  /** Detaches the key from its lease, if it has one. */
   detach(key: string): void {
     this.#leaseOf.delete(key);
   }
 
-  /** This server is now the leader. Each lease gets its full TTL again, and `extend` milliseconds more. */
+  /** Makes this server the leader. Every lease is reset to its full TTL, plus `extend` milliseconds. */
   promote(now: number, extend = 0): void {
     this.#primary = true;
     for (const lease of this.#leases.values()) this.#renew(lease, now + extend);
@@ -87,7 +87,7 @@ export class Lessor implements Leases {
     this.#primary = false;
   }
 
-  /** The keys of a lease, in any order. */
+  /** The keys attached to a lease, in no particular order. */
   #keysOf(id: number): string[] {
     return [...this.#leaseOf.keys()].filter((key) => this.#leaseOf.get(key) === id);
   }
@@ -99,7 +99,7 @@ export class Lessor implements Leases {
     return lease;
   }
 
-  /** Makes a lease that runs out `ttl` seconds after `now`. Gives its id, and the TTL that was granted. */
+  /** Creates a lease that expires `ttl` seconds after `now`. Returns its id and the granted TTL. */
   grant(id: number, ttl: number, now: number): LeaseGrantResponse {
     if (id === 0) throw new EtcdError('LeaseNotFound');
     if (ttl > maxTtl) throw new EtcdError('LeaseTTLTooLarge');
@@ -109,7 +109,7 @@ export class Lessor implements Leases {
     return { id, ttl: granted };
   }
 
-  /** What a client can learn of a lease: the seconds left as `ttl`, those granted, and its keys. */
+  /** Returns a lease's remaining seconds as `ttl`, along with its granted TTL and its keys. */
   timeToLive(id: number, now: number): LeaseTimeToLiveResponse {
     const lease = this.#leases.get(id);
     if (!lease) return { id, ttl: -1, grantedTtl: 0, keys: [] };
@@ -117,17 +117,17 @@ export class Lessor implements Leases {
     return { id, ttl, grantedTtl: lease.ttl, keys: this.#keysOf(id) };
   }
 
-  /** Puts the key on the lease. */
+  /** Attaches the key to the lease. */
   attach(key: string, id: number): void {
     this.#find(id);
     this.#leaseOf.set(key, id);
   }
 
-  /** Ends the lease and deletes its keys. Gives the revision of the store after that. */
+  /** Ends the lease and deletes its keys. Returns the store's resulting revision. */
   revoke(id: number): LeaseRevokeResponse {
     this.#find(id);
     const txn = this.#store.write();
-    // Each server deletes in the same order, so that all have the same history.
+    // Every server deletes in the same order, so their histories stay identical.
     for (const key of this.#keysOf(id).sort(compareBytes)) {
       txn.deleteRange(key);
       this.detach(key);
@@ -136,18 +136,18 @@ export class Lessor implements Leases {
     return { revision: txn.end() };
   }
 
-  /** The ids of the leases that have run out. The server then sends a `revoke` for each to all servers. */
+  /** Returns the ids of the expired leases. The server then sends all servers a `revoke` for each one. */
   expired(now: number): number[] {
     if (!this.#primary) return [];
     return this.leases().filter((id) => now >= this.#find(id).expiry);
   }
 
-  /** Gives the lease its full TTL again. `promote` calls this, too. */
+  /** Resets the lease to its full TTL. `promote` calls this too. */
   #renew(lease: Lease, now: number): void {
     lease.expiry = now + lease.ttl * 1000;
   }
 
-  /** A client says that it is alive. Gives the id of its lease, and the seconds left from `now` on. */
+  /** Handles a client's keep-alive. Returns the lease's id and the seconds remaining from `now`. */
   keepAlive(id: number, now: number): LeaseKeepAliveResponse {
     const lease = this.#find(id);
     if (now >= lease.expiry) throw new EtcdError('LeaseNotFound');
@@ -157,12 +157,12 @@ export class Lessor implements Leases {
 }
 
 /**
- * A store whose puts can name a lease. It tells the lessor which key is on which lease.
+ * A store whose puts can specify a lease. It tells the lessor which key is attached to which lease.
  *
  * Upstream: etcd 3.4, etcdserver/apply.go (`Put`), mvcc/kvstore_txn.go (`put`, `delete`).
  */
 export class LeasedStore implements MultiVersionStore {
-  // Given, up to `compact`. Each put calls your #putOn, and each deletion calls your #deleteOn.
+  // Provided, down to `compact`. Every put calls your #putOn, and every deletion calls your #deleteOn.
 
   readonly #store: MultiVersionStore;
   readonly #leases: Leases;
@@ -180,7 +180,7 @@ export class LeasedStore implements MultiVersionStore {
     return this.#deleteOn(this.#store, key, options);
   }
 
-  /** Opens a write of several changes. */
+  /** Opens a write that groups several changes. */
   write(): WriteTxn {
     const txn = this.#store.write();
     return {
@@ -211,7 +211,7 @@ export class LeasedStore implements MultiVersionStore {
     return this.#store.compact(revision);
   }
 
-  /** Puts the key into `on`, which is the store or an open write, and on its lease. */
+  /** Puts the key in `on` (the store or an open write) and attaches it to its lease. */
   #putOn(on: KeyOperations, key: string, value: string, options: PutOptions): PutResponse {
     let { lease = 0, ignoreLease, prevKv } = options;
     if (key === '') throw new EtcdError('EmptyKey');
@@ -228,7 +228,7 @@ export class LeasedStore implements MultiVersionStore {
     return response;
   }
 
-  /** Deletes keys in `on`, which is the store or an open write, and takes them off their leases. */
+  /** Deletes keys from `on` (the store or an open write) and detaches them from their leases. */
   #deleteOn(on: KeyOperations, key: string, options: DeleteRangeOptions): DeleteRangeResponse {
     const { prevKvs = [], ...response } = on.deleteRange(key, { ...options, prevKv: true });
     for (const gone of prevKvs) this.#leases.detach(gone.key);

@@ -15,7 +15,7 @@ describe('Revoking', () => {
   checkRevoke();
   checkAttach();
 });
-describe('Running out', () => {
+describe('Expiring', () => {
   checkExpired();
   checkKeepAlive();
   checkPromote();

@@ -11,32 +11,32 @@ import {
 } from 'course/kit';
 
 /**
- * The half of a Raft node that decides who leads: terms, votes, timers.
+ * The half of a Raft node that elects the leader: terms, votes and timers.
  *
- * Whoever runs the node calls `tick()` at even intervals and `step(message)` for each message that arrives, and sends
- * what they give. Node ids are whole numbers from 1; 0 stands for nobody.
+ * The surrounding program calls `tick()` at regular intervals and `step(message)` for each incoming message, and sends
+ * the messages they return. Node ids are integers starting at 1, and 0 means nobody.
  *
  * Upstream: the extended Raft paper, sections 5.1, 5.2 and 5.4.1; etcd raft/raft.go.
  */
 export class Election implements ElectionHalf {
-  /** What this node is now. */
+  /** This node's current role. */
   role: RaftRole = 'follower';
-  /** The present term; 0 before the first election. It never goes down. */
+  /** The current term, or 0 before the first election. It never decreases. */
   term = 0;
-  /** The node that this node voted for in the present term; 0 for none. */
+  /** The node that this one voted for in the current term, or 0 for none. */
   vote = 0;
-  /** The leader of the present term; 0 if this node does not know it. */
+  /** The leader of the current term, or 0 if it's unknown. */
   leader = 0;
-  /** Given: `this.#random.intn(n)` is a random number from 0 to n-1. */
+  /** Provided: `this.#random.intn(n)` returns a random number from 0 to n-1. */
   readonly #random: Random;
-  /** Ticks since the wait began; a leader's since its last heartbeats. */
+  /** Ticks since the timer was reset, or for a leader, since its last heartbeats. */
   #waited = 0;
-  /** After so many ticks the wait is over. */
+  /** The election timeout, in ticks. */
   #timeout = 0;
-  /** The nodes that have voted for this candidate. In a set, an answer that comes twice counts once. */
+  /** The nodes that have voted for this candidate. Using a set means that a duplicate response counts once. */
   #votes = new Set<number>();
 
-  /** `config.hardState` is what a node had on disk when it stopped. A new node has none. */
+  /** `config.hardState` is what the node had on disk when it stopped. A new node has none. */
   constructor(private readonly config: ElectionConfig) {
     this.#random = seededRandom(config.seed);
     this.term = config.hardState?.term ?? 0;
@@ -44,21 +44,21 @@ export class Election implements ElectionHalf {
     this.#drawTimeout();
   }
 
-  /** One tick passes. Gives the messages to send, [] for none. */
+  /** Advances time by one tick. Returns the messages to send, or [] for none. */
   tick(): Message[] {
     this.#waited += 1;
     if (this.role !== 'leader') return this.#waited < this.#timeout ? [] : this.#campaign();
     return this.#waited < this.config.heartbeatTick ? [] : this.#sendHeartbeats();
   }
 
-  /** The random part makes it rare that two nodes ask at the same time and share the votes. */
+  /** Randomizing makes it unlikely that two nodes campaign at once and split the vote. */
   #drawTimeout(): void {
     const { electionTick } = this.config;
     this.#waited = 0;
     this.#timeout = electionTick + this.#random.intn(electionTick);
   }
 
-  /** A new term: the vote is free again, and the leader is not known. */
+  /** In a new term, the node hasn't voted yet and doesn't know the leader. */
   #enterTerm(term: number): void {
     this.role = 'follower';
     this.term = term;
@@ -81,7 +81,7 @@ export class Election implements ElectionHalf {
     return this.#votes.size > this.config.voters.length / 2;
   }
 
-  /** The first heartbeats go out at once, before another node loses patience. */
+  /** Send the first heartbeats immediately, before another node times out. */
   #lead(): Message[] {
     this.role = 'leader';
     this.leader = this.config.id;
@@ -93,7 +93,7 @@ export class Election implements ElectionHalf {
     return this.#toOthers({ type: 'MsgHeartbeat', commit: 0 });
   }
 
-  /** A message arrives from another node. Gives the messages to send, [] for none. */
+  /** Handles a message from another node. Returns the messages to send, or [] for none. */
   step(message: Message): Message[] {
     if (message.term < this.term) return this.#refuseOld(message);
     if (message.term > this.term) this.#enterTerm(message.term);
@@ -110,7 +110,7 @@ export class Election implements ElectionHalf {
     }
   }
 
-  /** A candidate asks for the vote of this node. Gives the answer. */
+  /** Handles a candidate's vote request. Returns the response. */
   #answerVote(request: MsgVote): Message {
     const { from } = request;
     const free = this.vote === 0 || this.vote === from;
@@ -122,14 +122,14 @@ export class Election implements ElectionHalf {
     return { ...this.#to(from), type: 'MsgVoteResp', reject: !granted };
   }
 
-  /** A node answers the request of this node for its vote. */
+  /** Handles a response to this node's vote request. */
   #countVote({ from, reject }: MsgVoteResp): Message[] {
     if (this.role !== 'candidate' || reject) return [];
     if (this.config.voters.includes(from)) this.#votes.add(from);
     return this.#hasWon() ? this.#lead() : [];
   }
 
-  /** The leader of the present term has sent a message. */
+  /** Handles a message from the leader of the current term. */
   #follow(leader: number): Message[] {
     this.role = 'follower';
     this.leader = leader;
@@ -137,7 +137,7 @@ export class Election implements ElectionHalf {
     return [];
   }
 
-  /** Given: answers a message of an older term. A leader or candidate of that term learns the present one. */
+  /** Provided: responds to a message from an older term, telling a stale leader or candidate the current one. */
   #refuseOld({ type, from }: Message): Message[] {
     const nothing = { index: 0, rejectHint: 0, logTerm: 0 };
     if (type === 'MsgVote') return [{ ...this.#to(from), type: 'MsgVoteResp', reject: true }];
@@ -146,13 +146,13 @@ export class Election implements ElectionHalf {
     return [];
   }
 
-  /** Given: the same content to all other nodes, for example `#toOthers({ type: 'MsgHeartbeat', commit: 0 })`. */
+  /** Provided: sends the same content to all other nodes, as in `#toOthers({ type: 'MsgHeartbeat', commit: 0 })`. */
   #toOthers(content: Content): Message[] {
     const others = this.config.voters.filter((id) => id !== this.config.id);
     return others.map((to) => ({ ...this.#to(to), ...content }));
   }
 
-  /** Given: what every message to this node has. */
+  /** Provided: the fields that every message to the given node has. */
   #to(to: number): { from: number; to: number; term: number } {
     return { from: this.config.id, to, term: this.term };
   }
@@ -162,7 +162,7 @@ type Content =
   | { type: 'MsgVote'; index: number; logTerm: number }
   | { type: 'MsgHeartbeat'; commit: number };
 
-/** Is the log of the candidate at least as up to date as `mine`? */
+/** Whether the candidate's log is at least as up to date as `mine`. */
 function isUpToDate({ index, logTerm }: MsgVote, { lastIndex, lastTerm }: LogEnd): boolean {
   return logTerm > lastTerm || (logTerm === lastTerm && index >= lastIndex);
 }

@@ -7,7 +7,7 @@ export const mutants: Mutant[] = [
     find: 'Math.floor(voters.length / 2) + 1',
     replace: 'Math.ceil(voters.length / 2)',
     fails: [
-      'A majority > of an even number half is not enough: both of two, three of four (rule 1)',
+      'The majority index > of an even number half is not enough: both of two, three of four (rule 1)',
       'Committing > of four voters three must have it: two are no majority (rule 13)',
     ],
   },
@@ -15,14 +15,14 @@ export const mutants: Mutant[] = [
     name: 'sorts-indexes-like-texts',
     find: '.sort((a, b) => a - b)',
     replace: '.sort()',
-    fails: ['A majority > indexes are numbers, not texts: 9 comes before 10 (rule 1)'],
+    fails: ['The majority index > indexes are numbers, not texts: 9 comes before 10 (rule 1)'],
   },
   {
     name: 'waits-for-all-voters',
     find: 'reached.at(-quorum)!',
     replace: 'reached.at(0)!',
     fails: [
-      'A majority > of three voters the second highest index is what two have reached (rule 1)',
+      'The majority index > of three voters the second highest index is what two have reached (rule 1)',
       'Committing > an entry that a majority has is committed, and all are told (rules 13 and 15)',
     ],
   },
@@ -31,8 +31,8 @@ export const mutants: Mutant[] = [
     find: 'voters.map((id) => match.get(id) ?? 0)',
     replace: '[...match.values()]',
     fails: [
-      'A majority > a node that is no voter does not count (rule 1)',
-      'A majority > a voter that is not in match has reached 0 (rule 1)',
+      'The majority index > a node that is no voter does not count (rule 1)',
+      'The majority index > a voter that is not in match has reached 0 (rule 1)',
     ],
   },
   {
@@ -281,7 +281,7 @@ export const mutants: Mutant[] = [
     find: 'voters.map((id) => match.get(id) ?? 0).sort((a, b) => a - b)',
     replace:
       '(voters as number[]).sort((a, b) => (match.get(a) ?? 0) - (match.get(b) ?? 0)).map((id) => match.get(id) ?? 0)',
-    fails: ['A majority > the voters and their indexes stay as they were (rule 1)'],
+    fails: ['The majority index > the voters and their indexes stay as they were (rule 1)'],
   },
   {
     name: 'compares-only-the-first-entry-and-the-length',
@@ -304,7 +304,7 @@ export const mutants: Mutant[] = [
     find: '  const reached = voters',
     replace:
       '  for (const id of voters) if (!match.has(id)) (match as Map<number, number>).set(id, 0);\n  const reached = voters',
-    fails: ['A majority > the voters and their indexes stay as they were (rule 1)'],
+    fails: ['The majority index > the voters and their indexes stay as they were (rule 1)'],
   },
   {
     name: 'leaves-out-proposals-without-data',

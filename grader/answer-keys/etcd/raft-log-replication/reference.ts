@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 
 /**
- * The highest index that a majority of the voters has reached. `match` says how far each of them is.
+ * Returns the highest index that a majority of the voters has reached. `match` holds each voter's index.
  *
  * Upstream: etcd raft, quorum/majority.go (CommittedIndex).
  */
@@ -24,28 +24,28 @@ export function committedIndex(
   return reached.at(-quorum)!;
 }
 
-/** What a leader remembers of another voter. */
+/** What a leader tracks for each of the other voters. */
 interface Progress {
-  /** This voter surely has the leader's entries up to this index. */
+  /** The voter is known to have the leader's entries up to this index. */
   match: number;
-  /** The next MsgApp to this voter begins with the entry at this index. */
+  /** The index of the first entry in the next MsgApp to this voter. */
   next: number;
 }
 
 /**
- * The log of a Raft node: a follower takes over what the leader sends, and the leader sends, counts and commits.
- * The other half of the node, the election, decides who leads.
+ * A Raft node's log. A follower accepts what the leader sends, and the leader sends entries, counts replicas and
+ * commits. The other half of the node, the election, decides who leads.
  *
  * Upstream: the Raft paper, sections 5.3 and 5.4; etcd raft, raft.go, log.go, tracker/progress.go.
  */
 export class Replication implements ReplicationHalf {
   readonly #id: number;
   readonly #voters: readonly number[];
-  /** Given: the entries of this node, and how many of them are committed. */
+  /** Provided: this node's entries, and how many of them are committed. */
   readonly #log: RaftLog;
-  /** The term in which this node leads, or has led last. */
+  /** The term in which this node is the leader, or last was. */
   #term = 0;
-  /** All other voters while this node leads. Empty while it does not. */
+  /** All the other voters while this node is the leader, and empty otherwise. */
   readonly #peers = new Map<number, Progress>();
 
   /** `saved` is the log that the node had before a restart. */
@@ -55,7 +55,7 @@ export class Replication implements ReplicationHalf {
     this.#log = new RaftLog(saved);
   }
 
-  /** Takes a message of the present term. Gives the messages to send, [] for none. */
+  /** Handles a message from the current term. Returns the messages to send, or [] for none. */
   step(message: Message): Message[] {
     switch (message.type) {
       case 'MsgApp':
@@ -71,38 +71,38 @@ export class Replication implements ReplicationHalf {
     }
   }
 
-  /** A follower gets entries from its leader. Gives the answer. */
+  /** Handles entries from the leader. Returns the response. */
   #take(message: MsgApp): MsgAppResp {
     const { index, logTerm, entries, commit } = message;
     if (this.#log.termAt(index) !== logTerm) return this.#refuse(message);
     const isNew = (entry: Entry) => this.#log.termAt(entry.index) !== entry.term;
-    // If all of them are here, the message can be old, and what follows them newer.
+    // If they're all here already, the message may be stale, and the entries after them may be newer.
     if (entries.some(isNew)) this.#log.replaceFrom(entries);
     const covered = index + entries.length;
     this.#log.commitTo(Math.min(commit, covered));
     return this.#accept(message, covered);
   }
 
-  /** Given: the answer that refuses a MsgApp. Its hint names the last entry that can be the same as the leader's. */
+  /** Provided: the response that rejects a MsgApp. Its hint names the last entry that might match the leader's. */
   #refuse({ from, to, term, index, logTerm }: MsgApp): MsgAppResp {
     const rejectHint = this.#log.lastUpTo(index, logTerm);
     const hint = { rejectHint, logTerm: this.#log.termAt(rejectHint)! };
     return { type: 'MsgAppResp', from: to, to: from, term, index, reject: true, ...hint };
   }
 
-  /** Given: the answer that accepts a MsgApp. `index` is that of the last entry that the message covers. */
+  /** Provided: the response that accepts a MsgApp. `index` is the last entry that the message covers. */
   #accept({ from, to, term }: MsgApp, index: number): MsgAppResp {
     const hint = { rejectHint: 0, logTerm: 0 };
     return { type: 'MsgAppResp', from: to, to: from, term, index, reject: false, ...hint };
   }
 
-  /** A follower gets a heartbeat from its leader. Gives the answer. */
+  /** Handles a heartbeat from the leader. Returns the response. */
   #hear({ from, to, term, commit }: MsgHeartbeat): MsgHeartbeatResp {
     this.#log.commitTo(commit);
     return { type: 'MsgHeartbeatResp', from: to, to: from, term };
   }
 
-  /** This node has won the election of `term`. Gives the MsgApp for each other voter. */
+  /** Called when this node wins the election for `term`. Returns a MsgApp for every other voter. */
   becomeLeader(term: number): Message[] {
     this.#term = term;
     const next = this.#log.lastIndex + 1;
@@ -110,7 +110,7 @@ export class Replication implements ReplicationHalf {
     return this.propose('');
   }
 
-  /** A client writes `data`. Only leaders are asked. Gives the MsgApp for each other voter. */
+  /** Handles a client's write of `data`. Only called on the leader. Returns a MsgApp for every other voter. */
   propose(data: string): Message[] {
     this.#log.append(this.#term, data);
     this.#countCommit();
@@ -121,7 +121,7 @@ export class Replication implements ReplicationHalf {
     return [...this.#peers.keys()].map((id) => this.#appendTo(id));
   }
 
-  /** The MsgApp that brings another voter all that it lacks. */
+  /** Builds the MsgApp that carries everything a voter is missing. */
   #appendTo(peer: number): MsgApp {
     const { next } = this.#peers.get(peer)!;
     return {
@@ -131,7 +131,7 @@ export class Replication implements ReplicationHalf {
     };
   }
 
-  /** The leader learns that a voter has taken entries. */
+  /** Called on the leader when a voter has accepted entries. */
   #accepted({ from, index }: MsgAppResp): Message[] {
     const peer = this.#peers.get(from);
     if (!peer || index <= peer.match) return [];
@@ -140,7 +140,7 @@ export class Replication implements ReplicationHalf {
     return this.#countCommit() ? this.#appendToAll() : this.#catchUp(from);
   }
 
-  /** The leader learns that a voter has another entry before those of the last MsgApp. */
+  /** Called on the leader when a voter rejects a MsgApp because the preceding entry doesn't match. */
   #refused({ from, index, rejectHint, logTerm }: MsgAppResp): Message[] {
     const peer = this.#peers.get(from);
     if (!peer || index <= peer.match || index !== peer.next - 1) return [];
@@ -148,53 +148,53 @@ export class Replication implements ReplicationHalf {
     return [this.#appendTo(from)];
   }
 
-  /** The leader sends a voter what it lacks, if it lacks anything. */
+  /** Sends a voter the entries it's missing, if any. */
   #catchUp(peer: number): Message[] {
     const match = this.#peers.get(peer)?.match ?? Infinity;
     return match < this.#log.lastIndex ? [this.#appendTo(peer)] : [];
   }
 
-  /** Moves the leader's commit index as far as it can. Gives true if it has moved. */
+  /** Advances the leader's commit index as far as possible. Returns true if it moved. */
   #countCommit(): boolean {
     const match = new Map([...this.#peers].map(([id, peer]) => [id, peer.match]));
     const index = committedIndex(this.#voters, match.set(this.#id, this.#log.lastIndex));
-    // An entry of an earlier term can still be overwritten, even if a majority has it.
+    // An entry from an earlier term can still be overwritten, even if a majority has it.
     if (index <= this.#log.commit || this.#log.termAt(index) !== this.#term) return false;
     this.#log.commitTo(index);
     return true;
   }
 
-  /** Given: another node leads, or soon will. */
+  /** Provided: called when another node is the leader, or soon will be. */
   becomeFollower(_term: number, _leader: number): void {
     this.#peers.clear();
   }
 
-  /** Given: the commit index for a heartbeat to `peer`. Only the entries up to `match` are surely the same there. */
+  /** Provided: the commit index for a heartbeat to `peer`, whose entries are only known to match up to `match`. */
   commitFor(peer: number): number {
     return Math.min(this.#log.commit, this.#peers.get(peer)?.match ?? 0);
   }
 
-  /** Given: the committed entries that it has not given yet. The store carries them out. */
+  /** Provided: the committed entries that haven't been returned yet. The store applies them. */
   takeCommitted(): Entry[] {
     return this.#log.takeCommitted();
   }
 
-  /** Given: the whole log, from index 1 on. */
+  /** Provided: the whole log, starting at index 1. */
   get entries(): readonly Entry[] {
     return this.#log.entriesFrom(1);
   }
 
-  /** Given: the index of the last committed entry; 0 for none. */
+  /** Provided: the index of the last committed entry, or 0 for none. */
   get commit(): number {
     return this.#log.commit;
   }
 
-  /** Given: the index of the last entry; 0 for an empty log. */
+  /** Provided: the index of the last entry, or 0 for an empty log. */
   get lastIndex(): number {
     return this.#log.lastIndex;
   }
 
-  /** Given: the term of the last entry; 0 for an empty log. */
+  /** Provided: the term of the last entry, or 0 for an empty log. */
   get lastTerm(): number {
     return this.#log.termAt(this.#log.lastIndex)!;
   }

@@ -8,7 +8,7 @@ import { majority } from './groups/majority.ts';
 import { peers } from './groups/peers.ts';
 import { stories } from './groups/stories.ts';
 
-describe('A majority', majority);
+describe('The majority index', majority);
 describe('Following', following);
 describe('What a follower commits', followerCommits);
 describe('Leading', leading);

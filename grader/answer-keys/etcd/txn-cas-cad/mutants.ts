@@ -104,7 +104,7 @@ export const mutants: Mutant[] = [
     find: "target: 'mod', result: '=', than: modRevision",
     replace: "target: 'version', result: '=', than: modRevision && 1",
     fails: [
-      'Compare and swap, compare and delete > a key deleted and made again is not the same, though value and version are (rule 5)',
+      'Conditional writes > a key deleted and made again is not the same, though value and version are (rule 5)',
     ],
   },
   {
@@ -112,8 +112,8 @@ export const mutants: Mutant[] = [
     find: "target: 'mod', result: '=', than: modRevision",
     replace: "target: 'create', result: '=', than: modRevision",
     fails: [
-      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
-      'Compare and swap, compare and delete > the same value again is not the same version: A, B, A has changed (rule 5)',
+      'Conditional writes > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
+      'Conditional writes > the same value again is not the same version: A, B, A has changed (rule 5)',
     ],
   },
   {
@@ -121,7 +121,7 @@ export const mutants: Mutant[] = [
     find: '{ succeeded, revision, current: foundIn(answer)[0] }',
     replace: '{ succeeded, revision }',
     fails: [
-      'Compare and swap, compare and delete > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
+      'Conditional writes > a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)',
     ],
   },
   {
@@ -129,7 +129,7 @@ export const mutants: Mutant[] = [
     find: "same, { op: 'deleteRange', key }",
     replace: "same, { op: 'deleteRange', key, rangeEnd: prefixEnd(key) }",
     fails: [
-      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike (rule 6)',
+      'Conditional writes > compareAndDelete deletes one key, not those that begin alike (rule 6)',
     ],
   },
   {
@@ -137,7 +137,7 @@ export const mutants: Mutant[] = [
     find: 'current: foundIn(answer)[0]',
     replace: "current: read(etcd, { op: 'range', key: condition.key })",
     fails: [
-      'Compare and swap, compare and delete > each is a single request, so that nobody can come between (rule 8)',
+      'Conditional writes > each is a single request, so that nobody can come between (rule 8)',
     ],
   },
   {
@@ -145,7 +145,7 @@ export const mutants: Mutant[] = [
     find: swap,
     replace: "compareAndSwap(etcd, key, read(etcd, { op: 'range', key })?.modRevision ?? 0, value)",
     fails: [
-      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
+      'Read-modify-write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
     ],
   },
   {
@@ -153,14 +153,14 @@ export const mutants: Mutant[] = [
     find: swap,
     replace:
       "attempt(etcd, { key, target: 'mod', result: '=', than: current?.modRevision ?? 0 }, { op: 'put', key, value, lease: current?.lease ?? 0 })",
-    fails: ['Read, change, write > update attaches the key to no lease, as a swap does (rule 9)'],
+    fails: ['Read-modify-write > update attaches the key to no lease, as a swap does (rule 9)'],
   },
   {
     name: 'repeats-the-change-that-it-made-first',
     find: '    const value = change(current?.value);',
     replace: '    const value = change(current?.value);\n    change = () => value;',
     fails: [
-      'Read, change, write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
+      'Read-modify-write > whoever wrote in between loses nothing: the change is made anew on what they wrote (rule 9)',
     ],
   },
   {
@@ -168,39 +168,39 @@ export const mutants: Mutant[] = [
     find: '    current = swap.current;',
     replace: "    current = read(etcd, { op: 'range', key });",
     fails: [
-      'Read, change, write > each further attempt costs one request, for the refusal brings the value along (rule 10)',
+      'Read-modify-write > each further attempt costs one request, for the refusal brings the value along (rule 10)',
     ],
   },
   {
     name: 'writes-although-nothing-has-changed',
     find: '    if (current && current.value === value) return current.modRevision;\n',
     replace: '',
-    fails: ['Read, change, write > a change that changes nothing writes nothing (rule 11)'],
+    fails: ['Read-modify-write > a change that changes nothing writes nothing (rule 11)'],
   },
   {
     name: 'takes-a-missing-key-for-an-empty-one-in-update',
     find: 'if (current && current.value === value) return current.modRevision;',
     replace: "if ((current?.value ?? '') === value) return current?.modRevision ?? 0;",
-    fails: ['Read, change, write > an empty value is not a missing key (rules 9 and 11)'],
+    fails: ['Read-modify-write > an empty value is not a missing key (rules 9 and 11)'],
   },
   {
     name: 'gives-the-change-undefined-for-an-empty-value',
     find: 'change(current?.value)',
     replace: 'change(current?.value || undefined)',
-    fails: ['Read, change, write > the change is given an empty value as it is (rule 9)'],
+    fails: ['Read-modify-write > the change is given an empty value as it is (rule 9)'],
   },
   {
     name: 'answers-with-the-revision-of-the-creation',
     find: 'return current.modRevision;',
     replace: 'return current.createRevision;',
-    fails: ['Read, change, write > a change that changes nothing writes nothing (rule 11)'],
+    fails: ['Read-modify-write > a change that changes nothing writes nothing (rule 11)'],
   },
   {
     name: 'takes-joannas-place-for-annas',
     find: 'claim.key === key)',
     replace: 'claim.key.endsWith(owner))',
     fails: [
-      'The queue for a lock > an owner whose name begins or ends alike is another owner (rules 12 to 14)',
+      'Acquiring a lock > an owner whose name begins or ends alike is another owner (rules 12 to 14)',
     ],
   },
   {
@@ -208,7 +208,7 @@ export const mutants: Mutant[] = [
     find: 'const ahead = claims[place - 1];',
     replace: 'const ahead = place > 0 ? claims[0] : undefined;',
     fails: [
-      'The queue for a lock > everybody watches only the one before, so a release wakes one (rule 14)',
+      'Acquiring a lock > everybody watches only the one before, so a release wakes one (rule 14)',
     ],
   },
   {
@@ -216,47 +216,47 @@ export const mutants: Mutant[] = [
     find: 'const ahead = claims[place - 1];',
     replace:
       'const ahead = place > 0 ? claims.filter((claim) => claim.key !== key).at(-1) : undefined;',
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
+    fails: ['Acquiring a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'writes-the-claim-again',
     find: 'failure: [queue(lock)],',
     replace: "failure: [{ op: 'put', key, value: '', lease }, queue(lock)],",
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
+    fails: ['Acquiring a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'looks-at-the-queue-before-it-joins',
     find: "success: [{ op: 'put', key, value: '', lease }, queue(lock)],",
     replace: "success: [queue(lock), { op: 'put', key, value: '', lease }],",
-    fails: ['The queue for a lock > whoever comes first holds the lock (rules 12 and 13)'],
+    fails: ['Acquiring a lock > whoever comes first holds the lock (rules 12 and 13)'],
   },
   {
     name: 'watches-from-the-revision-of-its-own-claim',
     find: 'startRevision: answer.revision + 1',
     replace: 'startRevision: createRevision + 1',
-    fails: ['The queue for a lock > asking again changes nothing and keeps the place (rule 12)'],
+    fails: ['Acquiring a lock > asking again changes nothing and keeps the place (rule 12)'],
   },
   {
     name: 'watches-from-one-revision-too-late',
     find: 'startRevision: answer.revision + 1',
     replace: 'startRevision: answer.revision + 2',
     fails: [
-      'The queue for a lock > whoever comes next waits, and is told which key to watch and from where on (rule 14)',
+      'Acquiring a lock > whoever comes next waits, and is told which key to watch and from where on (rule 14)',
     ],
   },
   {
     name: 'forgets-the-lease',
     find: "{ op: 'put', key, value: '', lease }",
     replace: "{ op: 'put', key, value: '' }",
-    fails: ['The queue for a lock > the claim is attached to the lease, if there is one (rule 12)'],
+    fails: ['Acquiring a lock > the claim is attached to the lease, if there is one (rule 12)'],
   },
   {
     name: 'takes-any-key-of-its-name-for-its-claim',
     find: ifClaimStands,
     replace: "compare: [{ key, target: 'create', result: '>', than: 0 }]",
     fails: [
-      'Held, lost, given up > a release leaves a later claim of the same owner alone (rules 15 and 17)',
-      'Held, lost, given up > whoever has lost the lock without noticing writes nothing (rules 15 and 16)',
+      'Using and releasing a lock > a release leaves a later claim of the same owner alone (rules 15 and 17)',
+      'Using and releasing a lock > whoever has lost the lock without noticing writes nothing (rules 15 and 16)',
     ],
   },
   {
@@ -264,7 +264,7 @@ export const mutants: Mutant[] = [
     find: ifClaimStands,
     replace: "compare: [{ key, target: 'mod', result: '=', than: createRevision }]",
     fails: [
-      'Held, lost, given up > whileHeld carries out its operations as long as the claim stands (rule 16)',
+      'Using and releasing a lock > whileHeld carries out its operations as long as the claim stands (rule 16)',
     ],
   },
   {
@@ -272,7 +272,7 @@ export const mutants: Mutant[] = [
     find: "{ op: 'deleteRange', key: claim.key }",
     replace: "{ op: 'deleteRange', key: claim.key, rangeEnd: prefixEnd(claim.key) }",
     fails: [
-      'Held, lost, given up > a release deletes one key, not those that begin alike (rule 17)',
+      'Using and releasing a lock > a release deletes one key, not those that begin alike (rule 17)',
     ],
   },
   {
@@ -281,7 +281,7 @@ export const mutants: Mutant[] = [
     replace:
       "const answer = etcd.txn({ compare: [], success: [{ op: 'deleteRange', key: claim.key }], failure: [] });\n  return (answer.responses[0] as { deleted: number }).deleted > 0;",
     fails: [
-      'Held, lost, given up > a release leaves a later claim of the same owner alone (rules 15 and 17)',
+      'Using and releasing a lock > a release leaves a later claim of the same owner alone (rules 15 and 17)',
     ],
   },
   {
@@ -295,14 +295,14 @@ export const mutants: Mutant[] = [
     find: '  for (;;) {\n    const value',
     replace: '  for (let left = 100; ; left--) {\n    if (left === 0) return 0;\n    const value',
     fails: [
-      'Read, change, write > update goes on until it succeeds, however often others are quicker (rule 9)',
+      'Read-modify-write > update goes on until it succeeds, however often others are quicker (rule 9)',
     ],
   },
   {
     name: 'cuts-revisions-to-32-bits',
     find: "target: 'mod', result: '=', than: modRevision",
     replace: "target: 'mod', result: '=', than: modRevision | 0",
-    fails: ['Held, lost, given up > an etcd that has lived for long has large revisions'],
+    fails: ['Using and releasing a lock > an etcd that has lived for long has large revisions'],
   },
   {
     name: 'keeps-one-condition-for-each-key',
@@ -315,8 +315,8 @@ export const mutants: Mutant[] = [
     find: "unchanged, { op: 'put', key, value }",
     replace: "unchanged, { op: 'put', key, value, ignoreLease: modRevision > 0 }",
     fails: [
-      'Compare and swap, compare and delete > what a swap writes is attached to no lease (rule 5)',
-      'Read, change, write > update attaches the key to no lease, as a swap does (rule 9)',
+      'Conditional writes > what a swap writes is attached to no lease (rule 5)',
+      'Read-modify-write > update attaches the key to no lease, as a swap does (rule 9)',
     ],
   },
   {
@@ -325,21 +325,21 @@ export const mutants: Mutant[] = [
     replace:
       "failure: [{ op: 'range', key: condition.key, rangeEnd: prefixEnd(condition.key), limit: 1 }]",
     fails: [
-      'Compare and swap, compare and delete > what is there can have an empty value, and is never another key (rule 7)',
+      'Conditional writes > what is there can have an empty value, and is never another key (rule 7)',
     ],
   },
   {
     name: 'takes-what-follows-the-first-slash-for-the-owner',
     find: 'claims.findIndex((claim) => claim.key === key)',
     replace: "claims.findIndex((claim) => claim.key.slice(claim.key.indexOf('/') + 1) === owner)",
-    fails: ['The queue for a lock > the name of a lock can have slashes (rules 12 to 14)'],
+    fails: ['Acquiring a lock > the name of a lock can have slashes (rules 12 to 14)'],
   },
   {
     name: 'takes-the-last-write-for-the-place-in-the-queue',
     find: 'const { createRevision } = claims[place] as KeyValue;',
     replace: 'const { modRevision: createRevision } = claims[place] as KeyValue;',
     fails: [
-      'The queue for a lock > the order is that of creation, whoever writes to a key later (rules 13 and 14)',
+      'Acquiring a lock > the order is that of creation, whoever writes to a key later (rules 13 and 14)',
     ],
   },
   {
@@ -359,39 +359,39 @@ export const mutants: Mutant[] = [
     find: "{ op: 'deleteRange', key });",
     replace: "{ op: 'deleteRange', key, ...(key.endsWith('/') && { rangeEnd: prefixEnd(key) }) });",
     fails: [
-      'Compare and swap, compare and delete > compareAndDelete deletes one key, not those that begin alike (rule 6)',
+      'Conditional writes > compareAndDelete deletes one key, not those that begin alike (rule 6)',
     ],
   },
   {
     name: 'compares-values-without-their-spaces',
     find: 'current.value === value',
     replace: 'current.value.trim() === value.trim()',
-    fails: ['Read, change, write > a value that only looks like the old one is written (rule 11)'],
+    fails: ['Read-modify-write > a value that only looks like the old one is written (rule 11)'],
   },
   {
     name: 'reads-only-100-claims-when-it-asks-again',
     find: 'failure: [queue(lock)]',
     replace: 'failure: [{ ...queue(lock), limit: 100 }]',
-    fails: ['The queue for a lock > a queue can be long (rule 14)'],
+    fails: ['Acquiring a lock > a queue can be long (rule 14)'],
   },
   {
     name: 'encodes-the-name-of-the-owner',
     find: 'lease = 0): Claim {\n',
     replace: 'lease = 0): Claim {\n  owner = encodeURIComponent(owner);\n',
-    fails: ['The queue for a lock > the name of an owner stays as it is (rule 12)'],
+    fails: ['Acquiring a lock > the name of an owner stays as it is (rule 12)'],
   },
   {
     name: 'shares-the-lock-among-owners-of-one-lease',
     find: 'if (!ahead) return',
     replace: 'if (!ahead || (lease !== 0 && ahead.lease === lease)) return',
-    fails: ['The queue for a lock > leases make no difference to who waits for whom (rule 14)'],
+    fails: ['Acquiring a lock > leases make no difference to who waits for whom (rule 14)'],
   },
   {
     name: 'passes-claims-without-a-lease',
     find: 'const claims = foundIn(answer);',
     replace:
       'const claims = foundIn(answer).filter((claim) => claim.key === key || !lease || claim.lease);',
-    fails: ['The queue for a lock > leases make no difference to who waits for whom (rule 14)'],
+    fails: ['Acquiring a lock > leases make no difference to who waits for whom (rule 14)'],
   },
   {
     name: 'asks-nothing-without-operations',
@@ -399,7 +399,7 @@ export const mutants: Mutant[] = [
     replace:
       "    compare: operations.length === 0 ? [] : [{ key, target: 'create', result: '=', than: createRevision }],",
     fails: [
-      'Held, lost, given up > whileHeld asks for the claim also if it only reads, or has no operations (rule 16)',
+      'Using and releasing a lock > whileHeld asks for the claim also if it only reads, or has no operations (rule 16)',
     ],
   },
   {
@@ -415,7 +415,7 @@ export const mutants: Mutant[] = [
     replace:
       'let swap: Attempt;\n    try {\n      swap = compareAndSwap(etcd, key, current?.modRevision ?? 0, value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
     fails: [
-      'Read, change, write > after an error, update gives no revision unless it has written (rules 9 and 11)',
+      'Read-modify-write > after an error, update gives no revision unless it has written (rules 9 and 11)',
     ],
   },
   {
@@ -424,7 +424,7 @@ export const mutants: Mutant[] = [
     replace:
       'let value: string;\n    try {\n      value = change(current?.value);\n    } catch {\n      return current?.modRevision ?? 0;\n    }',
     fails: [
-      'Read, change, write > after an error, update gives no revision unless it has written (rules 9 and 11)',
+      'Read-modify-write > after an error, update gives no revision unless it has written (rules 9 and 11)',
     ],
   },
   {
@@ -433,7 +433,7 @@ export const mutants: Mutant[] = [
     replace:
       'const claims = foundIn(answer).toSorted((a, b) => String(a.createRevision).localeCompare(String(b.createRevision)));',
     fails: [
-      'The queue for a lock > revisions are numbers, not texts: 9 comes before 10 (rules 13 and 14)',
+      'Acquiring a lock > revisions are numbers, not texts: 9 comes before 10 (rules 13 and 14)',
     ],
   },
   {
@@ -442,7 +442,7 @@ export const mutants: Mutant[] = [
     replace:
       '  for (let round = 0; ; round++) {\n    const value = change(current?.value);\n    if (round === 0 && current && ',
     fails: [
-      'Read, change, write > if another client has just written the same value, nothing is left to write (rule 11)',
+      'Read-modify-write > if another client has just written the same value, nothing is left to write (rule 11)',
     ],
   },
 ];

@@ -6,7 +6,7 @@ import { testTransactions } from './groups/transactions.ts';
 import { testUpdate } from './groups/update.ts';
 
 describe('Transactions', testTransactions);
-describe('Compare and swap, compare and delete', testCompareAndSwap);
-describe('Read, change, write', testUpdate);
-describe('The queue for a lock', testLockQueue);
-describe('Held, lost, given up', testClaims);
+describe('Conditional writes', testCompareAndSwap);
+describe('Read-modify-write', testUpdate);
+describe('Acquiring a lock', testLockQueue);
+describe('Using and releasing a lock', testClaims);

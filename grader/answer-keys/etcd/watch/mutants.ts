@@ -4,11 +4,11 @@ import type { Mutant } from '../../../author/mutant.ts';
 export const mutants: Mutant[] = [
   {
     name: 'begins-at-the-first-drain',
-    find: '    const next = options.startRevision || this.#history.revision + 1;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  /** Gives the watcher the events that it has not got yet. */\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n',
+    find: '    const next = options.startRevision || this.#history.revision + 1;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  /** Returns the events that the watcher hasn't received yet. */\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n',
     replace:
       '    const next = options.startRevision ?? 0;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n    watcher.next ||= this.#history.revision + 1;\n',
     fails: [
-      'Watching what comes > what is written between the call of watch and the first drain is not lost',
+      'Watching new changes > what is written between the call of watch and the first drain is not lost',
     ],
   },
   {
@@ -16,7 +16,7 @@ export const mutants: Mutant[] = [
     find: '|| this.#history.revision + 1',
     replace: '|| this.#history.revision',
     fails: [
-      'Watching what comes > a watcher gets what is written after the call of watch, and nothing from before',
+      'Watching new changes > a watcher gets what is written after the call of watch, and nothing from before',
     ],
   },
   {
@@ -30,7 +30,7 @@ export const mutants: Mutant[] = [
     find: '    watcher.next = Math.max(watcher.next, revision + 1);\n',
     replace: '',
     fails: [
-      'Watching what comes > each event comes once, drain by drain',
+      'Watching new changes > each event comes once, drain by drain',
       'Replaying the past > after the past comes the present, with no gap and no event twice (rules 3 and 6)',
     ],
   },
@@ -38,15 +38,15 @@ export const mutants: Mutant[] = [
     name: 'tells-the-last-revision-twice',
     find: 'Math.max(watcher.next, revision + 1)',
     replace: 'Math.max(watcher.next, revision)',
-    fails: ['Watching what comes > each event comes once, drain by drain'],
+    fails: ['Watching new changes > each event comes once, drain by drain'],
   },
   {
     name: 'skips-the-open-write-when-it-moves-on',
     find: 'Math.max(watcher.next, revision + 1)',
     replace: 'Math.max(watcher.next, revision + 2)',
     fails: [
-      'Watching what comes > each event comes once, drain by drain',
-      'Watching what comes > the events of an open write come when it has ended, all of them',
+      'Watching new changes > each event comes once, drain by drain',
+      'Watching new changes > the events of an open write come when it has ended, all of them',
     ],
   },
   {
@@ -54,7 +54,7 @@ export const mutants: Mutant[] = [
     find: '|| this.#history.revision + 1',
     replace: '|| this.#history.revision + 2',
     fails: [
-      'Watching what comes > what is written between the call of watch and the first drain is not lost',
+      'Watching new changes > what is written between the call of watch and the first drain is not lost',
     ],
   },
   {
@@ -94,22 +94,22 @@ export const mutants: Mutant[] = [
     find: 'isInRange(kv.key, key, options.rangeEnd)',
     replace: 'kv.key === key',
     fails: [
-      'Watching what comes > a watcher of a range gets the events of its keys, in the order in which they were made',
+      'Watching new changes > a watcher of a range gets the events of its keys, in the order in which they were made',
     ],
   },
   {
     name: 'takes-the-key-for-a-prefix',
     find: 'isInRange(kv.key, key, options.rangeEnd)',
     replace: 'isInRange(kv.key, key, options.rangeEnd) || kv.key.startsWith(key)',
-    fails: ['Watching what comes > a watcher of one key gets only the events of this key'],
+    fails: ['Watching new changes > a watcher of one key gets only the events of this key'],
   },
   {
     name: 'orders-the-events-by-key',
     find: '.changes(next)\n',
     replace: '.changes(next)\n      .toSorted((a, b) => compareBytes(a.kv.key, b.kv.key))\n',
     fails: [
-      'Watching what comes > a watcher of a range gets the events of its keys, in the order in which they were made',
-      'Watching what comes > all events of one revision come in one response',
+      'Watching new changes > a watcher of a range gets the events of its keys, in the order in which they were made',
+      'Watching new changes > all events of one revision come in one response',
     ],
   },
   {
@@ -118,21 +118,21 @@ export const mutants: Mutant[] = [
     replace:
       'return events.length === 0\n      ? []\n      : [{ watchId, revision: events.at(-1)?.kv.modRevision ?? 0, events }];',
     fails: [
-      'Watching what comes > a response has the id of its watcher and the revision of the store',
+      'Watching new changes > a response has the id of its watcher and the revision of the store',
     ],
   },
   {
     name: 'makes-a-response-of-each-event',
     find: '[{ watchId, revision, events }]',
     replace: 'events.map((event) => ({ watchId, revision, events: [event] }))',
-    fails: ['Watching what comes > all events of one revision come in one response'],
+    fails: ['Watching new changes > all events of one revision come in one response'],
   },
   {
     name: 'answers-with-an-empty-response',
     find: 'events.length === 0 ? [] : [{',
     replace: '[{',
     fails: [
-      'Watching what comes > a watcher gets what is written after the call of watch, and nothing from before',
+      'Watching new changes > a watcher gets what is written after the call of watch, and nothing from before',
       'Filters and previous values > both together leave out everything',
     ],
   },
@@ -218,13 +218,13 @@ export const mutants: Mutant[] = [
     find: '    watcher.next = Math.max(watcher.next, revision + 1);\n',
     replace:
       '    for (const each of this.#watchers.values()) each.next = Math.max(each.next, revision + 1);\n',
-    fails: ['Watching what comes > each watcher has its own place in the history'],
+    fails: ['Watching new changes > each watcher has its own place in the history'],
   },
   {
     name: 'counts-living-watchers-for-an-id',
     find: 'const id = this.#nextId++;',
     replace: 'const id = this.#watchers.size + 0 * this.#nextId++;',
-    fails: ['The end of a watcher > a new watcher never has the id of one that has ended (rule 1)'],
+    fails: ['Canceling and compaction > a new watcher never has the id of one that has ended (rule 1)'],
   },
   {
     name: 'cancels-all-watchers-of-the-key',
@@ -232,8 +232,8 @@ export const mutants: Mutant[] = [
     replace:
       '    const ended = this.#watchers.get(watchId);\n    for (const [id, each] of this.#watchers) if (each.key === ended?.key) this.#watchers.delete(id);\n',
     fails: [
-      'The end of a watcher > after cancel, a watcher gets nothing more (rule 10)',
-      'The end of a watcher > a watcher that was too late has ended (rule 12)',
+      'Canceling and compaction > after cancel, a watcher gets nothing more (rule 10)',
+      'Canceling and compaction > a watcher that was too late has ended (rule 12)',
     ],
   },
   {
@@ -241,14 +241,14 @@ export const mutants: Mutant[] = [
     find: '    this.#watchers.delete(watchId);\n',
     replace:
       '    const watcher = this.#watchers.get(watchId);\n    if (watcher) watcher.next = this.#history.revision + 1;\n',
-    fails: ['The end of a watcher > after cancel, a watcher gets nothing more (rule 10)'],
+    fails: ['Canceling and compaction > after cancel, a watcher gets nothing more (rule 10)'],
   },
   {
     name: 'throws-at-a-watcher-that-there-is-not',
     find: '    if (!watcher) return [];',
     replace: "    if (!watcher) throw new Error('no such watcher');",
     fails: [
-      'The end of a watcher > drain and cancel do nothing if no watcher has the id (rule 11)',
+      'Canceling and compaction > drain and cancel do nothing if no watcher has the id (rule 11)',
     ],
   },
   {
@@ -256,7 +256,7 @@ export const mutants: Mutant[] = [
     find: 'if (watcher.next <= compactRevision) {',
     replace: 'if (watcher.next < 0) {',
     fails: [
-      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+      'Canceling and compaction > a watcher that did not drain before a compaction is too late (rule 12)',
     ],
   },
   {
@@ -265,7 +265,7 @@ export const mutants: Mutant[] = [
     replace:
       'if (watcher.next <= compactRevision && this.#history.range(watcher.key).count === 0) watcher.next = compactRevision + 1;\n    if (watcher.next <= compactRevision) {',
     fails: [
-      'The end of a watcher > a watcher can be too late even if its key has not changed (rule 12)',
+      'Canceling and compaction > a watcher can be too late even if its key has not changed (rule 12)',
     ],
   },
   {
@@ -274,22 +274,22 @@ export const mutants: Mutant[] = [
     replace:
       "    if (next <= this.#history.compactRevision) throw new Error('compacted');\n    this.#watchers.set(id, { key, options, next });",
     fails: [
-      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
+      'Canceling and compaction > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
     ],
   },
   {
     name: 'is-too-late-at-every-drain',
     find: '      this.cancel(watchId);\n',
     replace: '',
-    fails: ['The end of a watcher > a watcher that was too late has ended (rule 12)'],
+    fails: ['Canceling and compaction > a watcher that was too late has ended (rule 12)'],
   },
   {
     name: 'goes-on-after-the-gap-as-if-nothing-was-lost',
     find: '      this.cancel(watchId);\n      return [{ watchId, revision, events: [], canceled: true, compactRevision }];\n',
     replace: '      watcher.next = compactRevision + 1;\n',
     fails: [
-      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
-      'The end of a watcher > a client that was away for too long lists again and watches from there',
+      'Canceling and compaction > a watcher that did not drain before a compaction is too late (rule 12)',
+      'Canceling and compaction > a client that was away for too long lists again and watches from there',
     ],
   },
   {
@@ -298,7 +298,7 @@ export const mutants: Mutant[] = [
     replace:
       'revision, events: this.#readNews({ ...watcher, next: compactRevision + 1 }), canceled: true',
     fails: [
-      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+      'Canceling and compaction > a watcher that did not drain before a compaction is too late (rule 12)',
     ],
   },
   {
@@ -306,7 +306,7 @@ export const mutants: Mutant[] = [
     find: 'if (watcher.next <= compactRevision) {',
     replace: 'if ((watcher.options.startRevision || revision + 1) <= compactRevision) {',
     fails: [
-      'The end of a watcher > a watcher that did not drain before a compaction is too late (rule 12)',
+      'Canceling and compaction > a watcher that did not drain before a compaction is too late (rule 12)',
     ],
   },
   {
@@ -314,8 +314,8 @@ export const mutants: Mutant[] = [
     find: '    watcher.next = Math.max(watcher.next, revision + 1);\n',
     replace: '    if (events.length > 0) watcher.next = Math.max(watcher.next, revision + 1);\n',
     fails: [
-      'The end of a watcher > a watcher that drains is in time, even if its key does not change for a long time (rule 13)',
-      'The end of a watcher > a watcher that drains is in time, even if its filters leave out all events (rule 13)',
+      'Canceling and compaction > a watcher that drains is in time, even if its key does not change for a long time (rule 13)',
+      'Canceling and compaction > a watcher that drains is in time, even if its filters leave out all events (rule 13)',
     ],
   },
   {
@@ -323,7 +323,7 @@ export const mutants: Mutant[] = [
     find: 'Math.max(watcher.next, revision + 1)',
     replace: 'Math.max(watcher.next, (events.at(-1)?.kv.modRevision ?? revision) + 1)',
     fails: [
-      'The end of a watcher > a watcher that drains is in time, even if its last event is old (rule 13)',
+      'Canceling and compaction > a watcher that drains is in time, even if its last event is old (rule 13)',
     ],
   },
   {
@@ -331,7 +331,7 @@ export const mutants: Mutant[] = [
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next <= compactRevision + 1',
     fails: [
-      'The end of a watcher > a startRevision right after the compaction is in time (rule 12)',
+      'Canceling and compaction > a startRevision right after the compaction is in time (rule 12)',
     ],
   },
   {
@@ -339,7 +339,7 @@ export const mutants: Mutant[] = [
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next <= compactRevision - 2',
     fails: [
-      'The end of a watcher > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
+      'Canceling and compaction > a startRevision that is gone is too late, but watch does not refuse it (rule 12)',
     ],
   },
   {
@@ -347,28 +347,28 @@ export const mutants: Mutant[] = [
     find: 'watcher.next <= compactRevision',
     replace: 'watcher.next < compactRevision',
     fails: [
-      'The end of a watcher > a watcher that needs the very revision of the compaction is too late (rule 12)',
+      'Canceling and compaction > a watcher that needs the very revision of the compaction is too late (rule 12)',
     ],
   },
   {
     name: 'cuts-revisions-to-32-bits',
     find: 'Math.max(watcher.next, revision + 1)',
     replace: 'Math.max(watcher.next, (revision + 1) | 0)',
-    fails: ['The end of a watcher > a store that has lived for long has large revisions'],
+    fails: ['Canceling and compaction > a store that has lived for long has large revisions'],
   },
   {
     name: 'compares-only-the-beginning-of-a-key',
     find: 'isInRange(kv.key, key, options.rangeEnd)',
     replace: 'isInRange(kv.key.slice(0, 1000), key.slice(0, 1000), options.rangeEnd)',
     fails: [
-      'The end of a watcher > long keys that differ only in their last letter are different keys',
+      'Canceling and compaction > long keys that differ only in their last letter are different keys',
     ],
   },
   {
     name: 'tells-a-thousand-events-at-most',
     find: '      .changes(next)\n',
     replace: '      .changes(next)\n      .slice(0, 1000)\n',
-    fails: ['The end of a watcher > a watcher that was away for long gets all that it missed'],
+    fails: ['Canceling and compaction > a watcher that was away for long gets all that it missed'],
   },
   {
     name: 'counts-ids-downwards',
@@ -390,14 +390,14 @@ export const mutants: Mutant[] = [
     replace:
       "    const isFirst = !('drained' in watcher);\n    Object.assign(watcher, { drained: true });\n    if (isFirst && watcher.next <= compactRevision) {",
     fails: [
-      'The end of a watcher > a watcher that has drained can be too late the next time (rule 12)',
+      'Canceling and compaction > a watcher that has drained can be too late the next time (rule 12)',
     ],
   },
   {
     name: 'ends-a-watcher-that-is-far-behind',
     find: 'if (watcher.next <= compactRevision)',
     replace: 'if (watcher.next <= compactRevision || revision - watcher.next > 1000)',
-    fails: ['The end of a watcher > a watcher that was away for long gets all that it missed'],
+    fails: ['Canceling and compaction > a watcher that was away for long gets all that it missed'],
   },
   {
     name: 'compares-its-position-as-text',
@@ -417,13 +417,13 @@ export const mutants: Mutant[] = [
     find: '  readonly #watchers = new Map<number, Watcher>();',
     replace:
       '  static readonly #all = new Map<number, Watcher>();\n  readonly #watchers = WatchHub.#all;',
-    fails: ['Watching what comes > each hub has its own watchers'],
+    fails: ['Watching new changes > each hub has its own watchers'],
   },
   {
     name: 'keeps-its-position-in-the-options',
     find: 'this.#watchers.set(id, { key, options, next });',
     replace: 'this.#watchers.set(id, Object.assign(options, { key, options, next }));',
-    fails: ['Watching what comes > two watchers can be made with the same object of options'],
+    fails: ['Watching new changes > two watchers can be made with the same object of options'],
   },
   {
     name: 'writes-prev-kv-into-the-event-of-the-store',
@@ -437,7 +437,7 @@ export const mutants: Mutant[] = [
     name: 'compares-the-compaction-as-text',
     find: 'watcher.next <= compactRevision',
     replace: 'String(watcher.next) <= String(compactRevision)',
-    fails: ['The end of a watcher > a startRevision in the future is in time (rule 7)'],
+    fails: ['Canceling and compaction > a startRevision in the future is in time (rule 7)'],
   },
   {
     name: 'remembers-the-cancel-of-an-unknown-id',
@@ -445,7 +445,7 @@ export const mutants: Mutant[] = [
     replace:
       '    this.#watchers.delete(watchId);\n    this.#ended.add(watchId);\n  }\n  #ended = new Set<number>();\n\n  #readNews(watcher: Watcher): KeyValueEvent[] {\n    if ([...this.#ended].some((id) => this.#watchers.get(id) === watcher)) return [];\n    const { key, options, next } = watcher;\n',
     fails: [
-      'The end of a watcher > a cancel of an id that no watcher has yet does not end a later watcher (rule 11)',
+      'Canceling and compaction > a cancel of an id that no watcher has yet does not end a later watcher (rule 11)',
     ],
   },
   {
@@ -462,6 +462,6 @@ export const mutants: Mutant[] = [
     find: '    return events.length === 0',
     replace:
       '    const counted = watcher as { empty?: number };\n    counted.empty = events.length > 0 ? 0 : (counted.empty ?? 0) + 1;\n    if (counted.empty > 100) this.cancel(watchId);\n    return events.length === 0',
-    fails: ['The end of a watcher > a watcher goes on, however often it drains without an event'],
+    fails: ['Canceling and compaction > a watcher goes on, however often it drains without an event'],
   },
 ];

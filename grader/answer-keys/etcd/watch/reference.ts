@@ -8,16 +8,16 @@ import {
   type WatchResponse,
 } from 'course/kit';
 
-/** What the hub remembers of a watcher: a position in the history, and no events. */
+/** A watcher's state. It holds a position in the history rather than events. */
 interface Watcher {
   readonly key: string;
   readonly options: WatchOptions;
-  /** The revision that it needs next. */
+  /** The next revision that the watcher needs. */
   next: number;
 }
 
 /**
- * Tells watchers what changes in a store: every change of their keys, in order, once.
+ * Notifies watchers of every change to their keys, in order and exactly once.
  *
  * Upstream: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
  */
@@ -30,16 +30,16 @@ export class WatchHub implements Watchable {
     this.#history = history;
   }
 
-  /** Starts to watch `key`, or the keys from `key` up to `options.rangeEnd`. Gives the id of the new watcher. */
+  /** Starts watching `key`, or the keys from `key` up to `options.rangeEnd`. Returns the new watcher's id. */
   watch(key: string, options: WatchOptions = {}): number {
     const id = this.#nextId++;
-    // At the first drain, "now" would be too late.
+    // Record the position now. Waiting for the first drain would miss events.
     const next = options.startRevision || this.#history.revision + 1;
     this.#watchers.set(id, { key, options, next });
     return id;
   }
 
-  /** Gives the watcher the events that it has not got yet. */
+  /** Returns the events that the watcher hasn't received yet. */
   drain(watchId: number): WatchResponse[] {
     const watcher = this.#watchers.get(watchId);
     if (!watcher) return [];
@@ -49,7 +49,7 @@ export class WatchHub implements Watchable {
       return [{ watchId, revision, events: [], canceled: true, compactRevision }];
     }
     const events = this.#readNews(watcher);
-    // The watcher has seen everything up to now, even if none of it was for it.
+    // The watcher is now up to date, even if none of the events were for it.
     watcher.next = Math.max(watcher.next, revision + 1);
     return events.length === 0 ? [] : [{ watchId, revision, events }];
   }
@@ -74,7 +74,7 @@ export class WatchHub implements Watchable {
   }
 }
 
-/** Given: whether a key is one of those that a watcher watches. */
+/** Provided: whether a key is in a watcher's range. */
 function isInRange(key: string, first: string, end: string | undefined): boolean {
   if (end === undefined) return key === first;
   return compareBytes(key, first) >= 0 && (end === fromKey || compareBytes(key, end) < 0);

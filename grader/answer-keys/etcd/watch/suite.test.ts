@@ -13,7 +13,7 @@ import { checkStories } from './groups/tell-stories.ts';
 import { checkFilters, checkPreviousValues } from './groups/use-options.ts';
 import { checkManyWatchers, checkNews, checkWholeRevisions } from './groups/watch-changes.ts';
 
-describe('Watching what comes', () => {
+describe('Watching new changes', () => {
   checkNews();
   checkWholeRevisions();
   checkManyWatchers();
@@ -25,7 +25,7 @@ describe('Filters and previous values', () => {
   checkPreviousValues();
   checkSharedEvents();
 });
-describe('The end of a watcher', () => {
+describe('Canceling and compaction', () => {
   checkTooLate();
   checkInTime();
   checkLongSilence();
