@@ -35,9 +35,7 @@ function roleChange(was: PeerView, now: PeerView): string[] {
   if (role === 'leader' && (was.role !== 'leader' || was.term !== term))
     return [`Node ${id} wins a majority of the votes and becomes the leader of term ${term}.`];
   if (was.role === 'leader' && role === 'follower')
-    return [
-      `Node ${id}, the leader of term ${was.term}, sees term ${term} and steps down.`,
-    ];
+    return [`Node ${id}, the leader of term ${was.term}, sees term ${term} and steps down.`];
   if (was.role === 'candidate' && role === 'follower')
     return [
       now.leader > 0

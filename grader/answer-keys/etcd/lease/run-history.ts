@@ -73,7 +73,7 @@ export function expectBooks(lessor: Leases, { entries }: Books, what: string): v
   for (const [i, id] of ids.entries())
     expect(
       keysOf(found[keys.length + i] as LeaseTimeToLiveResponse),
-      `Keys of lease ${id} ${what}`,
+      `Keys on lease ${id} ${what}`,
     ).toEqual(entries.filter(([, lease]) => lease === id).map(([key]) => key));
 }
 

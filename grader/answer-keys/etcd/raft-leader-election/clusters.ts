@@ -157,9 +157,11 @@ export function runUntilLed(watched: readonly Watched[], leaders = 1): void {
   for (const one of watched) {
     if (settled(one)) continue;
     traceOf(one);
-    expect(one.leaders.size, `How many lead, ${longest} ticks later. ${lately(one)}`).toBe(leaders);
+    expect(one.leaders.size, `Number of leaders ${longest} ticks later. ${lately(one)}`).toBe(
+      leaders,
+    );
     const what = `The leader after ${longest} ticks. ${lately(one)}`;
-    expect('deposed again and again', what).toBe('left in peace');
+    expect('deposed repeatedly', what).toBe('stable');
   }
 }
 
@@ -195,7 +197,7 @@ export const hasty = { electionTick: 3, heartbeatTick: 1 };
 export function expectFollowed(one: Watched): void {
   const { cluster } = one;
   const asked = cluster.running.map((id) => ({ on: cluster.node(id), get: 'leader' }));
-  const what = `Whom the nodes take for their leader. ${lately(one)}`;
+  const what = `The leader according to each node. ${lately(one)}`;
   expect([...new Set(valuesOf(batchAll(asked)))], what).toEqual([leaderOf(one)]);
 }
 
@@ -207,8 +209,8 @@ export function expectSafe(one: Watched): void {
   traceOf(one);
   const { property, term, seen } = violation;
   const what = [
-    `${property} is broken: ${safetyProperties[property]}. Here ${seen}.`,
-    `In a cluster of ${cluster.ids.length} nodes this happened about term ${term}:`,
+    `${property} is violated: ${safetyProperties[property]}. Here, ${seen}.`,
+    `What happened around term ${term} in a cluster of ${cluster.ids.length} nodes:`,
     ...numbered(cluster.trace.sentences(0, concerning(term, cluster.trace.events))),
   ];
   expect(
@@ -219,7 +221,7 @@ export function expectSafe(one: Watched): void {
 
 /** The last sentences of a cluster's trace, for the message of a failure. */
 export function lately({ cluster }: Watched): string {
-  const what = `In a cluster of ${cluster.ids.length} nodes this happened last:`;
+  const what = `The latest events in a cluster of ${cluster.ids.length} nodes:`;
   return [what, ...numbered(cluster.trace.sentences(0, isNoArrival).slice(-most))].join('\n');
 }
 

@@ -47,7 +47,7 @@ function expectModel({ log, messages }: History, lived: Lived): void {
     const gave = lived.gave[i]!;
     const [given] = gave;
     const expected = model.step(message, given && 'reject' in given ? given.reject : null);
-    const what = `The answer to message ${i + 1}, a ${message.type} of node ${message.from} in term ${message.term}`;
+    const what = `The response to message ${i + 1}, a ${message.type} from node ${message.from} in term ${message.term}`;
     const envelope = { from: 1, to: message.from, term: model.standing.term };
     expect(gave, what).toMatchObject(expected ? [{ ...envelope, ...expected }] : []);
   }

@@ -15,7 +15,7 @@ export function expectNewWait({ options, calls }: Life, when: string): void {
   expectLives(livesOf(electionTick - 1), (lived) => {
     expect(kindsOf(requests(lived)), early).toEqual([]);
   });
-  const late = `Does it ask for votes in the 9 ticks after ${when} (electionTick is 5)?`;
+  const late = `Does the node request votes within 9 ticks after ${when} (electionTick is 5)?`;
   expectLives(livesOf(patience), (lived) => {
     expect(requests(lived).length > 0, late).toBe(true);
   });
@@ -26,7 +26,7 @@ export function expectOldWait(lives: readonly (readonly [string, Life])[], wante
   expectLives(
     lives.map(([, life]) => life),
     ({ gave }, i) => {
-      const what = `What ${lives[i]![0]}, before each of ${patience} ticks, sent for votes meanwhile`;
+      const what = `Vote requests from ${lives[i]![0]} before each of ${patience} ticks`;
       const asked = kindsOf(requestsOf(gave)).includes(wanted) ? wanted : 'nothing';
       expect(asked, what).toBe(wanted);
     },

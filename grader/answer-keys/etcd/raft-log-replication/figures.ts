@@ -7,11 +7,14 @@ import type { Message, ReplicationHalf } from 'course/kit';
 export const figure7 = {
   leader: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
   followers: [
-    { name: '(a), which lacks an entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6] },
-    { name: '(b), which lacks many entries', terms: [1, 1, 1, 4] },
-    { name: '(c), which has an entry too many', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6] },
-    { name: '(d), which has two of a later term', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] },
-    { name: '(e), which has too many and too few', terms: [1, 1, 1, 4, 4, 4, 4] },
+    { name: '(a), which is missing one entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6] },
+    { name: '(b), which is missing many entries', terms: [1, 1, 1, 4] },
+    { name: '(c), which has one extra entry', terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6] },
+    {
+      name: '(d), which has two extra entries from a later term',
+      terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+    },
+    { name: '(e), which has both wrong and missing entries', terms: [1, 1, 1, 4, 4, 4, 4] },
     {
       name: '(f), which led twice and committed nothing',
       terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],

@@ -76,7 +76,7 @@ function told({ start, calls }: Life, wrong: number): string {
   const left = before.length - shown.length;
   const made = `new Replication(${id}, ${JSON.stringify(voters)}, a saved log of ${saved.entries.length} entries)`;
   const more = left > 0 ? `, then ${left} more calls` : '';
-  return `What ${typed(calls[wrong]!)} gave. Before it: ${[made + more, ...shown].join('; ')}`;
+  return `The result of ${typed(calls[wrong]!)}. Earlier calls: ${[made + more, ...shown].join('; ')}`;
 }
 
 const shownCalls = 6;

@@ -71,6 +71,6 @@ export function expectShape(call: LogCall, gave: unknown): void {
   const isItem = (item: unknown) =>
     typeof (item as Record<string, unknown> | null)?.[wanted] === 'number';
   if (Array.isArray(gave) && gave.every(isItem)) return;
-  const what = `${name} must give an array of ${wanted === 'to' ? 'messages' : 'entries'}, [] for none`;
+  const what = `${name} must return an array of ${wanted === 'to' ? 'messages' : 'entries'}, or [] for none`;
   expect(gave, what).toEqual([]);
 }

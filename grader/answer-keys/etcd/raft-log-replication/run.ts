@@ -114,14 +114,16 @@ export class Run {
     const [violation] = this.#safety.violations;
     if (!violation) return;
     const { property, seen } = violation;
-    this.#find(`${property} is broken: ${safetyProperties[property]}. Here ${seen}.`);
+    this.#find(`${property} is violated: ${safetyProperties[property]}. Here, ${seen}.`);
   }
 
   #applied(node: LoggedNode, entry: Entry): void {
     const { id } = node.start;
     const { applied } = node.seen;
     if (entry.index !== applied + 1)
-      this.#find(`Node ${id} has applied up to ${applied}, and then applies ${entry.index}.`);
+      this.#find(
+        `Node ${id} had applied entries up to ${applied}, and then applied entry ${entry.index}.`,
+      );
     node.seen = { ...node.seen, applied: entry.index };
     this.#safety.applied(id, entry);
   }
@@ -140,7 +142,7 @@ export class Run {
     const behind = nodes.find(({ seen }) => !sameLog(seen, most!));
     if (!behind) return;
     this.#find(
-      `The network is calm and the last write was ${quietTicks} ticks ago, but node ${behind.start.id} ${told(behind.seen)}; another ${told(most!)}.`,
+      `The network has recovered and the last write was ${quietTicks} ticks ago, but node ${behind.start.id} ${told(behind.seen)}, while another ${told(most!)}.`,
     );
   }
 
@@ -150,7 +152,7 @@ export class Run {
     if (this.#finding === undefined) attachTrace(() => trace.sentences(0, isNews));
     this.#finding ??= [
       wrong,
-      `In a cluster of ${size} nodes this happened last:`,
+      `The latest events in a cluster of ${size} nodes:`,
       ...trace.sentences(0, isNews).slice(-lastSentences),
     ].join('\n');
   }
@@ -167,5 +169,5 @@ function sameLog(a: SavedLog, b: SavedLog): boolean {
 }
 
 function told({ entries, applied }: SavedLog): string {
-  return `has ${entries.length} entries, the last of term ${entries.at(-1)?.term ?? 0}, and has applied ${applied}`;
+  return `has ${entries.length} entries, the last from term ${entries.at(-1)?.term ?? 0}, and has applied ${applied}`;
 }

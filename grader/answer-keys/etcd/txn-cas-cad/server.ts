@@ -39,7 +39,7 @@ export class Server {
     this.requests += 1;
     if (this.requests > patience)
       throw new Error(
-        `etcd.txn got ${patience} requests and there is no end; leave the loop when the write has succeeded, and go on from what is there when it has not`,
+        `etcd.txn has received ${patience} requests and they keep coming. Exit the loop when the write succeeds, and retry with the current value when it fails`,
       );
     etcdArguments.txn(request);
     this.#meanwhile.shift()?.();

@@ -12,14 +12,14 @@ interface Sender {
 export function expectTold(
   responses: readonly WatchResponse[],
   lines: readonly string[],
-  what = 'Events told, in order',
+  what = 'Events received, in order',
   asLine = line,
 ): void {
   const events = allEvents(responses);
   const ended = responses.some(({ canceled }) => canceled);
   expect(
     ended,
-    'Has drain ended the watcher? It must go on, because it has missed no revision',
+    "Did drain cancel the watcher? It shouldn't, because the watcher hasn't missed a revision",
   ).toBe(false);
   expect(events.map(asLine), what).toEqual(lines);
 }
@@ -27,9 +27,13 @@ export function expectTold(
 /** Each response names its watcher and the store's revision at the drain, and has something to tell. */
 export function expectComplete(responses: readonly WatchResponse[], sender: Sender): void {
   for (const { watchId, revision, events } of responses) {
-    const what = "watchId of a response, and its revision: the store's at the drain";
+    const what =
+      "A response's watchId and revision (the store's revision at the time of the drain)";
     expect({ watchId, revision }, what).toEqual({ ...sender });
-    expect(events.length > 0, 'A response has events (one without any is left out)').toBe(true);
+    expect(
+      events.length > 0,
+      'Every response must have events (omit a response that has none)',
+    ).toBe(true);
   }
 }
 
@@ -37,7 +41,9 @@ export function expectComplete(responses: readonly WatchResponse[], sender: Send
 export function expectWhole(responses: readonly WatchResponse[]): void {
   const told = responses.map(({ events }) => events.map(line));
   const whole = withWholeRevisions(responses).map((events) => events.map(line));
-  expect(told, 'Events, response by response; those of one revision come in one').toEqual(whole);
+  expect(told, 'Events in each response. A revision must not be split across responses').toEqual(
+    whole,
+  );
 }
 
 /** Expects no event and no end. */
@@ -77,7 +83,7 @@ export function linesOf(told: Told): string[] {
 
 /** All events of some responses in a row. */
 export function allEvents(responses: readonly WatchResponse[]): KeyValueEvent[] {
-  expect(Array.isArray(responses), 'drain gives a list of responses').toBe(true);
+  expect(Array.isArray(responses), 'drain must return an array of responses').toBe(true);
   return responses.flatMap(({ events }) => events ?? []);
 }
 

@@ -32,7 +32,7 @@ export function live(day: Day, world: World, hub: WatchHub): void {
 
 function expectDrained(watchId: number, world: World, answer: () => WatchResponse[]): void {
   const { expected, told } = world.drain(watchId, answer);
-  const what = `Told by drain(${watchId}), the last line of what happened`;
+  const what = `Result of drain(${watchId}), the last step in this scenario`;
   const received = outline(told);
   expect(linesOf(received), what).toEqual(linesOf(expected));
   expect(received, what).toEqual(expected);

@@ -11,7 +11,7 @@ import { LessorModel, makeComparable } from '../model.ts';
 import { expectBooks, runCalls, runOnLessor } from '../run-history.ts';
 
 export function checkLessorCalls(): void {
-  it('random calls of the lessor give what a simple model gives', () => {
+  it('matches a simple model for random calls to the lessor', () => {
     const property = fc.property(casesOf(lessorCalls, 30), (histories) => {
       for (const calls of histories) followLessor(calls);
     });
@@ -20,7 +20,7 @@ export function checkLessorCalls(): void {
 }
 
 export function checkStoreCalls(): void {
-  it('after random puts, deletions, writes and revokes, the lessor and the store agree', () => {
+  it('keeps the lessor and the store consistent through random puts, deletions, writes and revokes', () => {
     const property = fc.property(casesOf(storeCalls, 10), (histories) => {
       for (const calls of histories) followStore(calls);
     });
@@ -34,7 +34,7 @@ function followLessor(calls: readonly LessorCall[]): void {
   const model = new LessorModel(keys);
   const answers = runOnLessor(calls, { new: Lessor, args: [store] });
   for (const [i, call] of calls.entries()) {
-    const what = `The answer of a new lessor to ${describeCall(calls, i)}`;
+    const what = `What a new lessor returned for ${describeCall(calls, i)}`;
     expect(makeComparable(call, answers[i]), what).toEqual(model.run(call));
   }
 }
@@ -45,7 +45,7 @@ function followStore(calls: readonly StoreCall[]): void {
   const answers = runCalls(calls, lessor, new LeasedStore(store, lessor));
   const books = new Books();
   for (const [i, call] of calls.entries())
-    expect(answers[i], `How each change ended in ${describeCall(calls, i)}`).toEqual(
+    expect(answers[i], `The outcome of each change in ${describeCall(calls, i)}`).toEqual(
       books.run(call),
     );
   const { kvs } = store.range('a', { rangeEnd: fromKey });

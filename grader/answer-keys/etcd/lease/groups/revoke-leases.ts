@@ -16,7 +16,7 @@ function makeTwoLeases() {
 }
 
 export function checkRevoke(): void {
-  it('revoke deletes all keys of the lease at one revision (rule 7)', () => {
+  it("deletes all of a revoked lease's keys in one revision (rule 7)", () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, 'b', 'a', 'c');
     expect(parts.lessor.revoke(7), 'rule 7').toEqual({ revision: 5 });
@@ -27,7 +27,7 @@ export function checkRevoke(): void {
     );
   });
 
-  it('the keys are deleted in the order of their bytes (rule 8)', () => {
+  it('deletes the keys in byte order (rule 8)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, '😀', 'é', 'B', 'Ａ', 'ab', 'a');
     parts.lessor.revoke(7);
@@ -38,7 +38,7 @@ export function checkRevoke(): void {
     );
   });
 
-  it('revoke deletes nothing else: not the keys between, nor those of other leases (rule 7)', () => {
+  it('deletes neither the keys in between nor those on other leases (rule 7)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, 'a', 'c');
     putAndAttach(parts, 8, 'b');
@@ -47,10 +47,10 @@ export function checkRevoke(): void {
     const { kvs } = parts.store.range('\0', { rangeEnd: fromKey });
     const keys = kvs.map(({ key }) => key);
     expect(keys, 'Keys in the store after revoke(7), rule 7').toEqual(['a/', 'b']);
-    expect(parts.lessor.timeToLive(8, 0).keys, 'Keys of lease 8').toEqual(['b']);
+    expect(parts.lessor.timeToLive(8, 0).keys, 'Keys on lease 8').toEqual(['b']);
   });
 
-  it('revoke deletes all keys, however many and however long (rule 7)', () => {
+  it('deletes all the keys, however many or long they are (rule 7)', () => {
     const parts = makeTwoLeases();
     const keys = Array.from({ length: 300 }, (_, number) => `key ${number}`);
     const txn = parts.hidden.write();
@@ -62,10 +62,10 @@ export function checkRevoke(): void {
     );
     parts.lessor.revoke(7);
     const left = parts.store.range('k', { rangeEnd: fromKey }).count;
-    expect(left, 'Keys left of the 301 on lease 7, rule 7').toBe(0);
+    expect(left, 'Keys remaining out of the 301 on lease 7, rule 7').toBe(0);
   });
 
-  it('after revoke, the lease does not exist and its keys have no lease (rule 9)', () => {
+  it('removes a revoked lease and detaches its keys (rule 9)', () => {
     const parts = makeTwoLeases();
     const { lessor } = parts;
     putAndAttach(parts, 7, 'a');
@@ -75,7 +75,7 @@ export function checkRevoke(): void {
     expectRefused(() => lessor.revoke(7), 'LeaseNotFound', 'A second revoke(7)');
   });
 
-  it('a lease with the same id can be granted again, without the old keys (rule 9)', () => {
+  it('grants a revoked id again, without the old keys (rule 9)', () => {
     const parts = makeTwoLeases();
     const { lessor, store } = parts;
     putAndAttach(parts, 7, 'a');
@@ -89,19 +89,22 @@ export function checkRevoke(): void {
       keys: [],
     });
     lessor.revoke(7);
-    expect(store.range('a').count, 'Is "a" in the store? It was not on the new lease').toBe(1);
+    expect(
+      store.range('a').count,
+      'Is "a" in the store? It wasn\'t attached to the new lease',
+    ).toBe(1);
   });
 
-  it('a lease without keys in the store makes no revision, and is revoked like any other (rules 8 and 9)', () => {
+  it('revokes a lease with no keys in the store without creating a revision (rules 8 and 9)', () => {
     const { lessor, store } = makeTwoLeases();
     store.put('a', 'x');
-    expect(lessor.revoke(7), 'No key was on lease 7, rule 8').toEqual({ revision: 2 });
+    expect(lessor.revoke(7), 'No key was attached to lease 7, rule 8').toEqual({ revision: 2 });
     lessor.attach('gone', 8);
-    expect(lessor.revoke(8), 'Its only key is not in the store').toEqual({ revision: 2 });
+    expect(lessor.revoke(8), "The lease's only key isn't in the store").toEqual({ revision: 2 });
     expect(lessor.leaseOf('gone'), 'leaseOf("gone") after revoke(8), rule 9').toBe(0);
   });
 
-  it('revoke ends each write that it opens, once (rules 7 and 8)', () => {
+  it('ends every write that revoke opens, exactly once (rules 7 and 8)', () => {
     const hidden = new CountingStore();
     const lessor = new Lessor(hidden);
     const store = shown(hidden, 'store', lessor);
@@ -110,7 +113,7 @@ export function checkRevoke(): void {
     lessor.revoke(7);
     lessor.revoke(8);
     expectRefused(() => lessor.revoke(8), 'LeaseNotFound', 'A second revoke(8)');
-    expect(store.count(), 'Two leases were revoked, and one call was refused').toEqual({
+    expect(store.count(), 'Two leases were revoked, and one call was rejected').toEqual({
       opened: 2,
       ended: 2,
     });
@@ -118,23 +121,23 @@ export function checkRevoke(): void {
 }
 
 export function checkAttach(): void {
-  it('a key is only on the lease to which it was attached last (rule 6)', () => {
+  it('keeps a key only on the lease it was last attached to (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
     expect(lessor.leaseOf('a'), 'leaseOf("a") after attach("a", 8), rule 6').toBe(8);
-    expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 6').toEqual([]);
-    expect(lessor.timeToLive(8, 0).keys, 'Keys of lease 8, rule 6').toEqual(['a']);
+    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 6').toEqual([]);
+    expect(lessor.timeToLive(8, 0).keys, 'Keys on lease 8, rule 6').toEqual(['a']);
   });
 
-  it('a key that is attached to its lease again is on it once (rule 6)', () => {
+  it('lists a key once when it is attached to the same lease twice (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 7);
-    expect(lessor.timeToLive(7, 0).keys, 'Keys of lease 7, rule 6').toEqual(['a']);
+    expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 6').toEqual(['a']);
   });
 
-  it('the keys of other leases stay on them after a revoke (rule 9)', () => {
+  it("leaves other leases' keys attached after a revoke (rule 9)", () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
@@ -142,7 +145,7 @@ export function checkAttach(): void {
     expect(lessor.leaseOf('a'), 'leaseOf("a"), which has moved to lease 8, rule 9').toBe(8);
   });
 
-  it('a key that leaves its lease is not deleted with it (rules 6 and 7)', () => {
+  it("doesn't delete a key that has left the revoked lease (rules 6 and 7)", () => {
     const parts = makeTwoLeases();
     const { lessor, store } = parts;
     putAndAttach(parts, 7, 'a', 'b');
@@ -152,17 +155,17 @@ export function checkAttach(): void {
     expect(store.range('a', { rangeEnd: 'c' }).count, 'How many of a and b are left?').toBe(2);
   });
 
-  it('attach refuses a lease that does not exist, and the key stays where it was (rule 6)', () => {
+  it('rejects attaching to a nonexistent lease, and leaves the key where it was (rule 6)', () => {
     const { lessor } = makeTwoLeases();
     lessor.attach('a', 7);
     expectRefused(() => lessor.attach('a', 9), 'LeaseNotFound', 'attach("a", 9)');
-    expect(lessor.leaseOf('a'), 'leaseOf("a") after the refused attach, rule 6').toBe(7);
+    expect(lessor.leaseOf('a'), 'leaseOf("a") after the rejected attach, rule 6').toBe(7);
   });
 
-  it('a key can have any name (rules 6 and 7)', () => {
+  it('handles keys whatever their names (rules 6 and 7)', () => {
     const parts = makeTwoLeases();
     putAndAttach(parts, 7, '__proto__', 'constructor');
-    expect(parts.lessor.leaseOf('toString'), 'leaseOf a key that has no lease').toBe(0);
+    expect(parts.lessor.leaseOf('toString'), 'leaseOf for a key that has no lease').toBe(0);
     parts.lessor.revoke(7);
     expectEvents(
       parts.store.changes(4),

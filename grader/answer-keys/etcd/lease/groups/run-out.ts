@@ -4,7 +4,7 @@ import { expectRefused } from '../expectations.ts';
 import { grantAll, makeFollower, makeLeader, putAndAttach } from './make-parts.ts';
 
 export function checkExpired(): void {
-  it('a lease runs out in the very millisecond of its time, and not one earlier (rule 10)', () => {
+  it('expires a lease at exactly its expiry time, and not a millisecond earlier (rule 10)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 100);
     expect(lessor.expired(5099), 'Granted for 5 s at 100, rule 10').toEqual([]);
@@ -12,21 +12,21 @@ export function checkExpired(): void {
     expect(lessor.expired(9000), 'Granted for 5 s at 100, not revoked').toEqual([7]);
   });
 
-  it('each lease runs out at its own time, and they come in this order (rule 10)', () => {
+  it('expires each lease at its own time, and returns them in that order (rule 10)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [1, 30], [4, 10], [100, 20], [9, 20]);
-    expect(lessor.expired(10_000), 'Only 4 was granted for 10 s, rule 10').toEqual([4]);
-    expect(lessor.expired(30_000), 'All have run out, rule 10').toEqual([4, 9, 100, 1]);
+    expect(lessor.expired(10_000), 'Only lease 4 was granted for 10 s, rule 10').toEqual([4]);
+    expect(lessor.expired(30_000), 'All have expired, rule 10').toEqual([4, 9, 100, 1]);
   });
 
-  it('expired changes nothing: until revoke, the lease exists and has its keys (rule 10)', () => {
+  it('leaves a lease and its keys in place when expired is called (rule 10)', () => {
     const parts = makeLeader();
     const { lessor, store } = parts;
     lessor.grant(7, 5, 0);
     putAndAttach(parts, 7, 'a');
     lessor.expired(5000);
-    expect(lessor.expired(5000), 'The same question again, rule 10').toEqual([7]);
-    expect(lessor.has(7), 'has(7), which has run out, rule 10').toBe(true);
+    expect(lessor.expired(5000), 'The same call again, rule 10').toEqual([7]);
+    expect(lessor.has(7), 'has(7), which has expired, rule 10').toBe(true);
     expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 10').toBe(7);
     expect(store.range('a').count, 'Is "a" in the store? Only revoke deletes it').toBe(1);
     lessor.attach('b', 7);
@@ -36,18 +36,18 @@ export function checkExpired(): void {
     expect(lessor.expired(11_000), 'A new lease 7, granted for 5 s at 6000').toEqual([7]);
   });
 
-  it('a lease that has run out keeps its id and its keys until revoke (rule 10)', () => {
+  it("keeps an expired lease's id and keys until revoke (rule 10)", () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
-    expectRefused(() => lessor.grant(7, 5, 9000), 'LeaseExist', 'A grant of id 7 at 9000');
+    expectRefused(() => lessor.grant(7, 5, 9000), 'LeaseExist', 'A grant with id 7 at 9000');
     expect(lessor.timeToLive(7, 9000), 'rules 4 and 10').toMatchObject({
       grantedTtl: 5,
       keys: ['a'],
     });
   });
 
-  it('on a follower, nothing runs out (rule 11)', () => {
+  it('expires nothing on a follower (rule 11)', () => {
     const { lessor } = makeFollower();
     lessor.grant(7, 5, 0);
     expect(lessor.expired(1_000_000), 'This server was never promoted, rule 11').toEqual([]);
@@ -59,7 +59,7 @@ export function checkExpired(): void {
 }
 
 export function checkKeepAlive(): void {
-  it('keepAlive gives the full TTL again, counted from now (rules 12 and 13)', () => {
+  it('resets the full TTL on keepAlive, counting from now (rules 12 and 13)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 10, 0);
     expect(lessor.keepAlive(7, 4000), 'rule 13').toEqual({ id: 7, ttl: 10 });
@@ -68,37 +68,39 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(14_000), 'Kept alive at 4000 for 10 s, rule 12').toEqual([7]);
   });
 
-  it('keepAlive adds nothing up, however often it is called (rule 12)', () => {
+  it("doesn't accumulate time over repeated keepAlive calls (rule 12)", () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 10, 0);
     for (const _ of [1, 2, 3]) lessor.keepAlive(7, 1000);
     expect(lessor.expired(11_000), 'Kept alive three times at 1000, rule 12').toEqual([7]);
   });
 
-  it('the TTL that was granted counts, not the one that was asked for (rule 12)', () => {
+  it('renews with the granted TTL, not the requested one (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 1, 0);
-    expect(lessor.keepAlive(7, 1500), 'Asked for 1 s, granted for 2 s').toEqual({ id: 7, ttl: 2 });
+    expect(lessor.keepAlive(7, 1500), 'Requested 1 s, granted 2 s').toEqual({ id: 7, ttl: 2 });
     expect(lessor.expired(3499), 'Kept alive at 1500 for 2 s, rule 12').toEqual([]);
   });
 
-  it('keepAlive comes too late when the lease has run out, even if it still exists (rule 13)', () => {
+  it('rejects keepAlive for an expired lease, even if it still exists (rule 13)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [7, 5], [8, 5]);
     expect(lessor.keepAlive(8, 4999), 'One millisecond is left').toEqual({ id: 8, ttl: 5 });
     expectRefused(() => lessor.keepAlive(7, 5000), 'LeaseNotFound', 'keepAlive(7, 5000)');
-    expect(lessor.expired(5000), 'It was refused, so 7 has still run out').toEqual([7]);
+    expect(lessor.expired(5000), 'The keepAlive was rejected, so lease 7 is still expired').toEqual(
+      [7],
+    );
   });
 
-  it('a keepAlive that comes too late does not end the lease (rule 13)', () => {
+  it("doesn't revoke a lease when its keepAlive comes too late (rule 13)", () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.attach('a', 7);
     expectRefused(() => lessor.keepAlive(7, 9000), 'LeaseNotFound', 'keepAlive(7, 9000)');
-    expect(lessor.leaseOf('a'), 'leaseOf("a"), because a refused call changes nothing').toBe(7);
+    expect(lessor.leaseOf('a'), 'leaseOf("a"), because a rejected call changes nothing').toBe(7);
   });
 
-  it('keepAlive is refused for a lease that does not exist (rule 13)', () => {
+  it('rejects keepAlive for a nonexistent lease (rule 13)', () => {
     const { lessor } = makeLeader();
     expectRefused(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive before the grant');
     lessor.grant(7, 5, 0);
@@ -106,26 +108,26 @@ export function checkKeepAlive(): void {
     expectRefused(() => lessor.keepAlive(7, 0), 'LeaseNotFound', 'keepAlive after the revoke');
   });
 
-  it('keepAlive changes only its own lease (rules 12 and 13)', () => {
+  it('renews only the lease that keepAlive names (rules 12 and 13)', () => {
     const { lessor } = makeLeader();
     grantAll(lessor, [1, 10], [2, 10], [3, 10]);
     lessor.keepAlive(1, 2000);
-    expect(lessor.expired(10_000), 'Only 1 was kept alive').toEqual([2, 3]);
+    expect(lessor.expired(10_000), 'Only lease 1 was kept alive').toEqual([2, 3]);
   });
 
-  it('a lease of 30 days has not run out after a day (rule 10)', () => {
+  it("doesn't expire a 30-day lease after one day (rule 10)", () => {
     const { lessor } = makeLeader();
     const day = 24 * 3600;
     lessor.grant(7, 30 * day, 0);
     expect(lessor.expired(day * 1000), 'Granted for 30 days at 0, rule 10').toEqual([]);
   });
 
-  it('a lease of a year lasts a year, also when it is renewed (rules 10 and 12)', () => {
+  it('keeps a one-year lease for a year, including after a renewal (rules 10 and 12)', () => {
     const { lessor } = makeLeader();
     const [id, year] = [7_587_000_000_000_001, 31_536_000];
     lessor.grant(id, year, 0);
     lessor.attach('a', id);
-    expect(lessor.leaseOf('a'), 'leaseOf("a"). The id of a lease can have 16 digits').toBe(id);
+    expect(lessor.leaseOf('a'), 'leaseOf("a") (a lease id can have 16 digits)').toBe(id);
     expect(lessor.timeToLive(id, 1000).ttl, 'One second after the grant').toBe(year - 1);
     expect(lessor.expired(year * 1000 - 1), 'Granted for a year at 0, rule 10').toEqual([]);
     expect(lessor.keepAlive(id, 1000), 'rule 13').toEqual({ id, ttl: year });
@@ -134,7 +136,7 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(end), 'Kept alive at 1000 for a year, rule 12').toEqual([id]);
   });
 
-  it('now can be the time of a real clock, with 13 digits (rules 4, 10 and 12)', () => {
+  it('accepts a real 13-digit timestamp as now (rules 4, 10 and 12)', () => {
     const { lessor } = makeLeader();
     const now = 1_800_000_000_000;
     lessor.grant(7, 10, now);
@@ -146,7 +148,7 @@ export function checkKeepAlive(): void {
     expect(lessor.expired(2 * now), `${what}, and never revoked, rule 10`).toEqual([7]);
   });
 
-  it('one client calls again and again, and all others are silent (rules 10 and 13)', () => {
+  it("keeps one client's lease alive while all the others expire (rules 10 and 13)", () => {
     const { lessor } = makeLeader();
     const numbers = Array.from({ length: 1100 }, (_, index) => index + 1);
     batch(
@@ -158,27 +160,34 @@ export function checkKeepAlive(): void {
       numbers.map((second) => ['keepAlive', 7, second * 1000]),
     );
     const what =
-      'Of 1,100 leases for 5 s, all but one have run out. Lease 7 was kept alive each second';
+      'Of 1,100 leases for 5 s, all but one have expired. Lease 7 was renewed every second';
     expect(lessor.expired(1_100_000).length, what).toBe(1099);
   });
 }
 
 export function checkPromote(): void {
-  it('a new leader gives every lease its full TTL, and a little more (rule 12)', () => {
+  it('gives every lease its full TTL plus an extension on promote (rule 12)', () => {
     const { lessor } = makeFollower();
     lessor.grant(7, 10, 0);
     lessor.grant(8, 5, 3000);
     lessor.promote(9000, 1500);
-    expect(lessor.expired(15_499), 'promote(9000, 1500); 8 has 5 s and 1.5 s').toEqual([]);
-    expect(lessor.expired(15_500), 'promote(9000, 1500); 8 has 5 s and 1.5 s').toEqual([8]);
-    expect(lessor.keepAlive(7, 10_000), 'The 1.5 s were for the change only').toEqual({
+    expect(lessor.expired(15_499), 'After promote(9000, 1500), lease 8 has 5 s plus 1.5 s').toEqual(
+      [],
+    );
+    expect(lessor.expired(15_500), 'After promote(9000, 1500), lease 8 has 5 s plus 1.5 s').toEqual(
+      [8],
+    );
+    expect(
+      lessor.keepAlive(7, 10_000),
+      'The extra 1.5 s applied only to the leader change',
+    ).toEqual({
       id: 7,
       ttl: 10,
     });
     expect(lessor.expired(20_000), 'Kept alive at 10000 for 10 s').toEqual([8, 7]);
   });
 
-  it('a lease that had run out under the old leader lives again (rule 12)', () => {
+  it('revives a lease that expired under the old leader (rule 12)', () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 0);
     lessor.expired(6000);
@@ -187,11 +196,14 @@ export function checkPromote(): void {
     expect(lessor.expired(11_000), 'After promote(6000), rule 12').toEqual([7]);
   });
 
-  it('only the clock of the new leader counts, even if it shows an earlier time (rule 12)', () => {
+  it("uses only the new leader's clock, even if it shows an earlier time (rule 12)", () => {
     const { lessor } = makeLeader();
     lessor.grant(7, 5, 500_000);
     lessor.demote();
     lessor.promote(20_000);
-    expect(lessor.expired(25_000), 'promote(20000), so 5 s end at 25000, rule 12').toEqual([7]);
+    expect(
+      lessor.expired(25_000),
+      'After promote(20000), a 5 s lease expires at 25000, rule 12',
+    ).toEqual([7]);
   });
 }

@@ -6,7 +6,7 @@ import { expectEvents, expectRefused } from '../expectations.ts';
 import { grantAll, makeLeader } from './make-parts.ts';
 
 export function checkStories(): void {
-  it('a worker that falls silent is gone from the list of workers, with all that it wrote', () => {
+  it('removes a worker that goes silent, along with everything it wrote', () => {
     const { hidden, lessor, store } = makeLeader();
     const leased = new LeasedStore(hidden, lessor);
     grantAll(lessor, [1, 10], [2, 10]);
@@ -17,7 +17,7 @@ export function checkStories(): void {
 
     lessor.keepAlive(2, 6000);
     leased.put('workers/1/load', '90', { ignoreLease: true });
-    expect(lessor.expired(10_000), 'Only worker 2 has called since 0').toEqual([1]);
+    expect(lessor.expired(10_000), 'Only worker 2 has sent a keep-alive since 0').toEqual([1]);
     const { revision } = lessor.revoke(1);
     expectEvents(
       store.changes(revision),
@@ -25,12 +25,12 @@ export function checkStories(): void {
       'What a watcher sees when worker 1 is gone',
     );
     const workers = store.range('workers/', { rangeEnd: prefixEnd('workers/') });
-    expect(workers.kvs, 'Workers that are left').toMatchObject([{ key: 'workers/2' }]);
-    expect(store.range('results/1').count, 'Is the key without a lease left?').toBe(1);
+    expect(workers.kvs, 'Remaining workers').toMatchObject([{ key: 'workers/2' }]);
+    expect(store.range('results/1').count, 'Is the key without a lease still there?').toBe(1);
     expectRefused(() => lessor.keepAlive(1, 10_500), 'LeaseNotFound', 'Worker 1, back at 10500,');
   });
 
-  it('two servers that do the same have the same history, whoever leads', () => {
+  it('gives two servers the same history for the same calls, whichever is the leader', () => {
     const { hidden, lessor, store } = makeLeader();
     const otherStore = new MvccStore();
     const other = new Lessor(otherStore);
@@ -42,10 +42,10 @@ export function checkStories(): void {
     for (const { leased } of servers) leased.put('lock', 'mine', { lease: 7 });
     lessor.demote();
     other.promote(1_000_000);
-    expect(lessor.expired(6000), 'The old leader no longer decides').toEqual([]);
-    expect(other.expired(1_005_000), 'The new leader does').toEqual([7]);
+    expect(lessor.expired(6000), 'The old leader no longer expires leases').toEqual([]);
+    expect(other.expired(1_005_000), 'The new leader expires leases').toEqual([7]);
     for (const server of servers) server.lessor.revoke(7);
     expectEvents(store.changes(3), ['DELETE lock at 3'], 'What a watcher sees');
-    expect(store.changes(2), 'The changes of both servers').toEqual(otherStore.changes(2));
+    expect(store.changes(2), 'The changes on both servers').toEqual(otherStore.changes(2));
   });
 }

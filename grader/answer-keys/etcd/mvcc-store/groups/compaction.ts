@@ -5,50 +5,53 @@ import { callInRow, compact, deleteRange, makeStore, put, putKeys } from '../mak
 
 /** Rules 10 to 12. */
 export function testCompaction(): void {
-  it('what lies before the compacted revision can no longer be read, the rest can (rule 10)', () => {
+  it('rejects reads below the compacted revision, and allows the rest (rule 10)', () => {
     const store = makeStore(put('a', 'x'), put('a', 'y'), put('a', 'z'));
     expect(store.compact(3)).toEqual({ revision: 4 });
     const before = () => store.range('a', { revision: 2 });
     expectRefused(before, 'Compacted', 'A range below the compacted revision');
     expectValues(store.range('a', { revision: 3 }), ['y'], 'Values at the compacted revision');
-    expectValues(store.range('a', { revision: 4 }), ['z'], 'Values at the revision after it');
-    expectValues(store.range('a'), ['z'], 'Values now');
+    expectValues(store.range('a', { revision: 4 }), ['z'], 'Values at the next revision');
+    expectValues(store.range('a'), ['z'], 'Current values');
   });
 
-  it('a key that has not changed for long stays, with its version and createRevision (rule 12)', () => {
+  it('keeps a long-unchanged key, with its version and createRevision (rule 12)', () => {
     const store = makeStore(
       ...[put('old', 'x'), put('old', 'y'), ...putKeys('a', 'b')],
       ...[compact(5), put('old', 'z')],
     );
-    expect(store.range('old', { revision: 5 }).kvs, 'old at the compacted revision').toEqual([
+    expect(store.range('old', { revision: 5 }).kvs, 'Key "old" at the compacted revision').toEqual([
       { key: 'old', value: 'y', createRevision: 2, modRevision: 3, version: 2, lease: 0 },
     ]);
-    expect(store.range('old').kvs, 'old after one more put').toEqual([
+    expect(store.range('old').kvs, 'Key "old" after one more put').toEqual([
       { key: 'old', value: 'z', createRevision: 2, modRevision: 6, version: 3, lease: 0 },
     ]);
   });
 
-  it('keys of any name stay (rule 12)', () => {
+  it('keeps keys whatever their names (rule 12)', () => {
     const names = ['Key', '__proto__', 'constructor', 'key', 'toString'];
     const store = makeStore(...putKeys(...names), put('key', 'new'), compact(7));
     expectKeys(store.range('\0', { rangeEnd: fromKey }), names, 'Keys after the compaction');
   });
 
-  it('a key that was deleted before stays gone, and begins anew when it is put (rule 12)', () => {
+  it("doesn't bring back a deleted key, and recreates it on the next put (rule 12)", () => {
     const store = makeStore(put('a', 'x'), deleteRange('a'), put('b', 'y'), compact(4));
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Keys after the compaction');
     store.put('a', 'z');
-    expect(store.range('a').kvs[0], 'a put anew').toMatchObject({ createRevision: 5, version: 1 });
+    expect(store.range('a').kvs[0], 'Key "a" after it is recreated').toMatchObject({
+      createRevision: 5,
+      version: 1,
+    });
   });
 
-  it('a key that is deleted later can still be read at the compacted revision (rule 12)', () => {
+  it("still reads a key at the compacted revision if it's deleted later (rule 12)", () => {
     const store = makeStore(...putKeys('a', 'b'), deleteRange('a'), compact(3));
     const at = (revision: number) => store.range('a', { rangeEnd: fromKey, revision });
     expectKeys(at(3), ['a', 'b'], 'Keys at revision 3, the compacted one');
-    expectKeys(at(4), ['b'], 'Keys at revision 4, that of the deletion');
+    expectKeys(at(4), ['b'], 'Keys at revision 4, where the deletion happened');
   });
 
-  it('each key keeps one change up to the compacted revision, none if that is a deletion, and all after it (rule 12)', () => {
+  it("keeps each key's last change up to the compacted revision (unless it's a deletion) and all later ones (rule 12)", () => {
     const store = makeStore(
       ...['1', '2', '3'].map((value) => put('a', value)), // 2, 3, 4
       put('b', '1'), // 5
@@ -60,11 +63,11 @@ export function testCompaction(): void {
     store.compact(7);
     expect(
       store.versionCount,
-      "versionCount right after compact(7): a's last put and the three changes of c",
+      'versionCount right after compact(7): the last put to a and the three changes to c',
     ).toBe(4);
   });
 
-  it('of several changes that one write made to a key, the last one is kept (rule 12)', () => {
+  it('keeps the last of several changes that one write made to a key (rule 12)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('a', 'x'), put('a', 'y'));
@@ -74,28 +77,30 @@ export function testCompaction(): void {
     expect(store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
   });
 
-  it('a key that is deleted at the compacted revision stays gone (rules 10 and 12)', () => {
+  it("doesn't bring back a key that was deleted at the compacted revision (rules 10 and 12)", () => {
     const store = makeStore(put('a', 'x'), deleteRange('a'), compact(3));
     expectKeys(store.range('a'), [], 'Keys after the compaction');
-    expect(store.versionCount, 'versionCount: only the deletion can stay').toBeLessThanOrEqual(1);
+    expect(store.versionCount, 'versionCount: only the tombstone may remain').toBeLessThanOrEqual(
+      1,
+    );
     expect(store.put('b', 'x'), 'The next put').toEqual({ revision: 4 });
   });
 
-  it('a key that was deleted and put again keeps its second life (rule 12)', () => {
+  it('keeps a key that was deleted and recreated (rule 12)', () => {
     for (const revision of [3, 4]) {
       const store = makeStore(put('a', 'x'), deleteRange('a'), put('a', 'y'), compact(revision));
-      expect(store.range('a').kvs, `a after compact(${revision})`).toMatchObject([
+      expect(store.range('a').kvs, `Key "a" after compact(${revision})`).toMatchObject([
         { value: 'y', createRevision: 4, version: 1 },
       ]);
     }
   });
 
-  it('a key with an empty value stays, and so does its lease (rule 12)', () => {
+  it('keeps a key with an empty value, along with its lease (rule 12)', () => {
     const store = makeStore(put('a', '', { lease: 7 }), put('b', 'x'), compact(3));
     expect(store.range('a').kvs).toMatchObject([{ value: '', lease: 7 }]);
   });
 
-  it('a second compaction also drops what the first one has kept (rule 12)', () => {
+  it('also discards what an earlier compaction kept (rule 12)', () => {
     const store = makeStore(
       ...putKeys('a', 'b', 'c'),
       compact(4),
@@ -104,7 +109,7 @@ export function testCompaction(): void {
       put('d', 'x'),
       compact(7),
     );
-    expect(store.versionCount, 'versionCount: one change each of a, c and d').toBe(3);
+    expect(store.versionCount, 'versionCount: one change each for a, c and d').toBe(3);
     expectKeys(
       store.range('a', { rangeEnd: fromKey }),
       ['a', 'c', 'd'],
@@ -112,18 +117,22 @@ export function testCompaction(): void {
     );
   });
 
-  it('a compacted revision is refused for each key, also if it has not changed or does not exist (rule 10)', () => {
+  it("rejects a compacted revision even for a key that is unchanged or doesn't exist (rule 10)", () => {
     const store = makeStore(...putKeys('a', 'b', 'b'), compact(4));
     for (const key of ['a', 'c'])
       expectRefused(
         () => store.range(key, { revision: 3 }),
         'Compacted',
-        `A range of ${key} at revision 3`,
+        `A range for ${key} at revision 3`,
       );
-    expectKeys(store.range('a', { revision: 0 }), ['a'], 'Keys at revision 0, the present');
+    expectKeys(
+      store.range('a', { revision: 0 }),
+      ['a'],
+      'Keys at revision 0, which means the current one',
+    );
   });
 
-  it('what a compaction has kept can be replaced and deleted (rule 10)', () => {
+  it('can overwrite and delete keys that survived a compaction (rule 10)', () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'), put('c', 'z'), compact(4));
     expect(store.put('a', 'new', { prevKv: true }).prevKv).toMatchObject({
       value: 'x',
@@ -132,22 +141,22 @@ export function testCompaction(): void {
     expect(store.deleteRange('b')).toEqual({ revision: 6, deleted: 1 });
   });
 
-  it('compactRevision is 0 at first, then that of the last compaction (rule 10)', () => {
+  it('reports compactRevision as 0 at first, then as the latest compaction (rule 10)', () => {
     const store = makeStore(...putKeys('a', 'b'));
     expect(store.compactRevision, 'compactRevision before any compaction').toBe(0);
     store.compact(1);
     expect(store.compactRevision, 'compactRevision after compact(1)').toBe(1);
     store.compact(3);
-    expect(store.compactRevision, 'compactRevision after compact(3), the present').toBe(3);
+    expect(store.compactRevision, 'compactRevision after compact(3), the current revision').toBe(3);
   });
 
-  it('what is compacted already, or has not happened yet, cannot be compacted (rule 11)', () => {
+  it('rejects compacting an already compacted or future revision (rule 11)', () => {
     const store = makeStore(...putKeys('a', 'a', 'a'), compact(3));
     expectRefused(() => store.compact(3), 'Compacted', 'compact at compactRevision');
     expectRefused(() => store.compact(2), 'Compacted', 'compact below compactRevision');
     expectRefused(() => store.compact(0), 'Compacted', 'compact(0) after a compaction');
     expectRefused(() => store.compact(5), 'FutureRev', "compact above the store's revision");
-    expect(store.compactRevision, 'compactRevision after the refusals').toBe(3);
-    expect(store.versionCount, 'versionCount after the refusals').toBe(2);
+    expect(store.compactRevision, 'compactRevision after the rejected calls').toBe(3);
+    expect(store.versionCount, 'versionCount after the rejected calls').toBe(2);
   });
 }

@@ -20,7 +20,7 @@ import { type Operation, told, toldAll } from '../operations.ts';
 
 /** Rules 13 and 14, and then all rules together. */
 export function testReadingChanges(): void {
-  it('the changes come in the order in which they were made, from the given revision on (rule 13)', () => {
+  it('returns the changes from the given revision on, in order (rule 13)', () => {
     const store = makeStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));
     expect(store.changes(3)).toEqual([
       {
@@ -35,7 +35,7 @@ export function testReadingChanges(): void {
     expect(store.changes(2), 'All three changes, from revision 2 on').toHaveLength(3);
   });
 
-  it('a deletion tells its key and its revision, and nothing else (rule 13)', () => {
+  it('reports only the key and revision of a deletion (rule 13)', () => {
     const store = makeStore(
       ...[put('b', 'x', { lease: 7 }), put('a', 'y')],
       deleteRange('a', { rangeEnd: fromKey }),
@@ -47,7 +47,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('changes of one revision come in the order in which they were made (rule 13)', () => {
+  it('returns the changes within a revision in the order they were made (rule 13)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
@@ -61,23 +61,23 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('a key that one write changes several times has all these changes (rule 13)', () => {
+  it('returns every change when one write changes a key several times (rule 13)', () => {
     const store = makeStore();
     const txn = store.write();
     callInRow(txn, put('a', 'x'), put('a', 'y'));
     txn.end();
-    expect(store.changes(2), 'Changes of a write that put a twice').toMatchObject([
+    expect(store.changes(2), 'Changes from a write that put "a" twice').toMatchObject([
       { type: 'PUT', kv: { key: 'a', value: 'x', modRevision: 2, version: 1 } },
       { type: 'PUT', kv: { key: 'a', value: 'y', modRevision: 2, version: 2 } },
     ]);
   });
 
-  it('a put of an empty value is no deletion (rule 13)', () => {
+  it("doesn't report a put of an empty value as a deletion (rule 13)", () => {
     const store = makeStore(put('a', ''));
     expect(store.changes(1)).toMatchObject([{ type: 'PUT', kv: { key: 'a', version: 1 } }]);
   });
 
-  it('a key that does not exist gets no deletion (rules 7 and 13)', () => {
+  it("records no deletion for a key that doesn't exist (rules 7 and 13)", () => {
     const store = makeStore(
       ...putKeys('a', 'b'),
       deleteRange('a'),
@@ -86,7 +86,7 @@ export function testReadingChanges(): void {
     expect(store.changes(5)).toMatchObject([{ type: 'DELETE', kv: { key: 'b' } }]);
   });
 
-  it('a compaction keeps the later changes, in their order (rules 12 and 13)', () => {
+  it('keeps the changes after a compaction, in order (rules 12 and 13)', () => {
     const store = makeStore(...putKeys('a', 'b', 'b'), deleteRange('a'), put('b', 'y'), compact(3));
     expect(store.changes(4)).toMatchObject([
       { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
@@ -95,50 +95,50 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('there are no changes yet at a revision to come (rule 13)', () => {
+  it('returns no changes for a future revision (rule 13)', () => {
     const store = makeStore(put('a', 'x'));
     expect(store.changes(3), 'Changes from the next revision on').toEqual([]);
-    expect(store.changes(9), 'Changes from revision 9 on; the store is at 2').toEqual([]);
+    expect(store.changes(9), 'Changes from revision 9 on, with the store at 2').toEqual([]);
   });
 
-  it('changes up to the compacted revision are refused (rule 14)', () => {
+  it('rejects requests for changes at or below the compacted revision (rule 14)', () => {
     const store = makeStore();
     expectRefused(() => store.changes(0), 'Compacted', 'changes(0) before any compaction');
     callInRow(store, ...putKeys('a', 'a', 'a'), compact(3));
-    expectRefused(() => store.changes(2), 'Compacted', 'changes from below compactRevision on');
-    expectRefused(() => store.changes(3), 'Compacted', 'changes from compactRevision on');
+    expectRefused(() => store.changes(2), 'Compacted', 'changes starting below compactRevision');
+    expectRefused(() => store.changes(3), 'Compacted', 'changes starting at compactRevision');
     expect(store.changes(4), 'Changes after compactRevision').toMatchObject([
       { type: 'PUT', kv: { key: 'a', version: 3 } },
     ]);
   });
 
-  it('a reader that asks again gets what is new, also after a compaction (rule 13)', () => {
+  it('returns new changes to a reader that asks again, even after a compaction (rule 13)', () => {
     const store = makeStore(...putKeys('a', 'a'));
     expect(store.changes(4), 'Changes from the next revision on').toEqual([]);
     callInRow(store, put('b', 'new'), compact(3));
-    expect(store.changes(4), 'The same after a put of b and compact(3), rule 13').toMatchObject([
-      { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
-    ]);
+    expect(
+      store.changes(4),
+      'The same call after a put to b and compact(3), rule 13',
+    ).toMatchObject([{ type: 'PUT', kv: { key: 'b', modRevision: 4 } }]);
   });
 
-  it('a long history is read as a whole, and compacted as a whole (rule 13)', () => {
+  it('reads and compacts all of a long history (rule 13)', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     store.compact(3);
-    expect(store.changes(4).length, 'How many changes, after 1,100 puts and compact(3)').toBe(1098);
+    expect(store.changes(4).length, 'Number of changes after 1,100 puts and compact(3)').toBe(1098);
     store.compact(1101);
     expect(store.versionCount, 'versionCount after compact(1101), the last put, rule 12').toBe(1);
   });
 
-  it('a reader who was too slow lists anew and goes on from there (rule 14)', () => {
+  it('lets a reader that fell behind relist and continue from there (rule 14)', () => {
     const store = makeStore(...putKeys('a', 'b', 'a', 'c'), deleteRange('b'), compact(5));
-    const next =
-      'changes(3), asked for by a reader that has seen up to 2 of a store compacted at 5,';
+    const next = 'changes(3), from a reader at revision 2 of a store compacted at 5,';
     expectRefused(() => store.changes(3), 'Compacted', next);
 
     const { kvs, revision } = store.range('a', { rangeEnd: fromKey });
     const versions = kvs.map(({ key, version }) => [key, version]);
-    expect(versions, 'Keys and versions of the new list').toEqual([
+    expect(versions, 'Keys and versions in the new list').toEqual([
       ['a', 2],
       ['c', 1],
     ]);
@@ -148,7 +148,7 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('any calls give what a full copy of every revision gives', () => {
+  it('matches a model that copies every revision, for random calls', () => {
     const property = fc.property(casesOf(anyHistory, 25), (histories) => {
       for (const history of histories) expectModelAnswers(history);
     });
@@ -170,7 +170,7 @@ function expectModelAnswers(history: readonly Operation[]): void {
     expect(answers).toEqual(expected);
   } catch (error) {
     for (const [i, answer] of answers.entries())
-      expect(answer, `Asked: ${told(history, i)}`).toEqual(expected[i]);
+      expect(answer, `Call: ${told(history, i)}`).toEqual(expected[i]);
     throw error;
   }
   const after = `versionCount after these calls: ${toldAll(history)}`;

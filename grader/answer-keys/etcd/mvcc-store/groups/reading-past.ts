@@ -12,18 +12,18 @@ const sorts: RangeOptions['sort'][] = targets.flatMap((target) => [
 
 /** Rules 5 and 6. */
 export function testReadingPast(): void {
-  it('a key reads as it was at each revision (rule 5)', () => {
+  it('reads a key as it was at each revision (rule 5)', () => {
     const store = makeStore(put('a', 'x', { lease: 7 }), put('b', 'other'), put('a', 'y'));
     const first = { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 7 };
     const last = { key: 'a', value: 'y', createRevision: 2, modRevision: 4, version: 2, lease: 0 };
     const at = (revision: number) => store.range('a', { revision }).kvs;
-    expect(at(1), 'a read at revision 1').toEqual([]);
-    expect(at(2), 'a read at revision 2').toEqual([first]);
-    expect(at(3), 'a read at revision 3, which changed only b').toEqual([first]);
-    expect(at(4), 'a read at revision 4').toEqual([last]);
+    expect(at(1), 'Key "a" at revision 1').toEqual([]);
+    expect(at(2), 'Key "a" at revision 2').toEqual([first]);
+    expect(at(3), 'Key "a" at revision 3, which changed only b').toEqual([first]);
+    expect(at(4), 'Key "a" at revision 4').toEqual([last]);
   });
 
-  it('a range of keys reads as it was, and tells the revision of today (rule 5)', () => {
+  it('reads a range as it was, and reports the current revision (rule 5)', () => {
     const store = makeStore(...putKeys('a', 'b'), put('a', 'new'), ...putKeys('c'));
     const past = store.range('a', { rangeEnd: fromKey, revision: 3 });
     expectValues(past, ['value of a', 'value of b'], 'Values at revision 3');
@@ -31,13 +31,13 @@ export function testReadingPast(): void {
     expectKeys(store.range('a', { rangeEnd: fromKey, revision: 2 }), ['a'], 'Keys at revision 2');
   });
 
-  it('revision 0 is the present (rule 5)', () => {
+  it('treats revision 0 as the current revision (rule 5)', () => {
     const store = makeStore(put('a', 'x'), put('a', 'y'));
     const now = store.range('a', { revision: 0 });
-    expectValues(now, ['y'], 'Values read at revision 0, the present');
+    expectValues(now, ['y'], 'Values at revision 0, which means the current one');
   });
 
-  it('a range of the past is sorted, cut and counted like any other (rule 5)', () => {
+  it('sorts, limits and counts a past range like any other (rule 5)', () => {
     const texts: [string, string][] = [
       ['c', '2'],
       ['a', '3'],
@@ -67,32 +67,32 @@ export function testReadingPast(): void {
     expectRefused(() => store.range(''), 'EmptyKey', 'A range with an empty key');
   });
 
-  it('a revision that the store has not reached is refused (rule 6)', () => {
+  it("rejects a revision that the store hasn't reached (rule 6)", () => {
     const store = makeStore(put('a', 'x'));
     const now = store.range('a', { revision: 2 });
-    expectValues(now, ['x'], 'Values read at the present revision');
+    expectValues(now, ['x'], 'Values at the current revision');
     const ahead = () => store.range('a', { revision: 3 });
-    expectRefused(ahead, 'FutureRev', "A range at a revision above the store's");
+    expectRefused(ahead, 'FutureRev', 'A range at a future revision');
   });
 
-  it('a revision in the future is refused even if no key is found (rule 6)', () => {
+  it('rejects a future revision even if no key matches (rule 6)', () => {
     const store = makeStore(put('a', 'x'));
     expectRefused(
       () => store.range('b', { revision: 3 }),
       'FutureRev',
-      'A range of b, which was never put, at revision 3',
+      'A range for b, which was never put, at revision 3',
     );
   });
 
-  it('the first of many versions can still be read (rule 5)', () => {
+  it('still reads the first of many versions (rule 5)', () => {
     const store = makeStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     const [first] = store.range('a', { revision: 2 }).kvs;
-    expect(first?.version, 'Version of a at revision 2, after 1,100 puts of a').toBe(1);
-    expect(store.range('a').kvs[0]?.version, 'Version of a now').toBe(1100);
+    expect(first?.version, 'Version of "a" at revision 2, after 1,100 puts to it').toBe(1);
+    expect(store.range('a').kvs[0]?.version, 'Current version of "a"').toBe(1100);
   });
 
-  it('a list read page by page shows one moment, although others write meanwhile (rule 5)', () => {
+  it('gives a paginated list a consistent snapshot while others write (rule 5)', () => {
     const pods = '/registry/pods/';
     const rangeEnd = prefixEnd(pods);
     const store = makeStore(...putKeys(...['a', 'b', 'c', 'd'].map((name) => pods + name)));
@@ -104,7 +104,7 @@ export function testReadingPast(): void {
     const { revision } = first;
     const second = store.range(`${pods}b\0`, { rangeEnd, limit: 2, revision });
     const values = ['value of /registry/pods/c', 'value of /registry/pods/d'];
-    expectValues(second, values, 'Values of the second page, read at revision 5');
+    expectValues(second, values, 'Values on the second page, read at revision 5');
     expect(second, 'The second page').toMatchObject({ revision: 7, count: 2, more: false });
   });
 }

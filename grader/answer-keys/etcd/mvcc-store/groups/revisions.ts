@@ -6,7 +6,7 @@ import { callInRow, makeStore, put, putKeys } from '../make-store.ts';
 
 /** Rules 1 to 4. */
 export function testRevisions(): void {
-  it('an empty store is at revision 1, and each put makes the next revision (rule 1)', () => {
+  it('starts at revision 1, and creates the next revision on each put (rule 1)', () => {
     const store = makeStore();
     expect(store.revision).toBe(1);
     expect(store.put('a', 'x')).toEqual({ revision: 2 });
@@ -15,7 +15,7 @@ export function testRevisions(): void {
     expect(store.revision).toBe(4);
   });
 
-  it('a new key is created and modified at the revision of its put and has version 1 (rule 2)', () => {
+  it("gives a new key version 1, and its put's revision as createRevision and modRevision (rule 2)", () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'));
     expect(store.range('b')).toEqual({
       revision: 3,
@@ -25,64 +25,66 @@ export function testRevisions(): void {
     });
   });
 
-  it('a further put raises modRevision and version and leaves createRevision, even with the same value (rule 2)', () => {
+  it('updates modRevision and version but not createRevision on another put, even of the same value (rule 2)', () => {
     const store = makeStore(put('a', 'x'), put('b', 'y'));
     expect(store.put('a', 'x')).toEqual({ revision: 4 });
     expect(store.range('a').kvs).toEqual([
       { key: 'a', value: 'x', createRevision: 2, modRevision: 4, version: 2, lease: 0 },
     ]);
     store.put('a', 'x');
-    expect(store.range('a').kvs[0]?.version, 'Version of a after its third put').toBe(3);
+    expect(store.range('a').kvs[0]?.version, 'Version of "a" after its third put').toBe(3);
   });
 
-  it('a key has the lease of its last put, or none (rule 2)', () => {
+  it('gives a key the lease from its latest put, or none (rule 2)', () => {
     const store = makeStore(put('a', 'x', { lease: 7 }));
-    expect(store.range('a').kvs[0]?.lease, 'Lease of a after a put that names 7').toBe(7);
+    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put with lease 7').toBe(7);
     store.put('a', 'y');
-    expect(store.range('a').kvs[0]?.lease, 'Lease of a after a put that names none').toBe(0);
+    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put without a lease').toBe(0);
     const lease = 7_587_000_000_000_001;
     store.put('a', 'z', { lease });
-    expect(store.range('a').kvs[0]?.lease, 'Lease of a: its id can have 16 digits').toBe(lease);
+    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" (a lease id can have 16 digits)').toBe(
+      lease,
+    );
   });
 
-  it('put gives the key-value that it replaced, when asked to and when there was one (rule 3)', () => {
+  it('returns the replaced key-value when asked, if there was one (rule 3)', () => {
     const store = makeStore();
     expect(
       store.put('a', 'x', { lease: 7, prevKv: true }),
-      'A put of a new key replaces nothing, so there is no prevKv to give',
+      'Putting a new key replaces nothing, so there is no prevKv',
     ).toEqual({ revision: 2 });
     expect(store.put('a', 'y', { prevKv: true })).toEqual({
       revision: 3,
       prevKv: { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 7 },
     });
-    expect(store.put('a', 'z', { prevKv: false }), 'prevKv was not asked for').toEqual({
+    expect(store.put('a', 'z', { prevKv: false }), "prevKv wasn't requested").toEqual({
       revision: 4,
     });
     expect(
       store.put('a', 'z', { prevKv: true }).prevKv,
-      'prevKv of a put that sets the same value again',
+      'prevKv from a put that writes the same value again',
     ).toMatchObject({ value: 'z', modRevision: 4, version: 3 });
   });
 
-  it('an empty value is a value (rule 4)', () => {
+  it('accepts an empty value (rule 4)', () => {
     const store = makeStore(put('a', ''));
     expect(store.range('a')).toMatchObject({ count: 1, kvs: [{ key: 'a', value: '' }] });
     expect(
       store.put('a', 'x', { prevKv: true }).prevKv,
-      'prevKv of a put that replaces an empty value',
+      'prevKv from a put that replaces an empty value',
     ).toMatchObject({ value: '', version: 1 });
   });
 
-  it('put refuses an empty key and makes no revision (rule 4)', () => {
+  it('rejects a put with an empty key, and creates no revision (rule 4)', () => {
     const store = makeStore();
     expectRefused(() => store.put('', 'x'), 'EmptyKey', 'A put with an empty key');
-    expect(store.revision, 'Revision after the refused put').toBe(1);
+    expect(store.revision, 'Revision after the rejected put').toBe(1);
   });
 
-  it('keys that begin alike, or are called constructor, are keys like others', () => {
+  it('handles keys that share a prefix or are named constructor', () => {
     const store = makeStore(...putKeys('constructor', 'a', 'ab', '__proto__'));
-    expect(store.range('a').kvs, 'Found for a').toMatchObject([{ key: 'a', version: 1 }]);
-    expect(store.range('b').kvs, 'Found for b, which was never put').toEqual([]);
+    expect(store.range('a').kvs, 'Result for "a"').toMatchObject([{ key: 'a', version: 1 }]);
+    expect(store.range('b').kvs, 'Result for "b", which was never put').toEqual([]);
     const all = store.range('\0', { rangeEnd: fromKey });
     expectKeys(all, ['__proto__', 'a', 'ab', 'constructor']);
     expect(
@@ -93,27 +95,27 @@ export function testRevisions(): void {
     expect(first, 'The first put of toString').toEqual({ revision: 6 });
   });
 
-  it('texts that look alike are different keys, and values stay as they are', () => {
+  it('treats similar strings as different keys, and stores values unchanged', () => {
     const texts = ['key', 'Key', ' key', 'key ', 'key\n', 'key\0', ' ', 'k\u00e9y', 'ke\u0301y'];
     const store = makeStore(...texts.map((text) => put(text, text)));
     const found = callAll(texts.map((text) => ({ on: store, method: 'range', args: [text] })));
     for (const [i, text] of texts.entries())
-      expect((found[i] as RangeResponse).kvs, `Found for ${JSON.stringify(text)}`).toMatchObject([
+      expect((found[i] as RangeResponse).kvs, `Result for ${JSON.stringify(text)}`).toMatchObject([
         { key: text, value: text, version: 1 },
       ]);
   });
 
-  it('the puts of one write share one revision (rule 1)', () => {
+  it('gives all the puts in one write the same revision (rule 1)', () => {
     const store = makeStore(put('a', 'x'));
     const txn = store.write();
-    expect(txn.put('a', 'y'), 'The first put of the write').toEqual({ revision: 3 });
-    expect(txn.put('a', 'z', { prevKv: true }), 'The second put of the write').toMatchObject({
+    expect(txn.put('a', 'y'), 'The first put in the write').toEqual({ revision: 3 });
+    expect(txn.put('a', 'z', { prevKv: true }), 'The second put in the write').toMatchObject({
       revision: 3,
       prevKv: { value: 'y', version: 2 },
     });
     callInRow(txn, put('b', 'x'));
     expect(store.revision, "The store's revision before the write ends").toBe(2);
-    expect(txn.end(), 'What end() gives').toBe(3);
+    expect(txn.end(), 'The result of end()').toBe(3);
     expect(store.range('a', { rangeEnd: fromKey }).kvs).toMatchObject([
       { key: 'a', value: 'z', createRevision: 2, modRevision: 3, version: 3 },
       { key: 'b', createRevision: 3, modRevision: 3, version: 1 },

@@ -32,13 +32,13 @@ function expectComplete(one: Watched, id: number, logs: readonly LogEnd[]): void
   const own = logs[id - 1]!;
   const behind = logs.filter((log) => rank(log) <= rank(own)).length;
   const enough = behind > logs.length / 2 ? 'a majority' : `only ${behind}`;
-  const what = `Of ${logs.length} logs, how many are not ahead of that of leader ${id}, which ends with entry ${own.lastIndex} of term ${own.lastTerm}. ${lately(one)}`;
+  const what = `Leader ${id}'s log ends with entry ${own.lastIndex} of term ${own.lastTerm}. How many of the ${logs.length} logs are no more up to date than that? ${lately(one)}`;
   expect(enough, what).toBe('a majority');
 }
 
 /** Whole clusters in a bad network: what only many rules together bring about. */
 export function clusters(): void {
-  it('whatever is lost, doubled, late, cut or stopped: one vote a node, one leader a term', () => {
+  it('allows one vote per node and one leader per term, despite network faults and crashes', () => {
     const all = startClusters(plans());
     for (const { cluster } of all)
       cluster.network.weather = { loss: 0.05, duplication: 0.1, delay: [1, 3] };
@@ -46,7 +46,7 @@ export function clusters(): void {
     for (const one of all) expectSafe(one);
   });
 
-  it('no leader lacks what a majority has', () => {
+  it('never elects a leader whose log is behind a majority', () => {
     const dice = seededRandom(seed());
     const ended = plans().map((plan) => ({ ...plan, logs: randomLogs(plan.size, dice) }));
     const all = startClusters(ended);
@@ -57,7 +57,7 @@ export function clusters(): void {
     });
   });
 
-  it('once all is well there is a leader, and only one, and it stays', () => {
+  it('settles on a single stable leader once the cluster is healthy', () => {
     const all = startClusters(plans().slice(0, 4));
     const rates = { restart: 0, stop: 0.2, start: 0.1, part: 0.2, mend: 0.1 };
     runStorm(all, 8, rates);

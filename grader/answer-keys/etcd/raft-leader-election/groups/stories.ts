@@ -40,7 +40,7 @@ const expectLater = (term: number, before: number, one: Watched) => {
 
 /** What happens in a data center. */
 export function stories(): void {
-  it('the leader dies, the others choose another, and the old one comes back as a follower', () => {
+  it('elects a new leader when the old one crashes, and the old one rejoins as a follower', () => {
     const one = begin(3);
     const { cluster } = one;
     const old = elect(one);
@@ -52,12 +52,12 @@ export function stories(): void {
     expectStanding(
       cluster.node(old.id),
       { role: 'follower', leader: next.id, term: next.term },
-      `The old leader, back again. ${lately(one)}`,
+      `The old leader, after rejoining. ${lately(one)}`,
     );
     expectSafe(one);
   });
 
-  it('a leader that was cut off goes on in its old term, and steps down when it hears of the new one', () => {
+  it('keeps a partitioned leader in its old term until it sees the new one and steps down', () => {
     const one = begin(5);
     const { cluster } = one;
     const old = elect(one);
@@ -66,16 +66,18 @@ export function stories(): void {
       cluster.ids.filter((id) => id !== old.id),
     );
     runUntilLed([one], 2);
-    expect(one.leaders.get(old.id), `The term of the one cut off. ${lately(one)}`).toBe(old.term);
+    expect(one.leaders.get(old.id), `The term of the partitioned node. ${lately(one)}`).toBe(
+      old.term,
+    );
     cluster.network.mendAll();
     const next = elect(one);
-    const what = `Who leads; node ${old.id}, which was cut off, must not. ${lately(one)}`;
+    const what = `The leader, which must not be the partitioned node ${old.id}. ${lately(one)}`;
     expect(next.id, what).not.toBe(old.id);
     expectFollowed(one);
     expectSafe(one);
   });
 
-  it('two of four are candidates at once and split the votes: nobody wins until the next term', () => {
+  it('elects nobody until the next term when two of four nodes split the vote', () => {
     const nodeSteps = (id: number, calls: readonly Call[], at: number) => [
       { new: Election, args: [configOf({ id, voters: votersOf(4), seed: id })] },
       ...callsOn(at, calls),
@@ -116,27 +118,34 @@ export function stories(): void {
     const roles = valuesOf(batchAll(nodes.slice(0, 2).map((on) => ({ on, get: 'role' }))));
     expect(
       roles.map((role) => (role === 'leader' ? 'leader' : 'no leader')),
-      'What nodes 1 and 2 are, with two votes of four each',
+      'Roles of nodes 1 and 2, each with two of the four votes',
     ).toEqual(['no leader', 'no leader']);
     const again = give(one, ...lost).flat();
     arrive(arrive([...to(3, again), ...to(4, again)]));
-    expectStanding(one, { role: 'leader', term: 2 }, 'Node 1 with the votes of 3 and 4 in term 2');
+    expectStanding(
+      one,
+      { role: 'leader', term: 2 },
+      'Node 1, with votes from nodes 3 and 4 in term 2',
+    );
   });
 
-  it('with two of five stopped there is a leader; with three stopped nobody can win', () => {
+  it('elects a leader with two of five nodes stopped, but not with three', () => {
     const one = begin(5);
     one.cluster.stop(1);
     one.cluster.stop(2);
     const three = elect(one);
     one.cluster.stop(three.id);
     run([one], 12);
-    expect(one.leaders.size, `How many of the last two of five lead. ${lately(one)}`).toBe(0);
+    expect(
+      one.leaders.size,
+      `Number of leaders among the last two of five nodes. ${lately(one)}`,
+    ).toBe(0);
     one.cluster.start(1);
     elect(one);
     expectSafe(one);
   });
 
-  it('a node that was away and has an old log disturbs the others, but cannot win', () => {
+  it("doesn't let a returning node with an outdated log win, though it disrupts the others", () => {
     const full = { lastIndex: 5, lastTerm: 1 };
     const one = begin(3, [{ lastIndex: 2, lastTerm: 1 }, full, full]);
     const { cluster } = one;
@@ -146,7 +155,7 @@ export function stories(): void {
     cluster.network.mendAll();
     run([one], 2 * hasty.electionTick);
     const after = elect(one);
-    expect(after.id, `Who leads; node 1 lacks entries 3 to 5. ${lately(one)}`).not.toBe(1);
+    expect(after.id, `The leader (node 1 is missing entries 3 to 5). ${lately(one)}`).not.toBe(1);
     expectLater(after.term, before.term, one);
     expectFollowed(one);
     expectSafe(one);

@@ -6,7 +6,7 @@ import { expectSameLives, recordedLives } from '../lives.ts';
 
 /** Whole clusters in a bad network. */
 export function clusters(): void {
-  it('whatever a network does, each call gives what the rules say', () => {
+  it('follows the rules on every call, whatever the network does', () => {
     const plans = [
       { size: 5, electionTick: 3 },
       { size: 4, electionTick: 5 },
@@ -14,7 +14,7 @@ export function clusters(): void {
     expectSameLives(Replication, recordedLives(plans));
   });
 
-  it('no safety property is ever broken, and all logs become one when the network is calm again', () => {
+  it('never violates a safety property, and converges once the network recovers', () => {
     const plans = [
       { size: 3, electionTick: 3 },
       { size: 4, electionTick: 5 },

@@ -6,7 +6,7 @@ import { startLeader } from '../nodes.ts';
 
 /** Rules 7 to 9. */
 export function leading(): void {
-  it('a new leader appends an entry without data and sends it to the others (rule 7)', () => {
+  it('appends an empty entry on becoming the leader, and sends it to the others (rule 7)', () => {
     const node = new Replication(1, [1, 2, 3]);
     const about = { index: 0, logTerm: 0, entries: [empty(1, 5)] };
     expectMessages(
@@ -15,35 +15,35 @@ export function leading(): void {
       'Sent by node 1, the leader of term 5',
     );
     expect(node.entries, 'Entries').toEqual([empty(1, 5)]);
-    expect(node.commit, 'Commit index before anybody has answered').toBe(0);
+    expect(node.commit, 'Commit index before any response').toBe(0);
   });
 
-  it('its first appends begin after the log that it has, and name the end of it (rules 7 and 9)', () => {
+  it("starts its first appends after its existing log, and identifies that log's last entry (rules 7 and 9)", () => {
     const entries = logOf(1, 3);
     const node = new Replication(1, [1, 2, 3], { entries, commit: 1, applied: 0 });
     const about = { index: 2, logTerm: 3, entries: [empty(3, 5)], commit: 1 };
     expectMessages(
       node.becomeLeader(5),
       [app({ to: 2, ...about }), app({ to: 3, ...about })],
-      'Sent by the new leader of a log of 2 entries, the last of term 3',
+      'Sent by a new leader whose log has 2 entries, the last from term 3',
     );
     expect(node.entries, 'Entries').toEqual([...entries, empty(3, 5)]);
   });
 
-  it('a proposal becomes the next entry, of the present term, and goes to all others (rules 8 and 9)', () => {
+  it('appends a proposal in the current term, and sends it to all the others (rules 8 and 9)', () => {
     const node = startLeader(logOf(1), 1);
     const entries = [empty(2, 5), { index: 3, term: 5, data: 'x' }];
     const about = { index: 1, logTerm: 1, entries, commit: 1 };
     expectMessages(
       node.propose('x'),
       [app({ to: 2, ...about }), app({ to: 3, ...about })],
-      'Sent because of the proposal: it, and what nobody has answered yet',
+      'Sent after the proposal (the new entry and all unacknowledged ones)',
     );
     expect(node.entries, 'Entries').toEqual([...logOf(1), ...entries]);
     expect([node.lastIndex, node.lastTerm], 'Last index and its term').toEqual([3, 5]);
   });
 
-  it('entries without an answer are sent again with the next proposal (rule 9)', () => {
+  it('resends unacknowledged entries with the next proposal (rule 9)', () => {
     const node = startLeader(logOf(1));
     node.propose('x');
     const entries = [
@@ -55,22 +55,22 @@ export function leading(): void {
     expectMessages(
       node.propose('y'),
       [app({ to: 2, ...about }), app({ to: 3, ...about })],
-      'Sent because of the second proposal, nothing having been answered',
+      'Sent after the second proposal, with no responses so far',
     );
   });
 
-  it('each proposal is an entry, also with the same data or with none (rule 8)', () => {
+  it('appends every proposal, even with duplicate or empty data (rule 8)', () => {
     const node = startLeader();
     callAll(
       ['x', 'x', '', '', ' X\n'].map((data) => ({ on: node, method: 'propose', args: [data] })),
     );
     expect(
       node.entries.map(({ data }) => data),
-      'Data of the entries',
+      'The data in the entries',
     ).toEqual(['', 'x', 'x', '', '', ' X\n']);
   });
 
-  it('the nodes of a cluster can have any numbers (rules 7 and 8)', () => {
+  it('supports arbitrary node ids (rules 7 and 8)', () => {
     const node = new Replication(7, [3, 7, 2 ** 32 + 7]);
     const about = { from: 7, index: 0, logTerm: 0, entries: [empty(1, 5)] };
     expectMessages(
@@ -80,7 +80,7 @@ export function leading(): void {
     );
   });
 
-  it('a node that leads again begins with everybody at the end of its log (rule 7)', () => {
+  it('resets every peer to the end of its log when it becomes the leader again (rule 7)', () => {
     const node = startLeader(logOf(1));
     node.becomeFollower(6, 3);
     const entries = [empty(3, 6), { index: 4, term: 6, data: 'x' }];
@@ -89,7 +89,7 @@ export function leading(): void {
     expectMessages(
       node.becomeLeader(7),
       [app({ to: 2, ...about }), app({ to: 3, ...about })],
-      'Sent by node 1, leader again, in term 7',
+      'Sent by node 1, the leader again in term 7',
     );
   });
 }

@@ -22,61 +22,61 @@ const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
 
 /** Rules 10 to 12. */
 export function peers(): void {
-  it('after an answer, the next MsgApp begins after the entries that were taken (rule 10)', () => {
+  it('starts the next MsgApp after the entries that a peer has accepted (rule 10)', () => {
     const node = ofFive([]);
     node.step(accept(1));
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
       sentTo2(node.propose('x')),
       [app({ index: 1, logTerm: 5, entries: [entry] })],
-      'Sent to node 2, which has taken entry 1',
+      'Sent to node 2, which has accepted entry 1',
     );
   });
 
-  it('a peer that has answered and still lacks entries gets them at once (rule 11)', () => {
+  it('immediately sends a responding peer the entries it is still missing (rule 11)', () => {
     const node = ofFive([]);
     node.propose('x');
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
       node.step(accept(1)),
       [app({ index: 1, logTerm: 5, entries: [entry] })],
-      'Sent because node 2 has taken entry 1 of 2',
+      'Sent after node 2 has accepted entry 1 of 2',
     );
   });
 
-  it('a peer that has everything gets nothing (rule 11)', () => {
+  it('sends nothing to a peer that has everything (rule 11)', () => {
     const node = ofFive([]);
     node.propose('x');
-    expectMessages(node.step(accept(2)), [], 'Sent because node 2 has taken both entries');
+    expectMessages(node.step(accept(2)), [], 'Sent after node 2 has accepted both entries');
   });
 
-  it('an answer can tell of less than the leader has guessed (rule 10)', () => {
+  it('handles a response that reports less than the leader assumed (rule 10)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
       node.step(accept(1)),
       [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), empty(3, 5)] })],
-      'Sent because node 2 has taken entry 1 of 3, rule 10',
+      'Sent after node 2 has accepted entry 1 of 3, rule 10',
     );
   });
 
-  it('each peer has its own match and next (rule 10)', () => {
+  it('tracks match and next separately for each peer (rule 10)', () => {
     const node = ofFive(logOf(1));
     node.step(accept(2));
     node.step(refuse(1, 0, 0, { from: 4 }));
     expectMessages(
       node.step(showLife(3)),
       [app({ to: 3, index: 1, logTerm: 1, entries: [empty(2, 5)] })],
-      'Sent to node 3, after answers of the nodes 2 and 4',
+      'Sent to node 3, after responses from nodes 2 and 4',
     );
   });
 
-  it('an old answer is ignored, also when it tells of less (rule 10)', () => {
+  it('ignores a stale response, including one with a lower index (rule 10)', () => {
     const node = ofFive([]);
     node.propose('x');
     node.step(accept(2));
     node.propose('y');
-    expectMessages(node.step(accept(2)), [], 'Sent because of the same answer again');
-    expectMessages(node.step(accept(1)), [], 'Sent because of an answer that was overtaken');
+    expectMessages(node.step(accept(2)), [], 'Sent after a duplicate response');
+    expectMessages(node.step(accept(1)), [], 'Sent after a response that was overtaken');
     const entry = { index: 4, term: 5, data: 'z' };
     expectMessages(
       sentTo2(node.propose('z')),
@@ -85,7 +85,7 @@ export function peers(): void {
     );
   });
 
-  it('a refusal takes the leader back to what its hint names (rule 12)', () => {
+  it('backs up to the hinted entry after a rejection (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1));
     expectMessages(
       node.step(refuse(3, 1, 1)),
@@ -94,7 +94,7 @@ export function peers(): void {
     );
   });
 
-  it('and further, if its own entries there are of a later term than the hint (rule 12)', () => {
+  it('backs up further if its own entries there have a later term than the hint (rule 12)', () => {
     const node = ofFive(logOf(1, 3, 3, 3, 4, 4, 4));
     expectMessages(
       node.step(refuse(7, 6, 2)),
@@ -105,11 +105,11 @@ export function peers(): void {
           entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), empty(8, 5)],
         }),
       ],
-      'Sent to node 2, which has term 2 at index 6: from index 2 on the leader has terms 3 and 4',
+      'Sent to node 2, which has term 2 at index 6 (from index 2 on, the leader has terms 3 and 4)',
     );
   });
 
-  it('a peer whose log shares nothing gets the whole log (rule 12)', () => {
+  it('sends the whole log to a peer that shares none of it (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
       node.step(refuse(2, 0, 0)),
@@ -118,96 +118,104 @@ export function peers(): void {
     );
   });
 
-  it('a refusal goes on from where the last one ended (rule 12)', () => {
+  it('continues backing up from where the last rejection left off (rule 12)', () => {
     const node = ofFive(logOf(1, 2, 3, 4));
     node.step(refuse(4, 3, 3));
     expectMessages(
       node.step(refuse(3, 2, 1)),
       [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), empty(5, 5)] })],
-      'Sent to node 2, which has refused index 3 as well',
+      'Sent to node 2, which has rejected index 3 as well',
     );
   });
 
-  it('a refusal of something not asked last is old and ignored (rule 12)', () => {
+  it('ignores a rejection of anything but the latest append (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1, 1));
     node.step(refuse(4, 2, 1));
-    expectMessages(node.step(refuse(4, 2, 1)), [], 'Sent because of the same refusal again');
-    expectMessages(node.step(refuse(1, 0, 0)), [], 'Sent because of a refusal never asked for');
+    expectMessages(node.step(refuse(4, 2, 1)), [], 'Sent after a duplicate rejection');
+    expectMessages(
+      node.step(refuse(1, 0, 0)),
+      [],
+      'Sent after a rejection of an append that was never sent',
+    );
     const entries = [...entriesFrom(3, 1, 1), empty(5, 5)];
     expectMessages(
       node.step(showLife()),
       [app({ index: 2, logTerm: 1, entries })],
-      'Sent to node 2 after the ignored refusals: the same as before them',
+      'Sent to node 2 after the ignored rejections, which should change nothing',
     );
   });
 
-  it('a refusal of what the peer has taken meanwhile is old and ignored (rule 12)', () => {
+  it('ignores a rejection of entries that the peer has since accepted (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
     node.step(accept(2));
     expectMessages(
       node.step(refuse(2, 1, 1)),
       [],
-      'Sent because of a refusal of index 2, which node 2 has taken',
+      'Sent after a rejection of index 2, which node 2 has accepted',
     );
     expectMessages(
       node.step(showLife()),
       [app({ index: 2, logTerm: 1, entries: [empty(3, 5)] })],
-      'Sent to node 2, which has taken 2 entries',
+      'Sent to node 2, which has accepted 2 entries',
     );
   });
 
-  it('a peer that answers a heartbeat and lacks entries gets them again (rule 11)', () => {
+  it('resends missing entries to a peer that responds to a heartbeat (rule 11)', () => {
     const node = ofFive(logOf(1));
     expectMessages(
       node.step(showLife()),
       [app({ index: 1, logTerm: 1, entries: [empty(2, 5)] })],
-      'Sent to node 2, which lives and has not answered the append',
+      "Sent to node 2, which is alive but hasn't responded to the append",
     );
     node.step(accept(2));
     expectMessages(node.step(showLife()), [], 'Sent to node 2, which has everything');
   });
 
-  it('a leader goes back as often as a peer refuses (rule 12)', () => {
+  it('backs up as many times as a peer rejects (rule 12)', () => {
     const terms = Array.from({ length: 12 }, (_, i) => i + 1);
     const node = new Replication(1, [1, 2, 3], { entries: logOf(...terms), commit: 0, applied: 0 });
     node.becomeLeader(13);
     const refused = terms.toReversed().map((at) => refuse(at, at - 1, at - 1, { term: 13 }));
     const gave = callAll(refused.map((each) => ({ on: node, method: 'step', args: [each] })));
     const indexes = (gave as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
-    const what = 'index of each MsgApp after refusals of the indexes 12 down to 1, rule 12';
+    const what = 'index of each MsgApp after rejections of indexes 12 down to 1, rule 12';
     expect(indexes, what).toEqual(refused.map(({ rejectHint }) => rejectHint));
   });
 
-  it('a node that is no voter gets no answer', () => {
+  it("sends nothing to a node that isn't a voter", () => {
     const node = ofFive(logOf(1));
-    expectMessages(node.step(accept(1, { from: 9 })), [], 'Sent to node 9, a stranger');
-    expectMessages(node.step(refuse(1, 0, 0, { from: 9 })), [], 'Sent to node 9, a stranger');
-    expectMessages(node.step(showLife(9)), [], 'Sent to node 9, a stranger');
+    expectMessages(node.step(accept(1, { from: 9 })), [], "Sent to node 9, which isn't a voter");
+    expectMessages(
+      node.step(refuse(1, 0, 0, { from: 9 })),
+      [],
+      "Sent to node 9, which isn't a voter",
+    );
+    expectMessages(node.step(showLife(9)), [], "Sent to node 9, which isn't a voter");
   });
 
-  it('a node that was leader before its restart does not lead after it', () => {
+  it("doesn't act as the leader after a restart", () => {
     const node = new Replication(1, [1, 2, 3], { entries: logOf(5), commit: 0, applied: 0 });
-    expectMessages(node.step(showLife()), [], 'Sent because of an answer to a heartbeat');
+    expectMessages(node.step(showLife()), [], 'Sent after a heartbeat response');
   });
 
-  it('a node that does not lead any more ignores answers', () => {
+  it('ignores responses once it is no longer the leader', () => {
     const node = startLeader(logOf(1));
     node.becomeFollower(6, 0);
     const late = { term: 6 };
     expectMessages(
       node.step(refuse(1, 0, 0, late)),
       [],
-      'Sent because of a refusal, which told of term 6',
+      'Sent after a rejection that reported term 6',
     );
     expectMessages(
       node.step({ ...showLife(), term: 6 }),
       [],
-      'Sent because of a late sign of life',
+      'Sent after a late heartbeat response',
     );
     expect(node.commit, 'Commit index').toBe(0);
   });
 
-  it('one refusal skips a whole term, on either side (rule 12)', () => {
+  it('skips a whole term per rejection, in either log (rule 12)', () => {
     const cases = [
       { leads: [1, 3, 3, 3, 4, 4, 4, 4], follows: [1, 1, 1, 1, 2, 2], most: 1 },
       { leads: [1, 2, 2, 2, 2, 2, 2, 2], follows: [1, 2, 2, 3, 3, 4, 4, 4], most: 1 },
@@ -224,13 +232,13 @@ export function peers(): void {
       expect(other.entries, `Log of the follower that had terms ${follows}`).toEqual(node.entries);
       expect(
         refusals(sent),
-        `Refusals until logs of terms ${leads} and ${follows} agree: at most ${most}`,
+        `Rejections until the logs with terms ${leads} and ${follows} match (at most ${most})`,
       ).toBeLessThanOrEqual(most);
     }
   });
 
   for (const { name, terms } of figure7.followers)
-    it(`Figure 7 ${name}: it ends with the leader's log`, () => {
+    it(`repairs the log of Figure 7's follower ${name}`, () => {
       const node = new Replication(1, [1, 2, 3], {
         entries: logOf(...figure7.leader),
         commit: 0,
@@ -245,6 +253,6 @@ export function peers(): void {
       expect(other.entries, 'Log of the follower, compared with the leader’s').toEqual(
         node.entries,
       );
-      expect(refusals(sent), 'Refusals before they agree').toBeLessThanOrEqual(1);
+      expect(refusals(sent), 'Rejections before the logs match').toBeLessThanOrEqual(1);
     });
 }

@@ -24,31 +24,31 @@ function figure8() {
 
 /** What the paper and the lesson tell. */
 export function stories(): void {
-  it('Figure 8 (c), (d): an entry of term 2 on three of five is not committed, and may yet be overwritten', () => {
+  it("doesn't commit a term 2 entry on three of five nodes, which may still be overwritten (Figure 8 c, d)", () => {
     const { s1, s3, s5 } = figure8();
-    expect(termsOf(s3.entries), 'Terms of S3, which has got entry 2 from S1').toEqual([1, 2]);
+    expect(termsOf(s3.entries), 'Terms of S3, which received entry 2 from S1').toEqual([1, 2]);
     expect(s1.commit, 'Commit index of S1, leader of term 4, when three of five have entry 2').toBe(
       1,
     );
     s5.becomeLeader(5);
     const [again] = s5.step(refuse(2, 2, 2, { from: 3, to: 5, term: 5 }));
     s3.step(again!);
-    expect(s3.entries, 'Log of S3 after S5 has won term 5: entry 2 is the one of term 3').toEqual(
+    expect(s3.entries, 'Log of S3 after S5 wins term 5 (entry 2 is the one from term 3)').toEqual(
       s5.entries,
     );
-    expect(s3.takeCommitted(), 'What S3 was told to apply meanwhile').toEqual([]);
+    expect(s3.takeCommitted(), 'What S3 was told to apply in the meantime').toEqual([]);
   });
 
-  it('Figure 8 (e): once an entry of term 4 is on three of five, all before it is committed', () => {
+  it('commits all earlier entries once a term 4 entry is on three of five nodes (Figure 8 e)', () => {
     const { s1 } = figure8();
     s1.step(accept(3, { term: 4 }));
-    expect(s1.commit, 'Commit index of S1 when two of five have entry 3, of term 4').toBe(1);
+    expect(s1.commit, 'Commit index of S1 when two of five have entry 3, from term 4').toBe(1);
     s1.step(accept(3, { from: 3, term: 4 }));
     expect(s1.commit, 'Commit index of S1 when three of five have it').toBe(3);
-    expect(termsOf(s1.takeCommitted()), 'Terms of what S1 applies').toEqual([2, 4]);
+    expect(termsOf(s1.takeCommitted()), 'Terms of the entries that S1 applies').toEqual([2, 4]);
   });
 
-  it('a leader that was cut off comes back: its unfinished entries give way to those of the later term', () => {
+  it("replaces a returning leader's uncommitted entries with those from the later term", () => {
     const old = startLeader(logOf(1), 1);
     old.takeCommitted();
     old.propose('never agreed');
@@ -63,7 +63,7 @@ export function stories(): void {
     old.becomeFollower(6, 2);
     const ask = next.step({ type: 'MsgHeartbeatResp', from: 1, to: 2, term: 6 });
     for (const message of ask) for (const answer of old.step(message)) next.step(answer);
-    expect(old.entries, 'Log of the old leader, compared with that of the new one').toEqual(
+    expect(old.entries, "The old leader's log, compared with the new leader's").toEqual(
       next.entries,
     );
     expect(
@@ -72,7 +72,7 @@ export function stories(): void {
     ).toEqual(['', 'agreed']);
   });
 
-  it('a follower that was away for a long time has everything after one answer', () => {
+  it('catches up a long-absent follower after one response', () => {
     const node = startLeader();
     const writes = Array.from({ length: 20 }, (_, i) => [
       { on: node, method: 'propose', args: [`write ${i + 1}`] },
@@ -84,6 +84,6 @@ export function stories(): void {
     const answers = sent.flatMap((message) => away.step(message));
     for (const answer of answers) for (const last of node.step(answer)) away.step(last);
     expect(away.entries, 'Log of the follower, compared with the leader’s').toEqual(node.entries);
-    expect(away.commit, 'Its commit index, the leader being at 21').toBe(21);
+    expect(away.commit, "The follower's commit index, with the leader at 21").toBe(21);
   });
 }

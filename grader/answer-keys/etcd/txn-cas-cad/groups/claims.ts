@@ -27,7 +27,7 @@ export function testClaims(): void {
   };
   const lost = (owner: string) => server.store.deleteRange(`jobs/${owner}`);
 
-  it('whileHeld carries out its operations as long as the claim stands (rule 16)', () => {
+  it('runs the operations of whileHeld as long as the claim is valid (rule 16)', () => {
     const anna = claimOf('anna');
     server.store.put('jobs/anna', 'still here');
     expect(whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')])).toMatchObject({
@@ -35,40 +35,40 @@ export function testClaims(): void {
       succeeded: true,
       responses: [{ revision: 4 }, { count: 1 }],
     });
-    expect(valueIn(server, 'report'), 'Value of report afterwards').toBe('by anna');
+    expect(valueIn(server, 'report'), 'Value of "report" afterward').toBe('by anna');
   });
 
-  it('a release ends the claim, held or waiting (rule 17)', () => {
+  it('releases a claim, whether it is held or waiting (rule 17)', () => {
     const [anna, ben] = [claimOf('anna'), claimOf('ben')];
     claimOf('cleo');
-    expect(release(server.etcd, ben), 'Release of a claim that waits').toBe(true);
-    expect(release(server.etcd, anna), 'Release of a claim that is held').toBe(true);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/cleo']);
+    expect(release(server.etcd, ben), 'Releasing a waiting claim').toBe(true);
+    expect(release(server.etcd, anna), 'Releasing a held claim').toBe(true);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/cleo']);
   });
 
-  it('a release deletes one key, not those that begin alike (rule 17)', () => {
+  it('releases only its own key, not others with the same prefix (rule 17)', () => {
     const ann = claimOf('ann');
     claimOf('anna');
-    expect(release(server.etcd, ann), 'Release of the claim of ann').toBe(true);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
+    expect(release(server.etcd, ann), "Releasing ann's claim").toBe(true);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
-  it('a claim that is gone cannot be released (rule 17)', () => {
+  it("doesn't release a claim that is gone (rule 17)", () => {
     const anna = claimOf('anna');
     lost('anna');
     expect(release(server.etcd, anna)).toBe(false);
-    expect(server.store.revision, "The store's revision afterwards").toBe(3);
+    expect(server.store.revision, "The store's revision afterward").toBe(3);
   });
 
-  it('a release leaves a later claim of the same owner alone (rules 15 and 17)', () => {
+  it("doesn't release a later claim by the same owner (rules 15 and 17)", () => {
     const before = claimOf('anna');
     lost('anna');
     claimOf('anna');
-    expect(release(server.etcd, before), 'Release of the claim that was lost').toBe(false);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
+    expect(release(server.etcd, before), 'Releasing the lost claim').toBe(false);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
-  it('whileHeld asks for the claim also if it only reads, or has no operations (rule 16)', () => {
+  it('checks the claim in whileHeld even with only reads, or no operations (rule 16)', () => {
     const anna = claimOf('anna');
     lost('anna');
     const refused = { succeeded: false };
@@ -76,32 +76,32 @@ export function testClaims(): void {
     expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(refused);
   });
 
-  it('whileHeld is a single request (rule 17)', () => {
+  it('sends a single request for whileHeld (rule 17)', () => {
     const anna = claimOf('anna');
     server.requests = 0;
     whileHeld(server.etcd, anna, [put('report', 'by anna')]);
-    expect(server.requests, 'Requests made, rule 17').toBe(1);
+    expect(server.requests, 'Requests sent, rule 17').toBe(1);
   });
 
-  it('a claim still stands when its key has been written again (rule 15)', () => {
+  it('treats a claim as valid after its key is updated (rule 15)', () => {
     const anna = claimOf('anna');
     server.store.put('jobs/anna', 'still here');
     expect(release(server.etcd, anna), 'The release, rules 15 and 17').toBe(true);
   });
 
-  it('a release is a single request (rule 17)', () => {
+  it('sends a single request for release (rule 17)', () => {
     const before = claimOf('anna');
     server.requests = 0;
     server.meanwhile(() => {
       lost('anna');
       server.store.put('jobs/anna', 'a new session');
     });
-    expect(release(server.etcd, before), 'Release of a claim lost just before').toBe(false);
-    expect(server.requests, 'Requests made').toBe(1);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['jobs/anna']);
+    expect(release(server.etcd, before), 'Releasing a claim that was just lost').toBe(false);
+    expect(server.requests, 'Requests sent').toBe(1);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
-  it('whoever has lost the lock without noticing writes nothing (rules 15 and 16)', () => {
+  it('writes nothing for an owner that has lost the lock without noticing (rules 15 and 16)', () => {
     const anna = claimOf('anna');
     lost('anna');
     claimOf('ben');
@@ -110,12 +110,12 @@ export function testClaims(): void {
     claimOf('anna');
     expect(
       whileHeld(server.etcd, anna, late),
-      'With the lost claim, after anna has queued again',
+      'Using the lost claim, after anna has rejoined the queue',
     ).toMatchObject({ succeeded: false });
-    expect(server.store.range('report').count, 'Count of report afterwards').toBe(0);
+    expect(server.store.range('report').count, 'Number of "report" keys afterward').toBe(0);
   });
 
-  it('a leader that slept through its own deposition does no harm (rules 15 and 16)', () => {
+  it('stops a leader that was replaced while asleep from doing any harm (rules 15 and 16)', () => {
     const anna = acquire(server.etcd, 'leader', 'anna', 7);
     const ben = acquire(server.etcd, 'leader', 'ben', 8);
     const cleo = acquire(server.etcd, 'leader', 'cleo', 9);
@@ -123,15 +123,15 @@ export function testClaims(): void {
 
     // Her lease runs out while she sleeps; etcd deletes what is attached to it.
     const gone = server.store.deleteRange('leader/anna').revision;
-    expect(ben.waitFor, 'What ben watches for').toMatchObject({ key: 'leader/anna' });
+    expect(ben.waitFor, 'What ben is watching for').toMatchObject({ key: 'leader/anna' });
     expect(
       server.store
         .changes(ben.waitFor?.startRevision ?? 1)
         .filter(({ kv }) => kv.key === ben.waitFor?.key),
-      'What his watch tells him',
+      "What ben's watch reports",
     ).toMatchObject([{ type: 'DELETE', kv: { modRevision: gone } }]);
     const next = acquire(server.etcd, 'leader', 'ben', 8);
-    expect(next, 'The claim of ben now').toMatchObject({
+    expect(next, "ben's current claim").toMatchObject({
       held: true,
       createRevision: ben.createRevision,
     });
@@ -141,22 +141,22 @@ export function testClaims(): void {
     expect(late.succeeded, 'Whether anna could still write').toBe(false);
     expect(release(server.etcd, anna), 'Whether anna had anything to release').toBe(false);
     expect(valueIn(server, 'plan'), 'The plan').toBe('by ben');
-    expect(cleo.waitFor?.key, 'Key that cleo has watched all the time').toBe('leader/ben');
+    expect(cleo.waitFor?.key, 'The key that cleo has been watching all along').toBe('leader/ben');
     expect(holder(server.etcd, 'leader'), 'The leader').toBe('ben');
   });
 
-  it('an etcd that has lived for long has large revisions', () => {
+  it('handles the large revisions of a long-running etcd', () => {
     server = new Server(acquire, new OldStore());
     const anna = acquire(server.etcd, 'jobs', 'anna');
     const ben = acquire(server.etcd, 'jobs', 'ben');
     expect(ben.waitFor?.startRevision, 'startRevision for ben').toBe(age + 4);
     const swap = compareAndSwap(server.etcd, 'jobs/anna', anna.createRevision, 'busy');
-    expect(swap, 'The swap by anna').toEqual({ succeeded: true, revision: age + 4 });
-    expect(whileHeld(server.etcd, anna, []).succeeded, 'Does the claim of anna stand?').toBe(true);
-    expect(release(server.etcd, anna), 'The release by anna').toBe(true);
+    expect(swap, "anna's swap").toEqual({ succeeded: true, revision: age + 4 });
+    expect(whileHeld(server.etcd, anna, []).succeeded, "Is anna's claim valid?").toBe(true);
+    expect(release(server.etcd, anna), "anna's release").toBe(true);
   });
 
-  it('a lock on your own transactions works as on those of etcd', () => {
+  it("runs a lock on your own txn just as on etcd's", () => {
     const { store } = server;
     const own = { txn: (asked: TxnRequest) => txn(store, asked) };
     const anna = acquire(own, 'jobs', 'anna');

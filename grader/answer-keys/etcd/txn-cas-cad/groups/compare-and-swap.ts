@@ -10,21 +10,21 @@ export function testCompareAndSwap(): void {
     server = new Server(acquire);
   });
 
-  it('a swap writes if the key has not changed since the given modRevision (rule 5)', () => {
+  it("swaps the value if the key hasn't changed since the given modRevision (rule 5)", () => {
     server.store.put('a', 'x');
     expect(compareAndSwap(server.etcd, 'a', 2, 'y')).toEqual({ succeeded: true, revision: 3 });
     expect(server.store.range('a').kvs).toMatchObject([{ value: 'y', version: 2 }]);
   });
 
-  it('what a swap writes is attached to no lease (rule 5)', () => {
+  it('attaches no lease to a swapped key (rule 5)', () => {
     server.store.put('a', 'x', { lease: 7 });
     compareAndSwap(server.etcd, 'a', 2, 'y');
-    expect(server.store.range('a').kvs, 'The key afterwards').toMatchObject([
+    expect(server.store.range('a').kvs, 'The key afterward').toMatchObject([
       { value: 'y', lease: 0 },
     ]);
   });
 
-  it('a swap that comes too late writes nothing, and gives what is there instead (rules 5 and 7)', () => {
+  it('writes nothing and returns the current key-value when a swap is stale (rules 5 and 7)', () => {
     server.store.put('a', 'x');
     server.store.put('a', 'theirs');
     server.store.put('b', 'x');
@@ -40,10 +40,10 @@ export function testCompareAndSwap(): void {
         lease: 0,
       },
     });
-    expect(valueIn(server, 'a'), 'Value of a afterwards').toBe('theirs');
+    expect(valueIn(server, 'a'), 'Value of "a" afterward').toBe('theirs');
   });
 
-  it('the same value again is not the same version: A, B, A has changed (rule 5)', () => {
+  it('rejects a swap after the value changed and changed back (ABA) (rule 5)', () => {
     for (const value of ['A', 'B', 'A']) server.store.put('a', value);
     expect(compareAndSwap(server.etcd, 'a', 2, 'C')).toMatchObject({
       succeeded: false,
@@ -51,7 +51,7 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('a key deleted and made again is not the same, though value and version are (rule 5)', () => {
+  it('rejects a swap on a recreated key, even with the same value and version (rule 5)', () => {
     server.store.put('a', 'x');
     server.store.deleteRange('a');
     server.store.put('a', 'x');
@@ -61,7 +61,7 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('with modRevision 0 a swap creates the key, and only if it does not exist (rule 5)', () => {
+  it("creates the key with modRevision 0, but only if it doesn't exist (rule 5)", () => {
     expect(compareAndSwap(server.etcd, 'a', 0, 'mine')).toEqual({ succeeded: true, revision: 2 });
     expect(compareAndSwap(server.etcd, 'a', 0, 'again')).toMatchObject({
       succeeded: false,
@@ -69,42 +69,42 @@ export function testCompareAndSwap(): void {
     });
   });
 
-  it('a swap of a key that is gone fails and has nothing to show (rules 5 and 7)', () => {
+  it('fails a swap on a deleted key, with no current key-value (rules 5 and 7)', () => {
     server.store.put('a', 'x');
     server.store.deleteRange('a');
     expect(compareAndSwap(server.etcd, 'a', 2, 'y')).toEqual({ succeeded: false, revision: 3 });
-    expect(server.store.range('a').count, 'Count of a afterwards').toBe(0);
+    expect(server.store.range('a').count, 'Number of "a" keys afterward').toBe(0);
   });
 
-  it('what is there can have an empty value, and is never another key (rule 7)', () => {
+  it('returns current even if its value is empty, and never for another key (rule 7)', () => {
     server.store.put('a', '');
     server.store.put('web-2', 'x');
-    expect(compareAndSwap(server.etcd, 'a', 9, 'mine'), 'A swap of a').toMatchObject({
+    expect(compareAndSwap(server.etcd, 'a', 9, 'mine'), 'A swap on "a"').toMatchObject({
       succeeded: false,
       current: { key: 'a', value: '', modRevision: 2 },
     });
     expect(
       compareAndSwap(server.etcd, 'web', 3, 'mine'),
-      'A swap of web, which does not exist',
+      'A swap on "web", which doesn\'t exist',
     ).toEqual({ succeeded: false, revision: 3 });
   });
 
-  it('compareAndDelete deletes a key that holds the given value (rule 6)', () => {
+  it('deletes a key that holds the given value (rule 6)', () => {
     server.store.put('a', 'mine');
     server.store.put('b', 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine')).toEqual({ succeeded: true, revision: 4 });
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['b']);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['b']);
   });
 
-  it('compareAndDelete deletes one key, not those that begin alike (rule 6)', () => {
+  it('deletes only the given key, not others with the same prefix (rule 6)', () => {
     for (const key of ['a', 'a/', 'a/b', 'ab']) server.store.put(key, 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine').succeeded).toBe(true);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['a/', 'a/b', 'ab']);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['a/', 'a/b', 'ab']);
     compareAndDelete(server.etcd, 'a/', 'mine');
-    expect(keysOf(server.store), 'Keys after the deletion of a/, rule 6').toEqual(['a/b', 'ab']);
+    expect(keysOf(server.store), 'Keys after deleting a/, rule 6').toEqual(['a/b', 'ab']);
   });
 
-  it('compareAndDelete leaves a key that holds another value, and gives it (rules 6 and 7)', () => {
+  it('keeps and returns a key that holds a different value (rules 6 and 7)', () => {
     server.store.put('a', 'theirs');
     expect(compareAndDelete(server.etcd, 'a', 'mine')).toMatchObject({
       succeeded: false,
@@ -113,26 +113,26 @@ export function testCompareAndSwap(): void {
     });
     expect(
       compareAndDelete(server.etcd, 'a', 'theirs\n').succeeded,
-      'A value that differs only in a line break',
+      'A value that differs only by a line break',
     ).toBe(false);
-    expect(keysOf(server.store), 'Keys afterwards').toEqual(['a']);
+    expect(keysOf(server.store), 'Keys afterward').toEqual(['a']);
   });
 
-  it('a key that does not exist holds no value, not even the empty one (rules 6 and 7)', () => {
+  it("doesn't treat a missing key as holding an empty value (rules 6 and 7)", () => {
     expect(compareAndDelete(server.etcd, 'a', '')).toEqual({ succeeded: false, revision: 1 });
     server.store.put('a', '');
     expect(compareAndDelete(server.etcd, 'a', '')).toEqual({ succeeded: true, revision: 3 });
   });
 
-  it('each is a single request, so that nobody can come between (rule 8)', () => {
+  it('sends a single request per call, so nobody can act in between (rule 8)', () => {
     server.store.put('a', 'x');
     server.meanwhile(() => server.store.put('a', 'theirs'));
     expect(
       compareAndSwap(server.etcd, 'a', 2, 'mine'),
-      'A swap whose key is changed just before the request arrives',
+      'A swap whose key changes just before the request arrives',
     ).toMatchObject({ succeeded: false, current: { value: 'theirs' } });
     compareAndDelete(server.etcd, 'a', 'x');
     compareAndDelete(server.etcd, 'a', 'theirs');
-    expect(server.requests, 'Requests made for one swap and two deletions').toBe(3);
+    expect(server.requests, 'Requests sent for one swap and two deletions').toBe(3);
   });
 }

@@ -16,18 +16,18 @@ export function testLockQueue(): void {
     for (const owner of owners) server.store.put(`jobs/${owner}`, '');
   }
 
-  it('whoever comes first holds the lock (rules 12 and 13)', () => {
+  it('gives the lock to the first owner (rules 12 and 13)', () => {
     expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
       key: 'jobs/anna',
       createRevision: 2,
       held: true,
     });
-    expect(server.store.range('\0', all).kvs, 'All keys afterwards').toMatchObject([
+    expect(server.store.range('\0', all).kvs, 'All keys afterward').toMatchObject([
       { key: 'jobs/anna', value: '', version: 1, lease: 0 },
     ]);
   });
 
-  it('whoever comes next waits, and is told which key to watch and from where on (rule 14)', () => {
+  it('makes the next owner wait, with a key to watch and a start revision (rule 14)', () => {
     queued('anna');
     server.store.put('other', 'x');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
@@ -38,7 +38,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('everybody watches only the one before, so a release wakes one (rule 14)', () => {
+  it('has each owner watch only the key ahead, so a release wakes just one (rule 14)', () => {
     const names = ['anna', 'ben', 'cleo', 'dan'];
     const claims = names.map((name) => acquire(server.etcd, 'jobs', name));
     expect(
@@ -47,7 +47,7 @@ export function testLockQueue(): void {
     ).toEqual([undefined, 'jobs/anna', 'jobs/ben', 'jobs/cleo']);
   });
 
-  it('a queue can be long (rule 14)', () => {
+  it('handles a long queue (rule 14)', () => {
     attachCalls(() => [
       'store.put("jobs/worker-0", ""), and the same up to worker-109',
       'acquire(etcd, "jobs", "anna"), twice',
@@ -60,32 +60,32 @@ export function testLockQueue(): void {
     }
   });
 
-  it('revisions are numbers, not texts: 9 comes before 10 (rules 13 and 14)', () => {
+  it('compares revisions as numbers, so 9 comes before 10 (rules 13 and 14)', () => {
     for (let i = 0; i < 7; i++) server.store.put('other', 'x');
     queued('anna');
     expect(acquire(server.etcd, 'jobs', 'ben').held, 'held for ben, rule 13').toBe(false);
   });
 
-  it('the order is that of coming, not that of names (rules 13 and 14)', () => {
+  it('orders the queue by arrival, not by name (rules 13 and 14)', () => {
     queued('zoe', 'ben');
     expect(acquire(server.etcd, 'jobs', 'anna').waitFor?.key, 'Key that anna watches').toBe(
       'jobs/ben',
     );
   });
 
-  it('the order is that of creation, whoever writes to a key later (rules 13 and 14)', () => {
+  it('orders the queue by creation, even if a key is updated later (rules 13 and 14)', () => {
     queued('anna', 'ben');
     server.store.put('jobs/anna', 'still here');
-    expect(acquire(server.etcd, 'jobs', 'anna'), 'Claim of anna').toMatchObject({
+    expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
       createRevision: 2,
       held: true,
     });
-    expect(acquire(server.etcd, 'jobs', 'ben'), 'Claim of ben').toMatchObject({
+    expect(acquire(server.etcd, 'jobs', 'ben'), "ben's claim").toMatchObject({
       waitFor: { key: 'jobs/anna' },
     });
   });
 
-  it('asking again changes nothing and keeps the place (rule 12)', () => {
+  it("changes nothing and keeps the owner's place on a repeated acquire (rule 12)", () => {
     queued('anna', 'ben', 'cleo');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
       key: 'jobs/ben',
@@ -94,10 +94,10 @@ export function testLockQueue(): void {
       waitFor: { key: 'jobs/anna', startRevision: 5 },
     });
     expect(acquire(server.etcd, 'jobs', 'anna')).toMatchObject({ createRevision: 2, held: true });
-    expect(server.store.revision, "The store's revision afterwards").toBe(4);
+    expect(server.store.revision, "The store's revision afterward").toBe(4);
   });
 
-  it('when the key before is gone, asking again gives the lock (rule 13)', () => {
+  it('grants the lock on a repeated acquire once the key ahead is gone (rule 13)', () => {
     queued('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
@@ -107,7 +107,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('when somebody in the middle gives up, the next one waits for the one before that (rule 14)', () => {
+  it('waits for the next key ahead when someone in the middle gives up (rule 14)', () => {
     queued('anna', 'ben', 'cleo');
     server.store.deleteRange('jobs/ben');
     expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({
@@ -116,7 +116,7 @@ export function testLockQueue(): void {
     });
   });
 
-  it('whoever has lost the place queues at the end (rules 12 and 14)', () => {
+  it('sends an owner that lost its place to the back of the queue (rules 12 and 14)', () => {
     queued('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
@@ -127,12 +127,12 @@ export function testLockQueue(): void {
     });
   });
 
-  it('a lock whose name begins alike is another lock (rules 12 to 14)', () => {
+  it('keeps locks separate when their names share a prefix (rules 12 to 14)', () => {
     for (const key of ['jobs2/anna', 'job/ben', 'jobs']) server.store.put(key, '');
     expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({ held: true });
   });
 
-  it('the name of a lock can have slashes (rules 12 to 14)', () => {
+  it('allows slashes in a lock name (rules 12 to 14)', () => {
     const lock = 'locks/dev/jobs';
     acquire(server.etcd, lock, 'anna');
     expect(acquire(server.etcd, lock, 'ben')).toEqual({
@@ -143,9 +143,9 @@ export function testLockQueue(): void {
     });
   });
 
-  it('an owner whose name begins or ends alike is another owner (rules 12 to 14)', () => {
+  it('keeps owners separate when their names share a prefix or suffix (rules 12 to 14)', () => {
     queued('joanna', 'annabel');
-    expect(acquire(server.etcd, 'jobs', 'anna'), 'Claim of anna').toMatchObject({
+    expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
       createRevision: 4,
       held: false,
       waitFor: { key: 'jobs/annabel' },
@@ -153,11 +153,11 @@ export function testLockQueue(): void {
     const pod = 'a-pod-whose-name-is-as-long-as-those-of-deployments-can-be-5d8f7c9b6d';
     queued('team/ben', `${pod}-x`);
     const claim = acquire(server.etcd, 'jobs', `${pod}-y`);
-    expect(claim.waitFor?.key, 'Key before that of the second Pod').toBe(`jobs/${pod}-x`);
-    expect(acquire(server.etcd, 'jobs', 'ben').createRevision, 'Place of ben').toBe(8);
+    expect(claim.waitFor?.key, "The key ahead of the second Pod's").toBe(`jobs/${pod}-x`);
+    expect(acquire(server.etcd, 'jobs', 'ben').createRevision, "ben's place in the queue").toBe(8);
   });
 
-  it('the name of an owner stays as it is (rule 12)', () => {
+  it("uses the owner's name unchanged (rule 12)", () => {
     queued('system:node/web');
     expect(acquire(server.etcd, 'jobs', 'system:node/Web'), 'rules 12 to 14').toEqual({
       key: 'jobs/system:node/Web',
@@ -167,16 +167,18 @@ export function testLockQueue(): void {
     });
   });
 
-  it('leases make no difference to who waits for whom (rule 14)', () => {
+  it('ignores leases when deciding who waits for whom (rule 14)', () => {
     queued('anna');
     const ben = acquire(server.etcd, 'jobs', 'ben', 7);
-    expect(ben.waitFor?.key, 'Key that ben watches; anna has no lease, rule 14').toBe('jobs/anna');
+    expect(ben.waitFor?.key, 'Key that ben watches (anna has no lease), rule 14').toBe('jobs/anna');
     server.store.deleteRange('jobs/anna');
     const cleo = acquire(server.etcd, 'jobs', 'cleo', 7);
-    expect(cleo.waitFor?.key, 'Key that cleo watches; ben has her lease, rule 14').toBe('jobs/ben');
+    expect(cleo.waitFor?.key, 'Key that cleo watches (she and ben share a lease), rule 14').toBe(
+      'jobs/ben',
+    );
   });
 
-  it('the claim is attached to the lease, if there is one (rule 12)', () => {
+  it('attaches the claim to the lease, if there is one (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
     expect(server.store.range('jobs/anna').kvs[0]?.lease, 'Lease of the key').toBe(7);
     const lease = 7_587_000_000_000_001;
@@ -184,20 +186,20 @@ export function testLockQueue(): void {
     expect(server.store.range('jobs/ben').kvs[0]?.lease, 'Lease of the key').toBe(lease);
   });
 
-  it('asking again with another lease changes nothing (rule 12)', () => {
+  it('changes nothing on a repeated acquire with a different lease (rule 12)', () => {
     acquire(server.etcd, 'jobs', 'anna', 7);
     acquire(server.etcd, 'jobs', 'anna', 8);
-    expect(server.store.range('jobs/anna').kvs, 'The key afterwards, rule 12').toMatchObject([
+    expect(server.store.range('jobs/anna').kvs, 'The key afterward, rule 12').toMatchObject([
       { lease: 7, version: 1 },
     ]);
   });
 
-  it('to queue is a single request, so that nobody can come between (rule 12)', () => {
+  it('sends a single request to join the queue, so nobody can act in between (rule 12)', () => {
     server.meanwhile(() => server.store.put('jobs/ben', ''));
     expect(
       acquire(server.etcd, 'jobs', 'anna'),
-      'Claim of anna, when ben queues just before her request arrives',
+      "anna's claim, when ben joins the queue just before her request arrives",
     ).toMatchObject({ held: false, waitFor: { key: 'jobs/ben' } });
-    expect(server.requests, 'Requests made').toBe(1);
+    expect(server.requests, 'Requests sent').toBe(1);
   });
 }

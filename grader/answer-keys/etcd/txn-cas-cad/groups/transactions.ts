@@ -20,14 +20,14 @@ export function testTransactions(): void {
   function expectRefusedWhole(asked: TxnRequest, code: EtcdErrorCode, what: string): void {
     const before = hidden.range('\0', all);
     expectRefused(() => txn(hidden, asked), code, what);
-    expect(hidden.left(), 'Writes that were opened and not ended').toBe(0);
-    expect(hidden.range('\0', all), 'All keys after the refused transaction').toEqual(before);
+    expect(hidden.left(), 'Writes that were opened but never ended').toBe(0);
+    expect(hidden.range('\0', all), 'All keys after the rejected transaction').toEqual(before);
     store.put('later', 'y');
     const keys = new Set([...before.kvs.map(({ key }) => key), 'later']);
-    expect(keysOf(store), "All keys after somebody else's next put").toEqual([...keys]);
+    expect(keysOf(store), "All keys after another client's next put").toEqual([...keys]);
   }
 
-  it('without conditions the success branch runs, and each operation has its response (rules 1 and 2)', () => {
+  it('runs the success branch when there are no conditions, with a response per operation (rules 1 and 2)', () => {
     store.put('a', 'x');
     const asked = request({ success: [put('b', 'y'), get('a'), del('a')], failure: [put('c')] });
     expect(txn(hidden, asked)).toEqual({
@@ -44,25 +44,25 @@ export function testTransactions(): void {
         { revision: 3, deleted: 1 },
       ],
     });
-    expect(keysOf(store), 'Keys afterwards').toEqual(['b']);
+    expect(keysOf(store), 'Keys afterward').toEqual(['b']);
   });
 
-  it('success runs only if all conditions hold (rule 1)', () => {
+  it('runs the success branch only if all conditions hold (rule 1)', () => {
     store.put('a', 'x');
     const asked = (compare: Compare[]) =>
       request({ compare, success: [put('yes')], failure: [put('no')] });
-    expect(txn(hidden, asked([present('a'), absent('b')])).succeeded, 'The field succeeded').toBe(
+    expect(txn(hidden, asked([present('a'), absent('b')])).succeeded, 'The succeeded field').toBe(
       true,
     );
-    expect(txn(hidden, asked([present('a'), present('b')])).succeeded, 'The field succeeded').toBe(
+    expect(txn(hidden, asked([present('a'), present('b')])).succeeded, 'The succeeded field').toBe(
       false,
     );
-    expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded, 'The field succeeded').toBe(
+    expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded, 'The succeeded field').toBe(
       false,
     );
   });
 
-  it('if a condition does not hold the failure branch runs, and it may write too (rule 1)', () => {
+  it("runs the failure branch if a condition doesn't hold, and lets it write (rule 1)", () => {
     store.put('a', 'x');
     const asked = request({
       compare: [absent('a')],
@@ -74,16 +74,16 @@ export function testTransactions(): void {
       succeeded: false,
       responses: [{ revision: 3 }, { revision: 3, count: 1 }],
     });
-    expect(keysOf(store), 'Keys afterwards').toEqual(['a', 'no']);
+    expect(keysOf(store), 'Keys afterward').toEqual(['a', 'no']);
   });
 
-  it('conditions are about the store as it was before the transaction (rule 1)', () => {
+  it('evaluates conditions against the store as it was before the transaction (rule 1)', () => {
     const asked = request({ compare: [absent('a')], success: [put('a')], failure: [get('a')] });
     expect(txn(hidden, asked), 'The first time').toMatchObject({ succeeded: true, revision: 2 });
     expect(txn(hidden, asked), 'The second time').toMatchObject({ succeeded: false, revision: 2 });
   });
 
-  it('every condition looks at its own key (rule 1)', () => {
+  it('evaluates each condition against its own key (rule 1)', () => {
     store.put('a', 'x');
     store.put('b', 'y');
     const value = (key: string, than: string): Compare => ({
@@ -107,11 +107,11 @@ export function testTransactions(): void {
     store.put('web-2', 'x');
     expect(
       txn(hidden, request({ compare: [absent('web'), absent('constructor')] })).succeeded,
-      'web and constructor do not exist, but web-2 does',
+      "web and constructor don't exist, but web-2 does",
     ).toBe(true);
   });
 
-  it('all changes share one revision (rule 2)', () => {
+  it('gives all changes the same revision (rule 2)', () => {
     store.put('a', 'x');
     store.put('c', 'x');
     const asked = request({ success: [put('a', 'y'), put('b', 'y'), del('c')] });
@@ -120,14 +120,14 @@ export function testTransactions(): void {
       succeeded: true,
       responses: [{ revision: 4 }, { revision: 4 }, { revision: 4, deleted: 1 }],
     });
-    expect(store.revision, "The store's revision afterwards").toBe(4);
-    expect(store.range('a', all).kvs, 'Keys afterwards').toMatchObject([
+    expect(store.revision, "The store's revision afterward").toBe(4);
+    expect(store.range('a', all).kvs, 'Keys afterward').toMatchObject([
       { key: 'a', createRevision: 2, modRevision: 4, version: 2 },
       { key: 'b', createRevision: 4, modRevision: 4, version: 1 },
     ]);
   });
 
-  it('operations run in order, and see what those before them did (rule 2)', () => {
+  it('runs operations in order, each seeing the effects of earlier ones (rule 2)', () => {
     store.put('a', 'old');
     store.put('b', 'old');
     const asked = request({ success: [get('a'), put('a', 'new'), get('a'), del('b'), get('b')] });
@@ -141,17 +141,17 @@ export function testTransactions(): void {
     ]);
   });
 
-  it('a request can have 128 conditions and 128 operations (rules 1 and 2)', () => {
+  it('handles 128 conditions and 128 operations (rules 1 and 2)', () => {
     const keys = Array.from({ length: 128 }, (_, index) => `key ${index}`);
     const puts = request({ success: keys.map((key) => put(key)) });
     expect(txn(hidden, puts).responses.length, 'Responses').toBe(128);
-    expect(keysOf(store).length, 'How many keys are there afterwards?').toBe(128);
+    expect(keysOf(store).length, 'How many keys are there afterward?').toBe(128);
     for (const key of keys.slice(0, -1)) hidden.deleteRange(key);
     const asked = request({ compare: keys.map(absent) });
-    expect(txn(hidden, asked).succeeded, 'Only the last condition does not hold').toBe(false);
+    expect(txn(hidden, asked).succeeded, 'Only the last condition is false').toBe(false);
   });
 
-  it('what changes nothing makes no revision (rule 3)', () => {
+  it('creates no revision if nothing changes (rule 3)', () => {
     store.put('a', 'x');
     expect(txn(hidden, request({})), 'A transaction without operations').toEqual({
       revision: 2,
@@ -162,10 +162,10 @@ export function testTransactions(): void {
       revision: 2,
       responses: [{ revision: 2 }, { revision: 2, deleted: 0 }],
     });
-    expect(store.revision, "The store's revision afterwards").toBe(2);
+    expect(store.revision, "The store's revision afterward").toBe(2);
   });
 
-  it('operations keep their options (rule 2)', () => {
+  it("respects each operation's options (rule 2)", () => {
     for (const key of ['a', 'b', 'c']) store.put(key, `old ${key}`);
     const { responses } = txn(
       hidden,
@@ -191,24 +191,24 @@ export function testTransactions(): void {
       { kvs: [{ key: 'a', value: 'old a', modRevision: 2 }] },
       { deleted: 2, prevKvs: [{ value: 'old b' }, { value: 'old c' }] },
     ]);
-    expect(store.range('a').kvs[0]?.lease, 'Lease of a after the put that names 7').toBe(7);
+    expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after the put with lease 7').toBe(7);
   });
 
-  it('a write that was opened is ended, once (rule 3)', () => {
+  it('ends every write that it opens, exactly once (rule 3)', () => {
     for (const each of [put('b'), get('b'), del('c')]) {
       txn(hidden, request({ success: [each] }));
-      const what = `Writes opened, less writes ended, by a transaction with success: ${typed([each])}`;
+      const what = `Writes opened minus writes ended, for a transaction with success: ${typed([each])}`;
       expect(hidden.left(), what).toBe(0);
     }
   });
 
-  it('a range in the future is refused before anything is written (rule 4)', () => {
+  it('rejects a range at a future revision before writing anything (rule 4)', () => {
     store.put('a', 'x');
     const asked = request({ success: [put('b'), { op: 'range', key: 'a', revision: 9 }] });
     expectRefusedWhole(asked, 'FutureRev', 'A transaction that puts b, then reads at revision 9,');
   });
 
-  it('the last of many operations is checked like the first (rule 4)', () => {
+  it('checks the last of many operations like the first (rule 4)', () => {
     const reads = Array.from({ length: 12 }, () => get('a'));
     const asked = request({
       success: [put('b'), ...reads, { op: 'range', key: 'a', revision: 9 }],
@@ -220,7 +220,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('a range in the compacted past is refused before anything is written (rule 4)', () => {
+  it('rejects a range at a compacted revision before writing anything (rule 4)', () => {
     store.put('a', 'x');
     store.put('a', 'y');
     store.compact(3);
@@ -232,7 +232,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('the failure branch is checked, too, if it runs (rule 4)', () => {
+  it('checks the failure branch when it is the one that runs (rule 4)', () => {
     const asked = request({
       compare: [present('a')],
       failure: [put('b'), { op: 'range', key: 'a', revision: 9 }],
@@ -244,7 +244,7 @@ export function testTransactions(): void {
     );
   });
 
-  it('the failure branch is not checked if success runs (rule 4)', () => {
+  it("doesn't check the failure branch when the success branch runs (rule 4)", () => {
     const asked = request({
       success: [put('b')],
       failure: [{ op: 'range', key: 'a', revision: 9 }],
@@ -252,7 +252,7 @@ export function testTransactions(): void {
     expect(txn(hidden, asked), 'rule 4').toMatchObject({ succeeded: true, revision: 2 });
   });
 
-  it('only the branch that runs is asked for its revisions (rule 4)', () => {
+  it('checks revisions only in the branch that runs (rule 4)', () => {
     store.put('a', 'x');
     const asked = request({
       compare: [absent('a')],

@@ -3,7 +3,7 @@ import { expectNoNews, expectSilence, expectTooLate } from '../expectations.ts';
 import { expectNews, makeHub, putTimes } from './make-hub.ts';
 
 export function checkTooLate(): void {
-  it('a watcher that did not drain before a compaction is too late (rule 12)', () => {
+  it("cancels a watcher that didn't drain before a compaction (rule 12)", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     putTimes(store, 'a', 4);
@@ -15,7 +15,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a watcher that has drained can be too late the next time (rule 12)', () => {
+  it('cancels a watcher that has drained before but then falls behind (rule 12)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -29,7 +29,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a startRevision that is gone is too late, but watch does not refuse it (rule 12)', () => {
+  it('accepts a compacted startRevision in watch, and cancels it on drain (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(3);
@@ -43,7 +43,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a watcher can be too late even if its key has not changed (rule 12)', () => {
+  it("cancels a watcher that is too far behind even if its key hasn't changed (rule 12)", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 4);
@@ -51,11 +51,11 @@ export function checkTooLate(): void {
     expectTooLate(
       hub.drain(id),
       { watchId: id, revision: 5, compactRevision: 4 },
-      'The watcher needs revision 2 next. Nobody can know any more what it had, rule 12',
+      "The watcher needs revision 2 next, and there's no way to know what it contained, rule 12",
     );
   });
 
-  it('a watcher that was too late has ended (rule 12)', () => {
+  it('sends nothing more after canceling a watcher that fell behind (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(4);
@@ -65,10 +65,10 @@ export function checkTooLate(): void {
     expectSilence(hub.drain(id), 'The second drain, rule 12');
     store.put('a', 'new');
     expectSilence(hub.drain(id), 'After one more put, rule 12');
-    expectNews(hub, other, ['PUT a=new at 7'], 'Another watcher goes on');
+    expectNews(hub, other, ['PUT a=new at 7'], 'Another watcher is unaffected');
   });
 
-  it('a watcher that needs the very revision of the compaction is too late (rule 12)', () => {
+  it('cancels a watcher that needs exactly the compacted revision (rule 12)', () => {
     const { hub, store } = makeHub();
     const waiting = hub.watch('a');
     putTimes(store, 'a', 3);
@@ -81,7 +81,7 @@ export function checkTooLate(): void {
       );
   });
 
-  it('a startRevision that was in the future can be gone, too (rule 12)', () => {
+  it('cancels a watcher whose future startRevision has since been compacted (rule 12)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 3, filters: ['noput'], prevKv: true });
     putTimes(store, 'a', 3);
@@ -93,7 +93,7 @@ export function checkTooLate(): void {
     );
   });
 
-  it('a startRevision right after the compaction is in time (rule 12)', () => {
+  it('serves a startRevision just after the compacted revision (rule 12)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 5);
     store.compact(4);
@@ -103,17 +103,22 @@ export function checkTooLate(): void {
 }
 
 export function checkInTime(): void {
-  it('a watcher that drains is in time, even if its key does not change for a long time (rule 13)', () => {
+  it("keeps a watcher that drains, even if its key doesn't change for a long time (rule 13)", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('quiet');
     putTimes(store, 'busy', 5);
     expectNoNews(hub.drain(id), 'Only another key has changed');
     store.compact(5);
     store.put('quiet', 'new');
-    expectNews(hub, id, ['PUT quiet=new at 7'], 'It drained at 6, compacted at 5, rule 13');
+    expectNews(
+      hub,
+      id,
+      ['PUT quiet=new at 7'],
+      'The watcher drained at 6, and the store is compacted at 5, rule 13',
+    );
   });
 
-  it('a watcher that drains is in time, even if its last event is old (rule 13)', () => {
+  it('keeps a watcher that drains, even if its last event is old (rule 13)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -121,20 +126,30 @@ export function checkInTime(): void {
     expectNews(hub, id, ['PUT a=x at 2'], 'The drain at revision 6');
     store.compact(5);
     store.put('a', 'y');
-    expectNews(hub, id, ['PUT a=y at 7'], 'It drained at 6, compacted at 5, rule 13');
+    expectNews(
+      hub,
+      id,
+      ['PUT a=y at 7'],
+      'The watcher drained at 6, and the store is compacted at 5, rule 13',
+    );
   });
 
-  it('a watcher that drains is in time, even if its filters leave out all events (rule 13)', () => {
+  it('keeps a watcher that drains, even if its filters skip every event (rule 13)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { filters: ['noput'] });
     putTimes(store, 'a', 5);
     expectNoNews(hub.drain(id), 'Only puts, with noput');
     store.compact(5);
     store.deleteRange('a');
-    expectNews(hub, id, ['DELETE a at 7'], 'It drained at 6, compacted at 5, rule 13');
+    expectNews(
+      hub,
+      id,
+      ['DELETE a at 7'],
+      'The watcher drained at 6, and the store is compacted at 5, rule 13',
+    );
   });
 
-  it('a watcher that has all events is in time, even if the present revision is compacted (rule 13)', () => {
+  it('keeps an up-to-date watcher when the current revision is compacted (rule 13)', () => {
     const { hub, store } = makeHub();
     const old = hub.watch('a');
     store.put('a', 'x');
@@ -146,7 +161,7 @@ export function checkInTime(): void {
     for (const id of ids) expectNews(hub, id, ['PUT a=y at 3'], 'After one more put, rule 13');
   });
 
-  it('a startRevision in the future is in time (rule 7)', () => {
+  it('keeps a watcher with a future startRevision through a compaction (rule 7)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 6 });
     putTimes(store, 'a', 3);
@@ -160,7 +175,7 @@ export function checkInTime(): void {
 }
 
 export function checkCancel(): void {
-  it('after cancel, a watcher gets nothing more (rule 10)', () => {
+  it('sends a watcher nothing after cancel (rule 10)', () => {
     const { hub, store } = makeHub();
     const [id, other] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
@@ -168,10 +183,10 @@ export function checkCancel(): void {
     expectSilence(hub.drain(id), 'The put of x came before cancel, rule 10');
     store.put('a', 'y');
     expectSilence(hub.drain(id), 'After one more put, rule 10');
-    expectNews(hub, other, ['PUT a=x at 2', 'PUT a=y at 3'], 'Another watcher goes on');
+    expectNews(hub, other, ['PUT a=x at 2', 'PUT a=y at 3'], 'Another watcher is unaffected');
   });
 
-  it('after cancel, a watcher is not told that it was too late (rule 10)', () => {
+  it("doesn't report a compaction to a watcher after cancel (rule 10)", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     putTimes(store, 'a', 3);
@@ -180,44 +195,47 @@ export function checkCancel(): void {
     expectSilence(hub.drain(id), 'The compaction came before cancel, rule 10');
   });
 
-  it('cancel ends one watcher, and those after it keep their ids (rule 10)', () => {
+  it('cancels one watcher without changing the ids of later ones (rule 10)', () => {
     const { hub, store } = makeHub();
     const [first, second, third] = [hub.watch('a'), hub.watch('b'), hub.watch('c')];
     hub.cancel(first);
     for (const key of ['b', 'c']) store.put(key, 'x');
-    expectNews(hub, second, ['PUT b=x at 2'], 'The watcher of b');
-    expectNews(hub, third, ['PUT c=x at 3'], 'The watcher of c');
+    expectNews(hub, second, ['PUT b=x at 2'], 'The watcher on b');
+    expectNews(hub, third, ['PUT c=x at 3'], 'The watcher on c');
   });
 
-  it('drain and cancel do nothing if no watcher has the id (rule 11)', () => {
+  it('does nothing when drain or cancel gets an unknown id (rule 11)', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     for (const other of [id - 1, id + 1000])
       expectSilence(hub.drain(other), 'No watcher has this id, rule 11');
     hub.cancel(id + 1000);
     store.put('a', 'x');
-    expectNews(hub, id, ['PUT a=x at 2'], 'The only watcher goes on');
+    expectNews(hub, id, ['PUT a=x at 2'], 'The only watcher is unaffected');
     hub.cancel(id);
     hub.cancel(id);
-    expectSilence(hub.drain(id), 'After two calls of cancel, rule 11');
+    expectSilence(hub.drain(id), 'After two calls to cancel, rule 11');
   });
 
-  it('a cancel of an id that no watcher has yet does not end a later watcher (rule 11)', () => {
+  it("doesn't end a later watcher when an unused id is canceled (rule 11)", () => {
     const { hub, store } = makeHub();
     hub.cancel(hub.watch('a') + 1);
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectNews(hub, id, ['PUT a=x at 2'], 'The watcher that began after the cancel, rule 11');
+    expectNews(hub, id, ['PUT a=x at 2'], 'The watcher that started after the cancel, rule 11');
   });
 
-  it('a new watcher never has the id of one that has ended (rule 1)', () => {
+  it('never reuses the id of a watcher that has ended (rule 1)', () => {
     const { hub } = makeHub();
     const ids = [hub.watch('a'), hub.watch('a'), hub.watch('b')];
     for (const id of [ids[2], ids[0]]) hub.cancel(id as number);
     ids.push(hub.watch('a'), hub.watch('c'));
-    expect(new Set(ids).size, 'How many different ids do five watchers have? Rule 1').toBe(5);
+    expect(new Set(ids).size, 'Number of distinct ids among five watchers, rule 1').toBe(5);
     for (const id of ids) hub.cancel(id);
     ids.push(hub.watch('a'));
-    expect(new Set(ids).size, 'And with one more, after all others have ended?').toBe(6);
+    expect(
+      new Set(ids).size,
+      'Number of distinct ids with a sixth watcher, started after the others ended',
+    ).toBe(6);
   });
 }

@@ -7,7 +7,7 @@ import { StoreWindow } from '../store-window.ts';
 import { World } from '../world.ts';
 
 export function checkAnyHistory(): void {
-  it('in random histories, each watcher gets what a simple model gives', () => {
+  it('matches a simple model for every watcher in random histories', () => {
     const property = fc.property(histories, (history) => {
       const world = new World();
       history.begin(world.done);

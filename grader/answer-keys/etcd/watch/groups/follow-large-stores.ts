@@ -7,7 +7,7 @@ import { StoreWindow } from '../store-window.ts';
 import { expectNews, makeHub, putTimes, writeTogether } from './make-hub.ts';
 
 export function checkLargeStores(): void {
-  it('a store that has lived for long has large revisions', () => {
+  it('handles the large revisions of a long-running store', () => {
     const hidden = new OldStore();
     const window = new StoreWindow(hidden);
     const hub = new WatchHub(window);
@@ -24,7 +24,7 @@ export function checkLargeStores(): void {
     expectNews(hub, present, [`PUT a=z at ${age + 4}`], 'The same watcher, after one more put');
   });
 
-  it('long keys that differ only in their last letter are different keys', () => {
+  it('distinguishes long keys that differ only in their last character', () => {
     const { hub, store } = makeHub();
     const path = 'path/'.repeat(250);
     attachCalls(() => [
@@ -37,21 +37,21 @@ export function checkLargeStores(): void {
     const range = hub.watch(`${path}b`, { rangeEnd: `${path}d` });
     for (const letter of ['a', 'b', 'c', 'd']) store.put(`${path}${letter}`, letter);
     const toldTo = (watcher: number) => allEvents(hub.drain(watcher)).map(({ kv }) => kv.value);
-    expect(toldTo(id), 'Values of the watched key, rule 2').toEqual(['b']);
-    expect(toldTo(range), 'Values of the watched range, rule 2').toEqual(['b', 'c']);
+    expect(toldTo(id), 'Values for the watched key, rule 2').toEqual(['b']);
+    expect(toldTo(range), 'Values for the watched range, rule 2').toEqual(['b', 'c']);
   });
 
-  it('a hub can have many watchers', () => {
+  it('supports many watchers', () => {
     const { hub, store } = makeHub();
     const first = hub.watch('a');
     const others = batch(hub, Array(1100).fill(['watch', 'a']));
     const ids = new Set([first, ...others.map((each) => 'value' in each && each.value)]);
-    expect(ids.size, 'How many different ids do 1,101 watchers have? Rule 1').toBe(1101);
+    expect(ids.size, 'Number of distinct ids among 1,101 watchers, rule 1').toBe(1101);
     store.put('a', 'x');
     expectNews(hub, first, ['PUT a=x at 2'], 'The first watcher');
   });
 
-  it('a watcher that was away for long gets all that it missed', () => {
+  it('delivers everything that a watcher missed during a long absence', () => {
     const { hub, store, hidden } = makeHub();
     attachCalls(() => [
       'watchHub.watch("a")',
@@ -62,7 +62,7 @@ export function checkLargeStores(): void {
     writeTogether(hidden, ...Array(50).fill(['a', 'x']));
     store.put('a', 'last');
     const events = allEvents(hub.drain(id));
-    expect(events.length, 'How many events has the watcher got? Rule 2').toBe(1101);
+    expect(events.length, 'Number of events that the watcher received, rule 2').toBe(1101);
     expect(events.at(-1)?.kv.value, 'Value of the last event').toBe('last');
   });
 }

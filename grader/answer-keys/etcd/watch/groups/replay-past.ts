@@ -3,14 +3,14 @@ import { expectNoNews } from '../expectations.ts';
 import { expectNews, makeHub, putTimes } from './make-hub.ts';
 
 export function checkReplay(): void {
-  it('a watcher gets the events from startRevision on, and none before', () => {
+  it('delivers the events from startRevision on, and none before', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 3);
     const id = hub.watch('a', { startRevision: 3 });
     expectNews(hub, id, ['PUT a=2 at 3', 'PUT a=3 at 4'], 'startRevision 3, rule 6');
   });
 
-  it('the replay has each event, not only the last one of a key', () => {
+  it("replays every event, not just each key's last one", () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     store.deleteRange('a');
@@ -21,18 +21,18 @@ export function checkReplay(): void {
     expectNews(hub, id, news, 'startRevision 1, rule 6');
   });
 
-  it('after the past comes the present, with no gap and no event twice (rules 3 and 6)', () => {
+  it('follows past events with new ones, with no gaps or duplicates (rules 3 and 6)', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 2);
     const id = hub.watch('a', { startRevision: 2 });
     store.put('a', '3');
     const past = ['PUT a=1 at 2', 'PUT a=2 at 3', 'PUT a=3 at 4'];
-    expectNews(hub, id, past, 'The first drain, one put after the call of watch');
+    expectNews(hub, id, past, 'The first drain, one put after the call to watch');
     store.put('a', '4');
     expectNews(hub, id, ['PUT a=4 at 5'], 'The second drain');
   });
 
-  it('a startRevision can be the present revision, or the next one', () => {
+  it('accepts the current or next revision as startRevision', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 2);
     const [present, next] = [3, 4].map((startRevision) => hub.watch('a', { startRevision }));
@@ -41,7 +41,7 @@ export function checkReplay(): void {
     expectNews(hub, next!, ['PUT a=3 at 4'], 'startRevision 4, rule 6');
   });
 
-  it('a startRevision of 0 means the same as none', () => {
+  it('treats a startRevision of 0 like no startRevision', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     const id = hub.watch('a', { startRevision: 0 });
@@ -49,7 +49,7 @@ export function checkReplay(): void {
     expectNews(hub, id, ['PUT a=y at 3'], 'startRevision 0, rule 6');
   });
 
-  it('a startRevision in the future holds, however often the watcher drains before', () => {
+  it('honors a future startRevision, however often the watcher drains before it', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 5 });
     for (const value of ['w', 'x', 'y']) {
@@ -60,7 +60,7 @@ export function checkReplay(): void {
     expectNews(hub, id, ['PUT a=z at 5'], 'At revision 5, with startRevision 5, rule 7');
   });
 
-  it('a startRevision can be far in the future', () => {
+  it('accepts a startRevision far in the future', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 1_000_000 });
     for (const value of ['x', 'y']) {
@@ -69,7 +69,7 @@ export function checkReplay(): void {
     }
   });
 
-  it('a startRevision in the future holds, if the first drain comes after it', () => {
+  it('honors a future startRevision when the first drain comes after it', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { startRevision: 4 });
     putTimes(store, 'a', 4);

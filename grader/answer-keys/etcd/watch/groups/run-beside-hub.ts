@@ -8,13 +8,13 @@ import { expectTold, lineWithPrevious } from '../expectations.ts';
 import { expectNews, makeHub } from './make-hub.ts';
 
 export function checkSharedOptions(): void {
-  it('two watchers can be made with the same object of options', () => {
+  it('lets two watchers share the same options object', () => {
     const { hub, store } = makeHub();
     attachCalls(() => [
       'const options = { rangeEnd: "c" }',
       'watchHub.watch("a", options), twice',
       'store.put("a", "x")',
-      'watchHub.drain, for the first watcher and then for the second',
+      'watchHub.drain, for the first watcher and then the second',
     ]);
     const [first, second] = runBeside(hub, watchTwice, hub);
     store.put('a', 'x');
@@ -24,12 +24,12 @@ export function checkSharedOptions(): void {
 }
 
 export function checkSharedEvents(): void {
-  it('prevKv is only for its watcher, even if changes gives the same objects each time', () => {
+  it("doesn't leak prevKv to other watchers when changes returns the same objects", () => {
     const hub = new WatchHub(runBeside(WatchHub, makeHistory));
     attachCalls(() => [
-      'store.put("a", "x"), store.put("a", "y"); this store keeps the events that it gives',
-      'watchHub.watch("a", { startRevision: 3, prevKv: true }), and its drain',
-      'watchHub.watch("a", { startRevision: 3 }), and its drain',
+      'store.put("a", "x"), store.put("a", "y"); this store reuses its event objects',
+      'watchHub.watch("a", { startRevision: 3, prevKv: true }), then drain',
+      'watchHub.watch("a", { startRevision: 3 }), then drain',
     ]);
     hub.drain(hub.watch('a', { startRevision: 3, prevKv: true }));
     const told = hub.drain(hub.watch('a', { startRevision: 3 }));
@@ -38,7 +38,7 @@ export function checkSharedEvents(): void {
 }
 
 export function checkLongSilence(): void {
-  it('a watcher goes on, however often it drains without an event', () => {
+  it('keeps a watcher however often it drains without getting an event', () => {
     const history = runBeside(WatchHub, makeHistory);
     const hub = new WatchHub(history);
     attachCalls(() => [
@@ -48,7 +48,7 @@ export function checkLongSilence(): void {
       'watchHub.drain',
     ]);
     const id = runBeside(hub, watchInSilence, hub, history);
-    expectNews(hub, id, ['PUT a=y at 3'], 'After 1,100 drains without an event, rules 2 and 13');
+    expectNews(hub, id, ['PUT a=y at 3'], 'After 1,100 drains with no events, rules 2 and 13');
   });
 }
 

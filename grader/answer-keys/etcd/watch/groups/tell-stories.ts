@@ -17,7 +17,7 @@ function follow(copy: Map<string, string>, hub: WatchHub, watchId: number): void
 }
 
 export function checkStories(): void {
-  it('a client that lists and then watches has all Pods, even if others write in between', () => {
+  it('gives a client that lists and then watches every Pod, even if others write in between', () => {
     const { hub, store } = makeHub();
     for (const name of ['a', 'b']) store.put(prefix + name, '1');
     const list = store.range(prefix, pods);
@@ -29,10 +29,10 @@ export function checkStories(): void {
     store.put(`${prefix}b`, '2');
     follow(copy, hub, id);
     const present = copyKeys(store.range(prefix, pods));
-    expect(copy, 'The copy of the client must be as the store').toEqual(present);
+    expect(copy, "The client's copy must match the store").toEqual(present);
   });
 
-  it('a client that was away for too long lists again and watches from there', () => {
+  it('lets a client that fell too far behind relist and watch from there', () => {
     const { hub, store } = makeHub();
     const away = hub.watch(prefix, pods);
     for (const name of ['a', 'b', 'c', 'd']) store.put(prefix + name, '1');
@@ -48,6 +48,6 @@ export function checkStories(): void {
     store.deleteRange(`${prefix}b`);
     follow(copy, hub, id);
     const present = copyKeys(store.range(prefix, pods));
-    expect(copy, 'The copy of the client must be as the store').toEqual(present);
+    expect(copy, "The client's copy must match the store").toEqual(present);
   });
 }

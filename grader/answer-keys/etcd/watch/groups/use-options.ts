@@ -15,29 +15,29 @@ function watchThreeChanges(filters: WatchOptions['filters']) {
 }
 
 export function checkFilters(): void {
-  it('noput leaves out puts', () => {
+  it('skips puts with noput', () => {
     const { hub, id } = watchThreeChanges(['noput']);
     expectNews(hub, id, ['DELETE a at 3'], 'Two puts and a deletion, rule 8');
   });
 
-  it('nodelete leaves out deletions', () => {
+  it('skips deletions with nodelete', () => {
     const { hub, id } = watchThreeChanges(['nodelete']);
     expectNews(hub, id, ['PUT a=x at 2', 'PUT a=y at 4'], 'Two puts and a deletion, rule 8');
   });
 
-  it('both together leave out everything', () => {
+  it('skips everything with both noput and nodelete', () => {
     const { hub, id } = watchThreeChanges(['noput', 'nodelete']);
     expectSilence(hub.drain(id), 'Two puts and a deletion, rules 5 and 8');
   });
 
-  it('a put of an empty value is a put, also in the past', () => {
+  it('treats a put of an empty value as a put, even in a replay', () => {
     const { hub, store } = makeHub();
     store.put('a', '');
     const id = hub.watch('a', { startRevision: 2, filters: ['nodelete'] });
     expectNews(hub, id, ['PUT a= at 2'], 'The put of an empty value, rule 8');
   });
 
-  it('an empty list leaves out nothing', () => {
+  it('skips nothing when filters is empty', () => {
     const { hub, id } = watchThreeChanges([]);
     expectNews(hub, id, ['PUT a=x at 2', 'DELETE a at 3', 'PUT a=y at 4'], 'rule 8');
   });
@@ -47,7 +47,7 @@ export function checkPreviousValues(): void {
   const expectPrevious = (hub: WatchHub, id: number, lines: string[], what: string) =>
     expectTold(hub.drain(id), lines, what, lineWithPrevious);
 
-  it('an event has the key-value that it replaced or deleted', () => {
+  it('includes the key-value that an event replaced or deleted', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', { prevKv: true });
     store.put('a', 'x');
@@ -63,11 +63,11 @@ export function checkPreviousValues(): void {
       hub,
       id,
       [...news, 'PUT a=z at 5'],
-      'Rule 9: the prevKv of an event at 3 is the key as it was at 2',
+      'Rule 9: the prevKv of an event at revision 3 is the key as it was at revision 2',
     );
   });
 
-  it('prevKv is a whole key-value', () => {
+  it('returns a complete key-value as prevKv', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x', { lease: 7 });
     const id = hub.watch('a', { prevKv: true });
@@ -83,7 +83,7 @@ export function checkPreviousValues(): void {
     });
   });
 
-  it('it is the value of one revision before, even if the key changed long ago', () => {
+  it('reads prevKv one revision earlier, even if the key last changed long ago', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     putTimes(store, 'b', 2);
@@ -93,7 +93,7 @@ export function checkPreviousValues(): void {
     expectPrevious(hub, id, news, 'One write changes a and b, rule 9');
   });
 
-  it('a new key has no prevKv, even if other keys exist', () => {
+  it('omits prevKv for a new key, even if other keys exist', () => {
     const { hub, store } = makeHub();
     store.put('b', 'other');
     const id = hub.watch('a', { ...all, prevKv: true });
@@ -101,7 +101,7 @@ export function checkPreviousValues(): void {
     expectPrevious(hub, id, ['PUT a=x at 3'], 'There was a "b" but no "a", rule 9');
   });
 
-  it('an empty value is a previous value, too', () => {
+  it('returns an empty value as a previous value', () => {
     const { hub, store } = makeHub();
     store.put('a', '');
     const id = hub.watch('a', { prevKv: true });
@@ -110,7 +110,7 @@ export function checkPreviousValues(): void {
     expect(event?.prevKv, 'prevKv of the deletion, rule 9').toMatchObject({ key: 'a', value: '' });
   });
 
-  it('the key web1 at revision 3 is not the key web at revision 13', () => {
+  it("doesn't confuse key web1 at revision 3 with key web at revision 13", () => {
     const { hub, store, hidden } = makeHub();
     store.put('web1', 'x');
     const id = hub.watch('web', { ...all, prevKv: true });
@@ -123,10 +123,10 @@ export function checkPreviousValues(): void {
       'PUT web=v at 12',
       'PUT web=w at 13, with prevKv web=v at 12',
     ];
-    expectPrevious(hub, id, news, 'The revisions 4 to 11 changed another key, rule 9');
+    expectPrevious(hub, id, news, 'Revisions 4 to 11 changed another key, rule 9');
   });
 
-  it('the revision before an event can be the compacted one', () => {
+  it('reads prevKv at the compacted revision', () => {
     const { hub, store } = makeHub();
     putTimes(store, 'a', 3);
     store.compact(3);
@@ -139,7 +139,7 @@ export function checkPreviousValues(): void {
     );
   });
 
-  it('a watcher that does not ask for prevKv does not get it (rule 9)', () => {
+  it("omits prevKv for a watcher that doesn't ask for it (rule 9)", () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     const asks = hub.watch('a', { prevKv: true });
@@ -151,10 +151,10 @@ export function checkPreviousValues(): void {
       ['PUT a=y at 3, with prevKv a=x at 2'],
       'This watcher asks for prevKv',
     );
-    expectPrevious(hub, plain, ['PUT a=y at 3'], 'This watcher does not ask for prevKv');
+    expectPrevious(hub, plain, ['PUT a=y at 3'], "This watcher doesn't ask for prevKv");
   });
 
-  it('prevKv: false means the same as no prevKv', () => {
+  it('treats prevKv: false like no prevKv', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     const id = hub.watch('a', { prevKv: false });
@@ -162,7 +162,7 @@ export function checkPreviousValues(): void {
     expectPrevious(hub, id, ['PUT a=y at 3'], 'This watcher has prevKv: false, rule 9');
   });
 
-  it('each deletion of a range has the prevKv of its own key', () => {
+  it("gives each deletion in a range its own key's prevKv", () => {
     const { hub, store } = makeHub();
     writeTogether(store, ['a', 'x'], ['b', 'y']);
     store.deleteRange('a', all);
@@ -175,7 +175,7 @@ export function checkPreviousValues(): void {
     );
   });
 
-  it('filters and prevKv work together', () => {
+  it('combines filters and prevKv', () => {
     const { hub, store } = makeHub();
     const other = hub.watch('a', { prevKv: true });
     const id = hub.watch('a', { prevKv: true, filters: ['noput'] });

@@ -10,16 +10,16 @@ import {
 import { all, expectNews, makeHub, writeTogether } from './make-hub.ts';
 
 export function checkNews(): void {
-  it('a watcher gets what is written after the call of watch, and nothing from before', () => {
+  it('delivers what is written after the call to watch, and nothing from before', () => {
     const { hub, store } = makeHub();
     store.put('a', 'old');
     const id = hub.watch('a');
-    expectSilence(hub.drain(id), 'The put of "old" came before the call of watch, rule 2');
+    expectSilence(hub.drain(id), 'The put of "old" came before the call to watch, rule 2');
     store.put('a', 'new');
-    expectNews(hub, id, ['PUT a=new at 3'], 'After the put of new, rule 2');
+    expectNews(hub, id, ['PUT a=new at 3'], 'After the put of "new", rule 2');
   });
 
-  it('what is written between the call of watch and the first drain is not lost', () => {
+  it("doesn't lose writes between the call to watch and the first drain", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -27,7 +27,7 @@ export function checkNews(): void {
     expectNews(hub, id, ['PUT a=x at 2', 'PUT a=y at 3'], 'The first drain, rule 2');
   });
 
-  it('each event comes once, drain by drain', () => {
+  it('delivers each event exactly once across drains', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     store.put('a', 'x');
@@ -37,17 +37,17 @@ export function checkNews(): void {
     expectNews(hub, id, ['PUT a=y at 3'], 'After one more put, rule 3');
   });
 
-  it('a watcher of one key gets only the events of this key', () => {
+  it('sends a single-key watcher only the events for that key', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     for (const key of ['aa', 'A', 'b', 'a', 'a\0']) store.put(key, 'x');
     expectNews(hub, id, ['PUT a=x at 5'], 'Five keys were put, rule 2');
     const folder = hub.watch('a/');
     store.put('a/b', 'x');
-    expectSilence(hub.drain(folder), 'The put of a/b is no event of the key a/, rule 2');
+    expectSilence(hub.drain(folder), "A put to a/b isn't an event for the key a/, rule 2");
   });
 
-  it('a watcher of a range gets the events of its keys, in the order in which they were made', () => {
+  it('sends a range watcher the events for its keys, in order', () => {
     const { hub, store } = makeHub();
     const range = hub.watch('b', { rangeEnd: 'd' });
     const open = hub.watch('b', all);
@@ -56,10 +56,10 @@ export function checkNews(): void {
     const news = ['PUT c=x at 3', 'PUT b=x at 5', 'DELETE c at 6'];
     expectNews(hub, range, news, 'From b up to d, rules 2 and 3');
     const wide = ['PUT c=x at 3', 'PUT d=x at 4', 'PUT b=x at 5', 'DELETE c at 6'];
-    expectNews(hub, open, wide, 'From b on, without an end');
+    expectNews(hub, open, wide, 'From b on, with no end');
   });
 
-  it('a response has the id of its watcher and the revision of the store', () => {
+  it("includes the watcher's id and the store's revision in a response", () => {
     const { hub, store } = makeHub();
     hub.watch('z');
     const id = hub.watch('a');
@@ -70,29 +70,29 @@ export function checkNews(): void {
     expectComplete(responses, { watchId: id, revision: 3 });
   });
 
-  it('an event has the key-value as it was put', () => {
+  it('includes the key-value in an event exactly as it was put', () => {
     const { hub, store } = makeHub();
     store.put('a', 'x');
     const id = hub.watch('a');
     store.put('a', 'y', { lease: 7 });
     const kv = { key: 'a', value: 'y', createRevision: 2, modRevision: 3, version: 2, lease: 7 };
-    expect(allEvents(hub.drain(id)), 'The event of the put of y').toEqual([{ type: 'PUT', kv }]);
+    expect(allEvents(hub.drain(id)), 'The event for the put of y').toEqual([{ type: 'PUT', kv }]);
   });
 }
 
 export function checkWholeRevisions(): void {
-  it('all events of one revision come in one response', () => {
+  it('delivers all the events of a revision in one response', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a', all);
     writeTogether(store, ['b', '1'], ['a', '1']);
     writeTogether(store, ['a', '2'], ['b', null], ['c', '2']);
     const responses = hub.drain(id);
     const news = ['PUT b=1 at 2', 'PUT a=1 at 2', 'PUT a=2 at 3', 'DELETE b at 3', 'PUT c=2 at 3'];
-    expectTold(responses, news, 'Two writes of several changes, rule 3');
+    expectTold(responses, news, 'Two writes with several changes each, rule 3');
     expectWhole(responses);
   });
 
-  it('the events of an open write come when it has ended, all of them', () => {
+  it("delivers all of a write's events once the write ends", () => {
     const { hub, store } = makeHub();
     const early = hub.watch('a', all);
     const txn = store.write();
@@ -103,12 +103,12 @@ export function checkWholeRevisions(): void {
     txn.end();
     const news = ['PUT a=x at 2', 'PUT b=y at 2'];
     expectNews(hub, early, news, 'This watcher drained while the write was open, rule 2');
-    expectNews(hub, late, news, 'This watcher began while the write was open, rule 2');
+    expectNews(hub, late, news, 'This watcher started while the write was open, rule 2');
   });
 }
 
 export function checkManyWatchers(): void {
-  it('each watcher has its own place in the history', () => {
+  it('tracks a separate position for each watcher', () => {
     const { hub, store } = makeHub();
     const [quick, slow] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
@@ -116,18 +116,18 @@ export function checkManyWatchers(): void {
     store.put('a', 'y');
     expectNews(hub, quick, ['PUT a=y at 3'], 'The first watcher again');
     const news = ['PUT a=x at 2', 'PUT a=y at 3'];
-    expectNews(hub, slow, news, 'The second watcher, which drains for the first time, rule 3');
+    expectNews(hub, slow, news, 'The second watcher, on its first drain, rule 3');
   });
 
-  it('each hub has its own watchers', () => {
+  it("keeps each hub's watchers separate", () => {
     const { hub, store } = makeHub();
     const id = hub.watch('a');
     makeHub().hub.watch('b');
     store.put('a', 'x');
-    expectNews(hub, id, ['PUT a=x at 2'], 'The watcher of the first hub, rule 2');
+    expectNews(hub, id, ['PUT a=x at 2'], "The first hub's watcher, rule 2");
   });
 
-  it('a watcher can watch a key of any name', () => {
+  it('watches a key whatever its name', () => {
     const { hub, store } = makeHub();
     const id = hub.watch('__proto__');
     store.put('constructor', 'x');
