@@ -9,11 +9,11 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** A request that brings an object. */
+/** A request that includes an object. */
 export type ObjectRequest = AdmissionRequest & { readonly object: Unstructured };
 
 /**
- * Gives the object as the plugins want it. Throws what they throw.
+ * Returns the object as modified by the plugins. Throws whatever they throw.
  *
  * Upstream: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/chain.go
@@ -23,33 +23,33 @@ export function changeObject(
   plugins: readonly AdmissionPlugin[],
   request: ObjectRequest,
 ): Unstructured {
-  // TODO step 1, One after the other (rules 1 to 3).
-  // TODO step 2, Asked again (rules 4 and 5).
-  // TODO step 4, No answer, and dry runs (rules 8 to 10).
+  // TODO step 1, Mutating plugins (rules 1 to 3).
+  // TODO step 2, Reinvocation (rules 4 and 5).
+  // TODO step 4, Failure policy and dry runs (rules 8 to 10).
   throw new NotImplemented('step 1: changeObject');
 }
 
 /**
- * Has the plugins check a request. Throws what they throw.
+ * Runs the validating plugins on a request. Throws whatever they throw.
  *
  * Upstream: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/chain.go
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/admission/plugin/webhook/validating/dispatcher.go
  */
 export function checkObject(plugins: readonly AdmissionPlugin[], request: AdmissionRequest): void {
-  // TODO step 3, Checks (rules 6 and 7).
-  // TODO step 4, No answer, and dry runs (rules 8 to 10).
+  // TODO step 3, Validating plugins (rules 6 and 7).
+  // TODO step 4, Failure policy and dry runs (rules 8 to 10).
   throw new NotImplemented('step 3: checkObject');
 }
 
-// Given, finished: what the client is told.
+// Provided: the errors that the client sees.
 
-/** 400: a plugin does more than answer, so it cannot be asked in a dry run. */
+/** 400: the plugin has side effects, so it can't be called in a dry run. */
 function refuseDryRun({ name }: AdmissionPlugin): ApiError {
   return badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`);
 }
 
-/** 500: a plugin that must answer is silent. */
+/** 500: a required plugin didn't respond. */
 function refuseSilence({ name }: AdmissionPlugin, { message }: Error): ApiError {
   const text = `failed calling webhook ${JSON.stringify(name)}: ${message}`;
   return new ApiError({

@@ -19,9 +19,9 @@ import {
 } from 'course/kit';
 
 /**
- * Asks `authenticators` in turn about a credential: a whole request, or a token. Gives the first user that one of them
- * knows, or undefined if none of them has anything to say. Throws CredentialError if nobody knows the user and at least
- * one of them says that the credential is wrong.
+ * Tries `authenticators` in order on a credential (a whole request or a token). Returns the first user that one of them
+ * recognizes, or undefined if none has anything to check. Throws CredentialError if none recognizes the user and at
+ * least one finds the credential invalid.
  *
  * Upstream: apiserver v0.32, pkg/authentication/request/union/union.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/authentication/request/union/union.go
@@ -31,13 +31,13 @@ export function union<Credential>(
   credential: Credential,
   now: number,
 ): User | undefined {
-  // TODO step 1, A chain (rules 1 to 4).
+  // TODO step 1, Authenticator chain (rules 1 to 4).
   throw new NotImplemented('step 1: union');
 }
 
 /**
- * Who makes this request? Gives the user that `authenticators` know, or `system:anonymous` if `anonymous` allows it.
- * Throws `unauthorized()`, an ApiError 401.
+ * Identifies a request's sender. Returns the user that `authenticators` recognize, or `system:anonymous` if `anonymous`
+ * allows it. Throws `unauthorized()`, an ApiError 401.
  *
  * Upstream: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubeapiserver/authenticator/config.go
@@ -48,12 +48,12 @@ export function authenticate(
   anonymous: boolean,
   now: number,
 ): User {
-  // TODO step 2, The door (rules 5 to 7).
+  // TODO step 2, Anonymous or 401 (rules 5 to 7).
   throw new NotImplemented('step 2: authenticate');
 }
 
 /**
- * Looks for a bearer token in the headers and asks `authenticators` about it. Throws CredentialError if none knows it.
+ * Passes the bearer token in the headers, if any, to `authenticators`. Throws CredentialError if none recognizes it.
  *
  * Upstream: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/authentication/request/bearertoken/bearertoken.go
@@ -67,20 +67,20 @@ export function authenticateBearer(
   throw new NotImplemented('step 3: authenticateBearer');
 }
 
-/** Which tokens of service accounts an apiserver takes. */
+/** Which service account tokens an apiserver accepts. */
 export interface ServiceAccountTokens {
-  /** The values of `iss` that are ours. */
+  /** The `iss` values that identify our tokens. */
   readonly issuers: readonly string[];
-  /** Our own names. A token must be meant for one of them. */
+  /** The apiserver's own names. A token must be meant for one of them. */
   readonly audiences: readonly string[];
   readonly keys: readonly PublicJwk[];
-  /** Finds the objects that a token names. */
+  /** Looks up the objects that a token refers to. */
   readonly lookup: Lookup;
 }
 
 /**
- * Looks at a token of a service account: its signature, its times, and for whom it is meant. Gives undefined for a token
- * that is not ours to judge. Throws CredentialError for a wrong one.
+ * Checks a service account token's signature, times and audience. Returns undefined for a token that isn't ours to
+ * check. Throws CredentialError for an invalid one.
  *
  * Upstream: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/serviceaccount/jwt.go
@@ -92,32 +92,32 @@ export function authenticateServiceAccount(
   now: number,
 ): User | undefined {
   // TODO step 4, Service account tokens (rules 11 to 13).
-  // TODO step 5, Time and audience (rules 14 and 15): check them after the signature.
+  // TODO step 5, Time and audience (rules 14 and 15): check these after the signature.
   throw new NotImplemented('step 4: authenticateServiceAccount');
 }
 
-/** How an apiserver finds out who makes a request. */
+/** How an apiserver authenticates requests. */
 export interface AuthenticationConfig {
-  /** The certificates, PEM text, of those who can issue certificates for clients. */
+  /** The PEM certificates of the authorities that may issue client certificates. */
   readonly authorities: readonly string[];
   readonly serviceAccounts: ServiceAccountTokens;
-  /** Finds the Secrets of bootstrap tokens. If it is absent, the apiserver takes no bootstrap tokens. */
+  /** Looks up bootstrap token Secrets. If it's missing, the apiserver doesn't accept bootstrap tokens. */
   readonly bootstrapSecrets?: GetSecret;
-  /** Whether a request without any credential comes in. */
+  /** Whether requests with no credentials are let in. */
   readonly anonymous: boolean;
 }
 
-/** Who makes this request to an apiserver? Puts all authenticators together. Throws ApiError 401. */
+/** Identifies a request's sender using all of the apiserver's authenticators. Throws ApiError 401. */
 export function authenticateRequest(
   { authorities, serviceAccounts, bootstrapSecrets, anonymous }: AuthenticationConfig,
   credentials: Credentials,
   now: number,
 ): User {
-  // TODO step 6, All together (rule 16).
+  // TODO step 6, Putting it together (rule 16).
   throw new NotImplemented('step 6: authenticateRequest');
 }
 
-// Given: the rest of what the cluster takes from this file.
+// Provided: the other exports that the cluster needs from this file.
 export {
   authenticateBootstrapToken,
   authenticateCertificate,

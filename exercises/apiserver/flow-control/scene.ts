@@ -22,7 +22,7 @@ export const scene: Scene = {
   alone,
   play: async (stage) =>
     (await alone(stage)) ??
-    'In your cluster, your file now decides when users, Pods and leases get a seat.',
+    'In your cluster, your code now decides when users, Pods and leases get a seat.',
 };
 
 async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
@@ -39,7 +39,7 @@ async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
 async function flood(server: Server): Promise<Mismatch | undefined> {
   const count = limits.seats + mostOfOne + 1;
   await server.board.stage.step(
-    `A loud client sends ${count} requests. There are ${limits.seats} seats, and ${mostOfOne} requests of one flow can wait.`,
+    `A loud client sends ${count} requests. There are ${limits.seats} seats, and each flow can have ${mostOfOne} requests waiting.`,
   );
   await server.open();
   for (let number = 1; number <= count; number++) {
@@ -51,19 +51,19 @@ async function flood(server: Server): Promise<Mismatch | undefined> {
 
 async function joinIn(server: Server): Promise<Mismatch | undefined> {
   await server.board.stage.step(
-    'A quiet client of the same level sends one request, and a node renews its lease.',
+    'A quiet client in the same level sends one request, and a node renews its lease.',
   );
   return (await server.arrive('quiet', true)) ?? server.arrive('lease', true);
 }
 
 async function drain(server: Server): Promise<Mismatch | undefined> {
-  await server.board.stage.step('The requests that run end one after the other.');
+  await server.board.stage.step('The running requests finish one by one.');
   const findLate = () => server.list('waits').find(({ flow }) => flow !== 'loud');
   for (let late = findLate(); late; late = findLate()) {
     if (server.list('waits', 'loud').length === 0)
       return {
         wanted: `the ${late.flow} request to start soon`,
-        came: 'it has waited behind the whole flood',
+        came: 'it waited behind the whole flood',
       };
     // Show the first finish, and those that hand a seat to another flow than the loud one.
     const mismatch = await server.finish(
@@ -89,7 +89,7 @@ async function keepFlooding(stage: LoneStage): Promise<Mismatch | undefined> {
   const createServer = (room: number) => new Server(stage, oneSeat(room), ['shop', 'blog', 'loud']);
   const roomy = createServer(700);
   await stage.step(
-    'Now there is one seat. Two clients keep 12 requests open, and the loud one sends faster than it is served.',
+    "Now there's one seat. Two clients keep 12 requests open, and the loud one sends faster than it's served.",
   );
   return (
     (await findStarvedFlow(roomy, 'while its queue grows')) ??
@@ -121,14 +121,14 @@ async function findStarvedFlow(server: Server, when: string): Promise<Mismatch |
 
 async function wakeIdleLevel(server: Server): Promise<Mismatch | undefined> {
   const { stage } = server.board;
-  await stage.step('Two levels compete for the seat, while the level of the jobs is idle.');
+  await stage.step("Two levels compete for the seat while the jobs' level is idle.");
   await server.open();
   const early =
     (await server.serve(measured.round, () => ({ lease: 4, shop: 4 }))) ??
     (await server.serve(8, () => ({})));
   if (early) return early;
-  stage.seen('The jobs have used no seat time so far.');
-  await stage.step('A job floods the apiserver, and a node renews its lease.');
+  stage.seen("The jobs haven't used any seat time yet.");
+  await stage.step('A job floods the apiserver while a node renews its lease.');
   const sent = (await server.fill({ job: 8 })) ?? (await server.arrive('lease', false));
   if (sent) return sent;
   for (let others = 0; others <= mostBeforeLease; others++) {

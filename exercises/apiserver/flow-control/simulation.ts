@@ -6,6 +6,6 @@ import { FloodWorld, type FlowControlPart } from './simulation/flood-world.ts';
 export const simulation: Simulation<FlowControlPart> = {
   title: 'A flood at the apiserver',
   about:
-    'A node, a shop and a crawler share three seats. Start the flood, and see how long the node and the shop wait. Then swap in a first-come queue.',
+    'A node, a shop and a crawler share three seats. Start the flood and see how long the node and the shop wait. Then swap in a first-come queue.',
   begin: (part, seed) => new FloodWorld(part, seededRandom(seed)),
 };

@@ -12,7 +12,7 @@ import {
 } from 'course/kit';
 
 /**
- * Do these labels meet all requirements? The requirements are well formed.
+ * Returns whether the labels satisfy every requirement. The requirements are well formed.
  *
  * Upstream: apimachinery pkg/labels/selector.go, Requirement.Matches.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/labels/selector.go
@@ -26,7 +26,7 @@ export function matches(
 }
 
 /**
- * Reads one requirement, and leaves the comma after it to the caller.
+ * Parses one requirement, leaving any comma after it for the caller.
  *
  * Upstream: apimachinery pkg/labels/selector.go, parseRequirement.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/labels/selector.go
@@ -38,7 +38,7 @@ function readRequirement(reader: SelectorReader): SelectorRequirement {
 }
 
 /**
- * The requirements of a selector object, sorted by key. Undefined if there is no selector, which matches nothing.
+ * Converts a selector object to requirements, sorted by key. Returns undefined for a missing selector, which matches nothing.
  *
  * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/apis/meta/v1/helpers.go
@@ -50,22 +50,22 @@ export function fromLabelSelector(
   throw new NotImplemented('step 4: fromLabelSelector');
 }
 
-/** Does the selector of an object match these labels? Later parts of your cluster are given this function. */
+/** Returns whether a selector object matches the labels. Other components of your cluster use this function. */
 export function matchesSelector(
   selector: LabelSelector | undefined,
   labels: StringMap | undefined,
 ): boolean {
-  // TODO step 4, Selector objects: use the functions that you have.
+  // TODO step 4, Selector objects: reuse the functions you've already written.
   throw new NotImplemented('step 4: matchesSelector');
 }
 
 /**
- * Given: reads a selector as `kubectl -l` takes it, for example `app=web,tier notin (test,dev),!legacy`. Sorts it by key.
- * Throws a SelectorSyntaxError if the text cannot be read, or if it asks for what no label can be.
+ * Provided: parses a `kubectl -l` selector, such as `app=web,tier notin (test,dev),!legacy`, and sorts it by key.
+ * Throws a SelectorSyntaxError if the string can't be parsed or contains an invalid label key or value.
  */
 export function parseSelector(text: string): SelectorRequirement[] {
   return readSelector(text, readRequirement);
 }
 
-// Given: writes requirements so that parseSelector can read them again.
+// Provided: formats requirements as a string that parseSelector can read back.
 export { formatSelector };

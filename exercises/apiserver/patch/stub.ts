@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 
 /**
- * A copy of the target with a JSON merge patch in it.
+ * Returns a copy of the target with a JSON merge patch applied.
  *
  * Upstream: RFC 7386, section 2.
  */
@@ -18,7 +18,7 @@ export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
 }
 
 /**
- * A copy of the object with the fields of a strategic merge patch in it. `schema` says what the API knows about the fields.
+ * Returns a copy of the object with the fields of a strategic merge patch applied. `schema` describes the fields.
  *
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/util/strategicpatch/patch.go
@@ -29,8 +29,8 @@ function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema)
 }
 
 /**
- * The entries of a list after a patch of this list. Entries with the same value in the field `mergeKey` are the same entry.
- * `schema` is for the fields of the entries.
+ * Returns a list's entries after applying a patch to it. Entries are matched by the value of their `mergeKey` field.
+ * `schema` describes the entries' fields.
  *
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeSlice.
  * https://github.com/kubernetes/apimachinery/blob/v0.32.0/pkg/util/strategicpatch/patch.go
@@ -47,9 +47,9 @@ function mergeEntries(
 }
 
 /**
- * A copy of the object with a strategic merge patch in it. The apiserver calls this function, and so do you for the objects inside.
+ * Returns a copy of the object with a strategic merge patch applied. The apiserver calls this, and so do you for nested objects.
  *
- * Given: it checks the patch, calls your mergeFields, and puts the entries of merged lists into order.
+ * Provided: it validates the patch, calls your mergeFields, and orders the entries of merged lists.
  */
 export function strategicMergePatch(
   object: JsonObject,

@@ -68,7 +68,7 @@ async function create(board: Board): Promise<Mismatch | undefined> {
       ...both,
       client: 'client 2',
       sent: web(9, 'v9'),
-      rule: 'the second web to be refused (step 1)',
+      rule: 'the second web to be rejected (step 1)',
       answer: 'error AlreadyExists',
     })
   );
@@ -76,7 +76,7 @@ async function create(board: Board): Promise<Mismatch | undefined> {
 
 async function update(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its old copy with a new image.',
+    'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its stale copy with a new image.',
     'kubectl replace -f web.yaml',
   );
   const both = { method: 'update', holds: web(3, 'v1') } as const;
@@ -85,14 +85,14 @@ async function update(board: Board): Promise<Mismatch | undefined> {
       ...both,
       client: 'client 1',
       sent: web(3, 'v1', { version: 2 }),
-      rule: 'the update of client 1 to be stored (step 2)',
+      rule: "client 1's update to be stored (step 2)",
       answer: 'version 3',
     })) ??
     send(board, {
       ...both,
       client: 'client 2',
       sent: web(1, 'v2', { version: 2 }),
-      rule: 'the old copy to be refused, so that no update is lost (step 2)',
+      rule: 'the stale copy to be rejected, so no update is lost (step 2)',
       answer: 'error Conflict',
     })
   );
@@ -100,7 +100,7 @@ async function update(board: Board): Promise<Mismatch | undefined> {
 
 async function race(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Client 2 tries again, and names no version. Between your read and your write, a controller writes "ready 1".',
+    'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',
   );
   const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
   const faster = { ...JSON.parse(kv!.value), status: { ready: 1 } };
@@ -109,7 +109,7 @@ async function race(board: Board): Promise<Mismatch | undefined> {
     client: 'client 2',
     method: 'update',
     sent: web(3, 'v2'),
-    rule: 'both writes to stay, the new image and "ready 1" (step 2)',
+    rule: 'both the new image and "ready 1" to be kept (step 2)',
     answer: 'version 5',
     holds: web(3, 'v2', { ready: 1 }),
   });
@@ -117,7 +117,7 @@ async function race(board: Board): Promise<Mismatch | undefined> {
 
 async function updateStatus(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 3: A controller reports "ready 3". Its copy has an old spec.',
+    'Step 3: A controller reports "ready 3". Its copy has a stale spec.',
     'kubectl replace --subresource=status -f web.yaml',
   );
   return send(board, {
@@ -132,7 +132,7 @@ async function updateStatus(board: Board): Promise<Mismatch | undefined> {
 
 async function watch(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
-    'Step 4: A watcher asks for all changes after version 5. Then db is created, and web is deleted.',
+    'Step 4: A watcher asks for all changes after version 5. Then db is created and web is deleted.',
     'kubectl get deployments --watch --output-watch-events',
   );
   await board.ask('watcher.open', 'default', { resourceVersion: '5' });
@@ -147,7 +147,7 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     return `${resourceVersion}: ${type} ${name}`;
   });
   const mismatch = board.compare('watcher', {
-    rule: 'each change after version 5, once and with its version (step 4)',
+    rule: 'each change after version 5, once, with its version (step 4)',
     wanted: ['6: MODIFIED web', '7: ADDED db', '8: DELETED web'],
     came,
     mine: events.mine,
@@ -204,7 +204,7 @@ async function createInCluster(stage: Stage): Promise<string> {
     const travels = { from: you, to: 'etcd', label: 'write' };
     return { asked: 'create(ConfigMap settings)', answered, meaning: '', travels };
   });
-  return 'Each object in your cluster now passes through your registry.';
+  return 'Every object in your cluster now goes through your registry.';
 }
 
 function web(

@@ -7,7 +7,7 @@ import type { OtherParts, RegistryPart } from './simulation/parts.ts';
 export const simulation: Simulation<RegistryPart, OtherParts> = {
   title: 'One request, many stages',
   about:
-    'Each step takes a request to the next stage. At the end, the request is refused or stored. Change its token, its verb, what it sends, or the role of the sender. Which guard stops it? In the picture, ✓ let it pass, ✗ refused it, and ↪ started again.',
+    "Each step moves a request to the next stage, until it's rejected or stored. Change its token, its verb, what it sends, or the sender's role. Which stage stops it? In the picture, ✓ means passed, ✗ rejected, and ↪ retried.",
   uses: [
     'apiserver/authentication',
     'apiserver/rbac-authorizer',

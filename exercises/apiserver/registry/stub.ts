@@ -32,32 +32,32 @@ import {
   type WatchEvent,
 } from 'course/kit';
 
-/** An object as it is stored and handed out. */
+/** An object as it's stored and returned. */
 type StoredObject = Stored<Unstructured>;
 
 export interface RegistryOptions {
-  /** etcd. Others write to it as well. */
+  /** etcd. Other clients write to it too. */
   readonly store: KeyValueStore;
   readonly clock: Clock;
   readonly random: Random;
-  /** Gives a uid that no object ever had. */
+  /** Returns a uid that has never been used. */
   readonly newUid: () => string;
-  /** Which objects are meant by the selectors of `list` and `watch`. */
+  /** Returns whether an object matches the selectors passed to `list` or `watch`. */
   readonly matches: ObjectMatcher;
 }
 
-/** The object that a request wants to change, and what the client believes about it. */
+/** The object that a request wants to change, and the client's preconditions. */
 interface Target {
   readonly namespace: string;
   readonly name: string;
-  /** Absent or empty: any. */
+  /** Missing or empty matches any. */
   readonly uid?: string | undefined;
-  /** Absent or empty: any. */
+  /** Missing or empty matches any. */
   readonly resourceVersion?: string | undefined;
 }
 
 /**
- * All requests about one resource. It keeps nothing itself: what it knows is in etcd.
+ * Handles all requests for one resource. It keeps no state of its own: everything is in etcd.
  *
  * Upstream: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/registry/generic/registry/store.go
@@ -72,19 +72,19 @@ export class Registry implements ResourceRegistry {
     this.#options = options;
   }
 
-  /** The latest state. Throws 404. */
+  /** Returns the object's latest state. Throws 404. */
   get(namespace: string, name: string): StoredObject {
     // TODO step 1, Create and get (rule 1).
     throw new NotImplemented('step 1: get');
   }
 
-  /** Writes an object if the last write of its key was at `revision` (0: if there is no such key). Else it gives undefined. */
+  /** Writes an object if its key was last written at `revision` (0: if the key doesn't exist). Otherwise, returns undefined. */
   #write(object: Unstructured, revision: number): StoredObject | undefined {
     // TODO step 1, Create and get (rules 2 and 3).
     throw new NotImplemented('step 1: #write');
   }
 
-  /** Replaces what is stored by what `next` makes of it. Throws 404, 409 Conflict. */
+  /** Replaces the stored object with the result of `next`. Throws 404, 409 Conflict. */
   #change(target: Target, next: (stored: StoredObject) => Unstructured): StoredObject {
     // TODO step 2, Update (rules 4 to 6).
     throw new NotImplemented('step 2: #change');
@@ -92,28 +92,28 @@ export class Registry implements ResourceRegistry {
 
   /** Replaces the status and nothing else. Throws 404, 409 Conflict, 422 Invalid. */
   updateStatus(object: Unstructured): StoredObject {
-    // TODO step 3, Status (rule 7): `update`, further down, is nearly the same.
+    // TODO step 3, Status (rule 7): `update`, below, is almost the same.
     throw new NotImplemented('step 3: updateStatus');
   }
 
-  /** What happens from a revision on. */
+  /** Reports the changes after a revision. */
   watch(namespace = '', options: ResourceWatchOptions = {}): Watch<Unstructured> {
-    // TODO step 4, Watch (rules 8 to 10): open a watcher in etcd, and give a RegistryWatch that reads it.
+    // TODO step 4, Watch (rules 8 to 10): open an etcd watcher and return a RegistryWatch that reads from it.
     throw new NotImplemented('step 4: watch');
   }
 
-  /** What a change in etcd means to a client that sees only the objects that match. Undefined: nothing. */
+  /** Converts an etcd change to an event for a client that only sees matching objects. Returns undefined for no event. */
   #eventOf(
     { type, kv, prevKv }: KeyValueEvent,
     options: ResourceWatchOptions,
   ): WatchEvent<Unstructured> | undefined {
-    // TODO step 4, Watch (rules 11 and 12). Give this method to the RegistryWatch.
+    // TODO step 4, Watch (rules 11 and 12). Pass this method to the RegistryWatch.
     throw new NotImplemented('step 4: #eventOf');
   }
 
-  // Given, from here to the end of the file: `create` uses your `#write`, `update` and `delete` use your `#change`.
+  // Provided, from here to the end of the file: `create` uses your `#write`, and `update` and `delete` use your `#change`.
 
-  /** Stores a new object. If a generated name is taken, it tries another one, 8 in all. Throws 409 AlreadyExists, 422 Invalid. */
+  /** Stores a new object, trying up to 8 generated names until one is free. Throws 409 AlreadyExists, 422 Invalid. */
   create(object: Unstructured): StoredObject {
     const { resource } = this.#strategy;
     const { clock, random, newUid } = this.#options;
@@ -129,14 +129,14 @@ export class Registry implements ResourceRegistry {
     }
   }
 
-  /** Replaces all but the status and what only the server sets. Throws 404, 409 Conflict, 422 Invalid. */
+  /** Replaces everything except the status and the fields that only the server sets. Throws 404, 409 Conflict, 422 Invalid. */
   update(object: Unstructured): StoredObject {
     return this.#change(targetOf(object), (stored) =>
       prepareObject(this.#strategy, keepServerFields(object, stored), stored),
     );
   }
 
-  /** Deletes, or begins to. Gives the object that stays for now, undefined when it is gone. Throws 404, 409 Conflict. */
+  /** Deletes an object, or starts to. Returns it if it remains for now, or undefined if it's gone. Throws 404, 409 Conflict. */
   delete(namespace: string, name: string, options: DeleteOptions = {}): StoredObject | undefined {
     const { gracePeriodSeconds, preconditions } = options;
     const left = this.#change({ ...preconditions, namespace, name }, (stored) => {
@@ -146,7 +146,7 @@ export class Registry implements ResourceRegistry {
     return isReleased(left) ? undefined : left;
   }
 
-  /** The objects in the order of their keys, and the revision of the reading. Throws 410 Expired. */
+  /** Returns the objects in key order, with the revision they were read at. Throws 410 Expired. */
   list(namespace = '', options: ListOptions = {}): KubernetesList<StoredObject> {
     const { resource } = this.#strategy;
     const { store, matches } = this.#options;
@@ -157,37 +157,37 @@ export class Registry implements ResourceRegistry {
   }
 }
 
-/** The beginning of all keys of a namespace, or of all namespaces when it is '': `/registry/pods/default/`, `/registry/pods/`. */
+/** The key prefix for a namespace, or for all namespaces if it's '': `/registry/pods/default/`, `/registry/pods/`. */
 function keyPrefix({ resource, namespaced }: ApiResource, namespace: string | undefined): string {
   return `/registry/${resource}/${namespaced && namespace ? `${namespace}/` : ''}`;
 }
 
-/** An object as etcd holds it, without resourceVersion: that is the revision of the write, which nobody knows yet. */
+/** Serializes an object for etcd, without its resourceVersion: that's the write's revision, which isn't known yet. */
 function encode({ metadata = {}, ...object }: Unstructured): string {
   const { resourceVersion: _, ...stored } = metadata;
   return JSON.stringify({ ...object, metadata: stored });
 }
 
-/** The object that a key holds, or held. */
+/** Parses the object that a key holds or used to hold. */
 function decode({ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>): StoredObject {
   const object = JSON.parse(value) as StoredObject;
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(modRevision) } };
 }
 
-/** What a write of an object does to its key: a put, or the deletion of an object that is being deleted and that nothing holds. */
+/** The etcd operation that writes an object: a put, or a delete if it's being deleted and nothing holds it back. */
 function operationFor(key: string, object: Unstructured): RequestOp {
   return isReleased(object)
     ? { op: 'deleteRange', key }
     : { op: 'put', key, value: encode(object) };
 }
 
-/** The object that an update means. */
+/** Identifies the object that an update refers to. */
 function targetOf({ metadata = {} }: Unstructured): Target {
   const { namespace, name = '', uid, resourceVersion } = metadata;
   return { namespace: namespace || 'default', name, uid, resourceVersion };
 }
 
-/** A name that begins with `base` and ends with five random characters, 63 at most in all. */
+/** Appends five random characters to `base`, for at most 63 in total. */
 export function generatedName(base: string, random: Random): string {
   const letters = 'bcdfghjklmnpqrstvwxz2456789';
   const drawn = random.intn(letters.length ** 5);

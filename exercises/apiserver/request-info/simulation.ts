@@ -5,6 +5,6 @@ import { type RequestPart, RequestWorld } from './simulation/request-world.ts';
 export const simulation: Simulation<RequestPart> = {
   title: 'From a word to a row',
   about:
-    'You type commands in the namespace shop, and each step brings a command further. First, kubectl finds the path. Then the apiserver finds out what the path means. If a command sends several requests, you see the last one. Which verb and which resource will the apiserver read?',
+    'You run commands in the shop namespace, and each step moves a command along. First, kubectl builds the path. Then the apiserver works out what it means. If a command sends several requests, you see the last one. Which verb and resource will the apiserver find?',
   begin: (part, seed) => new RequestWorld(part, seed),
 };

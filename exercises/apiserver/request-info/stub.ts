@@ -8,11 +8,11 @@ import {
   selectedName,
 } from 'course/kit';
 
-/** What the names in a path mean. A text is '' if the path does not have it. */
+/** The meaning of the names in a path. A field is '' if the path doesn't include it. */
 export type PathNames = Pick<RequestInfo, 'namespace' | 'resource' | 'name' | 'subresource'>;
 
 /**
- * Reads the part of a path that follows the version: `['pods', 'web']`.
+ * Parses the part of a path after the version, such as `['pods', 'web']`.
  *
  * Upstream: apiserver v0.32, pkg/endpoints/request/requestinfo.go, NewRequestInfo.
  * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/endpoints/request/requestinfo.go
@@ -23,22 +23,22 @@ export function readNames(names: readonly string[]): PathNames {
 }
 
 /**
- * What does the client want to do? `name` is '' if the path names no single object. `watch` is the text behind `watch=` in
- * the URL, or null if the URL does not have it.
+ * Returns the request's verb. `name` is '' if the path doesn't refer to a single object. `watch` is the value of `watch=`
+ * in the URL, or null if there isn't one.
  */
 export function findVerb(method: string, name: string, watch: string | null): string {
   // TODO step 2, Verbs (rules 4 to 6).
   throw new NotImplemented('step 2: findVerb');
 }
 
-/** What is a request about? `url` has no host: `/api/v1/pods?watch=true`. */
+/** Parses a request. `url` has no host: `/api/v1/pods?watch=true`. */
 export function parseRequestInfo(method: string, url: string): RequestInfo {
   const { path, parts, query } = readUrl(url);
   // TODO step 3, Requests (rules 7 to 9).
   throw new NotImplemented('step 3: parseRequestInfo');
 }
 
-/** The way of the apiserver: which row of the table is this request for? Undefined if there is none. */
+/** The apiserver's direction: returns the table row for a request, or undefined if there isn't one. */
 export function findRow(
   lists: readonly APIResourceList[],
   info: RequestInfo,
@@ -48,7 +48,7 @@ export function findRow(
 }
 
 /**
- * The way of `kubectl`: which path means this word? Undefined if there is none. `namespace` and `name` can be ''.
+ * The `kubectl` direction: returns the path for a word, or undefined if there isn't one. `namespace` and `name` may be ''.
  *
  * Upstream: client-go v0.32, restmapper/shortcut.go and restmapper/discovery.go.
  * https://github.com/kubernetes/client-go/blob/v0.32.0/restmapper/shortcut.go

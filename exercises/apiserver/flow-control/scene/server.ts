@@ -96,15 +96,15 @@ export class Server {
     isTold: () => boolean,
   ): Promise<Mismatch | undefined> {
     if (!Array.isArray(answer.value))
-      return { wanted: 'a list of decisions', came: `${asked} gave no list` };
+      return { wanted: 'an array of decisions', came: `${asked} didn't return an array` };
     const told: string[] = [];
     let travels = { from: you, to: queueOf(sent.flow), label: nameOf(sent) };
     for (const decision of answer.value) {
       const chosen = this.list('waits').find(({ id }) => id === decision?.id);
       if (!chosen)
         return {
-          wanted: 'decisions about requests that wait',
-          came: `${asked} decided on request ${decision?.id}, which does not wait`,
+          wanted: 'decisions about waiting requests',
+          came: `${asked} decided on request ${decision?.id}, which isn't waiting`,
         };
       const starts = decision.do === 'start';
       chosen.state = starts ? 'runs' : 'refused';
@@ -126,18 +126,21 @@ export class Server {
     const [running, loud] = [this.#running.length, this.list('waits', 'loud').length];
     const refused = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
-      return { wanted: `at most ${countNoun(seats, 'request')} to run`, came: `${running} run` };
+      return {
+        wanted: `at most ${countNoun(seats, 'request')} to run`,
+        came: `${running} running`,
+      };
     if (running < seats && this.list('waits').length > 0)
-      return { wanted: 'no free seat while a request waits', came: 'a seat is free' };
+      return { wanted: 'no free seat while a request is waiting', came: 'a seat is free' };
     if (loud > room)
-      return { wanted: `at most ${room} requests of a flow to wait`, came: `${loud} wait` };
+      return { wanted: `at most ${room} requests per flow to wait`, came: `${loud} waiting` };
     if (refused)
-      return { wanted: `the ${refused.flow} request to get a seat`, came: 'it was refused' };
+      return { wanted: `the ${refused.flow} request to get a seat`, came: 'it was rejected' };
     const odd = decisions.find((each) => each.do !== 'start' && each.code !== 429);
     if (!odd) return undefined;
     const { do: action, code } = odd as { do?: unknown; code?: unknown };
     return {
-      wanted: 'a start, or a refusal with 429',
+      wanted: 'a start, or a rejection with 429',
       came: `request ${odd.id} got do: ${JSON.stringify(action)}, code: ${JSON.stringify(code)}`,
     };
   }
@@ -147,7 +150,7 @@ export class Server {
       this.board.set({
         name,
         items: list.slice(0, mostDrawn).map((each) => ({ text: tell(each), mine })),
-        ...(list.length > mostDrawn && { note: `${list.length} in all` }),
+        ...(list.length > mostDrawn && { note: `${list.length} total` }),
       });
     set('seats', this.#running);
     for (const flow of this.flows)

@@ -86,8 +86,8 @@ export class FloodWorld implements SimulationRun {
   #switchFlood(): string {
     this.#isFlooding = !this.#isFlooding;
     return this.#isFlooding
-      ? `The crawler now sends ${floodPerStep} requests in each step, but only ${limits.seats} can run.`
-      : 'The crawler calms down.';
+      ? `The crawler now sends ${floodPerStep} requests per step, but only ${limits.seats} can run.`
+      : 'The crawler stops flooding.';
   }
 
   #swap(): string {
@@ -99,8 +99,8 @@ export class FloodWorld implements SimulationRun {
     this.#running.clear();
     for (const client of this.#clients) Object.assign(client, { lastWait: undefined, refused: 0 });
     return this.#isFirstCome
-      ? `The apiserver starts again, with one first-come queue for ${allRoom} requests.`
-      : 'The apiserver starts again, with flow control.';
+      ? `The apiserver restarts with a single first-come queue that holds ${allRoom} requests.`
+      : 'The apiserver restarts with flow control.';
   }
 
   /** In the order in which their requests arrive. */
@@ -123,18 +123,18 @@ export class FloodWorld implements SimulationRun {
         client.lastWait = wait;
       } else client.refused++;
       if (client === this.#crawler) continue;
-      const seated = `gets a seat ${wait === 0 ? 'at once' : `after ${countNoun(wait, 'step')}`}`;
-      this.#tell(client, decision.do === 'start' ? seated : 'is refused with 429');
+      const seated = `gets a seat ${wait === 0 ? 'immediately' : `after ${countNoun(wait, 'step')}`}`;
+      this.#tell(client, decision.do === 'start' ? seated : 'is rejected with 429');
     }
   }
 
   #tellWaiting(refused: number): void {
     for (const client of [this.#node, this.#shop])
       for (const { since } of this.#waitingOf(client))
-        this.#tell(client, since === this.#step ? 'must wait' : 'still waits');
+        this.#tell(client, since === this.#step ? 'has to wait' : 'is still waiting');
     const seats = [...this.#running.values()].filter((it) => it === this.#crawler).length;
     const waiting = this.#waitingOf(this.#crawler).length;
-    const lost = refused > 0 ? `, and gets ${countNoun(refused, 'refusal')}` : '';
+    const lost = refused > 0 ? `, and gets ${countNoun(refused, 'rejection')}` : '';
     if (seats + waiting + refused > 0)
       this.#said.push(`The crawler has ${seats} running and ${waiting} waiting${lost}.`);
     if (this.#said.length === 0) this.#said.push('No client sends a request in this step.');

@@ -38,7 +38,7 @@ export function drawQueues({ clients, seats, waiting, isFirstCome }: Queues): Li
     line('seats  ', ...seats.map(drawSeat)),
     isFirstCome ? line('queue  ', span('front ', 'dim'), span(letters(waiting), 'accent')) : line(),
     line(),
-    line(span('level         flow     waiting             last wait  refused', 'dim')),
+    line(span('level         flow     waiting             last wait rejected', 'dim')),
     ...clients.map(drawClient),
   ];
 }

@@ -37,12 +37,12 @@ export function turnBackAt(
   { place, note, sentence }: Omit<Passage, 'outcome'>,
   error: ApiError,
 ): Passage {
-  const why = place === 'authentication' ? ' The sender is not told why.' : '';
+  const why = place === 'authentication' ? " The sender isn't told why." : '';
   return {
     place,
     outcome: 'refused',
     note: `${error.code} ${error.reason}${note && `: ${note}`}`,
-    sentence: `${sentence && `${sentence} `}Refused at ${place}: ${refusalText(error)}.${why}`,
+    sentence: `${sentence && `${sentence} `}Rejected at ${place}: ${refusalText(error)}.${why}`,
   };
 }
 
@@ -55,6 +55,6 @@ export function endTrace(
   const last = trace.at(-1) ?? letThrough('reading', '', '');
   if (error) return [...trace.slice(0, -1), turnBackAt(last, error)];
   if (verb !== 'update' || last.place === 'writing') return trace;
-  const what = `${name} would not change, so nothing is written`;
+  const what = `${name} wouldn't change, so nothing is written`;
   return [...trace, letThrough('writing', what, `Writing: ${what}.`)];
 }

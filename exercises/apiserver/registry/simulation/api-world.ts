@@ -47,9 +47,9 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.shelf.take(this.traced.registry.list(namespace));
     this.request = drawSoundRequest(this.random, this.shelf);
     this.said = [
-      'An apiserver keeps the Deployments of the namespace dev in etcd. None is stored yet. The version of an object is the revision of its last write.',
+      "An apiserver stores the dev namespace's Deployments in etcd. There aren't any yet. An object's version is the revision of its last write.",
       'Ann is bound to the role editor: get, list, watch, create, update, delete. Bob is bound to viewer: get, list, watch.',
-      'Watcher 1 follows all Deployments, watcher 2 those with the label tier=front.',
+      'Watcher 1 watches all Deployments, and watcher 2 those labeled tier=front.',
     ];
     this.prepare(this.request);
   }
@@ -109,8 +109,8 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.bindings.bind(user, role);
     this.said.push(
       role === 'none'
-        ? `The user ${user} is not bound to a role any more.`
-        : `The user ${user} is bound to the role ${role} now.`,
+        ? `The user ${user} is no longer bound to a role.`
+        : `The user ${user} is now bound to the role ${role}.`,
     );
   }
 
@@ -161,11 +161,11 @@ export class ApiWorld implements SimulationRun, ApiView {
 
   private conclude({ answer, isRefused }: Outcome): void {
     this.answer = answer;
-    if (!isRefused) this.said.push(`The answer is ${answer}.`);
+    if (!isRefused) this.said.push(`The response is ${answer}.`);
     if (this.shelf.take(this.traced.registry.list(namespace)))
       this.ahead = [
         () => void this.said.push(...this.watchers.map((each) => each.listen(this.request))),
       ];
-    else this.said.push('Nothing was written, so no watcher is told anything.');
+    else this.said.push('Nothing was written, so no watcher gets an event.');
   }
 }

@@ -19,10 +19,12 @@ export function deployments(met: (passage: Passage) => void): ResourceStrategy {
     resource: apiResources.deployments,
     default(object) {
       if (replicasOf(object) !== undefined) {
-        met(letThrough('defaulting', 'nothing was left out', 'Defaulting: nothing was left out.'));
+        met(
+          letThrough('defaulting', 'no fields are missing', 'Defaulting: no fields are missing.'),
+        );
         return object;
       }
-      const what = 'no replicas were sent, so they are 1';
+      const what = 'replicas is missing, so it defaults to 1';
       met(letThrough('defaulting', what, `Defaulting: ${what}.`));
       return { ...object, spec: { ...(object.spec as object), replicas: 1 } };
     },
@@ -30,19 +32,23 @@ export function deployments(met: (passage: Passage) => void): ResourceStrategy {
       const replicas = replicasOf(object) ?? 0;
       if (replicas > mostReplicas) {
         met(
-          letThrough('admission', '', 'Admission: a webhook of the cluster looks at the object.'),
+          letThrough(
+            'admission',
+            '',
+            "Admission: one of the cluster's webhooks inspects the object.",
+          ),
         );
         throw makeDenial(`at most ${mostReplicas} replicas in dev, not ${replicas}`);
       }
       const labels = { ...object.metadata?.labels, env: 'dev' };
       const isNew = object.metadata?.labels?.env !== 'dev';
-      const what = isNew ? 'adds the label env=dev' : 'finds that it already has the label env=dev';
+      const what = isNew ? 'adds the label env=dev' : 'finds the label env=dev already set';
       met(letThrough('admission', what, `Admission ${what}.`));
       return { ...object, metadata: { ...object.metadata, labels } };
     },
     validate(object) {
       const errors = errorsOf(object);
-      const what = errors.map(fieldErrorText).join(', ') || 'nothing is wrong';
+      const what = errors.map(fieldErrorText).join(', ') || 'no errors';
       met(letThrough('validation', what, `Validation: ${what}.`));
       return errors;
     },

@@ -41,7 +41,7 @@ interface Change {
 const changes: Readonly<Record<string, Change>> = {
   token: {
     next: ({ request }) => ({ ...request, token: nextAfter(tokens, request.token) }),
-    label: ({ token }) => `show ${tokenWords[token]}`,
+    label: ({ token }) => `use ${tokenWords[token]}`,
   },
   verb: {
     next: ({ request }) => ({ ...request, verb: nextAfter(verbs, request.verb) }),
@@ -65,13 +65,13 @@ const changes: Readonly<Record<string, Change>> = {
   rival: {
     next: ({ request }) => ({ ...request, rival: !request.rival }),
     label: ({ rival }) =>
-      rival ? 'let another client write first' : 'let no other client write first',
+      rival ? 'let another client write first' : "don't let another client write",
     why: whyNoRival,
   },
   again: {
     next: ({ request }) => request,
     label: () => 'send the same request again',
-    why: ({ isAnswered }) => (isAnswered ? undefined : 'It is not answered yet.'),
+    why: ({ isAnswered }) => (isAnswered ? undefined : "There's no response yet."),
   },
 };
 
@@ -94,7 +94,9 @@ export function nextRole({ bindings, request }: ApiView): RoleName {
 }
 
 function choiceOf(id: string, { next, label, why }: Change, view: ApiView): Choice {
-  const reason = view.isUnderWay ? 'It is not answered yet. Step on until it is.' : why?.(view);
+  const reason = view.isUnderWay
+    ? "There's no response yet. Keep stepping until there is."
+    : why?.(view);
   return offer(id, label(next(view), view), reason);
 }
 
@@ -104,24 +106,28 @@ function offerBinding(view: ApiView): Choice {
   const label = role === 'none' ? `unbind ${user}` : `bind ${user} to ${role}`;
   const past = view.isUnderWay && view.isPastAuthorization;
   if (!user)
-    return { id: 'role', label: 'bind the sender to a role', why: 'The token belongs to no user.' };
-  return offer('role', label, past ? 'It is past authorization already.' : undefined);
+    return {
+      id: 'role',
+      label: 'bind the sender to a role',
+      why: "The token doesn't belong to a user.",
+    };
+  return offer('role', label, past ? 'It has already passed authorization.' : undefined);
 }
 
 function sendsNothing({ request }: ApiView): string | undefined {
-  return sendsObject(request) ? undefined : `A ${request.verb} sends no object.`;
+  return sendsObject(request) ? undefined : `A ${request.verb} doesn't send an object.`;
 }
 
 function whyNoVersion(view: ApiView): string | undefined {
   const { request } = view;
-  if (!namesVersion(request)) return `A ${request.verb} names no version here.`;
+  if (!namesVersion(request)) return `A ${request.verb} doesn't specify a version here.`;
   return versionsOf(view).length > 1 ? undefined : `No version of ${request.name} is known.`;
 }
 
 function whyNoRival({ request, shelf }: ApiView): string | undefined {
-  if (request.verb === 'list') return 'A list writes nothing.';
+  if (request.verb === 'list') return "A list doesn't write anything.";
   if (request.verb === 'create' || shelf.latest(request.name)) return undefined;
-  return `There is no ${request.name} to write.`;
+  return `There's no ${request.name} to write.`;
 }
 
 /** None, the latest, and one from before. */
@@ -131,6 +137,6 @@ function versionsOf({ shelf, request: { name } }: ApiView): (string | undefined)
 }
 
 function versionLabel(version: string | undefined, isLatest: boolean): string {
-  if (version === undefined) return 'name no version';
-  return `name version ${version}, ${isLatest ? 'the latest' : 'an old one'}`;
+  if (version === undefined) return 'specify no version';
+  return `specify version ${version} (${isLatest ? 'latest' : 'stale'})`;
 }

@@ -99,9 +99,9 @@ export function requestSentence(request: ApiRequest, known: Known): string {
 
 function versionSentence({ name, version }: ApiRequest, known: Known): string {
   const latest = known.latest(name);
-  if (version === undefined) return 'It names no version.';
-  if (latest === undefined) return `It names version ${version}, but ${name} is not there.`;
+  if (version === undefined) return 'It specifies no version.';
+  if (latest === undefined) return `It specifies version ${version}, but ${name} doesn't exist.`;
   return version === latest
-    ? `It names version ${version}, the latest.`
-    : `It names version ${version}, but ${latest} is the latest.`;
+    ? `It specifies version ${version}, the latest.`
+    : `It specifies version ${version}, but the latest is ${latest}.`;
 }

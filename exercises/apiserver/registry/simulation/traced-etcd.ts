@@ -76,7 +76,7 @@ export class TracedEtcd implements KeyValueStore {
     const next = stored ? { ...object, status: { observed: this.rivals } } : object;
     const { revision } = this.etcd.put(key, JSON.stringify(next));
     const what = stored ? `sets the status of ${nameIn(key)}` : `creates ${nameIn(key)}`;
-    return `Just now another apiserver ${what}, at revision ${revision}. `;
+    return `Just then, another apiserver ${what} at revision ${revision}. `;
   }
 }
 
@@ -105,32 +105,32 @@ function tellRead(key: string, { kvs: [kv] }: RangeResponse): Passage {
 
 function tellRange(key: string, { kvs, revision }: RangeResponse): Passage {
   const what = `${kvs.length} of ${key} at revision ${revision}`;
-  return letThrough('reading', what, `Reading: etcd gives ${what}.`);
+  return letThrough('reading', what, `Reading: etcd returns ${what}.`);
 }
 
 function tellWrite(request: TxnRequest, response: TxnResponse, before: string): Passage {
   const { revision, succeeded } = response;
   const condition = conditionOf(request);
   const what = request.success.some(({ op }) => op === 'put') ? 'put' : 'deletion';
-  const asks = `Writing: etcd is asked for a ${what}, ${condition}.`;
+  const asks = `Writing: the registry asks etcd for a ${what}, ${condition}.`;
   if (succeeded)
     return letThrough(
       'writing',
       `${what} at revision ${revision}, ${condition}`,
-      `${before}${asks} It is done at revision ${revision}.`,
+      `${before}${asks} It succeeds at revision ${revision}.`,
     );
-  const note = `no ${what}, it was only asked ${condition}`;
-  const sentence = `${before}${asks} This condition is not met, so nothing is written.`;
+  const note = `no ${what}: only ${condition}`;
+  const sentence = `${before}${asks} The condition fails, so nothing is written.`;
   return { place: 'writing', outcome: 'anew', note, sentence };
 }
 
 /** Registries ask for one condition: that the key was not written since. */
 function conditionOf({ compare: [first] }: TxnRequest): string {
-  if (first?.target !== 'mod') return 'on a condition of its own';
+  if (first?.target !== 'mod') return 'with a custom condition';
   const { key, than } = first;
   return than === 0
-    ? `if there is no ${nameIn(key)}`
-    : `if ${nameIn(key)} still has version ${than}`;
+    ? `if ${nameIn(key)} doesn't exist`
+    : `if ${nameIn(key)} is still at version ${than}`;
 }
 
 function nameIn(key: string): string {

@@ -16,7 +16,7 @@ export class Watcher {
   }
 
   get name(): string {
-    return `Watcher ${this.number}, of ${this.selector || 'all Deployments'},`;
+    return `Watcher ${this.number} (${this.selector || 'all Deployments'})`;
   }
 
   /** Takes what is new and says it. */
@@ -25,8 +25,8 @@ export class Watcher {
     this.told = events.map(eventText);
     const why = events.map((event) => tellCrossing(event, request)).join('');
     return events.length > 0
-      ? `${this.name} is told ${this.told.join(' and ')}.${why}`
-      : `${this.name} is told nothing.`;
+      ? `${this.name} receives ${this.told.join(' and ')}.${why}`
+      : `${this.name} receives nothing.`;
   }
 }
 
@@ -41,8 +41,8 @@ function eventText(event: WatchEvent): string {
 function tellCrossing({ type }: WatchEvent, { verb, name }: ApiRequest): string {
   if (verb !== 'update') return '';
   if (type === 'DELETED')
-    return ` For this watcher, ${name} is gone, because the label does not match any more.`;
+    return ` To this watcher, ${name} is gone, because its label no longer matches.`;
   return type === 'ADDED'
-    ? ` For this watcher, ${name} is new, because the label did not match before.`
+    ? ` To this watcher, ${name} is new, because its label didn't match before.`
     : '';
 }

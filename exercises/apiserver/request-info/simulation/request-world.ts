@@ -34,7 +34,7 @@ export class RequestWorld implements SimulationRun {
   readonly #part: RequestPart;
   readonly #random: Random;
   #journey: Journey | undefined;
-  #said = 'You are in the namespace shop. Nothing is typed yet.';
+  #said = "You're in the shop namespace. You haven't run anything yet.";
 
   constructor(part: RequestPart, seed: number) {
     this.#part = part;
@@ -64,7 +64,7 @@ export class RequestWorld implements SimulationRun {
 
   #type(command: Command): void {
     this.#journey = { command };
-    this.#said = `You type: kubectl ${command.text}.`;
+    this.#said = `You run: kubectl ${command.text}.`;
   }
 
   #findUrl(command: Command): void {
@@ -72,13 +72,12 @@ export class RequestWorld implements SimulationRun {
     const path = word === undefined ? '' : this.#part.findPath(lists, word, 'shop', name);
     if (path === undefined) {
       this.#journey = { command, answer: 'no request' };
-      this.#said = `kubectl does not find the word ${word} in the table, so it sends nothing.`;
+      this.#said = `kubectl can't find the word ${word} in the table, so it sends nothing.`;
       return;
     }
     const url = `${path}${rest}`;
     this.#journey = { command, url };
-    const how =
-      word === undefined ? 'You have written the path' : `The word ${word} is in the table`;
+    const how = word === undefined ? 'You supplied the path' : `The word ${word} is in the table`;
     this.#said = `${how}, so kubectl sends ${method} ${url}.`;
   }
 
@@ -86,8 +85,8 @@ export class RequestWorld implements SimulationRun {
     const info = this.#part.parseRequestInfo(journey.command.method, url);
     this.#journey = { ...journey, info };
     this.#said = info.isResourceRequest
-      ? `The apiserver reads the verb ${info.verb} and the resource ${nameResource(info)}.`
-      : `The apiserver reads the verb ${info.verb}. This path is about no resource.`;
+      ? `The apiserver finds the verb ${info.verb} and the resource ${nameResource(info)}.`
+      : `The apiserver finds the verb ${info.verb}. This path doesn't refer to a resource.`;
   }
 
   #findRow(journey: Journey, info: RequestInfo): void {
@@ -100,12 +99,12 @@ export class RequestWorld implements SimulationRun {
 
 function judge(info: RequestInfo, row: APIResource | undefined): [answer: string, why: string] {
   if (!info.isResourceRequest)
-    return ['no row needed', 'The apiserver needs no row for this path, so it answers at once.'];
+    return ['no row needed', "This path doesn't need a row, so the apiserver responds right away."];
   const name = nameResource(info);
-  if (!row) return ['404', `The table has no row ${name}, so the apiserver answers 404.`];
+  if (!row) return ['404', `The table has no row ${name}, so the apiserver responds with 404.`];
   if (!row.verbs.includes(info.verb))
-    return ['405', `The row ${name} does not have the verb ${info.verb}, so the answer is 405.`];
-  const then = 'The apiserver does it if a role allows this.';
+    return ['405', `The row ${name} doesn't have the verb ${info.verb}, so the response is 405.`];
+  const then = 'The apiserver goes ahead if a role allows it.';
   return [`row ${row.name}`, `The row ${row.name} has the verb ${info.verb}. ${then}`];
 }
 
@@ -114,7 +113,7 @@ function nameResource({ resource, subresource }: RequestInfo): string {
 }
 
 function draw({ command, url, info, answer }: Journey): Line[] {
-  const lines = [line('you type     ', span(`kubectl ${command.text}`, 'strong'))];
+  const lines = [line('you run      ', span(`kubectl ${command.text}`, 'strong'))];
   if (url !== undefined) {
     const [path = '', query] = url.split('?');
     lines.push(line('kubectl      ', span(`${command.method} ${path}`, 'accent')));

@@ -65,7 +65,7 @@ export class Plugins {
   silent(name: string, more: Behaviour = {}): AdmissionPlugin {
     const { asked } = this;
     const fail = (): never => {
-      asked.push(`${name} is asked`);
+      asked.push(`${name} is called`);
       throw new NoAnswerError('connection refused');
     };
     return { name, handles: () => true, change: fail, check: fail, ...more };

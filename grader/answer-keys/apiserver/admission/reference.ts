@@ -8,11 +8,11 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** A request that brings an object. */
+/** A request that includes an object. */
 export type ObjectRequest = AdmissionRequest & { readonly object: Unstructured };
 
 /**
- * Gives the object as the plugins want it. Throws what they throw.
+ * Returns the object as modified by the plugins. Throws whatever they throw.
  *
  * Upstream: apiserver v0.32, pkg/admission/chain.go (Admit) and plugin/webhook/mutating/dispatcher.go.
  */
@@ -21,7 +21,7 @@ export function changeObject(
   request: ObjectRequest,
 ): Unstructured {
   let { object } = request;
-  /** How each plugin left the object, of those that were asked. */
+  /** The object as each plugin that was called left it. */
   const left = new Map<AdmissionPlugin, Unstructured>();
   const ask = (plugin: AdmissionPlugin) => {
     const now = { ...request, object };
@@ -36,7 +36,7 @@ export function changeObject(
 }
 
 /**
- * Has the plugins check a request. Throws what they throw.
+ * Runs the validating plugins on a request. Throws whatever they throw.
  *
  * Upstream: apiserver v0.32, pkg/admission/chain.go (Validate) and plugin/webhook/validating/dispatcher.go.
  */
@@ -46,7 +46,7 @@ export function checkObject(plugins: readonly AdmissionPlugin[], request: Admiss
       askPlugin(plugin, request, () => plugin.check!(request));
 }
 
-/** Undefined if the plugin is silent, and its silence means nothing. */
+/** Returns undefined if the plugin doesn't respond and its failure policy is Ignore. */
 function askPlugin<T>(
   plugin: AdmissionPlugin,
   { dryRun }: AdmissionRequest,
@@ -64,14 +64,14 @@ function askPlugin<T>(
   }
 }
 
-// Given, finished: what the client is told.
+// Provided: the errors that the client sees.
 
-/** 400: a plugin does more than answer, so it cannot be asked in a dry run. */
+/** 400: the plugin has side effects, so it can't be called in a dry run. */
 function refuseDryRun({ name }: AdmissionPlugin): ApiError {
   return badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`);
 }
 
-/** 500: a plugin that must answer is silent. */
+/** 500: a required plugin didn't respond. */
 function refuseSilence({ name }: AdmissionPlugin, { message }: Error): ApiError {
   const text = `failed calling webhook ${JSON.stringify(name)}: ${message}`;
   return new ApiError({

@@ -4,7 +4,7 @@ import { checkChecks } from './groups/checks.ts';
 import { checkOrder } from './groups/order.ts';
 import { checkSilence } from './groups/silence.ts';
 
-describe('One after the other', checkOrder);
-describe('Asked again', checkAgain);
-describe('Checks', checkChecks);
-describe('No answer, and dry runs', checkSilence);
+describe('Mutating plugins', checkOrder);
+describe('Reinvocation', checkAgain);
+describe('Validating plugins', checkChecks);
+describe('Failure policy and dry runs', checkSilence);

@@ -17,9 +17,9 @@ type Shown = readonly [label: string, shown: string | undefined, worth: string |
 const certificate: Shown[] = [
   ['no certificate', undefined, undefined],
   ["ann's certificate", ann, 'ann'],
-  ['the certificate of plain', plain, 'plain'],
+  ["plain's certificate", plain, 'plain'],
   ['a forged certificate', forged, 'wrong'],
-  ['the certificate of a server', server, 'wrong'],
+  ['a server certificate', server, 'wrong'],
 ];
 
 const authorization: Shown[] = [
@@ -27,11 +27,11 @@ const authorization: Shown[] = [
   ['Basic YTpi', 'Basic YTpi', undefined],
   ['an empty token', 'Bearer ', undefined],
   ['Bearer nonsense', 'Bearer nonsense', 'wrong'],
-  ['a right service account token', `Bearer ${token(claims())}`, web.name],
+  ['a valid service account token', `Bearer ${token(claims())}`, web.name],
   ['an expired service account token', `bearer ${token(claims({ exp: 1 }))}`, 'wrong'],
-  ['a token of a foreign issuer', `Bearer ${token(claims({ iss: 'x' }))}`, 'wrong'],
-  ['a right bootstrap token', `bearer ${bootstrapToken}`, 'system:bootstrap:abcdef'],
-  ['a wrong bootstrap token', `Bearer ${bootstrapToken.replace('0', 'x')}`, 'wrong'],
+  ['a token from an unknown issuer', `Bearer ${token(claims({ iss: 'x' }))}`, 'wrong'],
+  ['a valid bootstrap token', `bearer ${bootstrapToken}`, 'system:bootstrap:abcdef'],
+  ['an invalid bootstrap token', `Bearer ${bootstrapToken.replace('0', 'x')}`, 'wrong'],
 ];
 
 export const anyRequest: fc.Arbitrary<AnyRequest> = fc

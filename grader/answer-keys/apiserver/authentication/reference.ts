@@ -18,9 +18,9 @@ import {
 } from 'course/kit';
 
 /**
- * Asks `authenticators` in turn about a credential: a whole request, or a token. Gives the first user that one of them
- * knows, or undefined if none of them has anything to say. Throws CredentialError if nobody knows the user and at least
- * one of them says that the credential is wrong.
+ * Tries `authenticators` in order on a credential (a whole request or a token). Returns the first user that one of them
+ * recognizes, or undefined if none has anything to check. Throws CredentialError if none recognizes the user and at
+ * least one finds the credential invalid.
  *
  * Upstream: apiserver v0.32, pkg/authentication/request/union/union.go.
  */
@@ -36,7 +36,7 @@ export function union<Credential>(
       if (user) return user;
     } catch (error) {
       if (!(error instanceof CredentialError)) throw error;
-      // Another credential of the same request can still be right.
+      // Another credential in the same request might still be valid.
       wrong.push(error.message);
     }
   if (wrong.length > 0) throw new CredentialError(wrong.join('; '));
@@ -44,8 +44,8 @@ export function union<Credential>(
 }
 
 /**
- * Who makes this request? Gives the user that `authenticators` know, or `system:anonymous` if `anonymous` allows it.
- * Throws `unauthorized()`, an ApiError 401.
+ * Identifies a request's sender. Returns the user that `authenticators` recognize, or `system:anonymous` if `anonymous`
+ * allows it. Throws `unauthorized()`, an ApiError 401.
  *
  * Upstream: kubernetes v1.32, pkg/kubeapiserver/authenticator/config.go, Config.New.
  */
@@ -59,7 +59,7 @@ export function authenticate(
     const user = union(authenticators, credentials, now);
     if (user) return addAuthenticated(user);
   } catch (error) {
-    // The reason is for our log, not for a client that tries credentials.
+    // The reason belongs in our log. A client that's guessing credentials shouldn't see it.
     throw error instanceof CredentialError ? unauthorized() : error;
   }
   if (!anonymous) throw unauthorized();
@@ -67,7 +67,7 @@ export function authenticate(
 }
 
 /**
- * Looks for a bearer token in the headers and asks `authenticators` about it. Throws CredentialError if none knows it.
+ * Passes the bearer token in the headers, if any, to `authenticators`. Throws CredentialError if none recognizes it.
  *
  * Upstream: apiserver v0.32, pkg/authentication/request/bearertoken/bearertoken.go.
  */
@@ -79,30 +79,30 @@ export function authenticateBearer(
   const [scheme, token] = (headers.authorization?.[0] ?? '').trim().split(' ');
   if (scheme?.toLowerCase() !== 'bearer' || !token) return undefined;
   const user = union(authenticators, token, now);
-  // All were asked: here, and only here, it is certain that nobody knows this token.
+  // Only now that every authenticator has been tried do we know that none recognizes the token.
   must(user, 'nobody knows this bearer token');
   return user;
 }
 
-/** A credential of which this does not hold is wrong. */
+/** Rejects the credential unless the condition holds. */
 function must(holds: unknown, otherwise: string): asserts holds {
   if (!holds) throw new CredentialError(otherwise);
 }
 
-/** Which tokens of service accounts an apiserver takes. */
+/** Which service account tokens an apiserver accepts. */
 export interface ServiceAccountTokens {
-  /** The values of `iss` that are ours. */
+  /** The `iss` values that identify our tokens. */
   readonly issuers: readonly string[];
-  /** Our own names. A token must be meant for one of them. */
+  /** The apiserver's own names. A token must be meant for one of them. */
   readonly audiences: readonly string[];
   readonly keys: readonly PublicJwk[];
-  /** Finds the objects that a token names. */
+  /** Looks up the objects that a token refers to. */
   readonly lookup: Lookup;
 }
 
 /**
- * Looks at a token of a service account: its signature, its times, and for whom it is meant. Gives undefined for a token
- * that is not ours to judge. Throws CredentialError for a wrong one.
+ * Checks a service account token's signature, times and audience. Returns undefined for a token that isn't ours to
+ * check. Throws CredentialError for an invalid one.
  *
  * Upstream: kubernetes v1.32, pkg/serviceaccount/jwt.go and claims.go.
  */
@@ -120,7 +120,7 @@ export function authenticateServiceAccount(
   return findServiceAccount(claims, lookup, now);
 }
 
-/** Clocks differ. */
+/** The allowance for clock skew. */
 const leewayMs = 60_000;
 
 function isTimely({ exp = Infinity, nbf = 0, iat = 0 }: Claims, now: number): boolean {
@@ -132,18 +132,18 @@ function isMeantFor(audiences: readonly string[], { aud = [] }: Claims): boolean
   return named.length === 0 || named.some((name) => audiences.includes(name));
 }
 
-/** How an apiserver finds out who makes a request. */
+/** How an apiserver authenticates requests. */
 export interface AuthenticationConfig {
-  /** The certificates, PEM text, of those who can issue certificates for clients. */
+  /** The PEM certificates of the authorities that may issue client certificates. */
   readonly authorities: readonly string[];
   readonly serviceAccounts: ServiceAccountTokens;
-  /** Finds the Secrets of bootstrap tokens. If it is absent, the apiserver takes no bootstrap tokens. */
+  /** Looks up bootstrap token Secrets. If it's missing, the apiserver doesn't accept bootstrap tokens. */
   readonly bootstrapSecrets?: GetSecret;
-  /** Whether a request without any credential comes in. */
+  /** Whether requests with no credentials are let in. */
   readonly anonymous: boolean;
 }
 
-/** Who makes this request to an apiserver? Puts all authenticators together. Throws ApiError 401. */
+/** Identifies a request's sender using all of the apiserver's authenticators. Throws ApiError 401. */
 export function authenticateRequest(
   { authorities, serviceAccounts, bootstrapSecrets, anonymous }: AuthenticationConfig,
   credentials: Credentials,
@@ -161,7 +161,7 @@ export function authenticateRequest(
   return authenticate(chain, credentials, anonymous, now);
 }
 
-// Given: the rest of what the cluster takes from this file.
+// Provided: the other exports that the cluster needs from this file.
 export {
   authenticateBootstrapToken,
   authenticateCertificate,

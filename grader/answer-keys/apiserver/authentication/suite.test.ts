@@ -6,9 +6,9 @@ import { door } from './groups/door.ts';
 import { serviceAccountTokens } from './groups/service-account-tokens.ts';
 import { timeAndAudience } from './groups/time-and-audience.ts';
 
-describe('A chain', chain);
-describe('The door', door);
+describe('Authenticator chain', chain);
+describe('Anonymous or 401', door);
 describe('Bearer tokens', bearerTokens);
 describe('Service account tokens', serviceAccountTokens);
 describe('Time and audience', timeAndAudience);
-describe('All together', allTogether);
+describe('Putting it together', allTogether);

@@ -40,7 +40,7 @@ export function endingOf(outcome: { value: unknown } | { error: Error }): unknow
 }
 
 function refusal(error: Error): string {
-  const silent = error.message === '' ? ', which does not say why' : '';
+  const silent = error.message === '' ? ', with no message' : '';
   if (error.name === 'CredentialError') return `throws CredentialError${silent}`;
   if (error.name !== 'ApiError') throw error;
   const { code, reason } = error as ApiError;

@@ -1,15 +1,15 @@
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
 
 interface Level extends PriorityLevel {
-  /** The waiting requests of each flow, oldest first. The first flow has the next turn. No queue is empty. */
+  /** Each flow's waiting requests, oldest first. The first flow goes next. No queue is ever empty. */
   readonly queues: Map<string, number[]>;
   waiting: number;
   running: number;
-  /** Its seat time for each share, in milliseconds. The waiting level that has used the least is next. */
+  /** Seat time per share, in milliseconds. The waiting level that has used the least goes next. */
   used: number;
 }
 
-/** Decides which requests run, which wait and which are refused. Levels share the seat time, and their flows take turns. */
+/** Decides which requests run, wait or get rejected. Levels share the seat time, and their flows take turns. */
 export class FlowControl {
   readonly #seats: number;
   readonly #levels: Level[];
@@ -27,7 +27,7 @@ export class FlowControl {
     }));
   }
 
-  /** A request has come. `now` is in milliseconds. Returns decisions about this request or about waiting ones. */
+  /** Called when a request arrives. `now` is in milliseconds. Returns decisions about this request or waiting ones. */
   arrive({ id, level: name, flow }: FlowRequest, now: number): FlowDecision[] {
     this.#countSeatTime(now);
     const level = this.#levels.find((each) => each.name === name)!;
@@ -40,7 +40,7 @@ export class FlowControl {
     return level.waiting > level.maxWaiting ? [refuse(takeFromLongest(level))] : [];
   }
 
-  /** A request that you started has ended, so its seat is free. Returns decisions about waiting requests. */
+  /** Called when a request you started finishes, freeing its seat. Returns decisions about waiting requests. */
   finish(id: number, now: number): FlowDecision[] {
     this.#countSeatTime(now);
     this.#running.get(id)!.running--;
@@ -56,7 +56,7 @@ export class FlowControl {
   #countSeatTime(now: number): void {
     for (const level of this.#levels) charge(level, level.running * (now - this.#lastNow));
     this.#lastNow = now;
-    // Only the lead over the next level counts. So an idle level saves up nothing, and all is forgotten when no request waits.
+    // Only the lead over the next level matters, so an idle level saves up nothing and history resets when nothing is waiting.
     const least = this.#nextLevel()?.used ?? Number.POSITIVE_INFINITY;
     for (const level of this.#levels) level.used = Math.max(0, level.used - least);
   }
@@ -64,7 +64,7 @@ export class FlowControl {
   #start(id: number, level: Level): FlowDecision {
     this.#running.set(id, level);
     level.running++;
-    // A request that takes no time must cost something too.
+    // Even a request that takes no time has to cost something.
     charge(level, 1);
     return { id, do: 'start' };
   }
@@ -74,7 +74,7 @@ function charge(level: Level, ms: number): void {
   level.used += ms / level.shares;
 }
 
-/** Takes the oldest request of the first flow, and sends that flow to the back. */
+/** Removes the first flow's oldest request and moves that flow to the back. */
 function takeInTurn(level: Level): number {
   const [flow, queue] = level.queues.entries().next().value!;
   level.queues.delete(flow);
@@ -83,7 +83,7 @@ function takeInTurn(level: Level): number {
   return queue.shift()!;
 }
 
-/** Takes the newest request of the flow that has the most. */
+/** Removes the newest request from the flow with the longest queue. */
 function takeFromLongest(level: Level): number {
   const [flow, queue] = [...level.queues].reduce((a, b) => (b[1].length >= a[1].length ? b : a));
   if (queue.length === 1) level.queues.delete(flow);

@@ -90,20 +90,20 @@ export class Judge {
     if (!isDecisions(answer))
       throw new BrokenRule(
         3,
-        `You return ${formatAnswer(answer)}. Return a list of decisions, each with an id, and with do: 'start' or 'refuse'. The list can be empty.`,
+        `You returned ${formatAnswer(answer)}. Return an array of decisions, each with an id and do: 'start' or 'refuse'. The array can be empty.`,
       );
     const decided = answer.map((decision) => this.#apply(decision));
     if (this.#running > this.#seats)
       throw new BrokenRule(
         1,
-        `${this.#running} requests run, but the apiserver has only ${countNoun(this.#seats, 'seat')}.`,
+        `${this.#running} requests are running, but the apiserver only has ${countNoun(this.#seats, 'seat')}.`,
       );
     for (const request of decided)
       if (request.fate === 'refused') this.#judgeRefusal(request);
       else this.#judgeOvertaking(request, now);
     if (this.#running < this.#seats && this.#levels.some((level) => level.waiting > 0)) {
       const left = [...this.#requests.values()].find((request) => !request.fate)!;
-      throw new BrokenRule(2, `A seat is free, but ${nameOf(left)} still waits.`);
+      throw new BrokenRule(2, `A seat is free, but ${nameOf(left)} is still waiting.`);
     }
     return decided;
   }
@@ -111,11 +111,14 @@ export class Judge {
   #apply(decision: FlowDecision): Request {
     const request = this.#requests.get(decision.id);
     if (!request)
-      throw new BrokenRule(3, `You decide about request ${decision.id}, which has not arrived.`);
+      throw new BrokenRule(
+        3,
+        `You returned a decision for request ${decision.id}, which hasn't arrived.`,
+      );
     if (request.fate)
       throw new BrokenRule(
         3,
-        `You ${decision.do} ${nameOf(request)}, but you have already ${request.fate} it.`,
+        `You tried to ${decision.do} ${nameOf(request)}, but you had already ${request.fate} it.`,
       );
     request.fate = decision.do === 'start' ? 'started' : 'refused';
     countWaiting(request, -1);
@@ -132,18 +135,18 @@ export class Judge {
   #judgeRefusal(request: Request): void {
     const { level, flow } = request;
     const ofFlow = level.flows.get(flow) ?? 0;
-    const refusal = `You refuse ${nameOf(request)}`;
+    const refusal = `You rejected ${nameOf(request)}`;
     if (this.#running < this.#seats) throw new BrokenRule(5, `${refusal}, but a seat is free.`);
     if (ofFlow < level.maxWaitingPerFlow && level.waiting < level.maxWaiting)
       throw new BrokenRule(
         5,
-        `${refusal}, but it could wait. Without it, its level has ${level.waiting} of ${level.maxWaiting} waiting requests, and its flow has ${ofFlow} of ${level.maxWaitingPerFlow}.`,
+        `${refusal}, but it could have waited. Without it, its level has ${level.waiting} of ${level.maxWaiting} requests waiting, and its flow has ${ofFlow} of ${level.maxWaitingPerFlow}.`,
       );
     const flood = ofFlow === 0 && [...level.flows].find(([, count]) => count > 1);
     if (flood)
       throw new BrokenRule(
         7,
-        `${refusal}, the only waiting request of this flow. But ${flood[0]} has ${flood[1]} waiting, so it must lose one.`,
+        `${refusal}, that flow's only waiting request. ${flood[0]} has ${flood[1]} waiting, so it should lose one instead.`,
       );
   }
 
@@ -151,18 +154,18 @@ export class Judge {
     for (const [quiet, seen] of this.#quiet) {
       const { level } = quiet;
       const wait = () =>
-        `The quiet ${nameOf(quiet)} still waits after ${now - quiet.arrivedAt} ms.`;
+        `The quiet ${nameOf(quiet)} is still waiting after ${now - quiet.arrivedAt} ms.`;
       if (started.level === level && add(seen.ofItsLevel, started.flow, 1) > mostOfOneFlow)
         throw new BrokenRule(
           8,
-          `${wait()} Since it arrived, you have started ${mostOfOneFlow + 1} requests of ${started.flow}. At most ${mostOfOneFlow} are allowed.`,
+          `${wait()} Since it arrived, you've started ${mostOfOneFlow + 1} requests from ${started.flow}. The limit is ${mostOfOneFlow}.`,
         );
       const allShares = sum(this.#levels.map((it) => it.shares));
       const most = Math.floor((10 * allShares) / level.shares);
       if (seen.isAloneInLevel && ++seen.all > most)
         throw new BrokenRule(
           10,
-          `${wait()} Since it arrived, you have started ${seen.all} other requests. Its level ${level.name} has ${level.shares} of ${allShares} shares, so at most ${most} are allowed.`,
+          `${wait()} Since it arrived, you've started ${seen.all} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${most}.`,
         );
     }
   }
@@ -175,7 +178,7 @@ export class Judge {
       if (got < least)
         throw new BrokenRule(
           9,
-          `${sender.flow} was busy all the time, but got only ${got} of ${all} starts. As one of ${senders.length} busy flows, it must get at least ${least}.${explainUnthrottled(sender)}`,
+          `${sender.flow} was always busy, but only got ${got} of ${all} starts. As one of ${senders.length} busy flows, it must get at least ${least}.${explainUnthrottled(sender)}`,
         );
     }
   }
@@ -192,7 +195,7 @@ export class Judge {
       if (got < least)
         throw new BrokenRule(
           11,
-          `Level ${sender.level} was busy all the time, but got only ${got}% of the seat time. It has ${sharesOf(sender)} of the ${allShares} shares of the busy levels, so its part is ${Math.round(part)}%, and it must get at least ${least}%.${explainUnthrottled(sender)}`,
+          `Level ${sender.level} was always busy, but only got ${got}% of the seat time. It has ${sharesOf(sender)} of the busy levels' ${allShares} shares, so its portion is ${Math.round(part)}%, and it must get at least ${least}%.${explainUnthrottled(sender)}`,
         );
     }
   }
@@ -208,7 +211,7 @@ export function isDecisions(answer: unknown): answer is FlowDecision[] {
 
 function explainUnthrottled({ flow, isUnthrottled }: Sender): string {
   return isUnthrottled
-    ? ` ${flow} sends faster than it is served. Check whether an arrival or a refusal pushes back its next turn.`
+    ? ` ${flow} sends faster than it's served. Check whether an arrival or a rejection delays its next turn.`
     : '';
 }
 
@@ -227,14 +230,14 @@ function judgeLimits({ level, flow }: Request): void {
 }
 
 function judgeHttp({ id, code, headers }: FlowDecision & { do: 'refuse' }): void {
-  const refusal = `The refusal of request ${id} has`;
+  const refusal = `The rejection of request ${id} has`;
   if (code !== 429)
     throw new BrokenRule(6, `${refusal} the code ${formatAnswer(code)}, but it must be 429.`);
   const seconds = headers?.['Retry-After'];
   if (typeof seconds !== 'string' || !/^[1-9]\d*$/.test(seconds))
     throw new BrokenRule(
       6,
-      `${refusal} the headers ${formatAnswer(headers)}. It needs Retry-After, with whole seconds as text, at least "1".`,
+      `${refusal} the headers ${formatAnswer(headers)}. It needs Retry-After, a whole number of seconds as a string, at least "1".`,
     );
 }
 
@@ -254,5 +257,5 @@ function sum(numbers: readonly number[]): number {
 }
 
 function nameOf({ id, flow }: Request): string {
-  return `request ${id} of ${flow}`;
+  return `request ${id} from ${flow}`;
 }

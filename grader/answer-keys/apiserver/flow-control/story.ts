@@ -62,7 +62,7 @@ function tell({ seats, levels }: Load, chapters: readonly Chapter[], mostCalls: 
   const used = levels.filter(({ name }) => senders.some(({ level }) => level === name));
   const allShares = levels.reduce((sum, { shares }) => sum + shares, 0);
   return [
-    `The apiserver has ${countNoun(seats, 'seat')}, and ${countNoun(levels.length, 'level')} with ${allShares} shares.`,
+    `The apiserver has ${countNoun(seats, 'seat')} and ${countNoun(levels.length, 'level')} with ${allShares} shares.`,
     ...used.map(tellLevel),
     ...chapters.flatMap(({ phase, calls }, place) => [
       ...tellPhase(phase, place),
@@ -72,7 +72,7 @@ function tell({ seats, levels }: Load, chapters: readonly Chapter[], mostCalls: 
 }
 
 function tellLevel({ name, shares, maxWaiting, maxWaitingPerFlow }: PriorityLevel): string {
-  return `Level ${name} has ${countNoun(shares, 'share')}, and room for ${maxWaiting} (${maxWaitingPerFlow} of one flow).`;
+  return `Level ${name} has ${countNoun(shares, 'share')} and room for ${maxWaiting} (${maxWaitingPerFlow} per flow).`;
 }
 
 function tellPhase(phase: Phase | undefined, place: number): string[] {
@@ -100,14 +100,15 @@ function tellCalls(calls: readonly Call[], most: number, isLast: boolean): strin
   const decisions = first.flatMap(({ answer }) => answer as FlowDecision[]);
   const starts = decisions.filter((it) => it.do === 'start').length;
   const arrivals = countNoun(first.filter(({ verb }) => verb === 'arrives').length, 'arrival');
-  const refusals = countNoun(decisions.length - starts, 'refusal');
+  const refusals = countNoun(decisions.length - starts, 'rejection');
   const summary = `Until ${first.at(-1)!.now} ms: ${arrivals}, ${countNoun(starts, 'start')}, ${refusals}.`;
   return [summary, ...last.map(tellCall)];
 }
 
 function tellCall({ now, request, verb, answer }: Call): string {
-  const event = `At ${now} ms, request ${request.id} of ${request.flow} ${verb}.`;
+  const event = `At ${now} ms, request ${request.id} from ${request.flow} ${verb}.`;
   if (!isDecisions(answer)) return event;
-  if (answer.length === 0) return `${event} ${verb === 'arrives' ? 'It waits' : 'You start none'}.`;
+  if (answer.length === 0)
+    return `${event} ${verb === 'arrives' ? 'It waits' : 'You start nothing'}.`;
   return `${event} You ${listNames(answer.map((it) => `${it.do} ${it.id}`))}.`;
 }

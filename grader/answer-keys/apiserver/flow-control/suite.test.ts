@@ -56,149 +56,149 @@ function run(seats: number, levels: readonly PriorityLevel[], ...phases: Phase[]
 }
 
 describe('Seats', () => {
-  it('a request waits until a seat is free', () => {
+  it('queues a request until a seat is free', () => {
     run(2, three, once(crawler(4)));
   });
 
-  it('all levels use the same seats', () => {
+  it('shares the same seats among all levels', () => {
     run(2, three, once(crawler(1), sender('ann', users, 2), sender('node-1', nodes, 1)));
   });
 
-  it('a level with few shares can have all seats if it is alone', () => {
+  it('gives every seat to a lone level, even if it has few shares', () => {
     run(6, three, once(sender('ann', users, 8)));
   });
 
-  it('a seat can be used again and again', () => {
+  it('reuses a seat many times', () => {
     const both = [crawler(3, 25), sender('ann', users, 2)];
     run(3, three, lasting(30, ...both), afterAnHour(once(...both)));
   });
 });
 
-describe('Refusals', () => {
-  it('a flow has only so much room', () => {
+describe('Queue limits', () => {
+  it('limits the waiting requests per flow', () => {
     run(1, [level(apps, 100, 8, 2)], once(crawler(5), sender('shop', apps, 2)));
   });
 
-  it('a level has only so much room', () => {
+  it('limits the waiting requests per level', () => {
     run(1, [level(apps, 100, 3, 2)], once(manyNames(crawler(6))));
   });
 
-  it('a level without room can use a free seat', () => {
+  it('gives a free seat to a level that has no room to wait', () => {
     run(2, [level(apps, 100, 0, 0)], once(crawler(3)), afterAnHour(once(crawler(3))));
   });
 
-  it('each level has its own room, also for flows with the same name', () => {
+  it('applies the limits per level, even to flows with the same name', () => {
     const levels = [level(apps, 100, 2, 2), level(users, 20, 3, 2)];
     run(1, levels, once(crawler(4), sender('crawler', users, 3)));
   });
 
-  it('a request that starts or is refused leaves its room to others', () => {
+  it('frees up room when a request starts or is rejected', () => {
     run(1, [level(apps, 100, 8, 2)], lasting(10, crawler(4)));
     run(1, [level(apps, 100, 2, 2)], lasting(10, manyNames(crawler(4))));
   });
 });
 
-describe('Fair to flows', () => {
-  it('a quiet client does not wait behind a flood', () => {
+describe('Fairness between flows', () => {
+  it("doesn't make a quiet client wait behind a flood", () => {
     run(4, three, lasting(70, crawler(60), shop));
   });
 
-  it('a quiet client is not refused in place of a flood', () => {
+  it("doesn't reject a quiet client instead of a flood", () => {
     run(1, [level(apps, 100, 4, 4)], once(crawler(5), shop));
     const floods = [crawler(12), sender('backup', apps, 12)];
     run(2, [level(apps, 100, 12, 8)], lasting(60, ...floods, shop, quiet('blog', apps)));
   });
 
-  it('a flood can have slow requests, or several senders', () => {
+  it('protects a quiet client from a slow flood or one with several senders', () => {
     run(4, three, lasting(70, crawler(60, 2000), shop));
     run(2, three, lasting(70, crawler(60), sender('backup', apps, 60), shop));
   });
 
-  it('a flow that sends more does not get more', () => {
+  it("doesn't reward a flow for sending more", () => {
     run(2, three, busyFlows(crawler(100), ...shopAndBlog(12)));
     adviseOnShortQueues();
   });
 
-  it('a flow that sends faster than it is served still gets its turns', () => {
+  it("keeps serving a flow that sends faster than it's served", () => {
     // The flood's queue keeps growing, or hits the limit of its flow, or that of its level.
     for (const room of [level(apps, 100, 800, 700), level(apps, 100, 60, 16), level(apps, 100, 48)])
       run(1, [room], busyFlows(...shopAndBlog(12), unthrottled(crawler(12))));
   });
 
-  it('a flow saves up nothing while it is idle', () => {
+  it("doesn't let an idle flow save up turns", () => {
     const before = [once(crawler(1)), lasting(80, sender('shop', apps, 3))];
     run(1, three, ...before, afterAnHour(lasting(60, crawler(60), shop)));
   });
 
-  it('a flow saves up nothing while other flows compete', () => {
+  it("doesn't let a flow save up turns while other flows compete", () => {
     run(1, three, lasting(700, ...shopAndBlog(4)), busyFlows(...shopAndBlog(4), crawler(4)));
   });
 
-  it('a flow owes nothing for the time when it was alone', () => {
+  it("doesn't penalize a flow for the time it was alone", () => {
     const first = sender('shop', apps, 12);
     run(2, three, lasting(400, first), busyFlows(first, crawler(100)));
   });
 });
 
-describe('Fair to levels', () => {
+describe('Fairness between levels', () => {
   const ann = (takesMs = 10) => sender('ann', users, 30, takesMs);
 
-  it('the lease of a node gets through a flood', () => {
+  it("gets a node's lease through a flood", () => {
     run(4, three, lasting(80, crawler(80), lease));
   });
 
-  it('it also does if the flood is slow, or has many flow names', () => {
+  it("gets a lease through a flood that's slow or has many flow names", () => {
     run(4, three, lasting(80, crawler(80, 2000), lease));
     run(4, three, lasting(80, manyNames(crawler(80)), lease));
   });
 
-  it('each level gets through, whatever its name', () => {
+  it('serves every level, whatever its name', () => {
     run(1, three, lasting(110, sender('node-1', nodes, 100), quiet('ann', users)));
     run(1, three, lasting(60, ann(), sender('node-1', nodes, 30), shop));
   });
 
-  it('busy levels get seats by their shares', () => {
+  it('divides seats among busy levels by their shares', () => {
     run(16, three, busyLevels(600, crawler(30), sender('node-1', nodes, 30), manyNames(ann())));
   });
 
-  it('busy levels take turns on one seat by their shares', () => {
+  it('divides a single seat among busy levels by their shares', () => {
     run(1, [level(apps, 1), level(users, 5)], busyLevels(600, crawler(100), ann()));
   });
 
-  it('slow requests do not win more seats', () => {
+  it("doesn't give slow requests more seats", () => {
     const leases = manyNames(sender('node', nodes, 40));
     run(8, three, busyLevels(900, sender('ann', users, 30, 100), leases));
   });
 
-  it('a level that sends faster than it is served still gets its seats', () => {
+  it("keeps serving a level that sends faster than it's served", () => {
     const levels = [level(apps, 100), level(users, 100, 8, 8)];
     run(1, levels, busyLevels(600, crawler(4), unthrottled(sender('ann', users, 4))));
   });
 
-  it('a level saves up nothing while it is idle', () => {
+  it("doesn't let an idle level save up turns", () => {
     const before = [once(crawler(1)), lasting(100, sender('node-1', nodes, 3))];
     run(1, three, ...before, afterAnHour(lasting(100, crawler(100), lease)));
   });
 
-  it('a level saves up nothing while other levels compete', () => {
+  it("doesn't let a level save up turns while other levels compete", () => {
     const rivals = [sender('node-1', nodes, 4), sender('ann', users, 4)];
     run(1, three, lasting(100, ...rivals), afterAnHour(lasting(60, crawler(4), lease)));
     run(1, three, lasting(200, ...rivals), busyLevels(600, ...rivals, crawler(4)));
   });
 
-  it('a level owes nothing for the time when it was alone', () => {
+  it("doesn't penalize a level for the time it was alone", () => {
     run(1, three, lasting(200, ann()), busyLevels(600, ann(), crawler(30)));
   });
 });
 
-describe('A bad day', () => {
-  it('requests can take no time', () => {
+describe('Edge cases and cleanup', () => {
+  it('handles requests that take no time', () => {
     const instant = crawler(100, 0);
     run(2, three, lasting(80, instant, quiet('shop', apps, 0), quiet('node-1', nodes, 0)));
     run(1, three, busyLevels(600, instant, sender('ann', users, 30, 0)));
   });
 
-  it('a quiet level gets through when seven others flood a few seats', () => {
+  it('serves a quiet level while seven others flood a few seats', () => {
     for (const [seats, calm] of [
       [1, 0],
       [3, 6],
@@ -212,20 +212,23 @@ describe('A bad day', () => {
     }
   });
 
-  it('6,400 requests can wait', () => {
+  it('handles 6,400 waiting requests', () => {
     const jobs = Array.from({ length: 16 }, (_, i) => sender(`job-${i}`, apps, 402, 0));
     run(4, [level(apps, 100, 6400, 600)], once(...jobs));
   });
 
-  it('nothing is kept of flows that were served (rule 12)', () => {
-    checkLeft('Each waits, starts and finishes.', (id) => [arrival(id), ['finish', id - 1, id]]);
+  it('keeps no state for flows that were served (rule 12)', () => {
+    checkLeft('Each one waits, starts and finishes.', (id) => [
+      arrival(id),
+      ['finish', id - 1, id],
+    ]);
   });
 
-  it('nothing is kept of flows that were refused (rule 12)', () => {
-    checkLeft('The seat is taken, so all but 4 are refused.', (id) => [arrival(id)]);
+  it('keeps no state for flows that were rejected (rule 12)', () => {
+    checkLeft('The seat is taken, so all but 4 are rejected.', (id) => [arrival(id)]);
   });
 
-  it('all of this can happen together', () => {
+  it('handles all of these workloads at once', () => {
     for (let day = 1; day <= 8; day++) check(badDay(day));
   });
 });

@@ -12,7 +12,7 @@ import {
 } from 'course/kit';
 
 /**
- * Do these labels meet all requirements? The requirements are well formed.
+ * Returns whether the labels satisfy every requirement. The requirements are well formed.
  *
  * Upstream: apimachinery pkg/labels/selector.go, Requirement.Matches.
  */
@@ -23,7 +23,7 @@ export function matches(
   return requirements.every((requirement) => holds(requirement, labelOf(labels, requirement.key)));
 }
 
-/** A missing label is undefined, and equals no value, not even the empty one. */
+/** A missing label is undefined, which equals no value, not even the empty one. */
 function holds({ operator, values }: SelectorRequirement, label: string | undefined): boolean {
   switch (operator) {
     case 'exists':
@@ -42,7 +42,7 @@ function holds({ operator, values }: SelectorRequirement, label: string | undefi
   }
 }
 
-/** Only an object's own labels: `constructor` is an ordinary label key. */
+/** Reads own properties only, because `constructor` is an ordinary label key. */
 function labelOf(labels: StringMap | undefined, key: string): string | undefined {
   return labels && Object.hasOwn(labels, key) ? labels[key] : undefined;
 }
@@ -56,7 +56,7 @@ const signs = new Map<string, SelectorOperator>([
 ]);
 
 /**
- * Reads one requirement, and leaves the comma after it to the caller.
+ * Parses one requirement, leaving any comma after it for the caller.
  *
  * Upstream: apimachinery pkg/labels/selector.go, parseRequirement.
  */
@@ -90,7 +90,7 @@ const operators: Record<string, SelectorOperator> = {
 };
 
 /**
- * The requirements of a selector object, sorted by key. Undefined if there is no selector, which matches nothing.
+ * Converts a selector object to requirements, sorted by key. Returns undefined for a missing selector, which matches nothing.
  *
  * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
@@ -111,7 +111,7 @@ export function fromLabelSelector(
   return sortRequirements([...equal, ...expressions]);
 }
 
-/** Does the selector of an object match these labels? Later parts of your cluster are given this function. */
+/** Returns whether a selector object matches the labels. Other components of your cluster use this function. */
 export function matchesSelector(
   selector: LabelSelector | undefined,
   labels: StringMap | undefined,
@@ -121,12 +121,12 @@ export function matchesSelector(
 }
 
 /**
- * Given: reads a selector as `kubectl -l` takes it, for example `app=web,tier notin (test,dev),!legacy`. Sorts it by key.
- * Throws a SelectorSyntaxError if the text cannot be read, or if it asks for what no label can be.
+ * Provided: parses a `kubectl -l` selector, such as `app=web,tier notin (test,dev),!legacy`, and sorts it by key.
+ * Throws a SelectorSyntaxError if the string can't be parsed or contains an invalid label key or value.
  */
 export function parseSelector(text: string): SelectorRequirement[] {
   return readSelector(text, readRequirement);
 }
 
-// Given: writes requirements so that parseSelector can read them again.
+// Provided: formats requirements as a string that parseSelector can read back.
 export { formatSelector };

@@ -9,7 +9,7 @@ export function expectRefusals(rule: string, ...texts: string[]): void {
     texts.map((text) => [text]),
   );
   for (const [i, text] of texts.entries())
-    expect(verdict(answers[i]!), `${rule}: the text ${JSON.stringify(text)}`).toEqual(
+    expect(verdict(answers[i]!), `${rule}: the string ${JSON.stringify(text)}`).toEqual(
       refusalOf(text),
     );
 }

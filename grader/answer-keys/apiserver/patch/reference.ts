@@ -1,7 +1,7 @@
 import { isObject, type JsonObject, newValue, obeyDirectives, type PatchSchema } from 'course/kit';
 
 /**
- * A copy of the target with a JSON merge patch in it.
+ * Returns a copy of the target with a JSON merge patch applied.
  *
  * Upstream: RFC 7386, section 2.
  */
@@ -16,7 +16,7 @@ export function mergePatch(target: unknown, patch: JsonObject): JsonObject {
 }
 
 /**
- * A copy of the object with the fields of a strategic merge patch in it. `schema` says how the API merges them.
+ * Returns a copy of the object with the fields of a strategic merge patch applied. `schema` describes the fields.
  *
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  */
@@ -41,7 +41,8 @@ function mergeFields(object: JsonObject, patch: JsonObject, schema: PatchSchema)
 }
 
 /**
- * The entries of a list after a patch of that list. Those with the same value in `mergeKey` are the same entry.
+ * Returns a list's entries after applying a patch to it. Entries are matched by the value of their `mergeKey` field.
+ * `schema` describes the entries' fields.
  *
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeSliceWithSpecialElements and mergeSliceWithoutSpecialElements.
  */
@@ -63,9 +64,9 @@ function mergeEntries(
 }
 
 /**
- * A copy of the object with a strategic merge patch in it. `schema` says how the API merges its fields.
+ * Returns a copy of the object with a strategic merge patch applied. The apiserver calls this, and so do you for nested objects.
  *
- * Given: it checks the patch and follows its directives, such as `$setElementOrder`. It calls your `mergeFields` for the rest.
+ * Provided: it validates the patch, calls your mergeFields, and orders the entries of merged lists.
  */
 export function strategicMergePatch(
   object: JsonObject,

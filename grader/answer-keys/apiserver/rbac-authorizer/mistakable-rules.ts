@@ -28,13 +28,13 @@ function starsFor(word: string): [entry: string, word: string][] {
 }
 
 const ofVerbs = pairs(verbs).map(([entry, verb]) => ({
-  why: `rule 1: the verb ${entry} is not ${verb}`,
+  why: `rule 1: the verb ${entry} isn't ${verb}`,
   rule: allow(entry, 'pods'),
   asked: request(verb, 'pods'),
 }));
 
 const ofGroups = [...pairs(groups), ...starsFor('apps.example.com')].map(([entry, apiGroup]) => ({
-  why: `rule 1: the group '${entry}' is not '${apiGroup}'`,
+  why: `rule 1: the group '${entry}' isn't '${apiGroup}'`,
   rule: allow('get', 'pods', { apiGroups: [entry] }),
   asked: request('get', 'pods', { apiGroup }),
 }));
@@ -45,13 +45,13 @@ const patterns = [
 ];
 
 const ofResources = [...pairs(resources), ...patterns].map(([entry = '', resource = '']) => ({
-  why: `rules 3 and 4: ${entry} does not fit ${resource}`,
+  why: `rules 3 and 4: ${entry} doesn't match ${resource}`,
   rule: allow('get', entry),
   asked: request('get', resource),
 }));
 
 const ofNames = [...pairs(names), ...starsFor('web-0.example.com')].map(([entry, name]) => ({
-  why: `rule 5: the name '${entry}' is not '${name}'`,
+  why: `rule 5: the name '${entry}' isn't '${name}'`,
   rule: allow('get', 'pods', { resourceNames: [entry] }),
   asked: request('get', 'pods', { name }),
 }));

@@ -20,7 +20,7 @@ import {
   type User,
 } from 'course/kit';
 
-/** Where the authorizer looks things up: caches of the four kinds, kept fresh by others. */
+/** Where the authorizer looks things up: caches of the four kinds, which are kept up to date for you. */
 export interface RbacListers {
   readonly roles: Lister<Role>;
   readonly clusterRoles: Lister<ClusterRole>;
@@ -29,12 +29,12 @@ export interface RbacListers {
 }
 
 /**
- * Does this rule, by itself, allow the request?
+ * Returns whether this rule, on its own, allows the request.
  *
  * Upstream: pkg/apis/rbac/v1/evaluation_helpers.go and RuleAllows in plugin/pkg/auth/authorizer/rbac/rbac.go.
  */
 export function ruleAllows(rule: PolicyRule, request: RequestInfo): boolean {
-  // Given: a request for a path, such as /healthz.
+  // Provided: non-resource requests, such as /healthz.
   if (!request.isResourceRequest) return allowsPath(rule, request);
   const { verb, apiGroup, resource, subresource, name } = request;
   const { verbs, apiGroups, resources, resourceNames = [] } = rule;
@@ -52,8 +52,8 @@ function listed(entries: readonly string[] = [], wanted: string): boolean {
 }
 
 /**
- * Is the user meant by this subject of a binding?
- * `bindingNamespace` is the namespace of a RoleBinding, '' for a ClusterRoleBinding.
+ * Returns whether a binding's subject matches the user.
+ * `bindingNamespace` is a RoleBinding's namespace, or '' for a ClusterRoleBinding.
  *
  * Upstream: appliesToUser in pkg/registry/rbac/validation/rule.go.
  */
@@ -66,7 +66,7 @@ export function subjectMatches(subject: Subject, user: User, bindingNamespace: s
   return user.name === `system:serviceaccount:${namespace}:${name}`;
 }
 
-/** Role-based access control. Its `authorize` is an Authorizer of the kit: it never throws. */
+/** Role-based access control. Its `authorize` method implements the kit's Authorizer and never throws. */
 export class RbacAuthorizer {
   readonly #listers: RbacListers;
 
@@ -75,7 +75,7 @@ export class RbacAuthorizer {
   }
 
   /**
-   * Every binding that counts for this user in this namespace, with the role that it names. '' is no namespace.
+   * Returns every binding that applies to the user in this namespace, along with its role. '' means no namespace.
    *
    * Upstream: VisitRulesFor in pkg/registry/rbac/validation/rule.go.
    */
@@ -96,27 +96,27 @@ export class RbacAuthorizer {
   }
 
   /**
-   * Can this user do this? `reason` says which binding allows it, or what is wrong with the user's bindings.
+   * Decides whether the request is allowed. `reason` names the binding that allows it, or any problem with the user's bindings.
    *
    * Upstream: RBACAuthorizer.Authorize in plugin/pkg/auth/authorizer/rbac/rbac.go.
    */
   authorize(attributes: RequestAttributes): Decision {
     const grants = this.#grantsOf(attributes.user, attributes.namespace);
-    // Nothing forbids: the first rule that allows the request decides.
+    // There are no deny rules, so the first rule that allows the request wins.
     const allowing = grants.find((grant) =>
       rulesOf([grant]).some((rule) => ruleAllows(rule, attributes)),
     );
     return { allowed: allowing !== undefined, reason: explainDecision(grants, allowing) };
   }
 
-  /** Given: all that the user can do in a namespace. `kubectl auth can-i --list` prints it. */
+  /** Provided: everything the user may do in a namespace, as printed by `kubectl auth can-i --list`. */
   rulesFor(user: User, namespace: string): SubjectRulesReviewStatus {
     return listRules(this.#grantsOf(user, namespace));
   }
 
   /**
-   * Given: what the user would give away without having it, by writing or binding a role with these rules in the namespace.
-   * If it is empty, the user can write or bind the role.
+   * Provided: the permissions that the user would grant without holding them, by writing or binding a role with these rules
+   * in the namespace. If there are none, the user may write or bind the role.
    *
    * Upstream: ConfirmNoEscalation in pkg/registry/rbac/validation/rule.go.
    */
@@ -126,7 +126,7 @@ export class RbacAuthorizer {
   }
 }
 
-/** Given: the smallest pieces of `wanted` that no rule of `owned` covers. */
+/** Provided: the individual permissions in `wanted` that no rule in `owned` covers. */
 export function uncoveredRules(
   owned: readonly PolicyRule[],
   wanted: readonly PolicyRule[],

@@ -93,13 +93,15 @@ export class Etcd extends EtcdServer {
     if (fault) throw fault;
     this.#requests += 1;
     if (this.#requests > patience)
-      throw new Error(`etcd got ${patience} requests and there is no end. ${this.#explainLoop()}`);
+      throw new Error(
+        `etcd has received ${patience} requests and your code is still looping. ${this.#explainLoop()}`,
+      );
   }
 
   #explainLoop(): string {
     const [condition] = this.#brokenConditions ?? [];
-    if (!condition) return 'Leave the loop when a transaction has succeeded (rule 6)';
-    return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision that you have read last (rules 2 and 6)`;
+    if (!condition) return 'Exit the loop once a transaction succeeds (rule 6)';
+    return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision you read most recently (rules 2 and 6)`;
   }
 
   override cancel(watchId: number): void {
@@ -187,5 +189,5 @@ function reasonOf(call: () => unknown): string {
     if (error instanceof ApiError) return error.reason;
     throw error;
   }
-  return 'no refusal: the call succeeded';
+  return 'no error: the call succeeded';
 }

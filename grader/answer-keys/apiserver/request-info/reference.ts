@@ -7,13 +7,13 @@ import {
   selectedName,
 } from 'course/kit';
 
-/** What the part of a path behind the version names. */
+/** The meaning of the names in a path. A field is '' if the path doesn't include it. */
 export type PathNames = Pick<RequestInfo, 'namespace' | 'resource' | 'name' | 'subresource'>;
 
-/** What `/namespaces/<name>/...` can be besides a resource in that namespace. */
+/** The words in `/namespaces/<name>/...` that are subresources rather than resources in that namespace. */
 const namespaceSubresources = ['status', 'finalize'];
 
-/** Reads `[namespaces/<namespace>/]<resource>[/<name>[/<subresource>]]`. */
+/** Parses `[namespaces/<namespace>/]<resource>[/<name>[/<subresource>]]`. */
 export function readNames(names: readonly string[]): PathNames {
   const isBelow = names[0] === 'namespaces';
   const namespace = isBelow ? (names[1] ?? '') : '';
@@ -29,7 +29,7 @@ const changes = new Map([
   ['DELETE', 'delete'],
 ]);
 
-/** Without a name, a request is about many objects. */
+/** A request with no name refers to a collection. */
 export function findVerb(method: string, name: string, watch: string | null): string {
   if (method === 'GET' || method === 'HEAD') {
     if (name !== '') return 'get';
@@ -39,7 +39,7 @@ export function findVerb(method: string, name: string, watch: string | null): st
   return changes.get(method) ?? '';
 }
 
-/** Nothing here knows which resources exist. */
+/** Parses a request without knowing which resources exist. */
 export function parseRequestInfo(method: string, url: string): RequestInfo {
   const { path, parts, query } = readUrl(url);
   const [apiPrefix = '', ...rest] = parts;
@@ -56,7 +56,7 @@ export function parseRequestInfo(method: string, url: string): RequestInfo {
   return { ...place, ...found, verb, name };
 }
 
-/** The server's way through the table: from a request to the row that serves it. */
+/** The apiserver's direction: returns the table row for a request, or undefined if there isn't one. */
 export function findRow(
   lists: readonly APIResourceList[],
   { apiGroup, apiVersion, resource, subresource }: RequestInfo,
@@ -67,7 +67,7 @@ export function findRow(
   return list?.resources.find(({ name }) => name === row);
 }
 
-/** The client's way through the same table: from a word to the path to ask. */
+/** The `kubectl` direction: returns the path for a word, or undefined if there isn't one. */
 export function findPath(
   lists: readonly APIResourceList[],
   word: string,

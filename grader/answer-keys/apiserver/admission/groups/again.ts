@@ -9,7 +9,7 @@ const again = { reinvocationPolicy: 'IfNeeded' } as const;
 
 /** Checks which plugins see an object a second time. */
 export function checkAgain(): void {
-  it('a plugin sees the object again if another one has changed it (rule 4)', () => {
+  it('reinvokes a plugin if another has changed the object (rule 4)', () => {
     const plugins = new Plugins();
     const limits = plugins.changing(
       'limits',
@@ -17,7 +17,7 @@ export function checkAgain(): void {
       again,
     );
     const object = changeObject([limits, plugins.adding('sidecar')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'limits sees no labels',
       'sidecar sees limits',
       'limits sees limits and sidecar',
@@ -25,56 +25,56 @@ export function checkAgain(): void {
     expect(labelsOf(object)).toEqual({ limits: '2', sidecar: 'yes' });
   });
 
-  it('plugins with the same name are different plugins (rule 4)', () => {
+  it('treats plugins with the same name as different plugins (rule 4)', () => {
     const plugins = new Plugins();
     const name = 'team.example.com';
     const chain = [plugins.adding('a', { ...again, name }), plugins.adding('b', { name })];
     changeObject(chain, creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees a',
       'a sees a and b',
     ]);
   });
 
-  it('by default, a plugin sees the object once (rule 4)', () => {
+  it('calls a plugin only once by default (rule 4)', () => {
     const plugins = new Plugins();
     const never = plugins.adding('b', { reinvocationPolicy: 'Never' });
     changeObject([plugins.adding('a'), never, plugins.adding('c')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees a',
       'c sees a and b',
     ]);
   });
 
-  it('a plugin does not see its own changes again (rule 4)', () => {
+  it("doesn't reinvoke a plugin for its own changes (rule 4)", () => {
     const plugins = new Plugins();
     const same = plugins.changing('same', (labels) => labels);
     changeObject([plugins.adding('a', again), same], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'same sees a',
     ]);
   });
 
-  it('an object with its labels in another order is the same object (rule 4)', () => {
+  it("doesn't count reordered labels as a change (rule 4)", () => {
     const plugins = new Plugins();
     const turn = plugins.changing('turn', (labels) =>
       Object.fromEntries(Object.entries(labels).reverse()),
     );
     changeObject([plugins.adding('a', again), turn], creating({ b: 'x' }));
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees b',
       'turn sees b and a',
     ]);
   });
 
-  it('a plugin sees the object again if another one has undone its change (rule 4)', () => {
+  it('reinvokes a plugin if another has undone its change (rule 4)', () => {
     const plugins = new Plugins();
     const undo = plugins.changing('undo', () => ({}));
     const object = changeObject([plugins.adding('a', again), undo], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'undo sees a',
       'a sees no labels',
@@ -82,7 +82,7 @@ export function checkAgain(): void {
     expect(labelsOf(object)).toEqual({ a: 'yes' });
   });
 
-  it('a plugin sees the object again if only its spec has changed, also in a dry run (rule 4)', () => {
+  it('reinvokes a plugin if only the spec has changed, even in a dry run (rule 4)', () => {
     for (const dryRun of [false, true]) {
       const plugins = new Plugins();
       const pause = plugins.changing('pause', (labels) => labels, {
@@ -93,18 +93,18 @@ export function checkAgain(): void {
     }
   });
 
-  it('the last plugin sees the object again only if the second round changes it (rule 4)', () => {
+  it('reinvokes the last plugin only if the second round changes the object (rule 4)', () => {
     const plugins = new Plugins();
     const [first, last] = [plugins.adding('a', again), plugins.adding('b', again)];
     changeObject([first, last], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees a',
       'a sees a and b',
     ]);
   });
 
-  it('two plugins that disagree are asked twice, and no more (rules 4 and 5)', () => {
+  it('calls two plugins that disagree exactly twice (rules 4 and 5)', () => {
     const plugins = new Plugins();
     const yes = plugins.changing('yes', () => ({ sure: 'yes' }), again);
     const no = plugins.changing('no', () => ({ sure: 'no' }), again);
@@ -113,7 +113,7 @@ export function checkAgain(): void {
     expect(labelsOf(object)).toEqual({ sure: 'no' });
   });
 
-  it('a change in the second round makes a later plugin see the object again (rule 4)', () => {
+  it('reinvokes a later plugin after a change in the second round (rule 4)', () => {
     const plugins = new Plugins();
     const reacts = plugins.changing(
       'a',
@@ -121,7 +121,7 @@ export function checkAgain(): void {
       again,
     );
     changeObject([reacts, plugins.adding('b', again)], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees no labels',
       'a sees b',
@@ -129,38 +129,38 @@ export function checkAgain(): void {
     ]);
   });
 
-  it('a plugin that has changed nothing is asked again, too (rule 4)', () => {
+  it('reinvokes a plugin even if it changed nothing (rule 4)', () => {
     const plugins = new Plugins();
     changeObject(
       [plugins.changing('same', (labels) => labels, again), plugins.adding('b')],
       creating(),
     );
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'same sees no labels',
       'b sees no labels',
       'same sees b',
     ]);
   });
 
-  it('a plugin is not asked again if later changes have undone each other (rule 4)', () => {
+  it("doesn't reinvoke a plugin if later changes cancel out (rule 4)", () => {
     const plugins = new Plugins();
     const undo = plugins.changing('undo', ({ b: _, ...others }) => others);
     changeObject([plugins.adding('a', again), plugins.adding('b'), undo], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees a',
       'undo sees a and b',
     ]);
   });
 
-  it('a plugin is not asked again if the second round has brought its object back (rule 4)', () => {
+  it("doesn't reinvoke a plugin if the second round has restored its object (rule 4)", () => {
     const plugins = new Plugins();
     const clean = plugins.changing('clean', () => ({}), again);
     changeObject(
       [clean, plugins.changing('same', (labels) => labels, again), plugins.adding('c')],
       creating(),
     );
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'clean sees no labels',
       'same sees no labels',
       'c sees no labels',
@@ -168,7 +168,7 @@ export function checkAgain(): void {
     ]);
   });
 
-  it('the second round has the order of the first, and passes over the other plugins (rule 4)', () => {
+  it('keeps the same order in the second round, skipping the other plugins (rule 4)', () => {
     const plugins = new Plugins();
     changeObject(
       [
@@ -185,40 +185,36 @@ export function checkAgain(): void {
     ]);
   });
 
-  it('a plugin that had no say in the first round has none in the second (rule 4)', () => {
+  it('skips a plugin in the second round if it was skipped in the first (rule 4)', () => {
     const plugins = new Plugins();
     const late = plugins.adding('late', {
       ...again,
       handles: ({ object = {} }) => 'b' in labelsOf(object),
     });
     const object = changeObject([late, plugins.adding('b')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
-      'b sees no labels',
-    ]);
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual(['b sees no labels']);
     expect(labelsOf(object)).toEqual({ b: 'yes' });
   });
 
-  it('in the second round, a plugin can have no say any more (rules 2 and 4)', () => {
+  it('skips a plugin that no longer handles the request in the second round (rules 2 and 4)', () => {
     const plugins = new Plugins();
     const early = plugins.adding('a', {
       ...again,
       handles: ({ object = {} }) => !('b' in labelsOf(object)),
     });
     changeObject([early, plugins.adding('b')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
       'b sees a',
     ]);
   });
 
-  it('random chains', () => {
+  it('handles random chains of plugins', () => {
     const property = fc.property(anyChain, (links) => {
       const [plugins, model] = [new Plugins(), new Plugins()];
       const object = changeObject(buildChain(links, plugins), creating({ a: '1' }));
       expect(labelsOf(object)).toEqual(follow(buildChain(links, model)));
-      expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual(
-        model.asked,
-      );
+      expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual(model.asked);
     });
     fc.assert(property, { numRuns: 40 });
   });

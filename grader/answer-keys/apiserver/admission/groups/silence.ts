@@ -5,7 +5,7 @@ import { creating, labelsOf, Plugins } from '../objects.ts';
 
 /** Checks what becomes of a request if a plugin does not answer, or must not be asked. */
 export function checkSilence(): void {
-  it('if a plugin must answer but is silent, the request is refused (rule 9)', () => {
+  it("rejects the request if a required plugin doesn't respond (rule 9)", () => {
     const plugins = new Plugins();
     const chain = [plugins.silent('team.example.com'), plugins.adding('b')];
     const message =
@@ -14,14 +14,14 @@ export function checkSilence(): void {
     expect(refusal(() => checkObject(chain, creating()))).toEqual([500, message]);
     const strict = plugins.silent('strict', { failurePolicy: 'Fail' });
     expect(refusal(() => checkObject([strict], creating()))?.[0]).toBe(500);
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
-      'team.example.com is asked',
-      'team.example.com is asked',
-      'strict is asked',
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+      'team.example.com is called',
+      'team.example.com is called',
+      'strict is called',
     ]);
   });
 
-  it('the silence of other plugins means nothing (rule 9)', () => {
+  it("continues if a plugin with failurePolicy Ignore doesn't respond (rule 9)", () => {
     const plugins = new Plugins();
     const silent = plugins.silent('down', { failurePolicy: 'Ignore' });
     const object = changeObject([plugins.adding('a'), silent, plugins.adding('b')], creating());
@@ -31,21 +31,21 @@ export function checkSilence(): void {
     );
   });
 
-  it('a silent plugin has been asked, so it can be asked again (rules 4 and 9)', () => {
+  it('counts an unresponsive plugin as called, so it can be reinvoked (rules 4 and 9)', () => {
     const plugins = new Plugins();
     const down = plugins.silent('down', {
       failurePolicy: 'Ignore',
       reinvocationPolicy: 'IfNeeded',
     });
     changeObject([down, plugins.adding('b')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
-      'down is asked',
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+      'down is called',
       'b sees no labels',
-      'down is asked',
+      'down is called',
     ]);
   });
 
-  it('a plugin that is silent in the second round changes nothing more (rule 9)', () => {
+  it("leaves the object alone if a plugin doesn't respond in the second round (rule 9)", () => {
     const plugins = new Plugins();
     const slow = plugins.changing(
       'slow',
@@ -56,7 +56,7 @@ export function checkSilence(): void {
       { failurePolicy: 'Ignore', reinvocationPolicy: 'IfNeeded' },
     );
     const object = changeObject([slow, plugins.adding('b')], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'slow sees no labels',
       'b sees slow',
       'slow sees slow and b',
@@ -64,7 +64,7 @@ export function checkSilence(): void {
     expect(labelsOf(object)).toEqual({ slow: 'yes', b: 'yes' });
   });
 
-  it('a plugin that must answer must also answer in the second round (rule 9)', () => {
+  it("rejects the request if a required plugin doesn't respond in the second round (rule 9)", () => {
     const plugins = new Plugins();
     const slow = plugins.changing(
       'slow',
@@ -76,24 +76,24 @@ export function checkSilence(): void {
     );
     expect(
       refusal(() => changeObject([slow, plugins.adding('b')], creating()))?.[0],
-      'The code of the error',
+      'The error code',
     ).toBe(500);
   });
 
-  it('a silent plugin is not asked again if the object has not changed (rules 4 and 9)', () => {
+  it("doesn't reinvoke an unresponsive plugin if the object is unchanged (rules 4 and 9)", () => {
     const plugins = new Plugins();
     const down = plugins.silent('down', {
       failurePolicy: 'Ignore',
       reinvocationPolicy: 'IfNeeded',
     });
     changeObject([plugins.adding('a'), down], creating());
-    expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([
+    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
       'a sees no labels',
-      'down is asked',
+      'down is called',
     ]);
   });
 
-  it('a refusal counts, even if the silence of the plugin would not (rules 7, 9 and 10)', () => {
+  it('propagates rejections and other errors, even with failurePolicy Ignore (rules 7, 9 and 10)', () => {
     const plugins = new Plugins();
     const lax = { failurePolicy: 'Ignore' } as const;
     const check = () => checkObject([plugins.refusing('a', lax)], creating({ a: 'x' }));
@@ -101,34 +101,34 @@ export function checkSilence(): void {
     const broken = plugins.changing(
       'broken',
       () => {
-        throw new TypeError('a mistake of the plugin');
+        throw new TypeError('a bug in the plugin');
       },
       lax,
     );
-    expect(() => changeObject([broken], creating())).toThrow('a mistake of the plugin');
+    expect(() => changeObject([broken], creating())).toThrow('a bug in the plugin');
   });
 
-  it('in a dry run, a plugin with side effects is not asked (rule 8)', () => {
+  it("doesn't call a plugin with side effects in a dry run (rule 8)", () => {
     const plugins = new Plugins();
     const dry = creating({}, { dryRun: true });
     const message = 'admission webhook "a" does not support dry run';
     for (const sideEffects of ['Some', 'Unknown'] as const) {
       const chain = [plugins.adding('a', { sideEffects, failurePolicy: 'Ignore' })];
       expect(refusal(() => changeObject(chain, dry))).toEqual([400, message]);
-      expect(plugins.asked, 'Each call of a plugin, with the labels that it saw').toEqual([]);
+      expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([]);
     }
     const chain = [plugins.refusing('a', { name: 'a', sideEffects: 'Some' })];
     expect(refusal(() => checkObject(chain, dry))).toEqual([400, message]);
   });
 
-  it('in a dry run, the plugins are still asked in their order (rules 7 and 8)', () => {
+  it('still calls the plugins in order in a dry run (rules 7 and 8)', () => {
     const plugins = new Plugins();
     const chain = [plugins.refusing('a'), plugins.refusing('b', { sideEffects: 'Some' })];
     const dry = creating({ a: 'x' }, { dryRun: true });
     expect(refusal(() => checkObject(chain, dry))).toEqual([403, 'no a']);
   });
 
-  it('all others are asked, and outside of a dry run, everybody is (rule 8)', () => {
+  it('calls plugins without side effects in a dry run, and all plugins otherwise (rule 8)', () => {
     const asked = (chain: (plugins: Plugins) => AdmissionPlugin, dryRun: boolean) => {
       const plugins = new Plugins();
       changeObject([chain(plugins)], creating({}, { dryRun }));
@@ -136,30 +136,30 @@ export function checkSilence(): void {
     };
     expect(
       asked((plugins) => plugins.adding('a'), true),
-      'How often the plugin was asked',
+      'How many times the plugin was called',
     ).toBe(1);
     expect(
       asked((plugins) => plugins.adding('a', { sideEffects: 'None' }), true),
-      'How often the plugin was asked',
+      'How many times the plugin was called',
     ).toBe(1);
     expect(
       asked((plugins) => plugins.adding('a', { sideEffects: 'NoneOnDryRun' }), true),
-      'How often the plugin was asked',
+      'How many times the plugin was called',
     ).toBe(1);
     expect(
       asked((plugins) => plugins.adding('a', { sideEffects: 'Some' }), false),
-      'How often the plugin was asked',
+      'How many times the plugin was called',
     ).toBe(1);
   });
 
-  it('a plugin without the method does not disturb a dry run (rule 8)', () => {
+  it('allows a dry run if the plugin with side effects lacks the method (rule 8)', () => {
     const plugins = new Plugins();
     const dry = creating({}, { dryRun: true });
     expect(changeObject([plugins.refusing('a', { sideEffects: 'Some' })], dry)).toEqual(dry.object);
     expect(checkObject([plugins.adding('a', { sideEffects: 'Some' })], dry)).toBeUndefined();
   });
 
-  it('a plugin that has no say does not disturb a dry run (rule 8)', () => {
+  it("allows a dry run if the plugin with side effects doesn't handle the request (rule 8)", () => {
     const plugins = new Plugins();
     const other = { handles: () => false, sideEffects: 'Some' } as const;
     const dry = creating({ a: 'x' }, { dryRun: true });

@@ -42,14 +42,14 @@ export function allTogether(): void {
     return ending(call) as User | string;
   }
 
-  it('a certificate finds its authenticator (rule 16)', () => {
+  it('authenticates a client certificate (rule 16)', () => {
     expect(asking({ headers: {}, clientCertificate: ann })).toMatchObject({
       name: 'ann',
       groups: ['dev', 'ops', 'system:authenticated'],
     });
   });
 
-  it('each of the authorities counts (rule 16)', () => {
+  it('trusts every certificate authority (rule 16)', () => {
     const found = asking(
       { headers: {}, clientCertificate: ann },
       { authorities: [formerAuthority, authority] },
@@ -57,50 +57,50 @@ export function allTogether(): void {
     expect(nameOf(found), 'the first of two authorities has expired').toBe('ann');
   });
 
-  it('the token of a service account finds its authenticator (rule 16)', () => {
+  it('authenticates a service account token (rule 16)', () => {
     expect(asking({ headers: bearer(token(claims())) })).toEqual({
       ...web,
       groups: [...web.groups, 'system:authenticated'],
     });
   });
 
-  it('a bootstrap token finds its authenticator (rule 16)', () => {
+  it('authenticates a bootstrap token (rule 16)', () => {
     expect(asking({ headers: bearer(bootstrapToken) })).toEqual(
       user('system:bootstrap:abcdef', 'system:bootstrappers', 'system:authenticated'),
     );
   });
 
-  it('a request that shows nothing is anonymous, where that is allowed (rules 6 and 16)', () => {
+  it("treats a request with no credentials as anonymous, if that's allowed (rules 6 and 16)", () => {
     expect(asking(nothing)).toEqual(user('system:anonymous', 'system:unauthenticated'));
     expect(asking(nothing, { anonymous: false })).toBe(unauthorized);
   });
 
-  it('a certificate goes before a token (rule 16)', () => {
+  it('prefers a certificate to a token (rule 16)', () => {
     const both = { headers: bearer(bootstrapToken), clientCertificate: ann };
     expect(asking(both)).toMatchObject({ name: 'ann' });
   });
 
-  it('one of two credentials can be wrong (rules 2 and 16)', () => {
+  it('accepts a request if only one of its two credentials is valid (rules 2 and 16)', () => {
     const badToken = { headers: bearer('nonsense'), clientCertificate: ann };
     expect(asking(badToken)).toMatchObject({ name: 'ann' });
     const badCertificate = { headers: bearer(bootstrapToken), clientCertificate: forged };
     expect(asking(badCertificate)).toMatchObject({ name: 'system:bootstrap:abcdef' });
   });
 
-  it('a wrong credential alone gets a 401, even where anonymous is allowed (rules 7 and 16)', () => {
+  it('responds with 401 to a lone invalid credential, even if anonymous is allowed (rules 7 and 16)', () => {
     const wrongOnes = {
       'a forged certificate': { headers: {}, clientCertificate: forged },
-      'the certificate of a server': { headers: {}, clientCertificate: certificates.server },
-      'a token that no authenticator knows': { headers: bearer('nonsense') },
+      'a server certificate': { headers: {}, clientCertificate: certificates.server },
+      'a token that no authenticator recognizes': { headers: bearer('nonsense') },
       'an expired token': { headers: bearer(token(claims({ exp: 1 }))) },
-      'the token of another issuer': { headers: bearer(token(claims({ iss: 'x' }))) },
-      'a wrong bootstrap token': { headers: bearer(bootstrapToken.replace('0', 'x')) },
+      'a token from another issuer': { headers: bearer(token(claims({ iss: 'x' }))) },
+      'an invalid bootstrap token': { headers: bearer(bootstrapToken.replace('0', 'x')) },
     };
     for (const [what, credentials] of Object.entries(wrongOnes))
       expect(asking(credentials), what).toBe(unauthorized);
   });
 
-  it('a header without a bearer token is no credential (rules 9 and 16)', () => {
+  it("doesn't treat a header without a bearer token as a credential (rules 9 and 16)", () => {
     for (const header of ['Basic YTpi', 'Bearer ']) {
       const headers = { authorization: [header] };
       expect(nameOf(asking({ headers })), JSON.stringify(header)).toBe('system:anonymous');
@@ -110,13 +110,13 @@ export function allTogether(): void {
     }
   });
 
-  it('a right credential needs neither anonymous nor bootstrap tokens (rule 16)', () => {
+  it('accepts a valid credential with anonymous access and bootstrap tokens disabled (rule 16)', () => {
     const strict = { anonymous: false, bootstrapSecrets: undefined };
     expect(nameOf(asking({ headers: {}, clientCertificate: ann }, strict))).toBe('ann');
     expect(nameOf(asking({ headers: bearer(token(claims())) }, strict))).toBe(web.name);
   });
 
-  it('a certificate also goes before the token of a service account (rule 16)', () => {
+  it('prefers a certificate to a service account token (rule 16)', () => {
     const headers = bearer(token(claims()));
     expect(nameOf(asking({ headers, clientCertificate: ann }))).toBe('ann');
     expect(
@@ -125,13 +125,15 @@ export function allTogether(): void {
     ).toBe(web.name);
   });
 
-  it('a bootstrap token is wrong when it has ended, and where none is taken (rules 10 and 16)', () => {
+  it("rejects a bootstrap token if it has expired or they're disabled (rules 10 and 16)", () => {
     const machine = { headers: bearer(bootstrapToken) };
-    expect(asking(machine, {}, now + 60_000), 'it has ended').toBe(unauthorized);
-    expect(asking(machine, { bootstrapSecrets: undefined }), 'none is taken').toBe(unauthorized);
+    expect(asking(machine, {}, now + 60_000), 'it has expired').toBe(unauthorized);
+    expect(asking(machine, { bootstrapSecrets: undefined }), 'bootstrap tokens are disabled').toBe(
+      unauthorized,
+    );
   });
 
-  it('any request: known, anonymous or refused as a simple model says', () => {
+  it('agrees with a simple model on whether any request is authenticated, anonymous or rejected', () => {
     const property = fc.property(casesOf(anyRequest, 40), (requests) => {
       const calls = requests.map(({ credentials, anonymous }) => [
         { ...config, bootstrapSecrets, anonymous },

@@ -6,7 +6,7 @@ import { fails, knows, messageOf, refuses, silent, unavailable, wrong } from './
 
 /** Rules 1 to 4. */
 export function chain(): void {
-  it('the first authenticator that knows the user decides, the rest is not asked (rule 1)', () => {
+  it('returns the first user found, without calling the remaining authenticators (rule 1)', () => {
     const asked: string[] = [];
     const noted = (name: string, answer?: User) => () => {
       asked.push(name);
@@ -14,21 +14,21 @@ export function chain(): void {
     };
     const chain = [noted('a'), noted('b', user('bob')), noted('c', user('carl'))];
     expect(union(chain, 'x', now)).toEqual(user('bob'));
-    expect(asked, 'who was asked').toEqual(['a', 'b']);
+    expect(asked, 'which authenticators were called').toEqual(['a', 'b']);
   });
 
-  it('one that has nothing to say leaves it to the next (rule 2)', () => {
+  it('moves on when an authenticator returns undefined (rule 2)', () => {
     expect(union([silent, silent, knows('ann')], 'x', now)).toEqual(user('ann'));
   });
 
-  it('a wrong credential leaves it to the next, too (rule 2)', () => {
+  it('moves on when an authenticator throws a CredentialError (rule 2)', () => {
     expect(union([refuses('forged'), knows('ann')], 'x', now)).toEqual(user('ann'));
     expect(union([silent, refuses('a'), refuses('b'), knows('ann')], 'x', now)).toEqual(
       user('ann'),
     );
   });
 
-  it('each is asked about the credential, at the time (rule 1)', () => {
+  it('passes the credential and the time to each authenticator (rule 1)', () => {
     const asked: unknown[] = [];
     const noted = (...question: unknown[]) => {
       asked.push(question.slice(0, 2));
@@ -41,12 +41,12 @@ export function chain(): void {
     ]);
   });
 
-  it('nobody has anything to say: undefined (rule 3)', () => {
+  it('returns undefined if every authenticator does (rule 3)', () => {
     expect(union([silent, silent], 'x', now)).toBeUndefined();
     expect(union([], 'x', now), 'no authenticators').toBeUndefined();
   });
 
-  it('wrong for one, unknown to all others: CredentialError (rule 3)', () => {
+  it('throws a CredentialError if one authenticator does and none recognizes the user (rule 3)', () => {
     expect(ending(() => union([refuses('forged'), silent], 'x', now))).toBe(wrong);
     expect(ending(() => union([silent, refuses('forged')], 'x', now))).toBe(wrong);
     const mute = ending(() => union([refuses(''), silent], 'x', now));
@@ -55,7 +55,7 @@ export function chain(): void {
     );
   });
 
-  it('the CredentialError says what each of them said (rule 3)', () => {
+  it("includes every authenticator's message in the CredentialError (rule 3)", () => {
     const message = messageOf(() =>
       union([refuses('is forged'), silent, refuses('is old'), refuses('is odd')], 'x', now),
     );
@@ -64,23 +64,23 @@ export function chain(): void {
     expect(message).toContain('is odd');
   });
 
-  it('an error that is not about the credential goes through at once (rule 4)', () => {
+  it("immediately propagates an error that isn't a CredentialError (rule 4)", () => {
     const asked: string[] = [];
     const late = () => {
       asked.push('the next');
       return user('ann');
     };
     expect(messageOf(() => union([silent, fails, late], 'x', now))).toBe(
-      'the database does not answer',
+      "the database isn't responding",
     );
-    expect(asked, 'asked after the error').toEqual([]);
+    expect(asked, 'called after the error').toEqual([]);
     expect(
       messageOf(() => union([refuses('forged'), fails, late], 'x', now)),
-      'a wrong credential, and then a database that does not answer',
-    ).toBe('the database does not answer');
+      'an invalid credential, then an unresponsive database',
+    ).toBe("the database isn't responding");
     expect(
       ending(() => union([unavailable], 'x', now)),
-      'an ApiError is another error, too',
+      "an ApiError isn't a CredentialError",
     ).toBe('throws ApiError 503 ServiceUnavailable');
   });
 }

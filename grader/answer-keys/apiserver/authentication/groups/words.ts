@@ -34,12 +34,12 @@ export function refuses(message: string): () => never {
 
 /** An authenticator that cannot find out. */
 export const fails = () => {
-  throw new RangeError('the database does not answer');
+  throw new RangeError("the database isn't responding");
 };
 
 /** The same with the kind of error that the apiserver's own storage throws. */
 export const unavailable = () => {
-  throw new ApiError({ code: 503, reason: 'ServiceUnavailable', message: 'etcd does not answer' });
+  throw new ApiError({ code: 503, reason: 'ServiceUnavailable', message: "etcd isn't responding" });
 };
 
 /** A signature as anybody else computes it. */

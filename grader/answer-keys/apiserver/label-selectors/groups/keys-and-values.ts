@@ -5,24 +5,24 @@ import { requirement } from '../requirement.ts';
 
 /** Rules 6 to 10. */
 export function readKeysAndValues(): void {
-  it('the signs give =, ==, != with one value', () => {
+  it('parses =, == and != with one value', () => {
     const single = (text: string) => expect(parseSelector(text), `rule 7: ${text}`);
     single('app=web').toEqual([requirement('app', '=', 'web')]);
     single('app==web').toEqual([requirement('app', '==', 'web')]);
     single('app!=web').toEqual([requirement('app', '!=', 'web')]);
   });
 
-  it('> and < give gt and lt, the number stays the text it was', () => {
+  it('parses > and < as gt and lt, keeping the number as a string', () => {
     expect(parseSelector('cores>08'), 'rule 7: >').toEqual([requirement('cores', 'gt', '08')]);
     expect(parseSelector('cores<16'), 'rule 7: <').toEqual([requirement('cores', 'lt', '16')]);
   });
 
-  it('a key alone asks for the label, with ! for its absence', () => {
+  it('parses a bare key as exists, and !key as !', () => {
     expect(parseSelector('app'), 'rule 6: app').toEqual([requirement('app', 'exists')]);
     expect(parseSelector('!app'), 'rule 6: !app').toEqual([requirement('app', '!')]);
   });
 
-  it('the value may be left out after =, == and !=', () => {
+  it('allows an empty value after =, == and !=', () => {
     expect(parseSelector('x='), 'rule 8: x=').toEqual([requirement('x', '=', '')]);
     expect(parseSelector('a=,b==,c!='), 'rule 8: a=,b==,c!=').toEqual([
       requirement('a', '=', ''),
@@ -31,7 +31,7 @@ export function readKeysAndValues(): void {
     ]);
   });
 
-  it('several requirements have commas between them', () => {
+  it('parses several comma-separated requirements', () => {
     expect(parseSelector(' b , ! a ,c = 1 '), 'rule 6: " b , ! a ,c = 1 "').toEqual([
       requirement('a', '!'),
       requirement('b', 'exists'),
@@ -39,14 +39,14 @@ export function readKeysAndValues(): void {
     ]);
   });
 
-  it('keys and values stay as they are written', () => {
+  it('preserves keys and values exactly as written', () => {
     expect(parseSelector('example.com/App=Web,constructor=016'), 'rule 7').toEqual([
       requirement('constructor', '=', '016'),
       requirement('example.com/App', '=', 'Web'),
     ]);
   });
 
-  it('each kind of requirement can stand before a comma', () => {
+  it('allows a comma after every kind of requirement', () => {
     expect(parseSelector('!a,b,c>1,d<2,e!=x,in,notin'), 'rules 6, 7 and 9').toEqual([
       requirement('a', '!'),
       requirement('b', 'exists'),
@@ -58,34 +58,36 @@ export function readKeysAndValues(): void {
     ]);
   });
 
-  it('in and notin are ordinary words where a key or a value is expected', () => {
+  it('treats in and notin as ordinary words where a key or value is expected', () => {
     const read = (text: string) => expect(parseSelector(text), `rule 9: ${text}`);
     read('in=notin').toEqual([requirement('in', '=', 'notin')]);
     read('notin').toEqual([requirement('notin', 'exists')]);
     read('a!=in,!in').toEqual([requirement('a', '!=', 'in'), requirement('in', '!')]);
   });
 
-  it('an empty text has no requirements', () => {
-    expect(parseSelector(''), 'parseSelector (given) does not call your function here').toEqual([]);
+  it('parses an empty string as no requirements', () => {
+    expect(parseSelector(''), "the provided parseSelector doesn't call your function here").toEqual(
+      [],
+    );
   });
 
-  it('a requirement begins with its key', () => {
+  it('rejects a requirement that has no key', () => {
     expectRefusals('rule 10', '=a', '>1', '(a)', ',x', 'x,', 'x,,y', '!', '!,x', '!!x', '!=a');
   });
 
-  it('an operator must be one of the known ones', () => {
+  it('rejects an unknown operator', () => {
     expectRefusals('rule 10', 'x y', 'x IN (a)', 'x nott in (y)', 'x (a)', 'x!', 'x)', 'x exists');
   });
 
-  it('constructor is no operator, although every object has it', () => {
+  it('rejects constructor as an operator, even though every object has it', () => {
     expectRefusals('rule 10', 'x constructor', 'x constructor y', 'x toString');
   });
 
-  it('nothing stands between a requirement and the next comma', () => {
+  it('rejects extra tokens between a requirement and the next comma', () => {
     expectRefusals('rule 10', '!x=a', '!x>1', 'x=a b', 'x==a==b', 'x===a', 'x=(a)', 'x=a!y');
   });
 
-  it('> and < need their integer', () => {
+  it('rejects > and < without an integer', () => {
     expectRefusals('rule 10', 'x>', 'x<,y', 'x>a');
   });
 }

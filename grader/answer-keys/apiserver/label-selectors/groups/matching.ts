@@ -26,54 +26,54 @@ function expectAnswers(cases: readonly Case[]): void {
 
 /** Rules 1 to 5. */
 export function matchLabels(): void {
-  it('= and == hold for exactly that value', () => {
+  it('matches = and == only on the exact value', () => {
     for (const operator of ['=', '=='] as const) {
       expect(holds({ app: 'web' }, 'app', operator, 'web'), 'rule 2: web').toBe(true);
       expect(holds({ app: 'webs' }, 'app', operator, 'web'), 'rule 2: webs').toBe(false);
     }
   });
 
-  it('a missing label is not an empty one: = holds only for the second', () => {
+  it('matches = with an empty value on an empty label, but not a missing one', () => {
     for (const operator of ['=', '=='] as const) {
       expect(holds({ app: '' }, 'app', operator, ''), 'rule 2: an empty value').toBe(true);
-      expect(holds({ tier: 'db' }, 'app', operator, ''), 'rule 2: no label app').toBe(false);
+      expect(holds({ tier: 'db' }, 'app', operator, ''), 'rule 2: no app label').toBe(false);
     }
   });
 
-  it('in holds for each value of the set, never for a missing label', () => {
+  it('matches in on any value in the set, but never on a missing label', () => {
     const isListed = (labels: Labels) => holds(labels, 'app', 'in', 'api', '', 'web');
     expect(isListed({ app: 'api' }), 'rule 2: the first value').toBe(true);
     expect(isListed({ app: 'web' }), 'rule 2: the last value').toBe(true);
-    expect(isListed({ app: 'db' }), 'rule 2: another value').toBe(false);
-    expect(isListed({ tier: 'db' }), 'rule 2: no label app').toBe(false);
+    expect(isListed({ app: 'db' }), 'rule 2: a different value').toBe(false);
+    expect(isListed({ tier: 'db' }), 'rule 2: no app label').toBe(false);
   });
 
-  it('!= and notin hold for every other value', () => {
+  it('matches != and notin on any other value', () => {
     expect(holds({ app: 'db' }, 'app', '!=', 'web'), 'rule 2: app!=web').toBe(true);
     expect(holds({ app: 'web' }, 'app', '!=', 'web'), 'rule 2: app!=web').toBe(false);
     const isOther = (app: string) => holds({ app }, 'app', 'notin', 'api', 'web');
-    expect(isOther('db'), 'rule 2: another value').toBe(true);
+    expect(isOther('db'), 'rule 2: a different value').toBe(true);
     expect(isOther('api'), 'rule 2: the first value').toBe(false);
     expect(isOther('web'), 'rule 2: the last value').toBe(false);
   });
 
-  it('!= and notin hold when the label is missing', () => {
-    expect(holds({ tier: 'db' }, 'app', '!=', 'web'), 'rule 2: no label app').toBe(true);
-    expect(holds({ tier: 'db' }, 'app', '!=', ''), 'rule 2: missing is not empty').toBe(true);
-    expect(holds({ tier: 'db' }, 'app', 'notin', '', 'web'), 'rule 2: no label app').toBe(true);
+  it('matches != and notin when the label is missing', () => {
+    expect(holds({ tier: 'db' }, 'app', '!=', 'web'), 'rule 2: no app label').toBe(true);
+    expect(holds({ tier: 'db' }, 'app', '!=', ''), "rule 2: missing isn't empty").toBe(true);
+    expect(holds({ tier: 'db' }, 'app', 'notin', '', 'web'), 'rule 2: no app label').toBe(true);
     expect(matches([requirement('app', '!=', 'web')], undefined), 'rule 2: no labels').toBe(true);
   });
 
-  it('exists and ! ask only for the key: an empty value is a value', () => {
+  it('checks only the key for exists and !, even if the value is empty', () => {
     expect(holds({ app: '' }, 'app', 'exists'), 'rule 3: an empty value').toBe(true);
-    expect(holds({ tier: 'db' }, 'app', 'exists'), 'rule 3: no label app').toBe(false);
+    expect(holds({ tier: 'db' }, 'app', 'exists'), 'rule 3: no app label').toBe(false);
     expect(holds({ app: '' }, 'app', '!'), 'rule 3: an empty value').toBe(false);
-    expect(holds({ tier: 'db' }, 'app', '!'), 'rule 3: no label app').toBe(true);
+    expect(holds({ tier: 'db' }, 'app', '!'), 'rule 3: no app label').toBe(true);
     expect(matches([requirement('app', 'exists')], undefined), 'rule 3: no labels').toBe(false);
     expect(matches([requirement('app', '!')], undefined), 'rule 3: no labels').toBe(true);
   });
 
-  it('gt and lt compare integers, not text, and equal is neither', () => {
+  it('compares integers rather than strings for gt and lt, and excludes equal values', () => {
     expect(holds({ cores: '16' }, 'cores', 'gt', '9'), 'rule 4: 16 > 9').toBe(true);
     expect(holds({ cores: '16' }, 'cores', 'lt', '9'), 'rule 4: 16 < 9').toBe(false);
     expect(holds({ cores: '9' }, 'cores', 'lt', '16'), 'rule 4: 9 < 16').toBe(true);
@@ -93,7 +93,7 @@ export function matchLabels(): void {
     ).toBe(true);
   });
 
-  it('gt and lt do not match a label that is missing or no integer', () => {
+  it("doesn't match gt or lt on a missing or non-integer label", () => {
     expect(holds({}, 'cores', 'gt', '4'), 'rule 4: no label > 4').toBe(false);
     expect(holds({}, 'cores', 'lt', '4'), 'rule 4: no label < 4').toBe(false);
     for (const cores of ['', 'many', '8cores', '0x8', '9223372036854775808']) {
@@ -102,7 +102,7 @@ export function matchLabels(): void {
     }
   });
 
-  it('each operator can be asked about an object without labels', () => {
+  it('handles every operator on an object with no labels', () => {
     for (const operator of ['=', '==', 'in', 'gt', 'lt', 'notin'] as const)
       expect(
         matches([requirement('cores', operator, '4')], undefined),
@@ -110,7 +110,7 @@ export function matchLabels(): void {
       ).toBe(operator === 'notin');
   });
 
-  it('an empty value is compared like any other', () => {
+  it('compares an empty value like any other', () => {
     expectAnswers([
       ['rule 2: != with an empty label', { app: '' }, requirement('app', '!=', ''), false],
       [
@@ -120,12 +120,12 @@ export function matchLabels(): void {
         false,
       ],
       ['rule 2: in with an empty label', { app: '' }, requirement('app', 'in', 'a', ''), true],
-      ['rule 2: an empty label is not web', { app: '' }, requirement('app', '!=', 'web'), true],
-      ['rule 2: web is not empty', { app: 'web' }, requirement('app', '=', ''), false],
+      ["rule 2: an empty label isn't web", { app: '' }, requirement('app', '!=', 'web'), true],
+      ["rule 2: web isn't empty", { app: 'web' }, requirement('app', '=', ''), false],
     ]);
   });
 
-  it('gt and lt are false the other way round, and ignore zeros in front', () => {
+  it("doesn't confuse gt with lt, and ignores leading zeros", () => {
     expectAnswers([
       ['rule 4: 3 > 4', { cores: '3' }, requirement('cores', 'gt', '4'), false],
       ['rule 4: 016 > 15', { cores: '016' }, requirement('cores', 'gt', '15'), true],
@@ -133,7 +133,7 @@ export function matchLabels(): void {
     ]);
   });
 
-  it('keys and values are whole texts, and capitals count', () => {
+  it('compares keys and values as whole, case-sensitive strings', () => {
     const long = 'a'.repeat(62);
     const keys = [...namesLike('app').slice(1), 'App', 'example.com/app', `${long}.io/app`];
     const values = [...namesLike('web').slice(1), 'Web', 'web.', 'web_1'];
@@ -154,11 +154,11 @@ export function matchLabels(): void {
       ]),
       ['rule 2: 63 letters', { app: `${long}a` }, requirement('app', '=', `${long}b`), false],
       ['rule 3: a long key', { [longKey]: '' }, requirement(`${longKey}b`, 'exists'), false],
-      ['rule 2: 016 is not 16', { size: '016' }, requirement('size', '=', '16'), false],
+      ["rule 2: 016 isn't 16", { size: '016' }, requirement('size', '=', '16'), false],
     ]);
   });
 
-  it('all requirements must hold, also those on one key', () => {
+  it('requires every requirement to hold, even several on the same key', () => {
     const both = [requirement('app', '=', 'web'), requirement('tier', '!=', 'test')];
     expect(matches(both, { app: 'web', tier: 'live' }), 'rule 1: both hold').toBe(true);
     expect(matches(both, { app: 'web', tier: 'test' }), 'rule 1: only the first').toBe(false);
@@ -169,32 +169,32 @@ export function matchLabels(): void {
     expect(matches(neither, { app: 'c' }), 'rule 1: app!=a,app!=b on c').toBe(true);
   });
 
-  it('there can be a dozen values, and a dozen requirements', () => {
+  it('handles a dozen values and a dozen requirements', () => {
     const dozen = Array.from({ length: 12 }, (_, i) => `v${i}`);
     expect(holds({ app: 'v11' }, 'app', 'in', ...dozen), 'rule 2: the last value').toBe(true);
     const all = dozen.map((key) => requirement(key, '!'));
     expect(matches(all, { v11: '' }), 'rule 1: the last requirement').toBe(false);
   });
 
-  it('no requirements match everything', () => {
+  it('matches everything if there are no requirements', () => {
     expect(matches([], { app: 'web' }), 'rule 1: labels').toBe(true);
     expect(matches([], undefined), 'rule 1: no labels').toBe(true);
   });
 
-  it('the requirements are not changed', () => {
+  it("doesn't modify the requirements", () => {
     const given = [requirement('b', 'in', 'y', 'x'), requirement('a', '!')];
     const { args } = copyBack(matches, given, { b: 'x' });
-    expect(args[0], 'rule 1: the list that you were given').toEqual(given);
+    expect(args[0], 'rule 1: the input array').toEqual(given);
   });
 
-  it('an object has the label "constructor" only if somebody put it there', () => {
+  it('finds the label "constructor" only if the object really has it', () => {
     expect(holds({ app: 'web' }, 'constructor', 'exists'), 'rule 5: no such label').toBe(false);
     expect(holds({ app: 'web' }, 'constructor', '!'), 'rule 5: no such label').toBe(true);
     const acme = { constructor: 'acme' };
     expect(holds(acme, 'constructor', '=', 'acme'), 'rule 5: constructor=acme').toBe(true);
   });
 
-  it('random selectors match the objects that their requirements, as sets, leave over', () => {
+  it('agrees with a set-based model on random selectors', () => {
     const property = fc.property(casesOf(fc.tuple(objects, written), 60), (cases) => {
       const calls = cases.flatMap(([all, { requirements }]) =>
         all.map((labels) => ({ all, requirements, labels })),

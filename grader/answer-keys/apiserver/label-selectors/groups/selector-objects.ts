@@ -14,7 +14,7 @@ const expressions = (...list: [key: string, operator: string, ...values: string[
 
 /** Rules 14 to 16. */
 export function readObjects(): void {
-  it('each entry of matchLabels is a requirement =', () => {
+  it('converts each matchLabels entry to an = requirement', () => {
     const selector = { matchLabels: { tier: '', app: 'web' } };
     expect(fromLabelSelector(selector), 'rule 14: matchLabels').toEqual([
       requirement('app', '=', 'web'),
@@ -22,14 +22,14 @@ export function readObjects(): void {
     ]);
   });
 
-  it('matchLabels can have a dozen entries', () => {
+  it('handles a dozen matchLabels entries', () => {
     const keys = 'abcdefghijkl'.split('');
     const matchLabels = Object.fromEntries(keys.map((key) => [key, '1']));
     const read = fromLabelSelector({ matchLabels });
     expect(read, 'rule 14: all entries').toEqual(keys.map((key) => requirement(key, '=', '1')));
   });
 
-  it('the four operators are in, notin, exists and !', () => {
+  it('converts the four operators to in, notin, exists and !', () => {
     const selector = expressions(
       ['d', 'In', 'y', 'x', 'y'],
       ['c', 'NotIn', 'x'],
@@ -46,7 +46,7 @@ export function readObjects(): void {
     expect(fromLabelSelector(bare), 'rule 14: no values').toEqual([requirement('b', 'exists')]);
   });
 
-  it('both parts count, and on one key matchLabels stands first', () => {
+  it('uses both parts, with matchLabels first for the same key', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['app', 'NotIn', 'db']) };
     expect(fromLabelSelector(selector), 'rule 14: both parts').toEqual([
       requirement('app', '=', 'web'),
@@ -57,7 +57,7 @@ export function readObjects(): void {
     expect(matchesSelector(never, { app: 'web' }), 'rule 14: only one holds').toBe(false);
   });
 
-  it('the order is that of sortRequirements: capitals first, and on one key as given', () => {
+  it('sorts like sortRequirements: uppercase first, and stable for the same key', () => {
     const selector = {
       matchLabels: { b: '1', B: '2', a: '3' },
       ...expressions(['a', 'NotIn', 'x'], ['a', 'In', '3'], ['a', 'NotIn', 'y']),
@@ -72,13 +72,13 @@ export function readObjects(): void {
     ]);
   });
 
-  it('no selector matches nothing', () => {
+  it('matches nothing if the selector is missing', () => {
     expect(fromLabelSelector(undefined), 'rule 15: no selector').toBeUndefined();
     expect(matchesSelector(undefined, { app: 'web' }), 'rule 15: no selector').toBe(false);
     expect(matchesSelector(undefined, undefined), 'rule 15: no selector, no labels').toBe(false);
   });
 
-  it('an empty selector matches everything', () => {
+  it('matches everything if the selector is empty', () => {
     for (const empty of [{}, { matchLabels: {} }, { matchLabels: {}, matchExpressions: [] }]) {
       const why = `rule 15: ${JSON.stringify(empty)}`;
       expect(fromLabelSelector(empty), why).toEqual([]);
@@ -87,7 +87,7 @@ export function readObjects(): void {
     }
   });
 
-  it('a malformed selector is an error whatever the labels are', () => {
+  it('throws for a malformed selector, whatever the labels are', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['tier', 'In']) };
     const wrong = ['matchExpressions[0].values'];
     expect(
@@ -102,15 +102,15 @@ export function readObjects(): void {
     const alone = { matchLabels: { app: 'no blanks' } };
     expect(
       badFields(() => fromLabelSelector(alone)),
-      'rule 16: a value in matchLabels that no label can have',
+      'rule 16: an invalid label value in matchLabels',
     ).toEqual(['matchLabels']);
     expect(
       badFields(() => matchesSelector(alone, { app: 'web' })),
-      'rule 16: matchesSelector with a value that no label can have',
+      'rule 16: matchesSelector with an invalid label value',
     ).toEqual(['matchLabels']);
   });
 
-  it('an unknown operator is an error, not a mismatch', () => {
+  it('throws for an unknown operator instead of returning false', () => {
     for (const operator of ['Gt', 'in', '', 'constructor'])
       expect(
         badFields(() => fromLabelSelector(expressions(['app', operator, '1']))),
@@ -118,24 +118,24 @@ export function readObjects(): void {
       ).toEqual(['matchExpressions[0].operator']);
   });
 
-  it('the selector of a Deployment finds its Pods, and no others', () => {
+  it("matches a Deployment's own Pods and no others", () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['canary', 'DoesNotExist']) };
     const finds = (labels: Record<string, string>) => matchesSelector(selector, labels);
     expect(finds({ app: 'web', 'pod-template-hash': '5d4' }), 'its own Pod').toBe(true);
-    expect(finds({ app: 'web', canary: '' }), 'a Pod with the label canary').toBe(false);
-    expect(finds({ app: 'api' }), 'a Pod of another app').toBe(false);
+    expect(finds({ app: 'web', canary: '' }), 'a Pod with the canary label').toBe(false);
+    expect(finds({ app: 'api' }), "another app's Pod").toBe(false);
   });
 
-  it('a selector for an empty value needs the label', () => {
+  it('requires the label to exist when selecting an empty value', () => {
     for (const selector of [{ matchLabels: { app: '' } }, expressions(['app', 'In', '', 'web'])]) {
       const why = `rule 2: ${JSON.stringify(selector)}`;
       expect(matchesSelector(selector, { app: '' }), why).toBe(true);
       for (const labels of [{ tier: 'db' }, undefined])
-        expect(matchesSelector(selector, labels), `${why}, no label app`).toBe(false);
+        expect(matchesSelector(selector, labels), `${why}, no app label`).toBe(false);
     }
   });
 
-  it('matchesSelector knows each operator, and each entry must hold', () => {
+  it('supports every operator in matchesSelector, and requires every entry to hold', () => {
     const cases: [LabelSelector, boolean][] = [
       [expressions(['app', 'In', 'db', 'web']), true],
       [expressions(['app', 'In', 'db']), false],
@@ -154,12 +154,12 @@ export function readObjects(): void {
       );
   });
 
-  it('an object without labels matches a selector that only excludes', () => {
+  it('matches an object with no labels if the selector only excludes', () => {
     const selector = expressions(['tier', 'NotIn', 'test'], ['canary', 'DoesNotExist']);
     expect(matchesSelector(selector, undefined), 'rules 1 to 3: there are no labels').toBe(true);
   });
 
-  it('random selector objects match the labels that meet each of their entries', () => {
+  it('matches random selector objects against labels that satisfy every entry', () => {
     const property = fc.property(casesOf(selectorObjects, 800), (cases) => {
       const answers = batch(
         matchesSelector,
@@ -173,7 +173,7 @@ export function readObjects(): void {
     fc.assert(property, { numRuns: 1 });
   });
 
-  it('the selector and the labels are not changed', () => {
+  it("doesn't modify the selector or the labels", () => {
     const both = {
       matchLabels: { b: '1', a: '2' },
       ...expressions(['d', 'Exists'], ['c', 'In', 'y', 'x']),
@@ -181,7 +181,7 @@ export function readObjects(): void {
     for (const selector of [both, { matchLabels: both.matchLabels }]) {
       const given: [LabelSelector, Record<string, string>] = [selector, { b: '1' }];
       const { args } = copyBack(matchesSelector, ...given);
-      expect(args, 'rule 14: what you were given').toEqual(structuredClone(given));
+      expect(args, 'rule 14: the arguments').toEqual(structuredClone(given));
     }
   });
 }

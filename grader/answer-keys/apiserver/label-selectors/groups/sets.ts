@@ -11,55 +11,55 @@ const read = (rule: string, text: string) => expect(parseSelector(text), `${rule
 
 /** Rules 11 to 13. */
 export function readSets(): void {
-  it('in and notin take the values in parentheses', () => {
+  it('parses the parenthesized values after in and notin', () => {
     read('rule 11', 'app in (api,web)').toEqual([requirement('app', 'in', 'api', 'web')]);
     read('rule 11', 'app notin (web)').toEqual([requirement('app', 'notin', 'web')]);
   });
 
-  it('the values are sorted, capitals first, and each is there once', () => {
+  it('sorts the values, uppercase first, and removes duplicates', () => {
     read('rule 11', 'x in (b,a,C,b,10,9)').toEqual([
       requirement('x', 'in', '10', '9', 'C', 'a', 'b'),
     ]);
   });
 
-  it('a value can be any word, even constructor', () => {
+  it('accepts any word as a value, even constructor', () => {
     read('rule 11', 'x in (constructor,a)').toEqual([requirement('x', 'in', 'a', 'constructor')]);
   });
 
-  it('a set can have a dozen values', () => {
+  it('handles a set with a dozen values', () => {
     const values = 'abcdefghijkl'.split('');
     read('rule 11', `x in (${values.join()})`).toEqual([requirement('x', 'in', ...values)]);
   });
 
-  it('empty parentheses are the set of the empty value', () => {
+  it('parses () as a set containing the empty value', () => {
     read('rule 12', 'x in ()').toEqual([requirement('x', 'in', '')]);
     read('rule 12', 'x notin ( )').toEqual([requirement('x', 'notin', '')]);
   });
 
-  it('a value left out before, between or after commas is empty', () => {
+  it('treats an omitted value before, between or after commas as empty', () => {
     for (const text of ['x in (a,)', 'x in (,a)', 'x in (a,,a)'])
       read('rule 12', text).toEqual([requirement('x', 'in', '', 'a')]);
   });
 
-  it('each set has only its own values, and numbers in it are texts', () => {
+  it("keeps each set's values separate, and keeps numbers as strings", () => {
     read('rule 11', 'a in (4,016,16),b notin (y,x,y)').toEqual([
       requirement('a', 'in', '016', '16', '4'),
       requirement('b', 'notin', 'x', 'y'),
     ]);
   });
 
-  it('several values can be left out', () => {
+  it('allows several omitted values', () => {
     read('rule 12', 'x in (,)').toEqual([requirement('x', 'in', '')]);
     read('rule 12', 'x in (,,a)').toEqual([requirement('x', 'in', '', 'a')]);
   });
 
-  it('in and notin may be values, and keys, of a set', () => {
+  it("allows in and notin as a set's key or values", () => {
     read('rule 9', 'a in (in,notin)').toEqual([requirement('a', 'in', 'in', 'notin')]);
     read('rule 9', 'in in (in)').toEqual([requirement('in', 'in', 'in')]);
     read('rule 9', 'notin notin (notin)').toEqual([requirement('notin', 'notin', 'notin')]);
   });
 
-  it('a set is one requirement among others', () => {
+  it('parses a set alongside other requirements', () => {
     read('rule 11', 'x notin (b,,a),bar,z in (),w>1').toEqual([
       requirement('bar', 'exists'),
       requirement('w', 'gt', '1'),
@@ -68,30 +68,30 @@ export function readSets(): void {
     ]);
   });
 
-  it('a set needs both its parentheses, and commas between its values', () => {
+  it('rejects a set with a missing parenthesis or comma', () => {
     expectRefusals('rule 13', 'x in', 'x in a', 'x notin a)', 'x in,y', 'x in )', 'x in (');
     expectRefusals('rule 13', 'x in (a', 'x in (a,', 'x in (a b)', 'x in ((a))', 'x in (a=b)');
   });
 
-  it('after a set or a negation there is a comma or the end', () => {
+  it('requires a comma or the end after a set or a negation', () => {
     expectRefusals('rule 13', 'x in (a) b', 'x in (a))', 'a in (b)c notin (d)', '!x in (a)');
   });
 
-  it('a refused set leaves nothing behind for the next text', () => {
+  it('keeps no state from a rejected set', () => {
     const [, next] = batch(parseSelector, [['x in (a b)'], ['app in (web)']]);
     expect(next, 'rule 11: app in (web), after x in (a b)').toEqual({
       value: [requirement('app', 'in', 'web')],
     });
   });
 
-  it('random texts mean what they were made of, also after a refused one', () => {
+  it('parses random selectors correctly, even after a rejected one', () => {
     const property = fc.property(casesOf(fc.tuple(unreadable, written), 100), (cases) => {
       const answers = batch(
         parseSelector,
         cases.flatMap(([refused, { text }]) => [[refused], [text]]),
       );
       for (const [i, [, { text, requirements }]] of cases.entries())
-        expect(answers[2 * i + 1], `the text ${JSON.stringify(text)}`).toEqual({
+        expect(answers[2 * i + 1], `the string ${JSON.stringify(text)}`).toEqual({
           value: requirements,
         });
     });

@@ -50,7 +50,7 @@ function compare(answers: readonly unknown[], expected: readonly unknown[], rule
 }
 
 export function mergeAnyObject(): void {
-  it('random objects and patches give what rules 1 to 4 say', () => {
+  it('follows rules 1 to 4 for random objects and patches', () => {
     const property = fc.property(casesOf(fc.tuple(before, objects([removed], [])), 30), (cases) => {
       const expected = cases.map(([object, patch]) => reference.mergePatch(object, patch));
       compare(batch(mergePatch, cases), expected, 'rules 1 to 4');
@@ -62,7 +62,7 @@ export function mergeAnyObject(): void {
 export function patchAnyObject(): void {
   const directives = [{ $patch: 'delete' }];
 
-  it('random objects and patches give what rules 5 to 12 say', () => {
+  it('follows rules 5 to 12 for random objects and patches', () => {
     const property = fc.property(
       casesOf(fc.tuple(before, objects([removed], directives)), 40),
       (cases) => {

@@ -9,21 +9,21 @@ const log = { name: 'log', image: 'log:1' };
 
 /** Rules 11 and 12. */
 export function deleteEntries(): void {
-  it('$patch: delete takes one container out, and the other one stays', () => {
+  it('removes one container with $patch: delete and keeps the other', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
     expect(after, 'rule 11: delete log').toEqual({ containers: [web] });
   });
 
-  it('$patch: delete takes out all entries with this key, or none', () => {
+  it('removes every entry with the key of a $patch: delete, if there are any', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const twice = strategicMergePatch({ containers: [log, web, { name: 'log' }] }, patch, schema);
-    expect(twice, 'rule 11: log is there twice').toEqual({ containers: [web] });
+    expect(twice, 'rule 11: log appears twice').toEqual({ containers: [web] });
     const missing = strategicMergePatch({ containers: [web] }, patch, schema);
-    expect(missing, 'rule 11: there is no log').toEqual({ containers: [web] });
+    expect(missing, "rule 11: there's no log").toEqual({ containers: [web] });
   });
 
-  it('a patch can delete several entries, and leaves those with keys that are alike', () => {
+  it('deletes several entries and keeps those with similar keys', () => {
     const deleted = ['log', 'web'].map((name) => ({ name, $patch: 'delete' }));
     const others = [{ name: 'log2' }, { name: 'my-log' }, { name: 'we' }];
     const object = { containers: [log, ...others, web] };
@@ -31,7 +31,7 @@ export function deleteEntries(): void {
     expect(after, 'rule 11: delete log and web').toEqual({ containers: others });
   });
 
-  it('the key of the list says which entry to delete, and it can be a number', () => {
+  it("deletes by the list's merge key, even if it's a number", () => {
     const ports = makeSchema({ ports: listBy('containerPort') });
     const http = { containerPort: 80, name: 'http' };
     const admin = { containerPort: 8080, name: 'admin' };
@@ -40,7 +40,7 @@ export function deleteEntries(): void {
     expect(after, 'rule 11: delete port 8080').toEqual({ ports: [http] });
   });
 
-  it('one patch can delete, change and add', () => {
+  it('deletes, changes and adds entries in one patch', () => {
     const patch = {
       containers: [
         { name: 'log', $patch: 'delete' },
@@ -57,20 +57,20 @@ export function deleteEntries(): void {
     });
   });
 
-  it('entries next to each other can be deleted, and so can the last one', () => {
+  it('deletes adjacent entries and the last entry', () => {
     const patch = { containers: ['web', 'log'].map((name) => ({ name, $patch: 'delete' })) };
     const after = strategicMergePatch({ containers: [web, web, log] }, patch, schema);
     expect(after, 'rule 11: delete web and log').toEqual({ containers: [] });
   });
 
-  it('an entry with $patch is not added to an empty list', () => {
+  it("doesn't add an entry with $patch to an empty list", () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }, web] };
     expect(strategicMergePatch({ containers: [] }, patch, schema), 'rule 12').toEqual({
       containers: [web],
     });
   });
 
-  it('an entry after a deleted one is merged with the right old entry', () => {
+  it('merges into the right old entry after a deletion', () => {
     const patch = {
       containers: [
         { name: 'web', $patch: 'delete' },
@@ -83,7 +83,7 @@ export function deleteEntries(): void {
     });
   });
 
-  it('an entry that is deleted and added has nothing from the old one', () => {
+  it("keeps nothing from the old entry when it's deleted and added again", () => {
     const added = { name: 'web', tty: true };
     const deleted = { name: 'web', $patch: 'delete' };
     for (const containers of [
@@ -97,7 +97,7 @@ export function deleteEntries(): void {
     }
   });
 
-  it('$patch: replace replaces the whole list, wherever it is in the patch', () => {
+  it('replaces the whole list, wherever $patch: replace appears', () => {
     const replace = { $patch: 'replace' };
     for (const containers of [
       [replace, { name: 'web', tty: true }],
@@ -109,20 +109,20 @@ export function deleteEntries(): void {
       });
     }
     const after = strategicMergePatch({ containers: [web] }, { containers: [replace] }, schema);
-    expect(after, 'rule 12: replaced by nothing').toEqual({ containers: [] });
+    expect(after, 'rule 12: replaced with an empty list').toEqual({ containers: [] });
     const named = { containers: [{ name: 'new', $patch: 'replace' }, log] };
     const other = strategicMergePatch({ containers: [web] }, named, schema);
     expect(other, 'rule 12: the entry with $patch has a key').toEqual({ containers: [log] });
   });
 
-  it('$patch: replace and $patch: delete can be in the same patch', () => {
+  it('handles $patch: replace and $patch: delete in the same patch', () => {
     const deleted = { name: 'log', $patch: 'delete' };
     const patch = { containers: [{ $patch: 'replace' }, deleted, { name: 'new' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
     expect(after, 'rule 12: only new').toEqual({ containers: [{ name: 'new' }] });
   });
 
-  it('the old list is not changed', () => {
+  it("doesn't modify the old list", () => {
     const given = [
       { containers: [web, log] },
       {
@@ -133,10 +133,10 @@ export function deleteEntries(): void {
       },
     ];
     const { args } = copyBack(strategicMergePatch, ...given, schema);
-    expect(args.slice(0, 2), 'rule 10: what you were given').toEqual(given);
+    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(given);
   });
 
-  it('a patch as kubectl apply sends it: one variable more, one container less', () => {
+  it('applies a kubectl apply patch that adds a variable and removes a container', () => {
     const pod = makeSchema({
       spec: objectOf({ containers: listBy('name', { env: listBy('name') }) }),
     });
@@ -159,7 +159,7 @@ export function deleteEntries(): void {
         ],
       },
     };
-    expect(strategicMergePatch(object, patch, pod), 'rules 9 to 11: all together').toEqual({
+    expect(strategicMergePatch(object, patch, pod), 'rules 9 to 11: combined').toEqual({
       metadata: { name: 'shop' },
       spec: {
         containers: [

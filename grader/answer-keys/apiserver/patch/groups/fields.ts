@@ -6,13 +6,13 @@ import { makeSchema, objectOf, plainList, wholeList } from '../schemas.ts';
 
 /** Rules 5 to 8. */
 export function mergeByFields(): void {
-  it('new values replace old ones, and null removes a field', () => {
+  it('replaces old values with new ones, and removes null fields', () => {
     const object = { replicas: 1, paused: true, note: 'x' };
     const patch = { replicas: 0, paused: null, none: null };
     expect(strategicMergePatch(object, patch), 'rule 5').toEqual({ replicas: 0, note: 'x' });
   });
 
-  it('null that was in the object before stays there', () => {
+  it('keeps a null that was already in the object', () => {
     const object = { created: null, replicas: 1 };
     expect(strategicMergePatch(object, { replicas: 2 }), 'rule 5: the old null').toEqual({
       created: null,
@@ -20,7 +20,7 @@ export function mergeByFields(): void {
     });
   });
 
-  it('objects are merged, however deep they are', () => {
+  it('merges objects at any depth', () => {
     const schema = makeSchema({ spec: objectOf({ template: objectOf({}) }) });
     const object = { spec: { paused: true, template: { app: 'web', tier: 'test' } } };
     const patch = { spec: { template: { tier: null, team: 'a' } } };
@@ -29,7 +29,7 @@ export function mergeByFields(): void {
     });
   });
 
-  it('objects of which the schema says nothing are merged, too', () => {
+  it("merges objects that aren't in the schema", () => {
     const object = { labels: { app: 'web' } };
     const patch = { labels: { team: 'a' } };
     expect(strategicMergePatch(object, patch, makeSchema({})), 'rule 6: no schema').toEqual({
@@ -40,52 +40,52 @@ export function mergeByFields(): void {
       { other: { finalizers: ['b'] } },
       makeSchema({ finalizers: plainList }),
     );
-    expect(inside, 'rule 6: the schema has finalizers, but not those in other').toEqual({
+    expect(inside, 'rule 6: the schema has finalizers, but not other.finalizers').toEqual({
       other: { finalizers: ['b'] },
     });
   });
 
-  it('an empty list and an empty object are values, too', () => {
+  it('adds an empty list or object like any other value', () => {
     const schema = makeSchema({ args: wholeList });
     const patch = { args: [], emptyDir: {} };
     expect(strategicMergePatch({ args: ['a'] }, patch, schema), 'rule 8').toEqual(patch);
     expect(strategicMergePatch({}, patch, schema), 'rule 8: both are new').toEqual(patch);
   });
 
-  it('a list is replaced if its strategy is replace, or if the schema says nothing', () => {
+  it("replaces a list if its strategy is replace or it isn't in the schema", () => {
     const schema = makeSchema({ args: wholeList });
     const object = { args: ['a', 'b'], other: ['x', 'y'] };
     const patch = { args: ['c'], other: ['y', 'z'] };
     expect(strategicMergePatch(object, patch, schema), 'rule 8: lists').toEqual(patch);
   });
 
-  it('the strategy decides, even if the list has a key', () => {
+  it('follows the strategy even if the list has a merge key', () => {
     const schema = makeSchema({ containers: { strategy: 'replace', mergeKey: 'name' } });
     const patch = { containers: [{ name: 'web' }] };
     const after = strategicMergePatch({ containers: [{ name: 'log' }] }, patch, schema);
-    expect(after, 'rule 8: the strategy replace').toEqual(patch);
+    expect(after, 'rule 8: the replace strategy').toEqual(patch);
   });
 
-  it('a merged list of plain values has the old and the new ones, each of them once', () => {
+  it('merges lists of primitive values without duplicates', () => {
     const schema = makeSchema({ finalizers: plainList });
     const after = strategicMergePatch(
       { finalizers: ['a', 'b'] },
       { finalizers: ['b', 'c', 'c'] },
       schema,
     );
-    expect(after, 'rule 7: plain values').toEqual({ finalizers: ['a', 'b', 'c'] });
+    expect(after, 'rule 7: primitive values').toEqual({ finalizers: ['a', 'b', 'c'] });
     const twice = strategicMergePatch({ finalizers: ['a', 'a'] }, { finalizers: ['b'] }, schema);
     expect(twice, 'rule 7: the old list was a, a').toEqual({ finalizers: ['b', 'a'] });
   });
 
-  it('an empty list takes nothing from a merged list', () => {
+  it('removes nothing from a merged list when the patch has an empty one', () => {
     const object = { finalizers: ['a'] };
     const schema = makeSchema({ finalizers: plainList });
     const after = strategicMergePatch(object, { finalizers: [] }, schema);
     expect(after, 'rule 7: an empty list in the patch').toEqual(object);
   });
 
-  it('each object is merged by its own part of the schema', () => {
+  it('merges each object using its own part of the schema', () => {
     const schema = makeSchema({
       list: wholeList,
       inner: objectOf({ list: plainList, inner: objectOf({ list: wholeList }) }),
@@ -100,7 +100,7 @@ export function mergeByFields(): void {
     });
   });
 
-  it('a value that is new has no null fields, also inside', () => {
+  it('strips null fields from a new value, at any depth', () => {
     const schema = makeSchema({ rules: wholeList, finalizers: plainList });
     const patch = {
       strategy: { type: 'Recreate', rollingUpdate: null },
@@ -113,11 +113,11 @@ export function mergeByFields(): void {
       rules: [{ host: 'a' }],
       finalizers: ['a'],
     };
-    expect(strategicMergePatch({}, patch, schema), 'rule 8: nothing was there').toEqual(expected);
+    expect(strategicMergePatch({}, patch, schema), 'rule 8: no old value').toEqual(expected);
     expect(strategicMergePatch(old, patch, schema), 'rule 8: replaced').toEqual(expected);
   });
 
-  it('a plain value takes the place of an object, and null removes an object or a list', () => {
+  it('replaces an object with a primitive, and removes an object or list with null', () => {
     const schema = makeSchema({ c: plainList });
     const object = { a: { x: 1 }, b: { x: 1 }, c: ['x'], d: 0, e: '', f: true };
     const patch = { a: '', b: null, c: null, d: null, e: {}, f: false };
@@ -128,7 +128,7 @@ export function mergeByFields(): void {
     });
   });
 
-  it('an object stays when its last field is removed, or if the patch is empty', () => {
+  it('keeps an object when its last field is removed or the patch is empty', () => {
     const object = { labels: { app: 'web' }, spec: { paused: true } };
     expect(strategicMergePatch(object, { labels: { app: null }, spec: {} }), 'rule 6').toEqual({
       labels: {},
@@ -136,7 +136,7 @@ export function mergeByFields(): void {
     });
   });
 
-  it('a list and an object do not merge', () => {
+  it("doesn't merge a list with an object", () => {
     const schema = makeSchema({ a: plainList });
     expect(strategicMergePatch({ a: { b: 1 } }, { a: ['x'] }, schema), 'rule 8').toEqual({
       a: ['x'],
@@ -146,15 +146,15 @@ export function mergeByFields(): void {
     });
   });
 
-  it('the object and the patch are not changed', () => {
+  it("doesn't modify the object or the patch", () => {
     const schema = makeSchema({ finalizers: plainList, inner: objectOf({}) });
     const object = { finalizers: ['a'], inner: { a: 1, b: 2 }, c: 3 };
     const patch = { finalizers: ['b'], inner: { a: null }, c: null };
     const { args } = copyBack(strategicMergePatch, object, patch, schema);
-    expect(args.slice(0, 2), 'rules 4 and 5: what you were given').toEqual([object, patch]);
+    expect(args.slice(0, 2), 'rules 4 and 5: the arguments').toEqual([object, patch]);
   });
 
-  it('a field can have any name, also constructor and __proto__', () => {
+  it('allows any field name, even constructor and __proto__', () => {
     const read = (text: string): JsonObject => JSON.parse(text);
     const patch = read('{"__proto__":{"a":1},"constructor":"b"}');
     const result = strategicMergePatch({ x: 1 }, patch, makeSchema({}));

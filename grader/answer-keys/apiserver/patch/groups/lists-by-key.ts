@@ -9,33 +9,33 @@ const log = { name: 'log', image: 'log:1' };
 
 /** Rules 9 and 10. */
 export function mergeByKey(): void {
-  it('a patch changes one container, and the other one stays', () => {
+  it('changes one container and keeps the other', () => {
     const patch = { containers: [{ name: 'log', image: 'log:2' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containers);
-    expect(after, 'rule 9: image of log').toEqual({
+    expect(after, "rule 9: log's image").toEqual({
       containers: [web, { name: 'log', image: 'log:2' }],
     });
   });
 
-  it('an entry with a key that is alike is another entry', () => {
+  it('treats an entry with a similar key as a different entry', () => {
     const old = [{ name: 'web2' }, { name: 'my-web' }, web];
     const patch = { containers: [{ name: 'web', image: 'web:2' }] };
     const after = strategicMergePatch({ containers: old }, patch, containers);
-    expect(after, 'rule 9: image of web').toEqual({
+    expect(after, "rule 9: web's image").toEqual({
       containers: [...old.slice(0, 2), { name: 'web', image: 'web:2' }],
     });
   });
 
-  it('fields that the entry of the patch does not have stay, and null removes one', () => {
+  it('keeps the fields that a patch entry omits, and removes null ones', () => {
     const old = { ...web, tty: true, stdin: true };
     const patch = { containers: [{ name: 'web', tty: null, workingDir: '/' }] };
     const after = strategicMergePatch({ containers: [log, old] }, patch, containers);
-    expect(after, 'rule 9: the fields of web').toEqual({
+    expect(after, "rule 9: web's fields").toEqual({
       containers: [log, { ...web, stdin: true, workingDir: '/' }],
     });
   });
 
-  it('a patch can change several entries, in any order', () => {
+  it('changes several entries, in any order', () => {
     const patch = {
       containers: [
         { name: 'log', tty: true },
@@ -43,7 +43,7 @@ export function mergeByKey(): void {
       ],
     };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containers);
-    expect(after, 'rule 9: both, in the order of the patch').toEqual({
+    expect(after, 'rule 9: both, in patch order').toEqual({
       containers: [
         { ...log, tty: true },
         { ...web, tty: true },
@@ -51,13 +51,16 @@ export function mergeByKey(): void {
     });
   });
 
-  it('an entry with a new key is added, without null fields', () => {
+  it('adds an entry with a new key, without its null fields', () => {
     const patch = { containers: [{ name: 'new', image: 'new:1', tty: null }] };
     const { containers: after } = strategicMergePatch({ containers: [web] }, patch, containers);
-    expect(after, 'rule 10: the container new').toEqual([{ name: 'new', image: 'new:1' }, web]);
+    expect(after, 'rule 10: the container named new').toEqual([
+      { name: 'new', image: 'new:1' },
+      web,
+    ]);
   });
 
-  it('an entry that is added does not disturb those that are merged after it', () => {
+  it('merges later entries correctly after adding one', () => {
     const patch = { containers: [{ name: 'a' }, { name: 'b' }, { name: 'log', tty: true }] };
     const after = strategicMergePatch({ containers: [log] }, patch, containers);
     expect(after, 'rules 9 and 10: add a and b, change log').toEqual({
@@ -65,7 +68,7 @@ export function mergeByKey(): void {
     });
   });
 
-  it('an empty list, or an entry with only its key, changes nothing', () => {
+  it('changes nothing for an empty list or an entry with only a key', () => {
     const object = { containers: [web, log] };
     for (const entries of [[], [{ name: 'web' }]])
       expect(strategicMergePatch(object, { containers: entries }, containers), 'rule 9').toEqual(
@@ -73,7 +76,7 @@ export function mergeByKey(): void {
       );
   });
 
-  it('each list has its own key, which can be a number', () => {
+  it("uses each list's own merge key, even if it's a number", () => {
     const schema = makeSchema({ ports: listBy('containerPort') });
     const http = { containerPort: 80, name: 'http' };
     const admin = { containerPort: 8080, name: 'admin' };
@@ -83,7 +86,7 @@ export function mergeByKey(): void {
     });
   });
 
-  it('a key can be any text, also constructor and __proto__', () => {
+  it('allows any string as a key, even constructor and __proto__', () => {
     const added = [
       { name: 'constructor', tty: true },
       { name: '__proto__', tty: true },
@@ -92,7 +95,7 @@ export function mergeByKey(): void {
     expect(after, 'rule 10: two new entries').toEqual({ containers: [...added, web] });
   });
 
-  it('of two old entries with the same key, the first one is merged', () => {
+  it('merges into the first of two old entries with the same key', () => {
     const schema = makeSchema({ ports: listBy('port') });
     const udp = { port: 53, protocol: 'UDP' };
     const tcp = { port: 53, protocol: 'TCP' };
@@ -102,7 +105,7 @@ export function mergeByKey(): void {
     });
   });
 
-  it('lists in an entry are merged by their own part of the schema', () => {
+  it('merges lists inside an entry using their own part of the schema', () => {
     const variables = listBy('name');
     const entry = listBy('name', { env: variables, args: wholeList });
     const schema = makeSchema({ spec: objectOf({ containers: entry }) });
@@ -110,37 +113,37 @@ export function mergeByKey(): void {
     const change = { name: 'web', args: ['b'], env: [{ name: 'A', value: '2' }] };
     const patch = { spec: { containers: [change] } };
     const after = strategicMergePatch({ spec: { containers: [old, log] } }, patch, schema);
-    expect(after, 'rule 9: env and args of web').toEqual({
+    expect(after, "rule 9: web's env and args").toEqual({
       spec: {
         containers: [{ ...web, args: ['b'], env: [{ name: 'A', value: '2' }, { name: 'B' }] }, log],
       },
     });
   });
 
-  it('an entry with a new key has no null fields inside', () => {
+  it('strips nested null fields from a new entry', () => {
     const resources = { limits: null, requests: {} };
     const patch = { containers: [{ name: 'new', resources }] };
     const after = strategicMergePatch({ containers: [] }, patch, containers);
-    expect(after, 'rule 10: resources of the new entry').toEqual({
+    expect(after, "rule 10: the new entry's resources").toEqual({
       containers: [{ name: 'new', resources: { requests: {} } }],
     });
   });
 
-  it('an entry of which the schema says nothing has no merged lists', () => {
+  it("doesn't merge lists inside an entry that isn't in the schema", () => {
     const schema = makeSchema({ containers: listBy('name'), args: listBy('name') });
     const [old, change] = ['a', 'b'].map((name) => ({ name: 'web', args: [{ name }] }));
     const after = strategicMergePatch({ containers: [old] }, { containers: [change] }, schema);
-    expect(after, 'rule 9: the schema has args, but not those of web').toEqual({
+    expect(after, "rule 9: the schema has args, but not web's args").toEqual({
       containers: [change],
     });
   });
 
-  it('the old list is not changed', () => {
+  it("doesn't modify the old list", () => {
     const given = [
       { containers: [web, log] },
       { containers: [{ name: 'new' }, { name: 'web', image: 'web:2' }] },
     ];
     const { args } = copyBack(strategicMergePatch, ...given, containers);
-    expect(args.slice(0, 2), 'rule 10: what you were given').toEqual(given);
+    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(given);
   });
 }

@@ -28,7 +28,7 @@ export function bindings(): void {
   const get = request('get', 'pods', { namespace: 'dev' });
   const remove = request('delete', 'pods', { namespace: 'dev' });
 
-  it('a ClusterRoleBinding gives the rules of its ClusterRole, everywhere', () => {
+  it("grants a ClusterRole's rules everywhere through a ClusterRoleBinding", () => {
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'User ann')],
@@ -39,17 +39,17 @@ export function bindings(): void {
     expect(got, what).toEqual([true, true, true, false]);
   });
 
-  it('only those have a role to whom it is bound', () => {
+  it("grants a role only to its binding's subjects", () => {
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'User bob', 'Group ops')],
     };
-    expect(answers(world, ann, get), 'rule 8: ann, of devs').toEqual([false]);
+    expect(answers(world, ann, get), 'rule 8: ann, in devs').toEqual([false]);
     expect(answers(world, user('bob'), get), 'rule 8: bob').toEqual([true]);
-    expect(answers(world, user('eve', 'ops'), get), 'rule 8: eve, of ops').toEqual([true]);
+    expect(answers(world, user('eve', 'ops'), get), 'rule 8: eve, in ops').toEqual([true]);
   });
 
-  it('any rule of any role is enough, and none takes anything away', () => {
+  it('allows a request if any rule in any role does', () => {
     const world = {
       clusterRoles: [
         clusterRole('a', allow('delete', 'jobs'), allow('list', 'jobs')),
@@ -65,7 +65,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), 'rule 10: the last rule of the second role').toEqual([true]);
   });
 
-  it('a user can have a dozen roles', () => {
+  it('handles a user with a dozen roles', () => {
     const lost = countUp('lost', 12);
     const world = {
       clusterRoles: [clusterRole('view', reader)],
@@ -76,7 +76,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), 'rule 10: the last of 13 roles').toEqual([true]);
   });
 
-  it('every binding, subject, group and rule counts, also the last of many', () => {
+  it('checks every binding, subject, group and rule, even the last of many', () => {
     const rules = countUp('things', 30).map((each) => allow('get', each));
     const others = countUp('User user', 30);
     const world = {
@@ -88,15 +88,15 @@ export function bindings(): void {
     };
     attachCalls(() => [
       `authorize(ann gets a Pod)
-  The last of 111 ClusterRoleBindings gives the ClusterRole view to 31 subjects.
+  The last of 111 ClusterRoleBindings grants the ClusterRole view to 31 subjects.
   The last subject is the Group devs, which is the last of ann's 31 groups.
-  The last of the 31 rules of view allows the request.`,
+  The last of view's 31 rules allows the request.`,
     ]);
     const busy = user('ann', ...countUp('team', 30), 'devs');
     expect(answers(world, busy, get), 'rules 8 and 10').toEqual([true]);
   });
 
-  it('a role and a binding count as long as the listers have them', () => {
+  it('uses a role and a binding for as long as the listers return them', () => {
     const leaving = { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['example.com/keep'] };
     const binding = bindAll('all', 'ClusterRole view', 'User ann');
     const world = {
@@ -106,7 +106,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), 'rules 8 and 9: both are being deleted').toEqual([true]);
   });
 
-  it('the rules of a role count, also if a controller has collected them', () => {
+  it('uses the rules of an aggregated role', () => {
     const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { to: 'view' } }] };
     const world = {
       clusterRoles: [{ aggregationRule, ...clusterRole('view', reader) }],
@@ -115,7 +115,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), 'rule 10: view has an aggregationRule').toEqual([true]);
   });
 
-  it('rules do not mix: one of them must allow the whole request', () => {
+  it("doesn't combine rules: a single rule must allow the whole request", () => {
     const world = {
       clusterRoles: [
         clusterRole('a', allow('delete', 'jobs'), allow('list', 'nodes'), reader),
@@ -129,7 +129,7 @@ export function bindings(): void {
     expect(answers(world, ann, remove), 'rule 10: delete jobs, get pods').toEqual([false]);
   });
 
-  it('a role that does not exist gives nothing, and the other bindings still count', () => {
+  it('grants nothing for a missing role, but still uses the other bindings', () => {
     const world = {
       clusterRoles: [clusterRole('bare'), clusterRole('view', reader)],
       clusterRoleBindings: [
@@ -141,7 +141,7 @@ export function bindings(): void {
     expect(answers(world, ann, get, remove), 'rule 9: get, delete').toEqual([true, false]);
   });
 
-  it('a role with a name that is alike is another role', () => {
+  it("doesn't confuse roles with similar names", () => {
     const [, ...like] = namesLike('view');
     const world = {
       clusterRoles: like.map((name) => clusterRole(name, reader)),
@@ -150,7 +150,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), `rule 9: no view, but ${like.join(', ')}`).toEqual([false]);
   });
 
-  it('lists that are absent are empty', () => {
+  it('treats missing arrays as empty', () => {
     const { roleRef, metadata } = bindAll('one', 'ClusterRole view');
     const world = {
       clusterRoles: [{ metadata: { name: 'bare' } }, clusterRole('view', reader)],
@@ -159,7 +159,7 @@ export function bindings(): void {
     expect(answers(world, ann, get), 'rules 8 and 9: no subjects; no rules').toEqual([false]);
   });
 
-  it('paths are allowed through a ClusterRoleBinding', () => {
+  it('allows non-resource paths through a ClusterRoleBinding', () => {
     const world = {
       clusterRoles: [clusterRole('health', allowPath('get', '/healthz'))],
       clusterRoleBindings: [bindAll('health', 'ClusterRole health', 'Group devs')],
@@ -168,12 +168,12 @@ export function bindings(): void {
     expect(got, 'rule 10: /healthz, /metrics').toEqual([true, false]);
   });
 
-  it('no group is special, not even system:masters', () => {
+  it('gives no group special treatment, not even system:masters', () => {
     const masters = user('root', 'system:masters');
     expect(answers({}, masters, get), 'rule 10: nothing is bound').toEqual([false]);
   });
 
-  it('no user and no role is special, whatever its name is', () => {
+  it('gives no user or role special treatment, whatever its name', () => {
     const world = {
       clusterRoles: [clusterRole('cluster-admin', reader)],
       clusterRoleBindings: [
@@ -185,20 +185,20 @@ export function bindings(): void {
     expect(answers(world, anonymous, get, remove), what).toEqual([true, false]);
   });
 
-  it('the groups of a user can be others in the next request', () => {
+  it('handles a user whose groups change between requests', () => {
     const graded = makeQuickAuthorizer({
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'Group devs')],
     });
     attachCalls(() => [
-      'authorize(ann of the group devs gets a Pod)\n  A ClusterRoleBinding allows this to the Group devs.',
-      'authorize(ann of the group ops gets a Pod)',
+      'authorize(ann, in the group devs, gets a Pod)\n  A ClusterRoleBinding allows this for the Group devs.',
+      'authorize(ann, in the group ops, gets a Pod)',
     ]);
     const got = [ann, user('ann', 'ops')].map((who) => graded.authorize(by(who, get)).allowed);
     expect(got, 'rule 8: ann in devs, then ann in ops').toEqual([true, false]);
   });
 
-  it('the reason names the binding that allows the request, and its first subject that fits', () => {
+  it('names the allowing binding and its first matching subject in the reason', () => {
     const graded = authorizer({
       clusterRoles: [clusterRole('a', allow('list', 'jobs')), clusterRole('view', reader)],
       clusterRoleBindings: [
@@ -211,7 +211,7 @@ export function bindings(): void {
     );
   });
 
-  it('the reason of a no tells which role is missing', () => {
+  it('names the missing role in the reason for a denial', () => {
     const lost = { clusterRoleBindings: [bindAll('one', 'ClusterRole lost', 'User ann')] };
     expect(authorizer(lost).authorize(by(ann, get)), 'rules 9 and 11').toEqual({
       allowed: false,
@@ -224,18 +224,18 @@ export function bindings(): void {
     });
   });
 
-  it('a change counts for the next question', () => {
+  it('sees a changed role on the next request', () => {
     const clusterRoles = new Shelf([clusterRole('view', reader)]);
     const clusterRoleBindings = new Shelf([bindAll('all', 'ClusterRole view', 'User ann')]);
     const graded = authorizer({}, { clusterRoles, clusterRoleBindings });
     const may = () => graded.authorize(by(ann, get)).allowed;
     expect(may(), 'before').toBe(true);
     clusterRoles.hold(clusterRole('view', allow('list', 'pods')));
-    expect(may(), 'rule 12: the role has lost its verb get').toBe(false);
+    expect(may(), 'rule 12: get was removed from the role').toBe(false);
     clusterRoles.hold(clusterRole('view', reader));
-    expect(may(), 'rule 12: the role has it again').toBe(true);
+    expect(may(), 'rule 12: get was added back').toBe(true);
     clusterRoles.hold();
-    expect(may(), 'rule 12: the role is deleted').toBe(false);
+    expect(may(), 'rule 12: the role was deleted').toBe(false);
     clusterRoles.hold(clusterRole('view', reader));
     clusterRoleBindings.hold();
     expect(may(), 'rule 12: unbound').toBe(false);

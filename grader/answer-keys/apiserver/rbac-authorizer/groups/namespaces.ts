@@ -28,7 +28,7 @@ export function namespaces(): void {
   const inProd = request('get', 'pods', { namespace: 'prod' });
   const everywhere = request('list', 'pods');
 
-  it('a RoleBinding counts in its namespace', () => {
+  it('applies a RoleBinding in its own namespace', () => {
     const world = {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [bind('dev', 'read', 'Role reader', 'User ann')],
@@ -39,24 +39,24 @@ export function namespaces(): void {
     expect(answers(world, ann, inNextDev, inDe), 'rule 13: dev-2, de').toEqual([false, false]);
   });
 
-  it('a change in a namespace counts for the next question', () => {
+  it('sees a change in a namespace on the next request', () => {
     const roles = new Shelf([role('dev', 'reader', reader)]);
     const roleBindings = new Shelf([bind('dev', 'read', 'Role reader', 'User ann')]);
     const graded = authorizer({}, { roles, roleBindings });
     const may = () => graded.authorize(by(ann, inDev)).allowed;
     expect(may(), 'before').toBe(true);
     roles.hold(role('dev', 'reader', allow('list', 'pods')));
-    expect(may(), 'rule 12: the Role has lost its verb get').toBe(false);
+    expect(may(), 'rule 12: get was removed from the Role').toBe(false);
     roles.hold(role('dev', 'reader', reader));
-    expect(may(), 'rule 12: the Role has it again').toBe(true);
+    expect(may(), 'rule 12: get was added back to the Role').toBe(true);
     roles.hold();
-    expect(may(), 'rule 12: the Role is deleted').toBe(false);
+    expect(may(), 'rule 12: the Role was deleted').toBe(false);
     roles.hold(role('dev', 'reader', reader));
     roleBindings.hold();
     expect(may(), 'rule 12: unbound').toBe(false);
   });
 
-  it('a request without a namespace sees no RoleBinding', () => {
+  it('ignores RoleBindings for a request with no namespace', () => {
     const world = {
       clusterRoles: [clusterRole('all', allow('*', '*'), allowPath('*', '*'))],
       roleBindings: ['dev', 'default'].map((at) => bind(at, 'read', 'ClusterRole all', 'User ann')),
@@ -68,18 +68,18 @@ export function namespaces(): void {
     expect(got, what).toEqual([false, false, false, false]);
   });
 
-  it('the request says what its namespace is, not its resource and not its user', () => {
+  it('takes the namespace from the request, not from its resource or user', () => {
     const world = {
       roles: [role('dev', 'all', allow('*', '*'))],
       roleBindings: [bind('dev', 'ci', 'Role all', 'ServiceAccount dev/ci')],
     };
     const dev = request('get', 'namespaces', { namespace: 'dev', name: 'dev' });
     const got = answers(world, user('system:serviceaccount:dev:ci'), dev, everywhere);
-    const what = 'rule 13: an account of dev gets the Namespace dev, and lists all Pods';
+    const what = 'rule 13: an account in dev gets the Namespace dev and lists all Pods';
     expect(got, what).toEqual([true, false]);
   });
 
-  it('a ClusterRole in a RoleBinding counts in that namespace only', () => {
+  it("applies a RoleBinding's ClusterRole only in that namespace", () => {
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       roleBindings: [bind('dev', 'read', 'ClusterRole view', 'User ann')],
@@ -87,7 +87,7 @@ export function namespaces(): void {
     expect(answers(world, ann, inDev, inProd), 'rule 14: dev, prod').toEqual([true, false]);
   });
 
-  it('Role and ClusterRole of the same name are two things', () => {
+  it('distinguishes a Role from a ClusterRole with the same name', () => {
     const world = {
       roles: [role('dev', 'same', reader)],
       clusterRoles: [clusterRole('same', allow('delete', 'pods'))],
@@ -102,7 +102,7 @@ export function namespaces(): void {
     expect(answers(both, ann, inDev, remove), 'rule 14: both are bound').toEqual([true, true]);
   });
 
-  it('a Role of another namespace is another Role', () => {
+  it("doesn't use a Role from another namespace", () => {
     const world = {
       roles: ['prod', 'default', 'dev2', 'de'].map((at) => role(at, 'reader', reader)),
       clusterRoles: [clusterRole('reader', reader)],
@@ -111,7 +111,7 @@ export function namespaces(): void {
     expect(answers(world, ann, inDev, inProd), 'rule 14: dev, prod').toEqual([false, false]);
   });
 
-  it('a reference to another kind names no role', () => {
+  it('finds no role for a roleRef of any other kind', () => {
     const world = {
       roles: [role('dev', 'reader', reader)],
       clusterRoles: [clusterRole('reader', reader)],
@@ -120,7 +120,7 @@ export function namespaces(): void {
     expect(answers(world, ann, inDev), 'rule 14: the kind Team').toEqual([false]);
   });
 
-  it('a ClusterRoleBinding cannot give a Role', () => {
+  it("doesn't let a ClusterRoleBinding grant a Role", () => {
     const world = {
       roles: ['dev', 'default'].map((at) => role(at, 'reader', reader)),
       clusterRoles: [clusterRole('reader', reader)],
@@ -129,7 +129,7 @@ export function namespaces(): void {
     expect(answers(world, ann, inDev, everywhere), 'rule 14').toEqual([false, false]);
   });
 
-  it('rights in a namespace come on top of those everywhere', () => {
+  it('adds namespaced permissions to cluster-wide ones', () => {
     const world = {
       roles: [role('dev', 'cleaner', allow('delete', 'pods'))],
       clusterRoles: [clusterRole('view', reader)],
@@ -142,7 +142,7 @@ export function namespaces(): void {
     expect(got, what).toEqual([true, true, true, false]);
   });
 
-  it('a service account without a namespace is that of the binding', () => {
+  it("defaults a service account's namespace to the binding's", () => {
     const world = {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [bind('dev', 'read', 'Role reader', 'ServiceAccount ci')],
@@ -152,18 +152,18 @@ export function namespaces(): void {
     expect(answers(world, account('prod'), inDev), 'rule 7: prod/ci').toEqual([false]);
   });
 
-  it('in a ClusterRoleBinding, a service account without a namespace is no user', () => {
+  it('ignores a service account with no namespace in a ClusterRoleBinding', () => {
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'ServiceAccount ci')],
     };
     expect(
       answers(world, user('system:serviceaccount:dev:ci'), inDev),
-      'rule 7: dev/ci asks in dev',
+      'rule 7: dev/ci sends a request in dev',
     ).toEqual([false]);
   });
 
-  it('the namespace of a service account is that of the binding, also with a ClusterRole', () => {
+  it("defaults a service account's namespace to the binding's, even with a ClusterRole", () => {
     const world = {
       clusterRoles: [clusterRole('view', reader)],
       roleBindings: [bind('dev', 'read', 'ClusterRole view', 'ServiceAccount ci')],
@@ -173,7 +173,7 @@ export function namespaces(): void {
     ]);
   });
 
-  it('a RoleBinding counts only for its subjects, and each of them counts', () => {
+  it('applies a RoleBinding to each of its subjects and nobody else', () => {
     const world = {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [
@@ -182,11 +182,11 @@ export function namespaces(): void {
         bind('dev', 'read', 'Role reader', 'User bob', 'Group devs'),
       ],
     };
-    expect(answers(world, ann, inDev), 'rules 8 and 9: ann, of devs').toEqual([true]);
+    expect(answers(world, ann, inDev), 'rules 8 and 9: ann, in devs').toEqual([true]);
     expect(answers(world, user('eve'), inDev), 'rule 8: eve').toEqual([false]);
   });
 
-  it('Roles of the same name in two namespaces have their own rules', () => {
+  it('keeps same-named Roles in two namespaces separate', () => {
     const world = {
       roles: [role('prod', 'team', allow('list', 'jobs')), role('dev', 'team', reader)],
       roleBindings: ['prod', 'dev'].map((at) => bind(at, 'team', 'Role team', 'User ann')),
@@ -197,7 +197,7 @@ export function namespaces(): void {
     ]);
   });
 
-  it('the reason names a RoleBinding, too', () => {
+  it('names a RoleBinding in the reason', () => {
     const graded = authorizer({
       roles: [role('dev', 'reader', reader)],
       roleBindings: [bind('dev', 'read', 'Role reader', 'User ann')],
@@ -207,7 +207,7 @@ export function namespaces(): void {
     );
   });
 
-  it('an account of another namespace can have rights in this one', () => {
+  it('grants permissions to a service account from another namespace', () => {
     const world = {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [bind('dev', 'read', 'Role reader', 'ServiceAccount prod/ci')],
@@ -216,7 +216,7 @@ export function namespaces(): void {
     expect(answers(world, account, inDev, inProd), 'rule 13: dev, prod').toEqual([true, false]);
   });
 
-  it('the list of all rights has those of the namespace, and nobody can give away more', () => {
+  it('includes namespaced permissions when listing them and preventing escalation', () => {
     const graded = authorizer({
       roles: [role('dev', 'reader', reader)],
       roleBindings: [bind('dev', 'read', 'Role reader', 'User ann')],
@@ -232,7 +232,7 @@ export function namespaces(): void {
     );
   });
 
-  it('random clusters allow what their grants, all written down, allow', () => {
+  it('agrees with a full list of grants for random clusters', () => {
     const property = fc.property(random.worlds, random.questions, (world, questions) => {
       const graded = makeQuickAuthorizer(world);
       attachCalls(() => questions.map((asked) => `authorize(${toldRequest(asked)})`));

@@ -30,63 +30,63 @@ function adviseOnEmptySubresource(): void {
   const [answer] = batch(ruleAllows, [[allow('get', '*/'), request('get', 'pods')]]);
   if ('value' in answer! && answer.value === false) return;
   advise(
-    "A rule for the resources ['*/'] must not allow a request for pods. An entry that begins with */ fits only a request that has a subresource (rule 4).",
+    "A rule with the resources ['*/'] must not allow a request for pods. An entry that starts with */ only matches requests for a subresource (rule 4).",
   );
 }
 
 /** Rules 1 to 5. */
 export function resources(): void {
-  it('verb, group and resource must all fit', () => {
+  it('requires the verb, group and resource to all match', () => {
     const rule = allow('get', 'pods');
-    allows('rule 1: all parts fit', rule, request('get', 'pods'));
-    refuses('rule 1: another verb', rule, request('list', 'pods'));
-    refuses('rule 1: another resource', rule, request('get', 'jobs'));
-    refuses('rule 1: another group', rule, request('get', 'pods', { apiGroup: 'apps' }));
+    allows('rule 1: everything matches', rule, request('get', 'pods'));
+    refuses('rule 1: a different verb', rule, request('list', 'pods'));
+    refuses('rule 1: a different resource', rule, request('get', 'jobs'));
+    refuses('rule 1: a different group', rule, request('get', 'pods', { apiGroup: 'apps' }));
   });
 
-  it('one entry of each list is enough, in any combination', () => {
+  it('needs only one matching entry in each array, in any combination', () => {
     const rule = allow('get list', 'pods jobs', { apiGroups: ['', 'batch'] });
     const batchJobs = request('list', 'jobs', { apiGroup: 'batch' });
-    allows('rule 1: the second entry of each list', rule, batchJobs, request('get', 'pods'));
-    allows('rule 1: entries are combined freely', rule, request('list', 'jobs'));
+    allows('rule 1: the second entry in each array', rule, batchJobs, request('get', 'pods'));
+    allows('rule 1: any combination of entries', rule, request('list', 'jobs'));
   });
 
-  it('an absent or empty list fits nothing', () => {
+  it('matches nothing for a missing or empty array', () => {
     const get = request('get', 'pods');
-    refuses('rule 1: resources is absent', { verbs: ['get'], apiGroups: [''] }, get);
-    refuses('rule 1: apiGroups is absent', { verbs: ['get'], resources: ['pods'] }, get);
+    refuses('rule 1: resources is missing', { verbs: ['get'], apiGroups: [''] }, get);
+    refuses('rule 1: apiGroups is missing', { verbs: ['get'], resources: ['pods'] }, get);
     refuses('rule 1: apiGroups is empty', allow('get', 'pods', { apiGroups: [] }), get);
     refuses('rule 1: verbs is empty', allow('', 'pods'), get);
   });
 
-  it('capitals count', () => {
-    refuses('rule 1: GET is not get', allow('GET', 'pods'), request('get', 'pods'));
-    refuses('rule 1: Pods is not pods', allow('get', 'Pods'), request('get', 'pods'));
+  it('compares entries case-sensitively', () => {
+    refuses("rule 1: GET isn't get", allow('GET', 'pods'), request('get', 'pods'));
+    refuses("rule 1: Pods isn't pods", allow('get', 'Pods'), request('get', 'pods'));
   });
 
-  it('neither namespace nor version count', () => {
+  it('ignores the namespace and the version', () => {
     const parts = { namespace: 'dev', apiVersion: 'v1beta1' };
     allows('rule 1: namespace and version', allow('get', 'pods'), request('get', 'pods', parts));
   });
 
-  it('* as verb covers all verbs, also those yet to be invented', () => {
+  it("matches any verb with *, even one that doesn't exist yet", () => {
     const requests = [request('get', 'pods'), request('escalate', 'pods')];
     allows('rule 2: the verb *', allow('*', 'pods'), ...requests);
-    refuses('rule 2: * is not a beginning', allow('ge*', 'pods'), request('get', 'pods'));
+    refuses("rule 2: * doesn't match prefixes", allow('ge*', 'pods'), request('get', 'pods'));
     const last = allow('list *', 'jobs *', { apiGroups: ['batch', '*'] });
-    allows('rule 2: * stands last in each list', last, ...requests);
+    allows('rule 2: * is last in each array', last, ...requests);
   });
 
-  it('the core group is a group like others', () => {
+  it('treats the core group like any other group', () => {
     const any = allow('get', 'pods', { apiGroups: ['*'] });
     const inApps = request('get', 'pods', { apiGroup: 'apps' });
     allows('rule 2: the group *', any, inApps, request('get', 'pods'));
-    refuses("rule 2: '' is not any group", allow('get', 'pods'), inApps);
+    refuses("rule 2: '' doesn't mean any group", allow('get', 'pods'), inApps);
     const apps = allow('get', 'pods', { apiGroups: ['apps'] });
-    refuses("rule 2: apps does not cover ''", apps, request('get', 'pods'));
+    refuses("rule 2: apps doesn't cover ''", apps, request('get', 'pods'));
   });
 
-  it('a subresource must be named', () => {
+  it('requires a subresource to be listed explicitly', () => {
     refuses('rule 3: pods and pods/log', allow('get', 'pods'), request('get', 'pods/log'));
     allows('rule 3: pods/log', allow('get', 'pods/log'), request('get', 'pods/log'));
     refuses('rule 3: pods/log and pods', allow('get', 'pods/log'), request('get', 'pods'));
@@ -94,12 +94,12 @@ export function resources(): void {
     refuses('rule 3: log alone', allow('get', 'log'), request('get', 'pods/log'));
   });
 
-  it('* covers resources and subresources', () => {
+  it('matches resources and subresources with *', () => {
     const requests = [request('get', 'pods'), request('get', 'pods/log')];
     allows('rule 4: the resource *', allow('get', '*'), ...requests);
   });
 
-  it('*/scale covers that subresource of every resource, and nothing else', () => {
+  it('matches the scale subresource of any resource with */scale, and nothing else', () => {
     const rule = allow('get', '*/scale');
     allows('rule 4: */scale', rule, request('get', 'jobs/scale'), request('get', 'pods/scale'));
     refuses('rule 4: no subresource', rule, request('get', 'jobs'), request('get', 'scale'));
@@ -111,42 +111,42 @@ export function resources(): void {
     );
   });
 
-  it('there are no other patterns', () => {
+  it('supports no other patterns', () => {
     refuses('rule 4: pods/*', allow('get', 'pods/*'), request('get', 'pods/log'));
     refuses('rule 4: pods/*', allow('get', 'pods/*'), request('get', 'pods'));
     refuses('rule 4: */*', allow('get', '*/*'), request('get', 'pods/log'));
     refuses('rule 4: po*', allow('get', 'po*'), request('get', 'pods'));
   });
 
-  it('resource names restrict a rule to these', () => {
+  it('restricts a rule to its resourceNames', () => {
     const rule = allow('get', 'pods', { resourceNames: ['web', 'db'] });
     allows('rule 5: a listed name', rule, request('get', 'pods', { name: 'db' }));
-    refuses('rule 5: another name', rule, request('get', 'pods', { name: 'api' }));
+    refuses('rule 5: a different name', rule, request('get', 'pods', { name: 'api' }));
     const named = request('get', 'pods', { name: 'web' });
-    refuses('rule 5: other parts', rule, { ...named, verb: 'delete' });
-    refuses('rule 5: other parts', rule, { ...named, resource: 'jobs' });
+    refuses('rule 5: other fields', rule, { ...named, verb: 'delete' });
+    refuses('rule 5: other fields', rule, { ...named, resource: 'jobs' });
   });
 
-  it('resource names also restrict a rule with *', () => {
+  it('applies resourceNames even to a rule with *', () => {
     const rule = allow('*', '*', { apiGroups: ['*'], resourceNames: ['web'] });
     refuses(
-      'rule 5: another name',
+      'rule 5: a different name',
       rule,
       request('get', 'pods', { name: 'db' }),
       request('get', 'pods/log', { name: 'db' }),
     );
     const logs = allow('get', '*/log', { resourceNames: ['web'] });
-    refuses('rule 5: another name', logs, request('get', 'pods/log', { name: 'db' }));
+    refuses('rule 5: a different name', logs, request('get', 'pods/log', { name: 'db' }));
   });
 
-  it('* in one list does not stand for the other lists', () => {
+  it("doesn't let * in one array cover the other arrays", () => {
     const inApps = request('get', 'pods/log', { apiGroup: 'apps' });
-    refuses('rule 2: another group', allow('*', '* */log'), inApps);
-    refuses('rule 2: another verb', allow('list', '* */log', { apiGroups: ['*'] }), inApps);
-    refuses('rule 2: another resource', allow('*', 'jobs', { apiGroups: ['*'] }), inApps);
+    refuses('rule 2: a different group', allow('*', '* */log'), inApps);
+    refuses('rule 2: a different verb', allow('list', '* */log', { apiGroups: ['*'] }), inApps);
+    refuses('rule 2: a different resource', allow('*', 'jobs', { apiGroups: ['*'] }), inApps);
   });
 
-  it('a subresource belongs to its resource, and its entry can stand anywhere', () => {
+  it('matches a subresource only with its own resource, anywhere in the array', () => {
     refuses('rule 3: jobs/log', allow('get', 'jobs/log pods'), request('get', 'pods/log'));
     allows(
       'rule 4: the last entry',
@@ -156,13 +156,13 @@ export function resources(): void {
     );
   });
 
-  it('an empty list of names restricts nothing', () => {
+  it('allows any name if resourceNames is empty', () => {
     const rule = allow('get list', 'pods', { resourceNames: [] });
     const named = request('get', 'pods', { name: 'web' });
     allows('rule 5: no names', rule, named, request('list', 'pods'));
   });
 
-  it('with names, a request without a name is not allowed', () => {
+  it("doesn't allow a request with no name if resourceNames is set", () => {
     const rule = allow('*', 'pods', { resourceNames: ['web'] });
     const requests = ['create', 'list', 'watch', 'deletecollection'].map((verb) =>
       request(verb, 'pods'),
@@ -170,17 +170,17 @@ export function resources(): void {
     refuses('rule 5: no name in the request', rule, ...requests);
   });
 
-  it('the name decides, not the verb', () => {
+  it('checks resourceNames against the name, whatever the verb', () => {
     const rule = allow('list watch', 'pods', { resourceNames: ['web'] });
     const named = request('list', 'pods', { name: 'web' });
     allows('rule 5: a list with metadata.name=web', rule, named);
     const exec = allow('create', 'pods/exec', { resourceNames: ['web'] });
     const shell = request('create', 'pods/exec', { name: 'web' });
-    allows('rule 5: a create of the subresource exec of web', exec, shell);
-    refuses('rule 5: of another Pod', exec, { ...shell, name: 'db' });
+    allows("rule 5: create on web's exec subresource", exec, shell);
+    refuses('rule 5: on another Pod', exec, { ...shell, name: 'db' });
   });
 
-  it('* and the empty text are no patterns among names', () => {
+  it('treats * and the empty string as ordinary names', () => {
     const rule = allow('get', 'pods', { resourceNames: ['*'] });
     refuses('rule 5: the name *', rule, request('get', 'pods', { name: 'web' }));
     refuses(
@@ -190,7 +190,7 @@ export function resources(): void {
     );
   });
 
-  it('no entry stands for another one', () => {
+  it("doesn't confuse similar entries", () => {
     const answers = batch(
       ruleAllows,
       mistakable.map(({ rule, asked }) => [rule, asked]),
@@ -203,7 +203,7 @@ export function resources(): void {
     adviseOnEmptySubresource();
   });
 
-  it('every entry counts, also the last of many', () => {
+  it('checks every entry, even the last of many', () => {
     const verbs = 'get list watch create update patch delete';
     allows('rule 1: the last verb', allow(verbs, 'pods'), request('delete', 'pods'));
     const resourceNames = ['web', 'web-0', 'web-1', 'web-2', 'db'];
@@ -211,7 +211,7 @@ export function resources(): void {
     allows('rule 5: the last name', allow('get', 'pods', { resourceNames }), named);
   });
 
-  it('the rule and the request are not changed', () => {
+  it("doesn't modify the rule or the request", () => {
     const given: [PolicyRule, RequestInfo] = [
       allow('list get', 'pods/log', { resourceNames: ['b', 'a'] }),
       request('get', 'pods/log', { name: 'a' }),

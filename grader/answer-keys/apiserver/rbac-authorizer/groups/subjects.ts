@@ -24,15 +24,15 @@ function expectStrangers(bindingNamespace: string, strangers: readonly Stranger[
 
 /** Rules 6 and 7. */
 export function subjects(): void {
-  it('a user is meant by name', () => {
+  it('matches a User by name', () => {
     const meant = (text: string) => subjectMatches(subject(text), ann, '');
     expect(meant('User ann'), 'rule 6: User ann').toBe(true);
     expect(meant('User bob'), 'rule 6: User bob').toBe(false);
     expect(meant('User devs'), 'rule 6: User devs, which is a group').toBe(false);
-    expect(meant('User Ann'), 'rule 6: capitals count').toBe(false);
+    expect(meant('User Ann'), 'rule 6: names are case-sensitive').toBe(false);
   });
 
-  it('a group is meant when the user is in it', () => {
+  it('matches a Group if the user is in it', () => {
     const who = user('ann', 'devs', 'ops');
     const meant = (text: string) => subjectMatches(subject(text), who, '');
     expect(meant('Group ops'), 'rule 6: Group ops').toBe(true);
@@ -41,7 +41,7 @@ export function subjects(): void {
     expect(subjectMatches(subject('Group ops'), user('bob'), ''), 'rule 6: no groups').toBe(false);
   });
 
-  it('names that are alike are not the same', () => {
+  it("doesn't confuse similar names", () => {
     const [, ...like] = namesLike('ops');
     const names = [...like, 'Ops', 'devops', 'ops:guests', 'ops@example.com', 'constructor'];
     expectStrangers(
@@ -53,7 +53,7 @@ export function subjects(): void {
     );
   });
 
-  it('a user has only the name and the groups that it comes with', () => {
+  it('uses only the name and groups that the user actually has', () => {
     const builder = { ...user('system:serviceaccount:ci:builder', 'devs'), uid: '1000' };
     const ofSystem = ['masters', 'authenticated', 'serviceaccounts', 'serviceaccounts:ci'];
     const groups = ['constructor', ...ofSystem.map((name) => `system:${name}`)];
@@ -64,36 +64,36 @@ export function subjects(): void {
     );
   });
 
-  it('a User is found by its name alone', () => {
+  it('matches a User on its name alone', () => {
     const name = 'system:serviceaccount:ci:builder';
     const isMeant = subjectMatches(subject(`User ${name}`), user(name), 'dev');
-    expect(isMeant, 'rule 6: the long name of a service account').toBe(true);
+    expect(isMeant, "rule 6: a service account's full username").toBe(true);
     const elsewhere = { ...subject('User ann'), namespace: 'prod' };
     expect(subjectMatches(elsewhere, ann, 'dev'), 'rule 6: a User with a namespace').toBe(true);
   });
 
-  it('* is a name like others', () => {
+  it('treats * as an ordinary name', () => {
     expect(subjectMatches(subject('User *'), ann, ''), 'rule 6: User *').toBe(false);
     expect(subjectMatches(subject('Group *'), ann, ''), 'rule 6: Group *').toBe(false);
     expect(subjectMatches(subject('User *'), user('*'), ''), 'rule 6: a user named *').toBe(true);
   });
 
-  it('the API group of a subject does not count', () => {
+  it("ignores a subject's API group", () => {
     const named = { kind: 'User', name: 'ann', apiGroup: 'example.com' };
     expect(subjectMatches(named, ann, ''), 'rule 6: apiGroup').toBe(true);
   });
 
-  it('a service account is the user of that long name', () => {
+  it('matches a ServiceAccount to its username', () => {
     const builder = user('system:serviceaccount:ci:builder', 'system:serviceaccounts:ci');
     const meant = (text: string) => subjectMatches(subject(text), builder, 'dev');
     expect(meant('ServiceAccount ci/builder'), 'rule 7: ci/builder').toBe(true);
     expect(meant('ServiceAccount qa/builder'), 'rule 7: qa/builder').toBe(false);
     expect(meant('ServiceAccount ci/default'), 'rule 7: ci/default').toBe(false);
     const plain = subjectMatches(subject('ServiceAccount ci/ann'), ann, 'dev');
-    expect(plain, 'rule 7: a user called ann is not the service account ci/ann').toBe(false);
+    expect(plain, "rule 7: a user named ann isn't the service account ci/ann").toBe(false);
   });
 
-  it('a service account has its whole long name', () => {
+  it("compares a service account's whole username", () => {
     const long = ['my-ci:builder', 'ci:builder2', 'ci:builder:x', 'x:ci:builder', 'ci2:builder'];
     const names = [...long.map((each) => `system:serviceaccount:${each}`), 'ci:builder', 'builder'];
     const builder = subject('ServiceAccount ci/builder');
@@ -102,14 +102,14 @@ export function subjects(): void {
         (name): Stranger => [`rule 7: ci/builder, for the user ${name}`, builder, user(name)],
       ),
       [
-        'rule 7: a dot is only a dot',
+        "rule 7: a dot isn't a wildcard",
         subject('ServiceAccount ci/web.app'),
         user('system:serviceaccount:ci:web-app'),
       ],
     ]);
   });
 
-  it('its namespace is that of the binding when it names none', () => {
+  it("uses the binding's namespace for a ServiceAccount that has none", () => {
     const builder = user('system:serviceaccount:ci:builder');
     const local = subject('ServiceAccount builder');
     expect(subjectMatches(local, builder, 'ci'), 'rule 7: binding in ci').toBe(true);
@@ -120,13 +120,13 @@ export function subjects(): void {
     expect(subjectMatches(given, builder, ''), 'rule 7: its own namespace').toBe(true);
   });
 
-  it('without any namespace it is nobody', () => {
+  it('matches nobody for a ServiceAccount if neither namespace is set', () => {
     const local = subject('ServiceAccount builder');
     for (const name of ['system:serviceaccount::builder', 'system:serviceaccount:default:builder'])
       expect(subjectMatches(local, user(name), ''), `rule 7: no namespace, ${name}`).toBe(false);
   });
 
-  it('groups of a service account are groups', () => {
+  it("treats a service account's groups as ordinary groups", () => {
     const builder = user('system:serviceaccount:ci:builder', 'system:serviceaccounts:ci');
     const group = subject('Group system:serviceaccounts:ci');
     expect(subjectMatches(group, builder, ''), 'rule 6: a Group').toBe(true);
@@ -134,12 +134,12 @@ export function subjects(): void {
     expect(subjectMatches(asAccount, builder, ''), 'rule 7: not by its groups').toBe(false);
   });
 
-  it('the subject and the user are not changed', () => {
+  it("doesn't modify the subject or the user", () => {
     const given = [subject('ServiceAccount builder'), user('ann', 'b', 'a'), 'ci'];
     expect(copyBack(subjectMatches, ...given).args, 'rule 7').toEqual(structuredClone(given));
   });
 
-  it('other kinds are nobody', () => {
+  it('matches nobody for any other kind of subject', () => {
     expect(subjectMatches(subject('user ann'), ann, ''), 'rule 6: user').toBe(false);
     expect(subjectMatches(subject('Robot ann'), ann, ''), 'rule 6: Robot').toBe(false);
     expect(subjectMatches(subject('Robot ann'), ann, 'dev'), 'rule 6: Robot, in dev').toBe(false);

@@ -18,7 +18,7 @@ import { over } from './set-up.ts';
 
 /** All rules together, against a map and a counter. */
 export function anyHistory(): void {
-  it('random requests give what a map and a counter would, and a watch tells it all', () => {
+  it('agrees with a simple model on random requests, and a watch reports every change', () => {
     const property = fc.property(acts, views, (history, view) => {
       const store = new Etcd();
       const strategy = {
@@ -43,7 +43,7 @@ export function anyHistory(): void {
         const got = outcomeOf(outcomes[i]);
         expect(
           expected.includes('any resourceVersion') ? anyVersion(got) : got,
-          `${story(history, i)}\nThe last one gives`,
+          `${story(history, i)}\nThe last one returns`,
         ).toBe(expected);
       }
       const [list, events] = outcomes.slice(-2).map((each) => {
@@ -52,10 +52,10 @@ export function anyHistory(): void {
       }) as [{ items: Stored<Unstructured>[] }, WatchEvent<Unstructured>[]];
       const told = story(history, history.length);
       const seen = model.list(view);
-      expect(shortly(list.items), `${told}\nThen list(${texts(args.list)}) gives`).toEqual(seen);
+      expect(shortly(list.items), `${told}\nThen list(${texts(args.list)}) returns`).toEqual(seen);
       expect(
         shortly(replayed(events)),
-        `${told}\nThe events of watch(${texts(args.watch)}), opened after ${at} of these requests, add up to`,
+        `${told}\nThe events from watch(${texts(args.watch)}), opened after ${at} of these requests, add up to`,
       ).toEqual(seen);
     });
     fc.assert(property, { numRuns: 10 });

@@ -7,7 +7,7 @@ import { createAll, draws, etcd, hidden, others, registryOf, relabel, storedAt }
 
 /** Rules 1 to 3. */
 export function createAndGet(): void {
-  it('a create stores the object and gives its resourceVersion (rules 2 and 3)', () => {
+  it('stores a new object and returns its resourceVersion (rules 2 and 3)', () => {
     const created = registryOf().create(web());
     expect(created).toEqual({
       apiVersion: 'apps/v1',
@@ -24,22 +24,26 @@ export function createAndGet(): void {
     });
   });
 
-  it('get gives what was stored, with the revision of its last write (rule 1)', () => {
+  it('gets the stored object, with the revision of its last write (rule 1)', () => {
     const registry = registryOf();
     const [created, second] = createAll(registry, web(), named('b'));
     expect(registry.get('default', 'web')).toEqual(created);
     expect(registry.get('default', 'b'), 'An object that was created later').toEqual(second);
   });
 
-  it('an object that does not exist is 404 (rule 1)', () => {
+  it("throws 404 for an object that doesn't exist (rule 1)", () => {
     const registry = registryOf();
     registry.create(web());
     const error = refused(() => registry.get('other', 'web'), 'get in another namespace');
     expect([error.reason, error.message]).toEqual(['NotFound', 'deployments.apps "web" not found']);
-    expectRefused(() => registry.get('default', 'we'), 'NotFound', 'get of we, while web exists');
+    expectRefused(
+      () => registry.get('default', 'we'),
+      'NotFound',
+      'get of we, when only web exists',
+    );
   });
 
-  it('an object is written once, to its own key (rule 2)', () => {
+  it('writes an object once, to its own key (rule 2)', () => {
     const registry = registryOf();
     registry.create(web());
     expect(storedAt(webKey)).toEqual({
@@ -54,10 +58,10 @@ export function createAndGet(): void {
       },
       spec: { replicas: 1 },
     });
-    expect(etcd.revision, 'Revision of etcd after one create').toBe(2);
+    expect(etcd.revision, "etcd's revision after one create").toBe(2);
   });
 
-  it('get reads etcd each time, because others write there too (rule 1)', () => {
+  it('reads from etcd on every get, because other clients write there too (rule 1)', () => {
     const registry = registryOf();
     registry.create(web());
     others(webKey, relabel('others'))();
@@ -68,13 +72,13 @@ export function createAndGet(): void {
     etcd.deleteRange(webKey);
     others(webKey, () => web(1, { uid: 'u2' }))();
     others(webKey, relabel('others'))();
-    expect(registry.get('default', 'web').metadata, 'Others have made web again').toMatchObject({
+    expect(registry.get('default', 'web').metadata, 'Another client recreated web').toMatchObject({
       uid: 'u2',
       resourceVersion: '6',
     });
   });
 
-  it('the same name in two namespaces is two objects (rules 1 and 2)', () => {
+  it('keeps same-named objects in two namespaces separate (rules 1 and 2)', () => {
     const registry = registryOf();
     const created = createAll(
       registry,
@@ -84,7 +88,7 @@ export function createAndGet(): void {
     expect(registry.get('b', 'web').metadata.uid, 'uid of web in b').toBe('u2');
   });
 
-  it('names that are alike are different objects (rules 1 and 2)', () => {
+  it('keeps objects with similar names separate (rules 1 and 2)', () => {
     const registry = registryOf();
     const names = [...objectNames, 'w'.repeat(252)];
     const created = createAll(registry, ...names.map((name) => named(name)));
@@ -94,7 +98,7 @@ export function createAndGet(): void {
     expect(found).toEqual(created);
   });
 
-  it('the name is in the key as it is, with capitals and colons (rules 1 and 2)', () => {
+  it('uses the name in the key unchanged, including capitals and colons (rules 1 and 2)', () => {
     const registry = registryOf();
     const name = 'system:Web.v1';
     const created = registry.create(named(name));
@@ -102,7 +106,7 @@ export function createAndGet(): void {
     expect(registry.get('default', name)).toEqual(created);
   });
 
-  it('an object that exists is not 404, even if etcd fails (rule 1)', () => {
+  it("doesn't report an etcd failure as 404 (rule 1)", () => {
     const registry = registryOf();
     registry.create(web());
     hidden.fails(new Error('etcdserver: request timed out'));
@@ -112,10 +116,10 @@ export function createAndGet(): void {
     } catch (error) {
       isMissing = error instanceof ApiError && error.code === 404;
     }
-    expect(isMissing, 'Does get say that web does not exist?').toBe(false);
+    expect(isMissing, "Does get claim that web doesn't exist?").toBe(false);
   });
 
-  it('a name is not taken just because etcd fails (rule 3)', () => {
+  it("doesn't report an etcd failure as AlreadyExists (rule 3)", () => {
     const registry = registryOf();
     hidden.fails(new Error('etcdserver: request timed out'));
     let isTaken = false;
@@ -124,10 +128,10 @@ export function createAndGet(): void {
     } catch (error) {
       isTaken = error instanceof ApiError && error.code === 409;
     }
-    expect(isTaken, 'etcd has thrown an error. Does create say that web exists?').toBe(false);
+    expect(isTaken, 'etcd threw an error. Does create claim that web exists?').toBe(false);
   });
 
-  it('a resource without namespaces has keys without them (rules 1 and 2)', () => {
+  it('omits the namespace from the keys of a cluster-scoped resource (rules 1 and 2)', () => {
     const registry = registryOf(nodes);
     createAll(registry, named('n1'), named('n2', undefined, 'dropped'));
     expect(registry.get('', 'n1').metadata).toEqual({
@@ -138,10 +142,10 @@ export function createAndGet(): void {
       creationTimestamp: '2025-01-01T00:00:00Z',
     });
     expect(Object.keys(registry.get('', 'n2').metadata)).not.toContain('namespace');
-    expect(storedAt('/registry/nodes/n2').kind, 'What is at /registry/nodes/n2').toBe('Node');
+    expect(storedAt('/registry/nodes/n2').kind, 'The value at /registry/nodes/n2').toBe('Node');
   });
 
-  it('a second create of the same name is 409, and the first object stays (rules 2 and 3)', () => {
+  it('throws 409 for a second create with the same name, and keeps the first object (rules 2 and 3)', () => {
     const registry = registryOf();
     const first = registry.create(web(1));
     const error = refused(() => registry.create(web(9)), 'A second create of web');
@@ -150,17 +154,17 @@ export function createAndGet(): void {
       'deployments.apps "web" already exists',
     ]);
     expect(registry.get('default', 'web')).toEqual(first);
-    expect(etcd.revision, 'Revision of etcd after one create and a refusal').toBe(2);
+    expect(etcd.revision, "etcd's revision after one create and one rejected create").toBe(2);
   });
 
-  it('a create never replaces the object of a faster client (rule 2)', () => {
+  it('never overwrites an object that another client created first (rule 2)', () => {
     const registry = registryOf();
     hidden.meanwhile(() => etcd.put(webKey, '{"metadata":{"name":"web"},"mine":true}'));
-    expectRefused(() => registry.create(web()), 'AlreadyExists', 'web was created meanwhile');
-    expect(storedAt(webKey), 'What the other one stored').toMatchObject({ mine: true });
+    expectRefused(() => registry.create(web()), 'AlreadyExists', 'web was created in the meantime');
+    expect(storedAt(webKey), 'What the other client stored').toMatchObject({ mine: true });
   });
 
-  it('a write asks etcd once, even if the key is free a moment later (rule 3)', () => {
+  it('sends one transaction per write, even if the key is free a moment later (rule 3)', () => {
     for (const metadata of [{}, { generateName: 'w-' }]) {
       const registry = registryOf();
       hidden.meanwhile(
@@ -174,7 +178,7 @@ export function createAndGet(): void {
     }
   });
 
-  it('a create gives its own revision, not that of the next write (rule 3)', () => {
+  it("returns the create's own revision, not the next write's (rule 3)", () => {
     const registry = registryOf();
     hidden.thereupon(others(webKey, relabel('others')));
     const { metadata } = registry.create(web());
@@ -182,7 +186,7 @@ export function createAndGet(): void {
     expect([metadata.resourceVersion, metadata.labels], what).toEqual(['2', undefined]);
   });
 
-  it('a create with a generated name can try again (rule 3)', () => {
+  it('lets a create retry with a new generated name (rule 3)', () => {
     const registry = registryOf(deployments, { random: draws(0, 0, 0, 1) });
     const generate = { metadata: { generateName: 'w-' } };
     const created = createAll(registry, generate, generate);

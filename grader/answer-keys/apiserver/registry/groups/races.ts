@@ -20,17 +20,19 @@ export function loseRaces(): void {
     metadata: { ...object.metadata, finalizers: ['x/y'] },
   });
 
-  it('if another client is faster, an update with a resourceVersion gets 409 (rule 6)', () => {
+  it('throws 409 if an update with a resourceVersion loses a race (rule 6)', () => {
     const { registry, first } = holdWeb();
     hidden.meanwhile(others(webKey, relabel('others')));
     expectRefused(
       () => registry.update({ ...first, spec: { replicas: 2 } }),
-      ...(['Conflict', 'web was changed between reading and writing'] as const),
+      ...(['Conflict', 'web changed between the read and the write'] as const),
     );
-    expect(storedAt(webKey), 'What the other one stored').toMatchObject({ spec: { replicas: 1 } });
+    expect(storedAt(webKey), 'What the other client stored').toMatchObject({
+      spec: { replicas: 1 },
+    });
   });
 
-  it('if another client is faster, any other update is made again from the new state (rule 6)', () => {
+  it('retries an unconditional update on the new state if it loses a race (rule 6)', () => {
     const { registry } = holdWeb();
     hidden.meanwhile(
       others(webKey, (object) => ({ ...object, status: { ready: 1 } })),
@@ -45,7 +47,7 @@ export function loseRaces(): void {
     expect(registry.get('default', 'web')).toEqual(updated);
   });
 
-  it('an update begins again as often as another client is faster (rule 6)', () => {
+  it('retries an update as many times as it loses a race (rule 6)', () => {
     const { registry } = holdWeb();
     const count = (object: Unstructured) => ({
       ...object,
@@ -53,22 +55,22 @@ export function loseRaces(): void {
     });
     hidden.meanwhile(...Array.from({ length: 12 }, () => others(webKey, count)));
     const updated = registry.update(web(2));
-    expect(updated, 'After 12 writes of another client').toMatchObject({
+    expect(updated, 'After 12 writes by another client').toMatchObject({
       spec: { replicas: 2 },
       status: { writes: 12 },
     });
   });
 
-  it('a change right after the reading is not lost (rule 6)', () => {
+  it("doesn't lose a change made right after the read (rule 6)", () => {
     const { registry } = holdWeb();
     hidden.thereupon(others(webKey, (object) => ({ ...object, status: { ready: 1 } })));
     expect(
       registry.update(web(2)),
-      'Another client writes the status as soon as etcd has answered your first question',
+      'Another client writes the status right after etcd responds to your first request',
     ).toMatchObject({ spec: { replicas: 2 }, status: { ready: 1 } });
   });
 
-  it('if another object takes the name meanwhile, an update with a uid gets 409 (rule 6)', () => {
+  it('throws 409 for an update with a uid if the object is recreated during it (rule 6)', () => {
     const { registry, first } = holdWeb();
     hidden.meanwhile(() => {
       etcd.deleteRange(webKey);
@@ -77,11 +79,11 @@ export function loseRaces(): void {
     const { uid } = first.metadata;
     expectRefused(
       () => registry.update(web(2, { uid })),
-      ...(['Conflict', 'web was deleted and created again meanwhile'] as const),
+      ...(['Conflict', 'web was deleted and recreated in the meantime'] as const),
     );
   });
 
-  it('if another object takes the name meanwhile, an update without a uid changes it (rule 6)', () => {
+  it("applies an update without a uid to the new object if it's recreated during it (rule 6)", () => {
     const { registry } = holdWeb();
     hidden.meanwhile(() => {
       etcd.deleteRange(webKey);
@@ -93,7 +95,7 @@ export function loseRaces(): void {
     });
   });
 
-  it('if a faster client has made the same change, nothing is left to write (rules 5 and 6)', () => {
+  it('skips the write if another client just made the same change (rules 5 and 6)', () => {
     const registry = registryOf();
     seed(web());
     hidden.meanwhile(others(webKey, relabel('both')));
@@ -101,14 +103,14 @@ export function loseRaces(): void {
     expect(metadata.resourceVersion, 'The version that the other client wrote').toBe('3');
   });
 
-  it('if another client deletes the object meanwhile, the update is 404 (rule 6)', () => {
+  it('throws 404 if another client deletes the object during an update (rule 6)', () => {
     const { registry } = holdWeb();
     hidden.meanwhile(() => etcd.deleteRange(webKey));
-    expectRefused(() => registry.update(web(2)), 'NotFound', 'web was deleted meanwhile');
-    expect(storedAt(webKey), 'What is stored').toEqual({ nothing: `at ${webKey}` });
+    expectRefused(() => registry.update(web(2)), 'NotFound', 'web was deleted in the meantime');
+    expect(storedAt(webKey), "What's stored").toEqual({ nothing: `at ${webKey}` });
   });
 
-  it('a delete begins again in the same way (rule 6)', () => {
+  it('retries a delete that loses a race (rule 6)', () => {
     const registry = registryOf();
     createAll(registry, web(), named('b'), named('c'));
     const keyOf = (name: string) => `/registry/deployments/default/${name}`;
@@ -117,13 +119,20 @@ export function loseRaces(): void {
     hidden.meanwhile(others(keyOf('b'), relabel('others')));
     expectRefused(
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
-      ...(['Conflict', 'b was changed meanwhile, the precondition names its old version'] as const),
+      ...([
+        'Conflict',
+        'b changed in the meantime, and the precondition has its old version',
+      ] as const),
     );
     hidden.meanwhile(() => etcd.deleteRange(keyOf('c')));
-    expectRefused(() => registry.delete('default', 'c'), 'NotFound', 'c was deleted meanwhile');
+    expectRefused(
+      () => registry.delete('default', 'c'),
+      'NotFound',
+      'c was deleted in the meantime',
+    );
   });
 
-  it('a delete sees a finalizer that another client has just added (rule 6)', () => {
+  it('respects a finalizer that another client adds during a delete (rule 6)', () => {
     const { registry } = holdWeb();
     hidden.meanwhile(others(webKey, hold));
     const marked = registry.delete('default', 'web');
@@ -131,18 +140,22 @@ export function loseRaces(): void {
     expect(registry.get('default', 'web')).toEqual(marked);
   });
 
-  it('the update that removes the last finalizer removes the object (rules 2 and 6)', () => {
+  it('deletes the object when an update removes its last finalizer (rules 2 and 6)', () => {
     const { registry } = holdWeb();
     others(webKey, hold)();
     registry.delete('default', 'web');
     hidden.meanwhile(others(webKey, relabel('others')));
     const last = registry.update({ ...web(), data: { last: 'words' } });
     expect(last, 'What would have been written').toMatchObject({ data: { last: 'words' } });
-    expectRefused(() => registry.get('default', 'web'), 'NotFound', 'get after the last finalizer');
-    expect(etcd.revision, 'Revision of etcd: the last write is a deletion, no put').toBe(6);
+    expectRefused(
+      () => registry.get('default', 'web'),
+      'NotFound',
+      'get after removing the last finalizer',
+    );
+    expect(etcd.revision, "etcd's revision: the last write is a delete, not a put").toBe(6);
   });
 
-  it('two controllers count in one object, and no count is lost', () => {
+  it('loses no increments when two controllers update one counter', () => {
     const registry = registryOf();
     registry.create({ ...named('tally'), data: { count: 0 } });
     let conflicts = 0;
@@ -155,7 +168,7 @@ export function loseRaces(): void {
     for (let round = 0; round < 3; round++) {
       const [one, two] = [read(), read()];
       increment(one);
-      const error = refused(() => increment(two), 'The second writer of one version');
+      const error = refused(() => increment(two), 'The second client to write the same version');
       if (error.reason === 'Conflict') conflicts += 1;
       increment(read());
     }

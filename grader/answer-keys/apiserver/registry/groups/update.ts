@@ -7,7 +7,7 @@ import { createAll, etcd, holdWeb, over, registryOf, seed } from './set-up.ts';
 
 /** Rules 4 and 5: what an update and a delete refuse, and what they leave alone. */
 export function update(): void {
-  it('an update is written once, and get gives it (rules 5 and 6)', () => {
+  it('writes an update once, and returns it from get (rules 5 and 6)', () => {
     const { registry } = holdWeb();
     const updated = registry.update(web(1, { labels: { c: '3' } }));
     expect(updated.metadata).toEqual({
@@ -20,17 +20,17 @@ export function update(): void {
       labels: { c: '3' },
     });
     expect(registry.get('default', 'web')).toEqual(updated);
-    expect(etcd.revision, 'Revision of etcd after one update').toBe(3);
+    expect(etcd.revision, "etcd's revision after one update").toBe(3);
   });
 
-  it('an update of an object that does not exist is 404 (rule 4)', () => {
+  it("throws 404 when updating an object that doesn't exist (rule 4)", () => {
     const { registry } = holdWeb();
     expectRefused(() => registry.update(named('b')), 'NotFound', 'update of b');
     expectRefused(() => registry.update(web(2, { namespace: 'x' })), 'NotFound', 'web in x');
-    expect(etcd.revision, 'Revision of etcd').toBe(2);
+    expect(etcd.revision, "etcd's revision").toBe(2);
   });
 
-  it('namespace and name say which object is meant (rule 4)', () => {
+  it('identifies the object by its namespace and name (rule 4)', () => {
     const { registry, first } = holdWeb();
     seed(named('web', {}, 'x'), named('b'));
     registry.update({ ...web(7), metadata: { name: 'web', namespace: 'x' } });
@@ -40,24 +40,24 @@ export function update(): void {
     expect(registry.get('default', 'web').spec, 'web in default').toEqual({ replicas: 8 });
   });
 
-  it('an object without a namespace can be updated and deleted (rules 4 and 6)', () => {
+  it('updates and deletes an object that has no namespace (rules 4 and 6)', () => {
     const registry = registryOf(nodes);
     registry.create(named('n1'));
     registry.update(named('n1', { zone: 'a' }));
-    expect(registry.get('', 'n1').metadata.labels, 'The labels of n1').toEqual({ zone: 'a' });
+    expect(registry.get('', 'n1').metadata.labels, "n1's labels").toEqual({ zone: 'a' });
     registry.delete('', 'n1');
     expectRefused(() => registry.get('', 'n1'), 'NotFound', 'get after the delete');
   });
 
-  it('the resourceVersion is that of the object, whatever else etcd has written (rules 4 to 6)', () => {
+  it("uses the object's own resourceVersion, whatever else etcd has written (rules 4 to 6)", () => {
     const { registry, first } = holdWeb();
     seed(named('b'));
-    expect(registry.update(first), 'An update without a difference').toEqual(first);
+    expect(registry.update(first), 'An update that changes nothing').toEqual(first);
     const { metadata } = registry.update({ ...first, spec: { replicas: 2 } });
     expect(metadata.resourceVersion, 'web was at 2, and etcd at 3').toBe('4');
   });
 
-  it('a resourceVersion that is too new is 409, too (rule 4)', () => {
+  it("throws 409 for a resourceVersion that's too new (rule 4)", () => {
     const { registry } = holdWeb();
     seed(named('b'));
     expectRefused(
@@ -67,7 +67,7 @@ export function update(): void {
     );
   });
 
-  it('a stale resourceVersion is 409 Conflict, and nothing is written (rule 4)', () => {
+  it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
     const { registry, first } = holdWeb();
     const second = registry.update({ ...first, spec: { replicas: 2 } });
     const error = refused(() => registry.update({ ...first, spec: {} }), 'update from version 2');
@@ -78,31 +78,31 @@ export function update(): void {
     expect(registry.get('default', 'web')).toEqual(second);
   });
 
-  it('an update without a resourceVersion and a uid has no such condition (rule 4)', () => {
+  it('checks no preconditions if an update has no resourceVersion or uid (rule 4)', () => {
     const { registry, first } = holdWeb();
     registry.update({ ...first, spec: { replicas: 2 } });
     const updated = registry.update(web(3, { resourceVersion: '', uid: '' }));
     expect(updated).toMatchObject({ spec: { replicas: 3 }, metadata: { resourceVersion: '4' } });
   });
 
-  it('another uid is 409, because it is another object of the same name (rule 4)', () => {
+  it('throws 409 for a different uid, which means a different object with the same name (rule 4)', () => {
     const { registry } = holdWeb();
     etcd.deleteRange(webKey);
     const [second] = seed(web());
     expectRefused(
       () => registry.update(web(5, { uid: 'u1' })),
-      ...(['Conflict', 'update with the uid of the former web'] as const),
+      ...(['Conflict', "update with the previous web's uid"] as const),
     );
     expect(registry.update(web(5, { uid: 'u2' })).metadata.uid).toBe('u2');
     expect(second?.metadata.uid).toBe('u2');
   });
 
-  it('a stale object is 409 even if it changes nothing, or is invalid (rule 4)', () => {
+  it("throws 409 for a stale object even if it's unchanged or invalid (rule 4)", () => {
     const { registry, first } = holdWeb();
     registry.update({ ...first, spec: { replicas: 2 } });
     const stale = { ...registry.get('default', 'web') };
     stale.metadata = { ...stale.metadata, resourceVersion: '2' };
-    expectRefused(() => registry.update(stale), 'Conflict', 'Stale, without a difference');
+    expectRefused(() => registry.update(stale), 'Conflict', 'Stale and unchanged');
     const strict = registryOf({
       ...deployments,
       validate: (_object, old) =>
@@ -115,10 +115,10 @@ export function update(): void {
     );
   });
 
-  it('an update that changes nothing is not written (rule 5)', () => {
+  it('skips the write if an update changes nothing (rule 5)', () => {
     const { registry, first } = holdWeb();
     registry.update(first);
-    const why = 'An update without a difference is not written. Revision of etcd';
+    const why = "An update that changes nothing isn't written. etcd's revision";
     expect(etcd.revision, why).toBe(2);
     const same = [
       { ...first, metadata: { ...first.metadata, resourceVersion: '' } },
@@ -126,11 +126,11 @@ export function update(): void {
     ];
     const calls = same.map((object) => ({ on: registry, method: 'update', args: [object] }));
     for (const answer of callAll(calls))
-      expect(answer, 'An update without a difference gives what is stored').toEqual(first);
-    expect(etcd.revision, 'Revision of etcd').toBe(2);
+      expect(answer, 'An update that changes nothing returns the stored object').toEqual(first);
+    expect(etcd.revision, "etcd's revision").toBe(2);
   });
 
-  it('a change of any part is written (rule 5)', () => {
+  it('writes a change to any part of the object (rule 5)', () => {
     const { registry, first } = holdWeb();
     const { resourceVersion: _, ...metadata } = first.metadata;
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u9' };
@@ -150,7 +150,7 @@ export function update(): void {
     ) as Stored<Unstructured>[];
     const names = Object.keys(parts);
     const versions = answers.map(({ metadata }, i) => [names[i], metadata.resourceVersion]);
-    expect(Object.fromEntries(versions), 'The version after a change of each part').toEqual({
+    expect(Object.fromEntries(versions), 'The version after changing each part').toEqual({
       labels: '3',
       annotations: '4',
       ownerReferences: '5',
@@ -158,34 +158,41 @@ export function update(): void {
     });
   });
 
-  it('a second delete is written only if it shortens the grace period (rules 5 and 6)', () => {
+  it('writes a second delete only if it shortens the grace period (rules 5 and 6)', () => {
     const registry = registryOf(pods);
     registry.create(named('p'));
     const remove = (options = {}) => registry.delete('default', 'p', options)?.metadata;
     const first = { deletionGracePeriodSeconds: 20, generation: 2, resourceVersion: '3' };
     expect(remove({ gracePeriodSeconds: 20 }), 'The first delete').toMatchObject(first);
-    expect(remove(), 'A delete without a period').toMatchObject(first);
-    expect(remove({ gracePeriodSeconds: 30 }), 'A delete with a longer period').toMatchObject(
+    expect(remove(), 'A delete with no grace period').toMatchObject(first);
+    expect(remove({ gracePeriodSeconds: 30 }), 'A delete with a longer grace period').toMatchObject(
       first,
     );
-    expect(registry.update(named('p')).metadata, 'An update without a difference').toMatchObject(
+    expect(registry.update(named('p')).metadata, 'An update that changes nothing').toMatchObject(
       first,
     );
-    expect(remove({ gracePeriodSeconds: 10 }), 'A delete with a shorter period').toMatchObject({
+    expect(
+      remove({ gracePeriodSeconds: 10 }),
+      'A delete with a shorter grace period',
+    ).toMatchObject({
       deletionGracePeriodSeconds: 10,
       generation: 2,
       resourceVersion: '4',
     });
   });
 
-  it('a delete names uid and resourceVersion in its preconditions (rule 4)', () => {
+  it("checks a delete's uid and resourceVersion preconditions (rule 4)", () => {
     const registry = registryOf();
     const [created] = createAll(registry, web(), named('b'));
     const given = (preconditions: object) => () =>
       registry.delete('default', 'web', { preconditions });
-    expectRefused(given({ uid: 'u2' }), 'Conflict', 'The uid of another object');
-    expectRefused(given({ resourceVersion: '3' }), 'Conflict', 'Another resourceVersion');
-    expectRefused(given({ uid: 'u1', resourceVersion: '1' }), 'Conflict', 'One of two is wrong');
+    expectRefused(given({ uid: 'u2' }), 'Conflict', "Another object's uid");
+    expectRefused(given({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
+    expectRefused(
+      given({ uid: 'u1', resourceVersion: '1' }),
+      'Conflict',
+      'One of the two is wrong',
+    );
     expectRefused(given({ uid: 'u2', resourceVersion: '2' }), 'Conflict', 'The other one is wrong');
     expect(registry.get('default', 'web')).toEqual(created);
     expect(given({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
@@ -194,7 +201,7 @@ export function update(): void {
 
 /** Rule 3: it works for months. */
 export function keepNothing(): void {
-  it('the registry keeps no object itself (rule 3)', () => {
+  it('keeps no objects in the registry itself (rule 3)', () => {
     const times = 25;
     const calls = Array.from({ length: times }, (_, i) => `web-${i}`).flatMap((name) => [
       ['create', named(name)] as const,
@@ -208,6 +215,6 @@ export function keepNothing(): void {
 }`,
     ]);
     const kept = left < times ? 'little' : `a map, a set or an array of ${left}`;
-    expect(kept, 'What the registry still has').toBe('little');
+    expect(kept, 'What the registry still holds').toBe('little');
   });
 }

@@ -5,7 +5,7 @@ import { brief } from './watch-events.ts';
 
 /** Rules 11 and 12: what a watch tells of a change. */
 export function watchChanges(): void {
-  it('with a selector, an update can be ADDED or DELETED (rule 11)', () => {
+  it('reports an update as ADDED or DELETED if it changes whether the selector matches (rule 11)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { resourceVersion: '1', labelSelector: 'app=x' });
     const label = (app: string, more?: string) => ({ ...named('a', { app }), data: { more } });
@@ -22,7 +22,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('DELETED has the last object that matched (rule 12)', () => {
+  it('sends the last matching object with DELETED (rule 12)', () => {
     const registry = registryOf();
     seed({ ...named('a', { app: 'x' }), data: { was: 'here' } });
     const watch = registry.watch('', { resourceVersion: '2', fieldSelector: 'data.was=here' });
@@ -38,7 +38,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('an object that never matched is never told (rules 10 and 11)', () => {
+  it('never reports an object that never matched (rules 10 and 11)', () => {
     const registry = registryOf();
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }));
     const watch = registry.watch('', { labelSelector: 'app=x' });
@@ -51,7 +51,7 @@ export function watchChanges(): void {
     expect(brief(one.drain()), 'With a fieldSelector').toEqual(['ADDED d, resourceVersion 7']);
   });
 
-  it('an update that removes the object is told once, as DELETED (rule 11)', () => {
+  it('reports an update that removes the object once, as DELETED (rule 11)', () => {
     const registry = registryOf();
     seed({ metadata: { name: 'a', finalizers: ['x/y'] } });
     const watch = registry.watch('', { resourceVersion: '2' });
@@ -63,7 +63,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('an object that is made again under its name is ADDED again (rule 11)', () => {
+  it('reports a recreated object as ADDED again (rule 11)', () => {
     const registry = registryOf();
     seed(web());
     etcd.deleteRange(webKey);
@@ -74,7 +74,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('objects of the same name in two namespaces are told one by one (rule 11)', () => {
+  it('reports same-named objects in two namespaces separately (rule 11)', () => {
     const registry = registryOf();
     seed(named('web', {}, 'dev'));
     const watch = registry.watch();
@@ -85,7 +85,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('a watch has both a namespace and a selector (rules 8, 10 and 11)', () => {
+  it('filters by both namespace and selector (rules 8, 10 and 11)', () => {
     const registry = registryOf();
     const seedThree = (name: string) =>
       seed(
@@ -102,21 +102,21 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('a watch tells of all names, from the first to the last in the order of keys (rule 8)', () => {
+  it('reports every name, from the first key to the last (rule 8)', () => {
     const registry = registryOf();
     const all = registry.watch('', { resourceVersion: '1' });
     const one = registry.watch('', { resourceVersion: '1', fieldSelector: 'metadata.name=zoo' });
     seed(named('0', {}, 'zoo'), named('zoo', {}, '0'));
-    expect(brief(all.drain()), 'The watch of all').toEqual([
+    expect(brief(all.drain()), 'The watch on all objects').toEqual([
       'ADDED 0, resourceVersion 2',
       'ADDED zoo, resourceVersion 3',
     ]);
-    expect(brief(one.drain()), 'The watch of the name zoo').toEqual([
+    expect(brief(one.drain()), 'The watch on the name zoo').toEqual([
       'ADDED zoo, resourceVersion 3',
     ]);
   });
 
-  it('every change after the version is told, of whatever part (rules 9 and 11)', () => {
+  it('reports every change after the version, whichever part changed (rules 9 and 11)', () => {
     const registry = registryOf();
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u9' };
     const parts = [
@@ -134,7 +134,7 @@ export function watchChanges(): void {
     ]);
   });
 
-  it('an object that is being deleted is told like any other (rules 10 and 11)', () => {
+  it("reports an object that's being deleted like any other (rules 10 and 11)", () => {
     const registry = registryOf();
     const leaving = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
     seed(web(1, leaving));
@@ -144,10 +144,10 @@ export function watchChanges(): void {
       'ADDED web, resourceVersion 2',
       'MODIFIED web, resourceVersion 3',
     ]);
-    expect(brief(some.drain()), 'The watch of app=x').toEqual(['ADDED web, resourceVersion 3']);
+    expect(brief(some.drain()), 'The watch on app=x').toEqual(['ADDED web, resourceVersion 3']);
   });
 
-  it('a fieldSelector counts before the change, too (rule 11)', () => {
+  it('applies a fieldSelector to the object before the change too (rule 11)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { resourceVersion: '1', fieldSelector: 'spec.replicas=2' });
     for (const replicas of [0, 1, 2]) etcd.put(webKey, JSON.stringify(web(replicas)));

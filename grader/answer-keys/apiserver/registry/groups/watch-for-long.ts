@@ -5,7 +5,7 @@ import { brief } from './watch-events.ts';
 
 /** Rules 8 and 9: bookmarks, the end of a watch, and what all this is good for. */
 export function watchForLong(): void {
-  it('a watch from a compacted revision ends with ERROR 410 (rule 9)', () => {
+  it('ends with ERROR 410 when watching from a compacted revision (rule 9)', () => {
     const registry = registryOf();
     seed(named('a'), named('b'), named('c'));
     etcd.compact(4);
@@ -22,7 +22,7 @@ export function watchForLong(): void {
     ]);
   });
 
-  it('stop ends the watcher in etcd, too (rule 8)', () => {
+  it('cancels the etcd watcher on stop (rule 8)', () => {
     const registry = registryOf();
     seed(named('a'));
     const watch = registry.watch();
@@ -35,7 +35,7 @@ export function watchForLong(): void {
     expect(hidden.cancelled, 'Cancellations in etcd after two stops').toBe(1);
   });
 
-  it('a bookmark tells how far a quiet watch has come (rule 8)', () => {
+  it("sends bookmarks that show a quiet watch's progress (rule 8)", () => {
     const registry = registryOf();
     const asked = { resourceVersion: '1', allowWatchBookmarks: true };
     const watch = registry.watch('', asked);
@@ -53,7 +53,7 @@ export function watchForLong(): void {
     ]);
     expect(watch.drain(), 'The same revision again').toEqual([]);
     seed(named('a'));
-    expect(brief(watch.drain()), 'An event tells the revision too').toEqual([
+    expect(brief(watch.drain()), 'An event also carries the revision').toEqual([
       'ADDED a, resourceVersion 3',
     ]);
     expect(watch.drain(), 'Nothing has happened since').toEqual([]);
@@ -61,14 +61,14 @@ export function watchForLong(): void {
     expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 4']);
   });
 
-  it('a watch that began with a list has bookmarks, too (rules 8 and 10)', () => {
+  it('sends bookmarks on a watch that started with a list (rules 8 and 10)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
     expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
   });
 
-  it('without the option there are no bookmarks (rule 8)', () => {
+  it("sends no bookmarks unless they're requested (rule 8)", () => {
     const registry = registryOf();
     const watches = [{}, { allowWatchBookmarks: false }].map((options) =>
       registry.watch('', { resourceVersion: '1', ...options }),
@@ -77,7 +77,7 @@ export function watchForLong(): void {
     for (const watch of watches) expect(watch.drain()).toEqual([]);
   });
 
-  it('an informer lists, watches, loses its place, and lists again', () => {
+  it('supports an informer that lists, watches, falls behind and relists', () => {
     const registry = registryOf();
     createAll(registry, named('a'), named('b'));
     const { metadata } = registry.list();
@@ -95,7 +95,7 @@ export function watchForLong(): void {
     expect(next.drain()).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
   });
 
-  it('a Pod is deleted: its kubelet ends it, a controller lets it go, the name is free', () => {
+  it("frees a deleted Pod's name once its kubelet and a controller are done with it", () => {
     const registry = registryOf(pods);
     registry.create({ metadata: { name: 'p', finalizers: ['batch/count'] } });
     const watch = registry.watch();
@@ -104,7 +104,7 @@ export function watchForLong(): void {
     expect(registry.delete('default', 'p', { gracePeriodSeconds: 0 })).toMatchObject({
       status: { phase: 'Succeeded' },
     });
-    expectRefused(() => registry.create(named('p')), 'AlreadyExists', 'p is still held');
+    expectRefused(() => registry.create(named('p')), 'AlreadyExists', 'p is still held back');
     registry.update(named('p'));
     expect(registry.create(named('p')).metadata).toMatchObject({ generation: 1 });
     expect(watch.drain().map(({ type }) => type)).toEqual([

@@ -7,7 +7,7 @@ import { brief } from './watch-events.ts';
 
 /** Rules 8 to 10: where a watch begins. */
 export function watch(): void {
-  it('a watch tells a create, an update and a delete (rules 9, 11 and 12)', () => {
+  it('reports a create, an update and a delete (rules 9, 11 and 12)', () => {
     const registry = registryOf();
     const watch = registry.watch('', { resourceVersion: '1' });
     const created = registry.create(web());
@@ -16,7 +16,7 @@ export function watch(): void {
     const last = { ...updated, metadata: { ...updated.metadata, resourceVersion: '4' } };
     const why = hidden.givesPrevKv
       ? 'The test creates, updates and deletes web'
-      : 'Rule 8: your watcher does not ask for prevKv';
+      : "Rule 8: your watcher doesn't request prevKv";
     expect(watch.drain(), why).toEqual([
       { type: 'ADDED', object: created },
       { type: 'MODIFIED', object: updated },
@@ -24,20 +24,20 @@ export function watch(): void {
     ]);
   });
 
-  it('a watch from an old revision tells all changes after it (rule 9)', () => {
+  it('reports every change after an old revision (rule 9)', () => {
     const registry = registryOf();
     seed(named('a'), named('b'));
     registry.delete('default', 'a');
     const watch = registry.watch('', { resourceVersion: '2' });
     expect(
       brief(watch.drain()),
-      'The watch is from resourceVersion 2, so its first change is that at 3',
+      'The watch starts from resourceVersion 2, so its first change is at 3',
     ).toEqual(['ADDED b, resourceVersion 3', 'DELETED a, resourceVersion 4']);
     seed(named('c'));
     expect(brief(watch.drain())).toEqual(['ADDED c, resourceVersion 5']);
   });
 
-  it('a watch without a resourceVersion begins with the objects that exist (rule 10)', () => {
+  it("starts with the existing objects if there's no resourceVersion (rule 10)", () => {
     const registry = registryOf();
     seed(named('a'), named('b'));
     registry.update({ ...named('a'), data: { key: 'value' } });
@@ -55,18 +55,18 @@ export function watch(): void {
     }
   });
 
-  it('a change right after the list is told, too (rule 10)', () => {
+  it('reports a change made right after the list (rule 10)', () => {
     const registry = registryOf();
     seed(named('a'));
     hidden.thereupon(() => seed(named('b')));
     const watch = registry.watch();
     expect(
       brief(watch.drain()),
-      'Somebody creates b, at revision 3, as soon as etcd has answered your first question',
+      'Another client creates b, at revision 3, right after etcd responds to your first request',
     ).toEqual(['ADDED a, resourceVersion 2', 'ADDED b, resourceVersion 3']);
   });
 
-  it('a client that waits misses nothing and hears nothing twice (rule 9)', () => {
+  it('neither misses nor repeats events for a client that reads late (rule 9)', () => {
     const registry = registryOf();
     const { metadata } = registry.list();
     const [one, two] = [1, 2].map(() => registry.watch('', { ...metadata }));
@@ -82,7 +82,7 @@ export function watch(): void {
     expect(one?.ended(), 'ended()').toBe(false);
   });
 
-  it('a watch of the namespace x tells nothing of x-y and x2 (rule 8)', () => {
+  it("doesn't report x-y or x2 to a watch on the namespace x (rule 8)", () => {
     const registry = registryOf();
     const ways = [{}, { resourceVersion: '1' }, { fieldSelector: 'metadata.name!=d' }];
     const watches = ways.map((options) => ['x', ''].map((each) => registry.watch(each, options)));
@@ -100,7 +100,7 @@ export function watch(): void {
     }
   });
 
-  it('a watch begins after its list, not after the last change of an object in it (rule 10)', () => {
+  it("starts from the list's revision, not from its newest object's (rule 10)", () => {
     const registry = registryOf();
     const many = Array.from({ length: 12 }, (_, i) => named(`web-${i}`));
     seed(...many, named('old'));
@@ -109,22 +109,26 @@ export function watch(): void {
     expect(told.map(({ type }) => type)).toEqual(many.map(() => 'ADDED'));
   });
 
-  it('a watch begins with all objects, also if they are more than a page (rule 10)', () => {
+  it('starts with all existing objects, even if they fill more than one page (rule 10)', () => {
     const store = new Etcd();
     for (let i = 0; i < 501; i++) store.put(`/registry/deployments/default/${i}`, '{}');
     attachCalls(() => ['registry.watch().drain(), while etcd has 501 Deployments']);
     const watch = makeQuickRegistry(store).watch();
     expect(
       runBeside(watch, (open) => open.drain().length, watch),
-      'How many events',
+      'The number of events',
     ).toBe(501);
   });
 
-  it('etcd can have seen more writes than 32 bits can count (rules 2 to 4 and 9)', () => {
+  it("handles revisions that don't fit in 32 bits (rules 2 to 4 and 9)", () => {
     const registry = over(new LateEtcd(), deployments);
     const created = registry.create(web());
     registry.update({ ...created, spec: { replicas: 2 } });
-    expectRefused(() => registry.update(created), 'Conflict', 'A second write from one version');
+    expectRefused(
+      () => registry.update(created),
+      'Conflict',
+      'A second write from the same version',
+    );
     const watch = registry.watch('', { resourceVersion: created.metadata.resourceVersion });
     expect(brief(watch.drain())).toEqual(['MODIFIED web, resourceVersion 4294967299']);
   });

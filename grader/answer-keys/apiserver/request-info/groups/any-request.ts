@@ -42,7 +42,7 @@ const request = fc
 
 /** All rules of the first three steps together, against the reference. */
 export function readAnyRequest(): void {
-  it('random requests mean what rules 1 to 9 say', () => {
+  it('follows rules 1 to 9 for random requests', () => {
     const property = fc.property(casesOf(request, 60), (requests) => {
       const answers = batch(parseRequestInfo, requests);
       for (const [i, [method, url]] of requests.entries())

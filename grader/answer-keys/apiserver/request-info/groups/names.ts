@@ -16,22 +16,22 @@ function expectNames(rule: string, path: string, ...wanted: [string, string, str
 
 /** Rules 1 to 3. */
 export function readPathNames(): void {
-  it('a resource, the name of an object and a subresource', () => {
+  it("reads the resource, the object's name and the subresource", () => {
     expectNames('rule 1', 'nodes/n1/status', '', 'nodes', 'n1', 'status');
   });
 
-  it('what is missing is an empty text', () => {
+  it("returns an empty string for anything that's missing", () => {
     expectNames('rule 1', 'nodes/n1', '', 'nodes', 'n1', '');
     expectNames('rule 1', 'nodes', '', 'nodes', '', '');
   });
 
-  it('the resource comes after the namespace', () => {
+  it('reads the resource after the namespace', () => {
     expectNames('rule 2', 'namespaces/shop/pods/web/log', 'shop', 'pods', 'web', 'log');
     expectNames('rule 2', 'namespaces/shop/pods/web', 'shop', 'pods', 'web', '');
     expectNames('rule 2', 'namespaces/shop/pods', 'shop', 'pods', '', '');
   });
 
-  it('names after the subresource do not count', () => {
+  it('ignores names after the subresource', () => {
     expectNames('rule 1', 'nodes/n1/proxy/a/b', '', 'nodes', 'n1', 'proxy');
     expectNames('rule 1', 'namespaces/shop/pods/web/proxy/a', 'shop', 'pods', 'web', 'proxy');
     expectNames(
@@ -44,17 +44,17 @@ export function readPathNames(): void {
     );
   });
 
-  it('a namespace is an object, too', () => {
+  it('treats a namespace as an object too', () => {
     expectNames('rule 3', 'namespaces', '', 'namespaces', '', '');
     expectNames('rule 3', 'namespaces/shop', 'shop', 'namespaces', 'shop', '');
   });
 
-  it('status and finalize belong to the namespace itself', () => {
+  it('treats status and finalize as subresources of the namespace', () => {
     expectNames('rule 3', 'namespaces/shop/status', 'shop', 'namespaces', 'shop', 'status');
     expectNames('rule 3', 'namespaces/shop/finalize', 'shop', 'namespaces', 'shop', 'finalize');
   });
 
-  it('only whole words at their place count, because objects can have any name', () => {
+  it('matches special words only in full and in position, since objects can have any name', () => {
     expectNames('rule 2', 'namespaces/shop/pods/status', 'shop', 'pods', 'status', '');
     expectNames('rule 2', 'namespaces/status/pods', 'status', 'pods', '', '');
     expectNames('rule 3', 'namespaces/finalize', 'finalize', 'namespaces', 'finalize', '');
@@ -65,7 +65,7 @@ export function readPathNames(): void {
     expectNames('rule 1', 'nodes/namespaces/status', '', 'nodes', 'namespaces', 'status');
   });
 
-  it('every order of such words means what rules 1 to 3 say', () => {
+  it('follows rules 1 to 3 for every ordering of the special words', () => {
     const words = ['namespaces', 'pods', 'status', 'web'];
     const longer = (lists: string[][]) =>
       lists.flatMap((list) => words.map((word) => [...list, word]));
@@ -81,8 +81,8 @@ export function readPathNames(): void {
       });
   });
 
-  it('the list of names is not changed', () => {
+  it("doesn't modify the array of names", () => {
     const names = ['namespaces', 'shop', 'pods', 'web'];
-    expect(copyBack(readNames, names).args[0], 'the list that you were given').toEqual(names);
+    expect(copyBack(readNames, names).args[0], 'the input array').toEqual(names);
   });
 }

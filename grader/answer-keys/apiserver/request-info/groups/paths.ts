@@ -13,29 +13,29 @@ function expectPath(rule: string, command: string, wanted: string | undefined): 
 
 /** Rules 11 to 14. */
 export function findPaths(): void {
-  it('the name of a resource', () => {
+  it('finds a resource by its name', () => {
     expectPath('rule 11', 'pods web -n shop', '/api/v1/namespaces/shop/pods/web');
   });
 
-  it('one object, or one thing, in the singular', () => {
+  it('finds a resource by its singular name', () => {
     expectPath('rule 11', 'pod web -n shop', '/api/v1/namespaces/shop/pods/web');
     expectPath('rule 11', 'secret -n shop', '/api/v1/namespaces/shop/secrets');
   });
 
-  it('the kind, and capitals do not matter', () => {
+  it('finds a resource by its kind, ignoring case', () => {
     const deployments = '/apis/apps/v1/namespaces/shop/deployments';
     expectPath('rule 11', 'Deployment -n shop', deployments);
     expectPath('rule 11', 'DEPLOYMENTS -n shop', deployments);
     expectPath(...(['rule 11', 'podmetrics'] as const), '/apis/metrics.k8s.io/v1beta1/pods');
   });
 
-  it('short names', () => {
+  it('finds a resource by its short name', () => {
     expectPath('rule 12', 'po web -n shop', '/api/v1/namespaces/shop/pods/web');
     expectPath('rule 12', 'deploy web -n shop', '/apis/apps/v1/namespaces/shop/deployments/web');
     expectPath('rule 12', 'whale', '/apis/v1.example/v1/pods');
   });
 
-  it('a full name goes before a short name, also if its row comes later', () => {
+  it('prefers a full name to a short name, even in a later row', () => {
     const resources = [makeRow('poddlers', 'Poddler', { shortNames: ['pods', 'pod', 'po'] })];
     const more = [{ groupVersion: 'acme.com/v1', resources }, ...lists];
     expect(askPath(more, 'pods', '', ''), 'rule 12: pods').toBe('/api/v1/pods');
@@ -43,7 +43,7 @@ export function findPaths(): void {
     expect(askPath(more, 'po', '', ''), 'rule 12: po').toBe('/apis/acme.com/v1/poddlers');
   });
 
-  it('the first row that fits counts, whatever it fits by', () => {
+  it('uses the first matching row, whichever field matches', () => {
     const resources = [makeRow('widgets', 'Gadget'), makeRow('gadget', 'Thing')];
     const pods = [makeRow('pods', 'Pod')];
     const more = [
@@ -55,7 +55,7 @@ export function findPaths(): void {
     expect(askPath(more, 'pods', '', ''), 'rule 11: pods').toBe('/apis/acme.com/v2/pods');
   });
 
-  it('a word is found whole, and only if the table has it', () => {
+  it('matches only whole words that are in the table', () => {
     const resources = [
       makeRow('policies', 'Policy', { shortNames: ['pol', 'pc'], verbs: ['create'] }),
       makeRow('endpoints', 'Endpoints', { singularName: '' }),
@@ -67,16 +67,16 @@ export function findPaths(): void {
       expect(askPath(table, word, '', ''), `rule 13: ${word}`).toBeUndefined();
   });
 
-  it('rows for subresources do not count', () => {
+  it('ignores subresource rows', () => {
     for (const word of ['eviction', 'Scale', 'pods/log', 'log'])
       expectPath('rule 13', word, undefined);
   });
 
-  it('nothing for an unknown word', () => {
+  it('returns undefined for an unknown word', () => {
     for (const word of ['pots', 'p', 'constructor']) expectPath('rule 13', word, undefined);
   });
 
-  it('no namespace where there is none', () => {
+  it("omits the namespace if it's empty or the resource is cluster-scoped", () => {
     expectPath('rule 14', 'no n1 -n shop', '/api/v1/nodes/n1');
     expectPath('rule 14', 'ns shop -n default', '/api/v1/namespaces/shop');
     expectPath('rule 14', 'no n1', '/api/v1/nodes/n1');
@@ -84,18 +84,18 @@ export function findPaths(): void {
     expectPath('rule 14', 'pods web', '/api/v1/pods/web');
   });
 
-  it('a group belongs below /apis, whatever its name is', () => {
+  it('puts any named group under /apis', () => {
     const resources = [makeRow('crontabs', 'CronTab')];
     const path = askPath([{ groupVersion: 'v1/v2', resources }], 'crontab', 'a', 'b');
-    expect(path, 'rule 14: a group v1').toBe('/apis/v1/v2/namespaces/a/crontabs/b');
+    expect(path, 'rule 14: a group named v1').toBe('/apis/v1/v2/namespaces/a/crontabs/b');
   });
 
-  it('the table is not changed', () => {
+  it("doesn't modify the table", () => {
     const { args } = copyBack(findPath, lists, 'po', 'shop', 'web');
-    expect(args[0], 'the lists that you were given').toEqual(lists);
+    expect(args[0], 'the input lists').toEqual(lists);
   });
 
-  it('both ways lead through the same table: a path leads back to its row', () => {
+  it('builds a path that leads back to the same row', () => {
     for (const [word, groupVersion, name] of [
       ['po', 'v1', 'pods'],
       ['no', 'v1', 'nodes'],

@@ -22,7 +22,7 @@ function expectPath(request: string): void {
 
 /** Rules 7 to 9. */
 export function readRequests(): void {
-  it('a resource of the core group', () => {
+  it('parses a request for a resource in the core group', () => {
     const path = '/api/v1/namespaces/shop/pods/web/log';
     expect(parseRequestInfo('GET', path), `rule 7: GET ${path}`).toEqual({
       isResourceRequest: true,
@@ -38,7 +38,7 @@ export function readRequests(): void {
     });
   });
 
-  it('a resource of another group', () => {
+  it('parses a request for a resource in a named group', () => {
     const path = '/apis/apps/v1beta2/deployments';
     expect(parseRequestInfo('DELETE', path), `rule 7: DELETE ${path}`).toEqual({
       isResourceRequest: true,
@@ -54,7 +54,7 @@ export function readRequests(): void {
     });
   });
 
-  it('the query is no part of the path', () => {
+  it('excludes the query from the path', () => {
     const parts = { path: '/api/v1/pods', resource: 'pods' };
     expectParts('rule 7', 'GET /api/v1/pods?limit=500', { ...parts, verb: 'list' });
     expectParts('rule 6', 'GET /api/v1/pods?limit=5&watch=1', { ...parts, verb: 'watch' });
@@ -62,7 +62,7 @@ export function readRequests(): void {
     expectParts('rule 6', 'GET /api/v1/pods?watch=', { ...parts, verb: 'watch' });
   });
 
-  it('the names are those in parts: decoded, and never empty', () => {
+  it('uses the decoded, non-empty names from parts', () => {
     const roles = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
     expectParts('rule 7', `GET ${roles}/system%3Anode`, { verb: 'get', name: 'system:node' });
     expectParts('rule 7', `GET ${roles}/Admin`, { verb: 'get', name: 'Admin' });
@@ -70,29 +70,29 @@ export function readRequests(): void {
     expectPath('GET /api/v1/');
   });
 
-  it('other paths keep their method, in lower case', () => {
+  it('uses the lowercase method as the verb for other paths', () => {
     for (const request of ['GET /healthz', 'HEAD /healthz', 'POST /', 'DELETE /metrics?a=b'])
       expectPath(request);
   });
 
-  it('a path that ends before the first name is about no resource', () => {
+  it('treats a path with no names as a non-resource request', () => {
     for (const path of ['/api', '/api/v1', '/apis', '/apis/apps', '/apis/apps/v1'])
       expectPath(`GET ${path}`);
   });
 
-  it('only /api and /apis have resources', () => {
+  it('finds resources only under /api and /apis', () => {
     for (const path of ['/openapi/v3/apis/apps', '/apiserver/v1/pods', '/v1/api/pods'])
       expectPath(`GET ${path}`);
   });
 
-  it('a group can have any name, and a version too', () => {
+  it('allows any group name and any version', () => {
     const parts = { apiGroup: 'api', apiVersion: 'v1', resource: 'pods' };
     expectParts('rule 7', 'GET /apis/api/v1/pods', parts);
     const widgets = { apiGroup: 'acme.com', apiVersion: 'next', resource: 'widgets' };
     expectParts('rule 7', 'GET /apis/acme.com/next/widgets', widgets);
   });
 
-  it('watch can be the first name in the path', () => {
+  it('recognizes watch as the first name in the path', () => {
     const pods = { verb: 'watch', resource: 'pods', subresource: '' };
     expectParts('rule 8', 'GET /api/v1/watch/pods', { ...pods, namespace: '', name: '' });
     expectParts('rule 8', 'HEAD /api/v1/watch/pods', pods);
@@ -105,7 +105,7 @@ export function readRequests(): void {
     expectParts('rule 8', 'GET /apis/batch/v1/watch/jobs', jobs);
   });
 
-  it('after watch in the path, the query and the method do not change the verb', () => {
+  it('ignores the query and the method if the path has watch', () => {
     expectParts('rule 8', 'GET /api/v1/watch/pods?watch=false', { verb: 'watch' });
     expectParts('rule 8', 'OPTIONS /api/v1/watch/pods', { verb: 'watch' });
     const status = {
@@ -118,30 +118,30 @@ export function readRequests(): void {
     expectParts('rule 8', 'POST /api/v1/watch/namespaces/shop/status', status);
   });
 
-  it('only the whole word watch counts, and only once', () => {
+  it('recognizes watch only as a whole word, and only once', () => {
     expectParts('rule 8', 'GET /api/v1/watches/a', { verb: 'get', resource: 'watches', name: 'a' });
     expectParts('rule 8', 'GET /api/v1/watch/nodes/watch', { resource: 'nodes', name: 'watch' });
     expectParts('rule 8', 'GET /api/v1/watch/pods', { path: '/api/v1/watch/pods' });
   });
 
-  it('a method without a verb still asks for a resource', () => {
+  it('still finds the resource for a method that has no verb', () => {
     const parts = { isResourceRequest: true, verb: '', resource: 'pods', name: '' };
     expectParts('rules 4 and 9', 'OPTIONS /api/v1/pods?fieldSelector=metadata.name%3Dweb', parts);
   });
 
-  it('watch in the query does not change a request with a name, or for no resource', () => {
+  it('ignores watch in the query for a named object or a non-resource request', () => {
     expectParts('rule 6', 'GET /api/v1/nodes/n1?watch=true', { verb: 'get', name: 'n1' });
     expectParts('rule 6', 'GET /api/v1/namespaces/shop?watch=true', { verb: 'get', name: 'shop' });
     expectPath('GET /healthz?watch=true');
   });
 
-  it('watch at another place is a name like others', () => {
+  it('treats watch anywhere else as an ordinary name', () => {
     const inside = { verb: 'list', namespace: 'watch', resource: 'pods' };
     expectParts('rule 8', 'GET /api/v1/namespaces/watch/pods', inside);
     expectParts('rule 8', 'GET /api/v1/nodes/watch', { verb: 'get', name: 'watch' });
   });
 
-  it('a field selector for one name gives the name, and the verb stays', () => {
+  it('takes the name from a field selector without changing the verb', () => {
     const url = '/api/v1/namespaces/shop/pods?fieldSelector=metadata.name%3Dweb';
     const parts = { namespace: 'shop', resource: 'pods', name: 'web' };
     expectParts('rule 9', `GET ${url}`, { ...parts, verb: 'list' });
@@ -151,25 +151,25 @@ export function readRequests(): void {
     expectParts('rule 9', shop, { verb: 'list', name: 'shop', namespace: '' });
   });
 
-  it('a field selector gives no name if watch is in the path', () => {
+  it('ignores the field selector if the path has watch', () => {
     const url = '/api/v1/watch/pods?fieldSelector=metadata.name%3Dweb';
     // Released solutions take the selected name, so this gets advice and passes.
     const name = parseRequestInfo('GET', url)?.name === 'web' ? 'web' : '';
     expectParts('rules 8 and 9', `GET ${url}`, { verb: 'watch', resource: 'pods', name });
     if (name !== '')
       advise(
-        `For GET ${url}, your code gives the name 'web'. The real server gives '', because it reads no field selector if watch is in the path (rule 9).`,
+        `For GET ${url}, your code returns the name 'web'. The real server returns '', because it ignores the field selector when the path has watch (rule 9).`,
       );
   });
 
-  it('a field selector for another field gives no name', () => {
+  it('takes no name from a field selector on another field', () => {
     const url = '/api/v1/pods?fieldSelector=spec.nodeName%3Dn1';
     expectParts('rule 9', `GET ${url}`, { verb: 'list', name: '' });
     const percent = 'GET /api/v1/pods?fieldSelector=spec.share%3D100%25';
     expectParts('rule 9', percent, { verb: 'list', name: '' });
   });
 
-  it('a field selector does not count for other verbs', () => {
+  it('ignores the field selector for other verbs', () => {
     const query = '?fieldSelector=metadata.name%3Dweb';
     const all = { verb: 'deletecollection', name: '' };
     expectParts('rule 9', `DELETE /api/v1/pods${query}`, all);

@@ -30,50 +30,48 @@ function expectRow(text: string, list?: number, row?: number): void {
 
 /** Rule 10. */
 export function findRows(): void {
-  it('the row of a resource', () => {
+  it("finds a resource's row", () => {
     expectRow('v1 pods', 0, 5);
     expectRow('v1 secrets', 0, 6);
   });
 
-  it('a subresource has a row of its own', () => {
+  it("finds a subresource's own row", () => {
     expectRow('v1 pods/log', 0, 4);
     expectRow('apps/v1 deployments/scale', 1, 1);
   });
 
-  it('the same resource can be in several groups', () => {
+  it('distinguishes the same resource in different groups', () => {
     expectRow('metrics.k8s.io/v1beta1 pods', 2, 0);
     expectRow('v1.example/v1 pods', 3, 0);
     const row = askRow(lists.toReversed(), requestFor('v1 pods'));
-    expect(row, 'rule 10: v1 pods, with the lists in another order').toEqual(
-      lists[0]!.resources[5],
-    );
+    expect(row, 'rule 10: v1 pods, with the lists reordered').toEqual(lists[0]!.resources[5]);
   });
 
-  it('nothing for a resource that the group or the version does not have', () => {
+  it("returns undefined for a resource that isn't in the group or version", () => {
     const others = ['v1 deployments', 'apps/v1 pods', 'v2 pods', 'apps/v2 deployments'];
     for (const text of [...others, 'metrics.k8s.io/v1 pods', 'v1 crontabs']) expectRow(text);
   });
 
-  it('the table can be long, and it can change', () => {
+  it("handles a table that's long or that changes", () => {
     const things = Array.from({ length: 12 }, (_, i) => makeRow(`things${i}`, `Thing${i}`));
     const table = (resources: APIResource[]) => [{ groupVersion: 'acme.com/v1', resources }];
     const last = requestFor('acme.com/v1 things11');
-    expect(askRow(table(things), last), 'rule 10: the row 12').toEqual(things[11]);
-    expect(askRow(table([]), last), 'rule 10: the table has lost this row').toBeUndefined();
+    expect(askRow(table(things), last), 'rule 10: row 12').toEqual(things[11]);
+    expect(askRow(table([]), last), 'rule 10: the row was removed').toBeUndefined();
     const other = makeRow('things11', 'Other');
-    expect(askRow(table([other]), last), 'rule 10: it has a new one').toEqual(other);
+    expect(askRow(table([other]), last), 'rule 10: a new row was added').toEqual(other);
   });
 
-  it('nothing for an unknown subresource', () => {
+  it('returns undefined for an unknown subresource', () => {
     for (const text of ['v1 pods/scale', 'v1 secrets/status', 'apps/v1 deployments/log'])
       expectRow(text);
   });
 
-  it('nothing for short names, because they are not for URLs', () => {
+  it("returns undefined for short names, which aren't valid in URLs", () => {
     for (const text of ['v1 po', 'v1 pod', 'v1 Pod', 'v1 constructor']) expectRow(text);
   });
 
-  it('the verb does not matter', () => {
+  it('ignores the verb', () => {
     const request = { ...requestFor('v1 pods/log'), verb: 'delete' };
     expect(askRow(lists, request), 'rule 10: delete pods/log').toEqual(lists[0]!.resources[4]);
   });

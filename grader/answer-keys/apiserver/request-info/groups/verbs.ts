@@ -10,7 +10,7 @@ function expectVerb(rule: string, [method, name, watch]: [string, string, string
 
 /** Rules 4 to 6. */
 export function findVerbs(): void {
-  it('the method gives the verb', () => {
+  it('maps each method to its verb', () => {
     expectVerb('rule 4', ['GET', 'web'], 'get');
     expectVerb('rule 4', ['PUT', 'web'], 'update');
     expectVerb('rule 4', ['PATCH', 'web'], 'patch');
@@ -18,50 +18,50 @@ export function findVerbs(): void {
     expectVerb('rule 4', ['POST', ''], 'create');
   });
 
-  it('HEAD means the same as GET', () => {
+  it('treats HEAD like GET', () => {
     expectVerb('rule 4', ['HEAD', 'web'], 'get');
     expectVerb('rule 5', ['HEAD', ''], 'list');
   });
 
-  it('other methods have no verb', () => {
+  it('returns no verb for other methods', () => {
     for (const method of ['OPTIONS', 'CONNECT']) {
       expectVerb('rule 4', [method, 'web'], '');
       expectVerb('rule 4', [method, ''], '');
     }
   });
 
-  it('without a name, GET is a list and DELETE is a deletecollection', () => {
+  it("maps GET to list and DELETE to deletecollection if there's no name", () => {
     expectVerb('rule 5', ['GET', ''], 'list');
     expectVerb('rule 5', ['DELETE', ''], 'deletecollection');
   });
 
-  it('a create can have a name: kubectl exec creates pods/exec of one Pod', () => {
+  it("allows a create with a name, as when kubectl exec creates one Pod's pods/exec", () => {
     expectVerb('rule 4', ['POST', 'web'], 'create');
   });
 
-  it('without a name, PUT and PATCH keep their verbs', () => {
+  it("keeps the verbs of PUT and PATCH if there's no name", () => {
     expectVerb('rule 5', ['PUT', ''], 'update');
     expectVerb('rule 5', ['PATCH', ''], 'patch');
   });
 
-  it('watch makes a watch of a list', () => {
+  it('turns a list into a watch if watch is set', () => {
     expectVerb('rule 6', ['GET', '', 'true'], 'watch');
     expectVerb('rule 6', ['GET', '', '1'], 'watch');
     expectVerb('rule 6', ['HEAD', '', 'true'], 'watch');
   });
 
-  it('watch=false and watch=0 mean no', () => {
+  it('treats watch=false and watch=0 as off', () => {
     expectVerb('rule 6', ['GET', '', 'false'], 'list');
     expectVerb('rule 6', ['GET', '', '0'], 'list');
   });
 
-  it('every other text behind watch= means yes, also an empty one', () => {
+  it('treats any other value of watch= as on, even an empty one', () => {
     expectVerb('rule 6', ['GET', '', ''], 'watch');
     for (const text of ['yes', 'no', 'f', '00', '2'])
       expectVerb('rule 6', ['GET', '', text], 'watch');
   });
 
-  it('watch changes only a list', () => {
+  it('ignores watch for anything but a list', () => {
     expectVerb('rule 6', ['GET', 'web', 'true'], 'get');
     expectVerb('rule 6', ['DELETE', '', 'true'], 'deletecollection');
     expectVerb('rule 6', ['POST', '', 'true'], 'create');
