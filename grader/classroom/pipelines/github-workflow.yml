@@ -1,6 +1,6 @@
-# Grades a learner's workspace on each push: copy it to .github/workflows/course.yml of the repository that holds the
-# workspace. Set the variable COURSE_TARBALL of the repository or the organization to the address of the course's tarball. The
-# step's summary shows points and groups, each failure is an annotation at its line.
+# Grades a student's workspace on every push. Copy this file to .github/workflows/course.yml in the workspace's repository,
+# and set the repository or organization variable COURSE_TARBALL to the URL of the course's tarball. The step summary shows
+# points and test groups, and each failure appears as an annotation on its line.
 name: course
 on: [push]
 permissions:
@@ -17,14 +17,14 @@ jobs:
       - name: box
         run: |
           sudo apt-get update -qq && sudo apt-get install -y -qq bubblewrap
-          # Ubuntu 24.04 keeps unprivileged programs from making namespaces unless told otherwise.
+          # Ubuntu 24.04 doesn't let unprivileged programs create namespaces by default.
           sudo sysctl -q kernel.apparmor_restrict_unprivileged_userns=0 || true
       - name: course
         env:
           COURSE_TARBALL: ${{ vars.COURSE_TARBALL }}
         run: |
           if [ -z "$COURSE_TARBALL" ]; then
-            echo "::error::The variable COURSE_TARBALL is not set. Set it to the address of the course's tarball, under Settings > Secrets and variables > Actions > Variables."
+            echo "::error::The variable COURSE_TARBALL is not set. Set it to the URL of the course's tarball, under Settings > Secrets and variables > Actions > Variables."
             exit 1
           fi
           npm install --prefix "$RUNNER_TEMP/course" --allow-remote=root "$COURSE_TARBALL"

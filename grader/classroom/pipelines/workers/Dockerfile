@@ -1,18 +1,18 @@
-# A worker: it grades the classes of a database until nothing is left. Put the course's tarball beside this file, then:
+# A worker that grades the classes in a database until none are left. Put the course's tarball next to this file, then run:
 #   docker build -t course-worker .
-# The tarball must be the one with which you run `class grade`: a worker refuses classes of another version.
+# Use the same tarball that you run `class grade` with, because a worker rejects classes from a different version.
 FROM node:24-slim
-# bubblewrap is the box for learners' code. tini passes SIGTERM on, so that a worker can give back what it has not graded.
+# bubblewrap sandboxes the students' code. tini forwards SIGTERM, so that a worker can release the jobs it hasn't graded.
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends bubblewrap tini \
  && rm -rf /var/lib/apt/lists/*
 RUN --mount=type=bind,target=/here \
     set -- /here/my-cluster-course-*.tgz; \
     if [ $# -ne 1 ] || [ ! -f "$1" ]; then \
-      echo "The image needs exactly one my-cluster-course-VERSION.tgz. Put it beside the Dockerfile, and build again." >&2; exit 1; \
+      echo "The image needs exactly one my-cluster-course-VERSION.tgz. Put it next to the Dockerfile and build again." >&2; exit 1; \
     fi; \
     npm install --global "$1" && npm cache clean --force
-# Bubblewrap needs no root. A number, because Kubernetes cannot tell from a name that it is not root.
+# Bubblewrap doesn't need root. The user is numeric because Kubernetes can't verify that a named user isn't root.
 USER 1000:1000
 ENV HOME=/tmp
 WORKDIR /tmp

@@ -1,15 +1,15 @@
-# A PostgreSQL and workers on this computer. The README says how to use it.
+# Runs PostgreSQL and workers on this computer. See the README for usage.
 name: course
 services:
   database:
     image: postgres:15
     environment:
       POSTGRES_USER: course
-      # It becomes part of an address: letters and digits only.
+      # This becomes part of a URL, so use only letters and digits.
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?Choose a password of letters and digits}
     ports:
-      # Only this computer reaches it. Without 127.0.0.1, workers on other computers can take part, and the password is all that
-      # keeps others out.
+      # Reachable only from this computer. If you remove 127.0.0.1, workers on other computers can connect, and the password
+      # is the database's only protection.
       - 127.0.0.1:5432:5432
     volumes:
       - database:/var/lib/postgresql/data
@@ -26,18 +26,18 @@ services:
     depends_on:
       database:
         condition: service_healthy
-    # A grading that is under way is finished first.
+    # Lets a running grading job finish before the worker stops.
     stop_grace_period: 1m
     read_only: true
     tmpfs: /tmp
     cap_drop: [ALL]
     security_opt:
       - no-new-privileges:true
-      # Bubblewrap makes namespaces and mounts folders, which Docker's own list of system calls forbids. This one allows only that.
+      # Bubblewrap creates namespaces and mounts, which Docker's default seccomp profile blocks. This one lifts only that restriction.
       - seccomp=./seccomp.json
-      # Docker's AppArmor profile forbids all mounts.
+      # Docker's AppArmor profile blocks all mounts.
       - apparmor=unconfined
-      # Each box gets a /proc of its own. The kernel refuses it as long as Docker hides parts of the container's /proc.
+      # Each sandbox mounts its own /proc, which the kernel doesn't allow while Docker masks parts of the container's /proc.
       - systempaths=unconfined
 
 volumes:

@@ -1,4 +1,4 @@
-# Workers in a cluster of Kubernetes 1.33 or later. Change the address and the image. The README says how to use it.
+# Runs workers on Kubernetes 1.33 or later. Change the database address and the image. See the README for usage.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -11,36 +11,36 @@ kind: Job
 metadata:
   name: course-worker
 spec:
-  # So many workers. Without `completions`, the Job is a work queue: each worker knows by itself when all is graded. After the first
-  # one that ends well, no new ones are started, and the Job is complete when all have ended.
+  # The number of workers. Without `completions`, the Job is a work queue: each worker detects when everything is graded. Once one
+  # exits successfully, no new ones start, and the Job completes when they have all exited.
   parallelism: 4
-  # A database that cannot be reached fails all workers at once, so this is three tries for each.
+  # If the database is unreachable, all workers fail at once, so this allows three tries each.
   backoffLimit: 12
   podFailurePolicy:
     rules:
-      # A worker that is lost with its node does not count as a failure.
+      # Losing a worker along with its node doesn't count as a failure.
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget
   template:
     spec:
-      # A new Pod takes the place of one that fails, whose log stays readable.
+      # A failed Pod is replaced by a new one, so you can still read its log.
       restartPolicy: Never
-      # A grading that is under way is finished first.
+      # Lets a running grading job finish before the worker stops.
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
-      # Even root in this Pod would be nobody on the node. Kubernetes demands it for `procMount`.
+      # Even root in this Pod is unprivileged on the node. Kubernetes requires this for `procMount`.
       hostUsers: false
       containers:
         - name: worker
           image: registry.example.org/course-worker
-          # As many gradings at a time as processors are requested. Without --jobs, it would be all processors of the node.
+          # One grading job per requested CPU. Without --jobs, the worker would use every CPU on the node.
           args: [class, work, --jobs, "2"]
           envFrom:
             - secretRef:
                 name: course-database
           resources:
-            # No limit for processors: a worker that is slowed down could miss an exercise's time limit.
+            # No CPU limit, because a throttled worker could exceed an exercise's time limit.
             requests:
               cpu: "2"
               memory: 2Gi
@@ -52,14 +52,14 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-            # Bubblewrap makes namespaces and mounts folders, which the runtime's own list of system calls forbids. If you can put
+            # Bubblewrap creates namespaces and mounts, which the runtime's default seccomp profile blocks. If you can put
             # seccomp.json on your nodes, use it: type: Localhost, localhostProfile: seccomp.json
             seccompProfile:
               type: Unconfined
-            # The runtime's AppArmor profile forbids all mounts.
+            # The runtime's AppArmor profile blocks all mounts.
             appArmorProfile:
               type: Unconfined
-            # Each box gets a /proc of its own. The kernel refuses it as long as parts of the container's /proc are hidden.
+            # Each sandbox mounts its own /proc, which the kernel doesn't allow while parts of the container's /proc are masked.
             procMount: Unmasked
           volumeMounts:
             - name: tmp
