@@ -18,7 +18,7 @@ export function listDueDays(start: string, weeks: number, holidays: readonly str
   if (outside < 0) return days;
   throw new UsageError(
     `--skip ${holidays[outside]} is outside the term, which runs from ${start} to ${days.at(-1)}.`,
-    'Name a day of the week that is free.',
+    'Pass a date in the week that you want to skip.',
   );
 }
 
@@ -27,7 +27,7 @@ function parseDay(text: string, flag: string): number {
   if (!Number.isNaN(ms) && formatDay(ms) === text) return ms;
   throw new UsageError(
     `${flag} is ${JSON.stringify(text)}, which is not a date.`,
-    'Write year, month and day, like 2027-01-11.',
+    'Use the format YYYY-MM-DD, such as 2027-01-11.',
   );
 }
 

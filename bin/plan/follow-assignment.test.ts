@@ -67,8 +67,8 @@ it('next follows the assignment, and the next file replaces it', async () => {
 });
 
 it.each([
-  [{ exercises: [taints.id], due: '2001-01-01T00:00Z' }, 'Its time is over'],
-  [{ exercises: ['no/such'] }, 'cannot use assignment.json'],
+  [{ exercises: [taints.id], due: '2001-01-01T00:00Z' }, 'Its deadline has passed'],
+  [{ exercises: ['no/such'] }, "Can't use assignment.json"],
   [{ exercises: [] }, 'The whole picture'],
 ])('a past, broken or empty assignment does not stop the course: %j', async (assignment, told) => {
   give(assignment);

@@ -8,11 +8,11 @@ import { estimateHours, type Week } from './plan.ts';
 export function planText(weeks: readonly Week[]): string {
   const hours = sum(weeks.map(({ items }) => estimateHours(items)));
   const end = [
-    `About ${hours} hours in all. The hours are an estimate: they add up the minutes`,
-    'that the course gives its lessons and exercises, and no class was timed.',
-    'Plan more for beginners. Goals are optional, and their time comes on top.',
+    `About ${hours} hours in total. This adds up the estimated times of the lessons`,
+    "and exercises; it hasn't been measured with a real class. Allow more time for",
+    'beginners. Goals are optional and take extra time.',
     '',
-    'Write the assignments: npx course class plan --start YYYY-MM-DD',
+    'To write the assignments: npx course class plan --start YYYY-MM-DD',
   ];
   return `${[...weeks.map(weekText), end.join('\n')].join('\n\n')}\n`;
 }

@@ -12,7 +12,7 @@ const out = () => new Option('--out <dir>', "the class's output folder").makeOpt
 const database = (what: string) =>
   new Option('--database <address>', `${what}: postgres://USER@HOST/NAME`).env('COURSE_DATABASE');
 const sandbox = () =>
-  new Option('--sandbox <how>', 'required: only in a bubblewrap box; auto: the best there is')
+  new Option('--sandbox <how>', 'required: bubblewrap only; auto: the best available sandbox')
     .choices(['required', 'auto'])
     .default('required');
 
@@ -25,37 +25,43 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('grade [submissions]')
     .helpGroup(classGroups.grade)
-    .description('grade a download or a folder; the class remembers its set-up for the next run')
+    .description('grade a download or a folder; settings are remembered for the next run')
     .addOption(out())
-    .option('--roster <file>', 'the learners, as CSV or .xlsx: id, name, email, group, extension')
-    .option('--no-roster', 'grade without the roster that the class remembers')
-    .option('--sheet <name>', 'the sheet of the roster, if several sheets list learners')
-    .option('--assignment <json>', 'what counts and how; by default assignment.json in the folder')
+    .option(
+      '--roster <file>',
+      'the student list, as CSV or .xlsx: id, name, email, group, extension',
+    )
+    .option('--no-roster', 'grade without the remembered roster')
+    .option('--sheet <name>', 'which sheet holds the roster, if several list students')
+    .option(
+      '--assignment <json>',
+      'exercises and grading rules (default: assignment.json in the folder)',
+    )
     .addOption(
       new Option(
         '--groups <meaning>',
-        "whether the roster's groups share their work (teams) or not; the class remembers it",
+        "whether the roster's groups share their work (teams) or not; remembered",
       ).choices(['teams', 'sections']),
     )
     .option(
       '--answer <subject=meaning>',
-      'answer a question about a column or a kind of file; the class remembers it',
+      'answer a question about a column or a kind of file; remembered',
       answer,
     )
-    .option('--forget <subject>', 'take an answer back', collect)
-    .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
-    .addOption(database('keep the class in PostgreSQL, so that other computers can take part'))
+    .option('--forget <subject>', 'forget an earlier answer', collect)
+    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', positive)
+    .addOption(database('store the class in PostgreSQL so that other computers can help grade'))
     .addOption(
       new Option(
         '--preview',
-        'grade again, but only say whose grade would change; nothing counts yet',
+        'regrade and show which grades would change, without applying them',
       ).conflicts('dryRun'),
     )
     .option(
       '--replace',
-      'replace the grades of another assignment, or work that a new download lacks',
+      "replace another assignment's grades, or drop work missing from a new download",
     )
-    .option('--dry-run', 'say who would be graded with what, and why; grade nothing')
+    .option('--dry-run', 'show which work is matched to which student, and why, without grading')
     .addOption(sandbox())
     .addHelpText(
       'after',
@@ -67,10 +73,10 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('work')
     .helpGroup(classGroups.database)
-    .description('help to grade the classes of a database, until nothing is left')
-    .addOption(database('where the classes are').makeOptionMandatory())
-    .option('--jobs <n>', 'gradings at a time, by default one a core', positive)
-    .option('--assignment <json>', 'the one of the class, if it has tests of its own')
+    .description('run a worker that grades the classes in a database until none are left')
+    .addOption(database('the database with the classes').makeOptionMandatory())
+    .option('--jobs <n>', 'parallel grading jobs (default: one per core)', positive)
+    .option('--assignment <json>', "the class's assignment, if it has custom tests")
     .addOption(sandbox())
     .addHelpText(
       'after',
@@ -82,10 +88,10 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('mark')
     .helpGroup(classGroups.byHand)
-    .description('comment the code and change points in your browser')
+    .description('comment on code and adjust points in your browser')
     .addOption(out())
-    .option('--port <n>', 'its port on this computer; by default any', wholeNumber, 0)
-    .option('--no-browser', 'only print the address')
+    .option('--port <n>', 'local port to listen on; 0 picks a free one', wholeNumber, 0)
+    .option('--no-browser', 'print the link without opening a browser')
     .addHelpText('after', '\nExample:\n  npx course class mark --out results')
     .action(async (options) =>
       (await import('../commands/class/class-mark.ts')).classMark(options),
@@ -93,20 +99,23 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('plan')
     .helpGroup(classGroups.grade)
-    .description('show a plan for twelve weeks; with --start, write its assignments')
-    .option('--start <date>', 'the first day of week 1; each week is due on its last day')
-    .option('--skip <date>', 'a day of a week that is free; can be repeated', collect)
-    .option('--time-zone <name>', 'such as Europe/Berlin; by default that of this computer')
-    .option('--late <percent>', 'what each day of lateness costs; by default nothing', percent)
+    .description('show a twelve-week plan; with --start, write its assignments')
+    .option(
+      '--start <date>',
+      "the first day of week 1; each assignment is due on its week's last day",
+    )
+    .option('--skip <date>', 'skip the week that contains this date; repeatable', collect)
+    .option('--time-zone <name>', "such as Europe/Berlin (default: this computer's time zone)")
+    .option('--late <percent>', 'penalty per day late (default: none)', percent)
     .addOption(
-      new Option('--count <what>', 'what earns points; by default tests').choices([
+      new Option('--count <what>', 'what earns points (default: tests)').choices([
         'tests',
         'steps',
         'exercises',
       ]),
     )
-    .option('--out <dir>', 'where to write them; by default assignments')
-    .option('--force', 'replace files that exist with other content')
+    .option('--out <dir>', 'output folder (default: assignments)')
+    .option('--force', 'overwrite existing files whose content differs')
     .addHelpText(
       'after',
       '\nExample:\n  npx course class plan --start 2027-01-11 --skip 2027-02-15',
@@ -118,11 +127,11 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
     .command('assignment <json>')
     .helpGroup(classGroups.grade)
     .description(
-      'print an assignment for learners: without who is excused, and where your tests are',
+      'print a copy of an assignment for students, without the excused list or the path to your tests',
     )
     .addHelpText(
       'after',
-      '\nExample:\n  npx course class assignment week-1.json > for-learners/assignment.json',
+      '\nExample:\n  npx course class assignment week-1.json > for-students/assignment.json',
     )
     .action(async (path) =>
       (await import('../commands/class/class-assignment.ts')).classAssignment(path),
@@ -130,9 +139,9 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('status')
     .helpGroup(classGroups.database)
-    .description('how far the classes of a database are, and who grades what')
-    .addOption(database('where the classes are').makeOptionMandatory())
-    .option('--json', 'for programs')
+    .description('show grading progress and active workers for the classes in a database')
+    .addOption(database('the database with the classes').makeOptionMandatory())
+    .option('--json', 'print JSON')
     .addHelpText(
       'after',
       '\nExample:\n  npx course class status --database postgres://teacher@db.example/school',
@@ -143,8 +152,8 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('remove <class>')
     .helpGroup(classGroups.database)
-    .description('delete a class from a database, with all that is known of its learners')
-    .addOption(database('where the class is').makeOptionMandatory())
+    .description('delete a class and all its student data from a database')
+    .addOption(database('the database with the class').makeOptionMandatory())
     .addHelpText(
       'after',
       '\nExample:\n  npx course class remove week-1-3f2a --database postgres://teacher@db.example/school',
@@ -155,7 +164,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('report')
     .helpGroup(classGroups.results)
-    .description("write the class's page and each learner's feedback again")
+    .description("regenerate the class report and each student's feedback")
     .addOption(out())
     .addHelpText('after', '\nExample:\n  npx course class report --out results')
     .action(async (options) =>
@@ -164,12 +173,12 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   const exporting = course
     .command('export')
     .helpGroup(classGroups.results)
-    .description('give grades or feedback to another system')
+    .description('export grades or feedback for another system')
     .addOption(out())
-    .addOption(new Option('--format <form>', 'the form').choices(exportFormats));
+    .addOption(new Option('--format <form>', 'output format').choices(exportFormats));
   addFillOptions(exporting)
-    .option('--zeros', 'count as 0 what was handed in and could not be graded')
-    .option('--learner <id>', 'one learner alone')
+    .option('--zeros', "count submissions that couldn't be graded as 0")
+    .option('--learner <id>', 'export only this student')
     .addHelpText(
       'after',
       '\nExamples:\n  npx course class export --out results --into grades.xlsx --to filled.xlsx\n  npx course class export --out results --format moodle-feedback --to back.zip',
@@ -181,7 +190,7 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
   course
     .command('similar')
     .helpGroup(classGroups.results)
-    .description('compare submissions with each other; needs the package @dodona/dolos-lib')
+    .description('find similar submissions; requires the @dodona/dolos-lib package')
     .addOption(out())
     .option('--least <percent>', 'list pairs that are at least this similar', percent, 70)
     .addHelpText('after', '\nExample:\n  npx course class similar --out results --least 80')
@@ -189,17 +198,17 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
       (await import('../commands/class/class-similar.ts')).classSimilar(options),
     );
   course
-    .command('override <learner> <exercise> <points>')
+    .command('override <student> <exercise> <points>')
     .helpGroup(classGroups.byHand)
-    .description('set points by hand (none takes it back); survives regrading')
+    .description('set points manually (none removes the override); survives regrading')
     .addOption(out())
-    .requiredOption('--reason <text>', 'why; the learner reads it')
+    .requiredOption('--reason <text>', 'the reason, shown to the student')
     .option(
       '--group <name>',
-      "only for this group of tests: give 50%, or points of the exercise's own 100",
+      "override only this test group: a percentage, or points out of the exercise's own 100",
     )
     .option('--bonus', 'allow more than full points')
-    .option('--no-late-penalty', 'take nothing off these points for lateness')
+    .option('--no-late-penalty', "don't apply the late penalty to these points")
     .addHelpText(
       'after',
       '\nExample:\n  npx course class override ada etcd/mvcc-store 90% --out results --reason "typo in the brief"',
@@ -213,50 +222,52 @@ export function addClassCommands(program: Command, endWith: EndWith): void {
       ),
     );
   course
-    .command('excuse <learner>')
+    .command('excuse <student>')
     .helpGroup(classGroups.byHand)
-    .description('give a learner no grade; survives regrading')
+    .description('excuse a student, who then gets no grade; survives regrading')
     .addOption(out())
-    .option('--reason <text>', 'why; only you read it', '')
-    .option('--undo', 'give the grade again, whatever roster and assignment say')
+    .option('--reason <text>', 'the reason, visible only to you', '')
+    .option('--undo', 'restore the grade, even if the roster or assignment excuses the student')
     .addHelpText('after', '\nExample:\n  npx course class excuse ada --out results --reason "ill"')
     .action(async (learner, options) =>
       (await import('../commands/class/class-excuse.ts')).classExcuse(learner, options),
     );
   course
-    .command('extend <learner> <time>')
+    .command('extend <student> <time>')
     .helpGroup(classGroups.byHand)
-    .description('give more time: 48h, 2d or a date (none takes it back); survives regrading')
+    .description('grant an extension: 48h, 2d or a date (none removes it); survives regrading')
     .addOption(out())
-    .option('--reason <text>', 'why; only you read it', '')
+    .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class extend ada 2d --out results')
     .action(async (learner, time, options) =>
       (await import('../commands/class/class-extend.ts')).classExtend(learner, time, options),
     );
   course
-    .command('attempt <learner> <number>')
+    .command('attempt <student> <number>')
     .helpGroup(classGroups.byHand)
-    .description('say which attempt counts (none leaves it to the assignment); survives regrading')
+    .description(
+      "choose which attempt counts (none follows the assignment's rule); survives regrading",
+    )
     .addOption(out())
-    .option('--reason <text>', 'why; only you read it', '')
+    .option('--reason <text>', 'the reason, visible only to you', '')
     .addHelpText('after', '\nExample:\n  npx course class attempt ada 1 --out results')
     .action(async (learner, number, options) =>
       (await import('../commands/class/class-attempt.ts')).classAttempt(learner, number, options),
     );
   course
-    .command('history [learner]')
+    .command('history [student]')
     .helpGroup(classGroups.byHand)
-    .description('list who changed grades by hand, and when')
+    .description('list manual grade changes, who made them, and when')
     .addOption(out())
     .addHelpText('after', '\nExample:\n  npx course class history ada --out results')
     .action(async (learner, options) =>
       (await import('../commands/class/class-history.ts')).classHistory(learner, options),
     );
   course
-    .command('comment <learner> [exercise] [line] [text]')
-    .usage('[options] <learner> [<exercise> <line>] <text>')
+    .command('comment <student> [exercise] [line] [text]')
+    .usage('[options] <student> [<exercise> <line>] <text>')
     .helpGroup(classGroups.byHand)
-    .description('comment a line, or the whole work (none takes it back)')
+    .description('comment on a line or on the whole submission (none removes the comment)')
     .addOption(out())
     .addHelpText(
       'after',

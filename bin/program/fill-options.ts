@@ -3,11 +3,11 @@ import { type Command, InvalidArgumentError } from 'commander';
 /** The options with which `class export` and `class term` fill in a teacher's own table. */
 export function addFillOptions(command: Command): Command {
   return command
-    .option('--into <file>', 'fill in your own table, CSV or .xlsx')
-    .option('--column <name>', 'its column for the grades; by default the title')
-    .option('--sheet <name>', 'its sheet, if several have that column')
-    .option('--out-of <points>', 'the full points in that column', fullPoints)
-    .option('--to <file>', 'write this file instead of printing');
+    .option('--into <file>', 'fill in your own spreadsheet (CSV or .xlsx)')
+    .option('--column <name>', 'the column for the grades (default: the title)')
+    .option('--sheet <name>', 'the sheet to use, if several have that column')
+    .option('--out-of <points>', 'the maximum points for that column', fullPoints)
+    .option('--to <file>', 'write to this file instead of printing');
 }
 
 function fullPoints(text: string): number {

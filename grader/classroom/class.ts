@@ -297,7 +297,7 @@ function requireClass(out: string): void {
 
 function noClass(out: string): ClassInputError {
   return new ClassInputError(
-    `${out} has no class yet.`,
+    `${out} doesn't contain a graded class yet.`,
     `Grade one first: npx course class grade DIR --out ${out}`,
   );
 }

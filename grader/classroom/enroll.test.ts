@@ -111,12 +111,12 @@ it('nothing that was handed in counts as nothing: each thing is named, with what
   ]);
   expect(notGraded.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
-      "ann: "my-week.ts" belongs to no exercise that the course knows, and scheduler/taints-tolerations is missing. If it is that, give it the exercise's name: scheduler/taints-tolerations.ts.",
-      "ben: It has no TypeScript, only "essay.docx".",
-      "cy: etcd/lease could be "a/lease.ts" or "b/lease.ts". Move the wrong ones elsewhere. If "cy" holds the work of several learners, run the command with that folder.",
-      "dan: "scheduler.rar" was left out: the course does not open this kind of archive. Unpack it there, or pack it as .zip.",
-      "eve.7z: It cannot be read: the course does not open this kind of archive. Unpack it there, or pack it as .zip.",
-      "hal.zip: It cannot be read: it is empty, perhaps an upload that broke off.",
+      "ann: "my-week.ts" doesn't match any known exercise, and scheduler/taints-tolerations is missing. If it's the missing work, rename it to scheduler/taints-tolerations.ts.",
+      "ben: It contains no TypeScript, only "essay.docx".",
+      "cy: etcd/lease could be "a/lease.ts" or "b/lease.ts". Move the wrong ones elsewhere. If "cy" contains several students' work, run the command on that folder.",
+      "dan: "scheduler.rar" was left out: this kind of archive isn't supported. Unpack it in place, or repack it as .zip.",
+      "eve.7z: It can't be read: this kind of archive isn't supported. Unpack it in place, or repack it as .zip.",
+      "hal.zip: It can't be read: it's empty, possibly from an interrupted upload.",
     ]
   `);
 });

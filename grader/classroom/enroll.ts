@@ -141,7 +141,7 @@ function describeLearner(
 
 /** Why nothing of a learner's can be graded; null when something can, or when there is nothing. */
 function problemOf(attempts: readonly ReadAttempt[], inDoubt: boolean): string | null {
-  if (inDoubt) return 'it is not settled which of the submissions is theirs';
+  if (inDoubt) return "it's unclear which submission is theirs";
   return attempts.every(({ work }) => work.problem !== null)
     ? (attempts.at(-1)?.work.problem ?? null)
     : null;

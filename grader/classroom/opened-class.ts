@@ -97,7 +97,7 @@ export class OpenedClass {
     if (!found)
       throw new ClassInputError(
         `This course has no exercise "${id}".`,
-        'Was the class graded with another version?',
+        'Was the class graded with a different version?',
       );
     return found;
   }

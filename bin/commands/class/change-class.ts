@@ -31,5 +31,5 @@ export async function tellTotal(course: CourseClass, learner: string): Promise<s
   const { total, excused, undecided } = rows.find((row) => row.learner.id === learner)!;
   if (excused) return 'no grade';
   const points = `${total} of ${of} points`;
-  return undecided > 0 ? `${points} so far, with ${undecided} not decided yet` : points;
+  return undecided > 0 ? `${points} so far, with ${undecided} still pending` : points;
 }

@@ -37,6 +37,6 @@ function requireKnown(
   if (unknown === undefined) return;
   throw new ClassInputError(
     `${path}: there is no ${kind} "${unknown}".`,
-    `Known are: ${known.join(', ')}.`,
+    `Choose from: ${known.join(', ')}.`,
   );
 }

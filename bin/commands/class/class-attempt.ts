@@ -17,13 +17,13 @@ export async function classAttempt(
   const attempt = number === 'none' ? null : Number(number);
   if (attempt !== null && !(Number.isInteger(attempt) && attempt > 0))
     throw new ClassInputError(
-      `The attempt is ${JSON.stringify(number)}.`,
-      'Give its number, where 1 is the oldest, or none to leave it to the assignment.',
+      `${JSON.stringify(number)} isn't a valid attempt number.`,
+      "Pass the attempt's number (1 is the oldest), or none to follow the assignment's rule.",
     );
   const total = await changeClass(out, async (course) => {
     const id = await course.chooseAttempt({ learner, attempt, reason });
     return tellTotal(course, id);
   });
-  const what = attempt === null ? 'The rule of the assignment' : `Attempt ${attempt}`;
-  printText(`${what} counts for ${learner}, who has ${total}.\n`);
+  const what = attempt === null ? "The assignment's rule applies" : `Attempt ${attempt} counts`;
+  printText(`${what} for ${learner}, who now has ${total}.\n`);
 }

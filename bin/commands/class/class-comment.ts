@@ -22,8 +22,8 @@ export async function classComment(
   if (words.length === 1 && !readCatalog(courseRoot).some(({ id }) => id === first))
     return commentOverall(learner, first, out);
   throw new ClassInputError(
-    `The comment lacks a part: ${JSON.stringify([learner, ...words].join(' '))}.`,
-    'Give exercise, line and text for a line, or only the text for the whole work. Put the text in quotes.',
+    `The comment is incomplete: ${JSON.stringify([learner, ...words].join(' '))}.`,
+    'For a line comment, pass the exercise, the line number and the text. For an overall comment, pass only the text. Put the text in quotes.',
   );
 }
 
@@ -31,7 +31,7 @@ async function commentOverall(learner: string, typed: string, out: string): Prom
   const text = typed === 'none' ? null : typed.trim() || null;
   const id = await changeClass(out, (course) => course.commentOverall({ learner, text }));
   printText(
-    `${text === null ? 'No comment' : 'Your comment'} is at the top of the page of ${id}.\n`,
+    `${text === null ? 'No comment' : 'Your comment'} appears at the top of the feedback page for ${id}.\n`,
   );
 }
 
@@ -42,12 +42,12 @@ async function commentLine(
   const number = Number(line);
   if (!(Number.isInteger(number) && number > 0))
     throw new ClassInputError(
-      `The line is ${JSON.stringify(line)}.`,
-      "Give the line's number in the learner's file, from 1.",
+      `${JSON.stringify(line)} isn't a valid line number.`,
+      "Pass a line number in the student's file, counting from 1.",
     );
   const comment = { learner, exercise, line: number, text: text === 'none' ? null : text };
   const code = await changeClass(out, (course) => course.comment(comment));
   printText(
-    `${text === 'none' ? 'No comment' : 'Your comment'} is beside line ${number}: ${code.trim()}\n`,
+    `${text === 'none' ? 'No comment' : 'Your comment'} appears next to line ${number}: ${code.trim()}\n`,
   );
 }

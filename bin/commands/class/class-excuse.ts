@@ -20,6 +20,6 @@ export async function classExcuse(
   printText(
     undo
       ? `${learner} is not excused and has ${total}.\n`
-      : `${learner} is excused and gets no grade. To take that back, add --undo.\n`,
+      : `${learner} is excused and won't get a grade. To reverse this, add --undo.\n`,
   );
 }

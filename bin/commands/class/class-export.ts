@@ -22,7 +22,7 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
   if (format === undefined)
     throw new UsageError(
       'class export needs --into or --format.',
-      `Name a table to fill in with --into FILE, or choose a --format: ${exportFormats.join(', ')}.`,
+      `Use --into FILE to fill in a spreadsheet, or choose a --format: ${exportFormats.join(', ')}.`,
     );
   refuseIdleOptions(options, exportFormats);
   const into = prepareOutput(options);

@@ -22,12 +22,12 @@ export async function classExtend(
     const team = rows.filter((row) => own.group !== '' && row.learner.group === own.group);
     const others = team.map((row) => row.learner.id).filter((other) => other !== id);
     return [
-      `The deadline of ${id} is ${deadline ?? 'none'}.`,
-      percentOff > 0 && `The work came later, so ${percentOff} % are taken off.`,
+      `Deadline for ${id}: ${deadline ?? 'none'}.`,
+      percentOff > 0 && `The work was submitted after that, so the late penalty is ${percentOff}%.`,
       `${id} has ${await tellTotal(course, id)}.`,
       cells.some(({ held }) => held) &&
-        `If this settles the open question, run: npx course class grade --out ${quoteWord(out)}`,
-      others.length > 0 && `This changes nothing for the rest of the team: ${others.join(', ')}.`,
+        `If this resolves the open question, run: npx course class grade --out ${quoteWord(out)}`,
+      others.length > 0 && `The rest of the team isn't affected: ${others.join(', ')}.`,
     ];
   });
   printText(`${lines.filter(Boolean).join('\n')}\n`);

@@ -17,6 +17,6 @@ export function requireRoomForFolder(path: string): void {
     return;
   throw new ClassInputError(
     `${path} is not a folder.`,
-    'Give --out a folder, or a name that is free.',
+    "Set --out to a folder, or to a path that doesn't exist yet.",
   );
 }

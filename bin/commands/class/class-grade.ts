@@ -79,13 +79,13 @@ async function gradeClass(
   const pages = preview ? null : await course.followPages();
   const enrolled = await run.enroll(course);
   printText(
-    `${countNoun(enrolled.learners, 'learner')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
+    `${countNoun(enrolled.learners, 'student')}, ${countNoun(assignment.exercises.length, 'exercise')}.\n`,
   );
   const finished = await gradeSubmissions(course, assignment, options);
   const grades = await course.gradebook();
   printWrapped(`${summary(grades)}\n`);
   const page = pages && (await pages.update());
-  if (page) printText(`The class's page: ${page}\n`);
+  if (page) printText(`Class report: ${page}\n`);
   if (finished) await tellChanges(course, preview);
   printPenalties(await course.listPenalties(grades), page);
   await tellStopped(course, grades);
@@ -124,7 +124,7 @@ async function gradeSubmissions(
   });
   progress.end();
   stop.release();
-  printText(`${done} of ${all} gradings are done (equal files are graded once).\n`);
+  printText(`Finished ${done} of ${all} grading jobs (identical files are graded once).\n`);
   if (done === all) return true;
   printText('Stopped. To continue, run the same command again.\n');
   return false;
@@ -136,7 +136,7 @@ async function tellHowToHelp({ store: { database, book } }: CourseClass): Promis
   const { done, all } = await book.progress();
   if (done < all)
     printText(
-      `Other computers can help, from the folder of their own course: npx course class work --database ${database}\n`,
+      `To add another computer, run this from its own course folder: npx course class work --database ${database}\n`,
     );
 }
 
@@ -152,8 +152,8 @@ function summary({ rows }: Gradebook): string {
   const ifAny = (what: string, count: number) => (count > 0 ? `, ${what} ${count}` : '');
   const aside = cells.filter((cell) => cell.aside !== null).length;
   return [
-    `Learners: submitted ${submitted.length}, not submitted ${expected.length - submitted.length}${ifAny('excused', rows.length - expected.length)}`,
-    `Their exercises: passed ${countCells('passed')}, failed ${countCells('failed')}, out of time ${countCells('timed-out')}, could not be graded ${countCells('not-gradable')}${ifAny('missing', countCells('not-submitted'))}${ifAny('waiting for your answer', all.length - cells.length)}`,
-    ...(aside > 0 ? [`Set aside for you to look at: ${aside}; the page says why.`] : []),
+    `Students: submitted ${submitted.length}, not submitted ${expected.length - submitted.length}${ifAny('excused', rows.length - expected.length)}`,
+    `Exercises: passed ${countCells('passed')}, failed ${countCells('failed')}, timed out ${countCells('timed-out')}, could not be graded ${countCells('not-gradable')}${ifAny('missing', countCells('not-submitted'))}${ifAny('waiting for your answer', all.length - cells.length)}`,
+    ...(aside > 0 ? [`Set aside for review: ${aside}. See the class report for details.`] : []),
   ].join('\n');
 }

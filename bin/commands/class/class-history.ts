@@ -11,5 +11,5 @@ export async function classHistory(
     const about = exercise === null ? learner : `${learner}, ${exercise}`;
     return `${when}  ${author}\n  ${about}: ${text.replace(/\s+/g, ' ')}\n`;
   });
-  printText(lines.join('') || 'No grade was changed by hand.\n');
+  printText(lines.join('') || 'No grades have been changed manually.\n');
 }

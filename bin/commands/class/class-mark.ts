@@ -17,12 +17,12 @@ export async function classMark({ out, port, browser }: MarkOptions): Promise<vo
     const marking = await openMarking(course, port).catch(orPortTaken(port));
     const { address } = marking;
     printText(
-      `Mark the class at this address, which only you should have:\n\n  ${address}\n\nCtrl+C ends it. Each comment is kept at once.\n`,
+      `Open this link to mark the class, and don't share it:\n\n  ${address}\n\nComments are saved immediately. Press Ctrl+C to stop.\n`,
     );
     const closeBrowserPage = browser ? openBrowser(address) : () => {};
     await Promise.race(['SIGINT', 'SIGTERM', 'SIGHUP'].map((signal) => once(process, signal)));
     closeBrowserPage();
     await marking.close();
-    printText('\nThe pages of the class show what you have decided.\n');
+    printText('\nThe class report and feedback pages now include your changes.\n');
   });
 }

@@ -22,13 +22,13 @@ export async function classOverride(
   const unit = points.endsWith('%') ? 'percent' : undefined;
   if (number !== null && !(number >= 0 && number < Number.POSITIVE_INFINITY))
     throw new ClassInputError(
-      `The points are ${JSON.stringify(points)}.`,
-      'Give a number from 0 up, a percentage such as 50%, or none to take an earlier override back.',
+      `${JSON.stringify(points)} isn't a valid number of points.`,
+      'Pass a number (0 or more), a percentage such as 50%, or none to remove an earlier override.',
     );
   if (number === null && (bonus || latePenalty === false))
     throw new ClassInputError(
-      `${bonus ? '--bonus' : '--no-late-penalty'} has no effect with none, which takes points by hand back.`,
-      'Leave it out, or give a number of points.',
+      `${bonus ? '--bonus' : '--no-late-penalty'} has no effect with none, which removes the override.`,
+      'Remove the option, or pass a number of points.',
     );
   const { total, percentOff, of } = await changeClass(out, async (course) => {
     const id = await course.override({
@@ -50,11 +50,11 @@ export async function classOverride(
   const scale =
     group === undefined || unit || number === null || scalePoints(number, of) === number
       ? ''
-      : `These are ${number} of the exercise's own 100 points, so the pages show ${scalePoints(number, of)}. For a share of the group, give a percentage such as 50%.\n`;
+      : `That's ${number} on the exercise's own 100-point scale, so the pages show ${scalePoints(number, of)}. To award a share of the group's points, pass a percentage such as 50%.\n`;
   printText(
     number === null
-      ? `${learner} has the graded points for ${what} again: ${total}.\n`
-      : `${learner} has ${unit ? `${number} % of the` : number} points for ${what}: ${reason}\n${scale}${penalty}That makes ${total}.\n`,
+      ? `${learner} is back to the automatic score for ${what}. Total: ${total}.\n`
+      : `${learner} has ${unit ? `${number}% of the` : number} points for ${what}: ${reason}\n${scale}${penalty}Total: ${total}.\n`,
   );
 }
 
@@ -62,7 +62,7 @@ function tellPenalty(
   percentOff: number,
   { group, latePenalty = true }: { group: string | undefined; latePenalty: boolean | undefined },
 ): string {
-  if (!latePenalty) return `The late penalty of ${percentOff} % is not taken off.`;
-  const taken = `The work was late, so ${percentOff} % are taken off.`;
-  return group === undefined ? `${taken} To take nothing off, add --no-late-penalty.` : taken;
+  if (!latePenalty) return `The ${percentOff}% late penalty is waived.`;
+  const taken = `The work was late, so a ${percentOff}% penalty applies.`;
+  return group === undefined ? `${taken} To waive it, add --no-late-penalty.` : taken;
 }

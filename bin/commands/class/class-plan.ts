@@ -33,8 +33,8 @@ export async function classPlan({ start, ...options }: PlanOptions): Promise<voi
   if (start !== undefined) return writeAssignments(weeks, start, options);
   if (Object.keys(options).length > 0)
     throw new UsageError(
-      'The assignments need the first day of the term.',
-      'Add it, like this: --start 2027-01-11',
+      'To write the assignments, the command needs the first day of the term.',
+      'Add it like this: --start 2027-01-11',
     );
   printText(planText(weeks));
 }
@@ -51,8 +51,8 @@ function writeAssignments(weeks: readonly Week[], start: string, options: PlanOp
   const replaced = files.filter(isDifferent).map(({ path }) => path);
   if (replaced.length > 0 && !options.force)
     throw new UsageError(
-      `Nothing was written, because these files exist with other content: ${replaced.join(', ')}.`,
-      'Give --out another folder, or add --force to replace them.',
+      `Nothing was written, because these files already exist with different content: ${replaced.join(', ')}.`,
+      'Choose another folder with --out, or add --force to overwrite them.',
     );
   mkdirSync(out, { recursive: true });
   for (const { path, text } of files) writeFileSync(path, text);
@@ -61,7 +61,7 @@ function writeAssignments(weeks: readonly Week[], start: string, options: PlanOp
       `${path}  due ${weekday(days[index]!)} ${days[index]}${replaced.includes(path) ? '  (replaced)' : ''}`,
   );
   printText(
-    `${rows.join('\n')}\n\nEach is due at 23:59 in the time zone ${timeZone}.\nLearners save the file of the week in their workspace as assignment.json.\n`,
+    `${rows.join('\n')}\n\nEach assignment is due at 23:59 (${timeZone}).\nStudents save each week's file in their workspace as assignment.json.\n`,
   );
 }
 
@@ -80,8 +80,8 @@ function chooseTimeZone(timeZone: string | undefined): string {
     return timeZone ?? own;
   } catch {
     throw new UsageError(
-      `--time-zone is ${JSON.stringify(timeZone)}, which is no time zone.`,
-      'Write it like Europe/Berlin or America/New_York.',
+      `--time-zone is ${JSON.stringify(timeZone)}, which isn't a known time zone.`,
+      'Use a name such as Europe/Berlin or America/New_York.',
     );
   }
 }

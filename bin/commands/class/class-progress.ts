@@ -33,7 +33,7 @@ export function describeProgress(
   const rate = ((done - before.done) / passedMs) * 1000;
   const told = `${done} of ${all} graded`;
   if (!(rate > 0) || done === all) return told;
-  return `${told}, ${rate.toFixed(1)} a second, about ${tellDuration((all - done) / rate)} left`;
+  return `${told}, ${rate.toFixed(1)} per second, about ${tellDuration((all - done) / rate)} left`;
 }
 
 /** `45 s`, `12 min`, `3.5 h` */

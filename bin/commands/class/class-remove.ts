@@ -14,11 +14,11 @@ export async function classRemove(
     if (!found)
       throw new ClassInputError(
         `The database has no class "${id}".`,
-        `It has: ${classes.map((entry) => entry.id).join(', ') || 'none'}.`,
+        `Its classes are: ${classes.map((entry) => entry.id).join(', ') || 'none'}.`,
       );
     await database.remove(id);
     printText(
-      `"${found.title}" is deleted from the database. Its output folder still has the pages and the submissions: delete it too if you no longer need it.\n`,
+      `Deleted "${found.title}" from the database. Its output folder still contains the pages and submissions, so delete that too if you no longer need it.\n`,
     );
   } finally {
     await database.close();

@@ -3,5 +3,5 @@ import { withClass } from './change-class.ts';
 
 /** Writes the class's page and the learners' feedback anew from what is stored. */
 export async function classReport({ out }: { readonly out: string }): Promise<void> {
-  printText(`The class's page: ${await withClass(out, (course) => course.report())}\n`);
+  printText(`Class report: ${await withClass(out, (course) => course.report())}\n`);
 }

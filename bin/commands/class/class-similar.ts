@@ -14,15 +14,14 @@ export async function classSimilar({ out, least }: ClassSimilarOptions): Promise
     const { page, equal, references, pairs } = await course.similar(least / 100);
     const lines = [
       ...references.map(
-        ({ exercise, learners }) =>
-          `the course’s own solution   ${exercise}  ${learners.join(', ')}`,
+        ({ exercise, learners }) => `reference solution   ${exercise}  ${learners.join(', ')}`,
       ),
       ...equal.map(({ exercise, learners }) => `equal   ${exercise}  ${learners.join(', ')}`),
       ...pairs.map(
         ({ exercise, left, right, likeness }) =>
-          `${String(Math.round(likeness.similarity * 100)).padStart(3)} %   ${exercise}  ${left.join(', ')} and ${right.join(', ')}`,
+          `${String(Math.round(likeness.similarity * 100)).padStart(3)}%   ${exercise}  ${left.join(', ')} and ${right.join(', ')}`,
       ),
     ];
-    printText(`${lines.join('\n') || 'Nothing is alike.'}\nPassages: ${page}\n`);
+    printText(`${lines.join('\n') || 'No similar submissions found.'}\nMatching code: ${page}\n`);
   });
 }

@@ -27,7 +27,7 @@ export async function classStatus({ database: address, json }: ClassStatusOption
         classes.push({ ...entry, ...(await database.status(entry.id)) });
     }
     if (json) printJson(classes);
-    else printText(`${classes.map(tellClass).join('\n') || 'The database has no class yet.'}\n`);
+    else printText(`${classes.map(tellClass).join('\n') || 'The database has no classes yet.'}\n`);
   } finally {
     await database.close();
   }
@@ -36,12 +36,12 @@ export async function classStatus({ database: address, json }: ClassStatusOption
 /** A class in a line, and a line for each who grades. */
 export function tellClass({ id, title, done, all, rate, gradings }: ClassLine): string {
   const left = all - done;
-  const pace = rate > 0 ? `, ${rate.toFixed(1)} a second` : '';
+  const pace = rate > 0 ? `, ${rate.toFixed(1)} per second` : '';
   const end = rate > 0 && left > 0 ? `, about ${tellDuration(left / rate)} left` : '';
   const computers = gradings.map(({ owner, exercises }) => {
     const [host, pid] = owner.split(' ');
     return `  ${host}, process ${pid}: ${exercises.join(', ')}`;
   });
-  const head = `${title} (${id}): ${done} of ${countNoun(all, 'grading')} done${left > 0 ? pace + end : ''}`;
+  const head = `${title} (${id}): ${done} of ${countNoun(all, 'job')} done${left > 0 ? pace + end : ''}`;
   return [head, ...computers].join('\n');
 }

@@ -44,11 +44,11 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
 }
 
 function tellEnd(graded: number, isDone: boolean, hasRefused: boolean): string {
-  const made = `This computer has made ${countNoun(graded, 'grading')}.`;
-  if (!isDone) return `${made} Stopped. Others can go on at once with what is left.`;
-  if (hasRefused) return `${made} Nothing is left that it can grade.`;
-  if (graded > 0) return `${made} Nothing is left to do.`;
-  return 'There was nothing to grade here. Start workers while `class grade` runs.';
+  const made = `This computer finished ${countNoun(graded, 'grading job')}.`;
+  if (!isDone) return `${made} Stopped. Other workers can pick up the remaining jobs right away.`;
+  if (hasRefused) return `${made} There's nothing left that it can grade.`;
+  if (graded > 0) return `${made} There's nothing left to do.`;
+  return 'There was nothing to grade here. Start workers while `class grade` is running.';
 }
 
 /** The course's exercises, some of them with tests of the school's own. */

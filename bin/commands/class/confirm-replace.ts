@@ -15,13 +15,13 @@ export async function confirmReplace(course: CourseClass, assignment: Assignment
     assignment.title,
     assignment.exercises.map(({ exercise }) => exercise.id),
   );
-  const problem = `${course.out} has the grades of another assignment.\n  There: ${before}\n  Now:   ${now}`;
-  const ownFolder = 'Give each assignment its own --out.';
+  const problem = `${course.out} already contains grades for a different assignment.\n  Existing: ${before}\n  New:      ${now}`;
+  const ownFolder = 'Use a separate --out folder for each assignment.';
   if (!process.stdin.isTTY || !process.stdout.isTTY)
     throw new UsageError(problem, `${ownFolder} To replace those grades, add --replace.`);
   printText(`${problem}\n`);
   if (!(await confirm('Replace those grades?')))
-    throw new UsageError('The grades stay as they were.', ownFolder);
+    throw new UsageError('No grades were changed.', ownFolder);
 }
 
 function tell(title: string, ids: readonly string[]): string {

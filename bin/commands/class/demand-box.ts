@@ -5,7 +5,7 @@ export async function demandBox(sandbox: 'required' | 'auto'): Promise<void> {
   const { strength, meaning, advice } = await sandboxReport();
   if (sandbox === 'auto' || strength === 'bubblewrap') return;
   throw new ClassInputError(
-    `A class is graded in a bubblewrap box. ${meaning}`,
-    `${advice ? `Either ${advice}; or accept` : 'Accept'} less protection with --sandbox auto. Then a submission can read what you can read.`,
+    `Grading a class requires the bubblewrap sandbox. ${meaning}`,
+    `${advice ? `Either ${advice}; or accept` : 'Accept'} weaker isolation with --sandbox auto, which lets a submission read any file that you can.`,
   );
 }

@@ -52,14 +52,14 @@ export function refuseIdleOptions(options: OutputOptions, offered: readonly Expo
     if (needsInto && into === undefined)
       throw new UsageError(
         `${flag} has no effect without --into.`,
-        `Name the table to fill in with --into FILE, or leave out ${flag}.`,
+        `Add --into FILE with the spreadsheet to fill in, or remove ${flag}.`,
       );
     if (formats.includes(formatOf(options)!)) continue;
     const given = format ? `with --format ${format}` : into ? 'with --into' : 'without --format';
     const others = formats.filter((one) => offered.includes(one)).join(', ');
     throw new UsageError(
       `${flag} has no effect ${given}.`,
-      `Leave it out, or use it with one of these formats: ${others}.`,
+      `Remove it, or use it with one of these formats: ${others}.`,
     );
   }
 }
@@ -76,32 +76,34 @@ export function prepareOutput({ format, into: path, to }: OutputOptions) {
   if (into?.bytes.length === 0)
     throw new UsageError(
       `${path} is empty.`,
-      `If you typed > ${path}, your shell has emptied it. Get the file again, and use --to.`,
+      `If you used > ${path}, your shell emptied the file. Get a fresh copy and use --to instead.`,
     );
   if (isWorkbook && (format ?? 'csv') !== 'csv')
     throw new UsageError(
-      `${path} is a workbook, but --format ${format} needs the CSV file of that system.`,
-      'To fill in the workbook, leave out --format.',
+      `${path} is a workbook, but --format ${format} needs that platform's CSV export.`,
+      'To fill in the workbook, remove --format.',
     );
   if (to === undefined && process.stdout.isTTY && (isWorkbook || isArchive(format)))
     throw new UsageError(
-      `${isWorkbook ? `${path} is a workbook` : `The format ${format} is a zip archive`}, which a terminal cannot show.`,
-      `Name a file for it: --to ${isWorkbook ? 'filled.xlsx' : 'feedback.zip'}`,
+      `${isWorkbook ? `${path} is a workbook` : `The ${format} format is a zip archive`}, which can't be printed to a terminal.`,
+      `Write it to a file instead: --to ${isWorkbook ? 'filled.xlsx' : 'feedback.zip'}`,
     );
   // A damaged workbook gets its own message when it is read.
   const isDamaged = !isWorkbook && /\.xlsx$/i.test(path ?? '');
   if (to !== path && !isDamaged && (isWorkbook ? /\.(?:csv|tsv|txt)$/i : /\.xlsx$/i).test(to ?? ''))
     throw new UsageError(
-      `${to} would not open, because the export is ${isWorkbook ? 'a' : 'no'} workbook.`,
-      isWorkbook ? 'Give --to a name with .xlsx.' : 'Give --to another ending, such as .csv.',
+      `${to} wouldn't open, because the export is ${isWorkbook ? 'a' : 'not a'} workbook.`,
+      isWorkbook
+        ? 'Use --to with a name ending in .xlsx.'
+        : 'Use --to with a different extension, such as .csv.',
     );
   const [from, target] = [path, to].map((name) =>
     /\.xl[st][xm]$/i.exec(name ?? '')?.[0].toLowerCase(),
   );
   if (isWorkbook && from && target && from !== target)
     throw new UsageError(
-      `Excel would not open ${to}, because ${path} is an ${from} file.`,
-      `Give --to a name with ${from}.`,
+      `Excel wouldn't open ${to}, because ${path} is an ${from} file.`,
+      `Use --to with a name ending in ${from}.`,
     );
   return into;
 }
@@ -115,8 +117,8 @@ export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Arr
     (isOwn ? writeFileAtomic.sync : writeFileSync)(to, data);
   } catch (error) {
     throw new ClassInputError(
-      `${to} cannot be written (${(error as NodeJS.ErrnoException).code}).`,
-      'Give --to the name of a file in a folder that exists. If the file is open in a spreadsheet, close it.',
+      `Can't write ${to} (${(error as NodeJS.ErrnoException).code}).`,
+      'Set --to to a file in an existing folder. If the file is open in a spreadsheet program, close it.',
     );
   }
 }

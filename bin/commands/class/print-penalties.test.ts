@@ -9,8 +9,8 @@ function makePenalties(count: number): Penalties {
     });
   const cost = { lost: 2, cost: '2 of 10 points (20%)', deadline: 'on Monday' };
   return {
-    late: make('By the time of a commit', 'On Wednesday').map((one) => ({ ...one, ...cost })),
-    zero: [...make('Nothing submitted'), ...make('Set by hand', 'Two\nlines')],
+    late: make('Based on a commit time', 'On Wednesday').map((one) => ({ ...one, ...cost })),
+    zero: [...make('Nothing submitted'), ...make('Set manually', 'Two\nlines')],
     ungraded: [],
   };
 }
@@ -29,6 +29,6 @@ it('keeps every reason and the counts in a large class, but not more lines', () 
   const lines = formatPenalties(makePenalties(300));
   expect(lines).toHaveLength(formatPenalties(makePenalties(11)).length);
   expect(lines.join('\n')).toMatch(
-    /\(300 learners\).*s0: lost.*s3 and 296 more.*s2 and 297 more.*Set by hand \(300\)/s,
+    /\(300 students\).*s0: lost.*s3 and 296 more.*s2 and 297 more.*Set manually \(300\)/s,
   );
 });

@@ -13,7 +13,7 @@ const maxDetailLength = 240;
 export function printPenalties(penalties: Penalties, page: string | null): void {
   const lines = formatPenalties(penalties);
   if (lines.length === 0) return;
-  const link = page && `\nAll details: ${pathToFileURL(page)}#penalties\n`;
+  const link = page && `\nFull details: ${pathToFileURL(page)}#penalties\n`;
   printWrapped(`${lines.join('\n')}\n${link ?? ''}`);
 }
 
@@ -26,8 +26,8 @@ export function formatPenalties({ late, zero, ungraded }: Penalties): string[] {
     return { ...one, detail: makeVisible(one.detail.replace(/\s+/g, ' '), maxDetailLength) };
   };
   return [
-    ...formatList('Lost points for lateness', lateness),
-    ...formatList('Got a zero', zero.map(shorten)),
+    ...formatList('Late penalties', lateness),
+    ...formatList('Scored zero', zero.map(shorten)),
     ...formatList('No grade', ungraded.map(shorten)),
   ];
 }
@@ -38,7 +38,7 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
   const isShort = penalties.length <= maxFullList;
   const groups = [...groupBy(penalties, ({ reason }) => reason)];
   return [
-    `\n${title} (${countNoun(learners, 'learner')}):`,
+    `\n${title} (${countNoun(learners, 'student')}):`,
     ...groups.flatMap(([reason, group]) => {
       const explained = group
         .filter(({ detail }) => detail !== '')

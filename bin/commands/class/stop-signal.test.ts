@@ -6,7 +6,7 @@ it('the first Ctrl+C says what it does, and leaves the next one to end the progr
   const before = process.listenerCount('SIGINT');
   const stop = listenForStop();
   process.emit('SIGINT');
-  expect(said).toHaveBeenCalledWith(expect.stringContaining('press Ctrl+C again'));
+  expect(said).toHaveBeenCalledWith(expect.stringContaining('Press Ctrl+C again'));
   said.mockRestore();
   expect(stop.signal.aborted).toBe(true);
   expect(process.listenerCount('SIGINT')).toBe(before);

@@ -6,7 +6,7 @@ export function listenForStop(): { readonly signal: AbortSignal; release(): void
   const interrupt = () => {
     // The next signal is not caught any more. It is needed where the database does not answer.
     process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
-    tellLine('Stopping after the gradings under way. To stop at once, press Ctrl+C again.');
+    tellLine('Stopping after the current jobs finish. Press Ctrl+C again to stop immediately.');
     stop.abort();
   };
   process.on('SIGINT', interrupt).on('SIGTERM', interrupt);

@@ -14,16 +14,16 @@ export async function tellChanges(course: CourseClass, isPreview: boolean): Prom
   const title = `${tellMoment(Date.now(), course.rules())}: ${countNoun(changes.length, 'grade')} ${verb}\n`;
   const name = isPreview ? 'changes-preview.txt' : 'changes.txt';
   const file = course.write(name, title + listText(changes));
-  if (changes.length === 0) printText(`\nNo grade ${verb}.\n`);
+  if (changes.length === 0) printText(`\nNo grades ${verb}.\n`);
   else {
     const more = changes.length - shown;
     printWrapped(
-      `\n${countNoun(changes.length, 'grade')} ${verb}:\n${listText(changes.slice(0, shown))}${more > 0 ? `  and ${more} more.\n` : ''}The whole list: ${file}\n`,
+      `\n${countNoun(changes.length, 'grade')} ${verb}:\n${listText(changes.slice(0, shown))}${more > 0 ? `  and ${more} more.\n` : ''}Full list: ${file}\n`,
     );
   }
   if (isPreview && changes.length > 0)
     printText(
-      'These changes do not count yet. To make them count, run the same command without --preview.\n',
+      "These changes haven't been applied. To apply them, run the same command without --preview.\n",
     );
 }
 

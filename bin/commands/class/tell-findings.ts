@@ -19,22 +19,22 @@ export function tellFindings(
   tell(
     'Could not be graded',
     notGraded,
-    'Settle these, then run the same command again. To give points by hand, also 0, use `class override`.',
+    'Fix these problems, then run the same command again. To set points manually (including 0), use `class override`.',
   );
   tell(
-    'Not matched with the roster',
+    'Not matched to the roster',
     notMatched,
-    'Write the name of the entry into the column "entry" of the right learner. Then run the same command again.',
+    'Put the entry\'s name in the right student\'s "entry" column, then run the same command again.',
   );
   tell(
-    'These are not in the roster, so each has a row of its own',
+    'Not in the roster, so each gets its own row',
     strangers,
     without.length > 0
-      ? 'If one is from a learner below, write the name of the entry into the column "entry" of the roster.'
+      ? 'If one of these belongs to a student listed below, put its name in that student\'s "entry" column in the roster.'
       : '',
   );
   tell(
-    'To leave one of these out, run the command again with its answer',
+    'To skip one of these, run the command again with the matching answer',
     ignorable
       .slice(0, maxAnswers)
       .map((names) => names.map((name) => `--answer ${quoteWord(`${name}=ignore`)}`).join(' ')),
@@ -42,8 +42,8 @@ export function tellFindings(
       ? `The other ${ignorable.length - maxAnswers} work the same way.`
       : '',
   );
-  tell('Without a submission', without);
-  tell('Good to know', notes);
+  tell('No submission', without);
+  tell('Notes', notes);
   tell(
     'Questions for you',
     questions.map(({ text, remedy }, at) =>

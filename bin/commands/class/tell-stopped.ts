@@ -16,13 +16,13 @@ export async function tellStopped(course: CourseClass, grades: Gradebook): Promi
         `${name === id ? id : `${name} (${id})`}, ${exercise}: ${cause}`,
     );
   tell(
-    'No points, because the tests could not run',
+    "No points because the tests couldn't run",
     lines.length > maxLines
       ? [
           ...lines.slice(0, maxLines),
-          `and ${lines.length - maxLines} more, listed on the class's page`,
+          `and ${lines.length - maxLines} more, listed in the class report`,
         ]
       : lines,
-    'These count as 0. To give points by hand, use `class mark` or `class override`.',
+    'These count as 0. To award points manually, use `class mark` or `class override`.',
   );
 }

@@ -38,11 +38,11 @@ export function askForGroups(
   if (members.length + sharing.length === 0) return [];
   const names = sharing.map((one) => `${nameLearner(one)} in "${one.person.group}"`);
   const sentences = [
-    'Are the groups of the roster teams that share one grade?',
+    "Are the roster's groups teams that share one grade?",
     members.length > 0 &&
-      `Members of ${nameSome(divided.map((group) => `"${group}"`))} handed in different work.`,
+      `Members of ${nameSome(divided.map((group) => `"${group}"`))} submitted different work.`,
     sharing.length > 0 &&
-      `These would get points only for another member's work: ${nameSome(names)}.`,
+      `These students would get points only for another member's work: ${nameSome(names)}.`,
   ];
   return [
     {
@@ -51,7 +51,7 @@ export function askForGroups(
       exercises,
       text: sentences.filter(Boolean).join(' '),
       remedy:
-        'If the groups are teams, run `class grade` again with `--groups teams`. If each learner works alone, as in a tutorial, use `--groups sections`. The class remembers your answer.',
+        'If the groups are teams, run `class grade` again with `--groups teams`. If each student works alone, as in a tutorial, use `--groups sections`. Your answer will be remembered.',
     },
   ];
 }

@@ -32,7 +32,7 @@ export function askForHistory({ learners }: Arrivals, assignment: Assignment): Q
       ],
       text: `When were the graded files last changed in git? Some histories are shallow, damaged or too long to search, so they can't show whether the work is older than a late commit: ${nameSome(unsure.map(({ name }) => name))}.`,
       remedy:
-        'Get the full history (in a shallow clone, run `git fetch --unshallow`), or write the time into the column "submitted" of the roster. Then run `class grade` again.',
+        'Get the full history (in a shallow clone, run `git fetch --unshallow`), or enter the time in the roster\'s "submitted" column. Then run `class grade` again.',
     },
   ];
 }

@@ -15,7 +15,7 @@ export function askForEarlyExtensions({ learners }: Arrivals, assignment: Assign
       about: 'unread',
       learners: early.map(({ person }) => person.id),
       exercises: assignment.exercises.map(({ exercise }) => exercise.id),
-      text: `These learners were late, but their extension ends before the deadline: ${nameSome(early.map(nameLearner))}.`,
+      text: `These students were late, but their extension ends before the deadline: ${nameSome(early.map(nameLearner))}.`,
       remedy: 'Correct or remove the date in the roster, then run `class grade` again.',
     },
   ];

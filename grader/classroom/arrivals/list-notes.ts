@@ -9,7 +9,7 @@ import { nameLearner } from './name-learner.ts';
 import { listUnsureTimes } from './settle-times.ts';
 
 const sectionsNote =
-  "The roster's groups look like sections, so each learner is graded alone. If they are teams, add `--groups teams`.";
+  "The roster's groups look like sections, so each student is graded individually. If they are teams, add `--groups teams`.";
 
 /** What is good to know of a class as a whole, a line each. */
 export function listNotes(arrivals: Arrivals, assignment: Assignment): string[] {
@@ -38,7 +38,7 @@ function tellUntouched(learners: readonly Arrival[], exercises: readonly string[
   });
   if (untouched.length === 0) return [];
   const names = nameSome(untouched.map(nameLearner));
-  return [`These handed in only stubs as the course gives them, which have no points: ${names}.`];
+  return [`These students submitted only unchanged stubs, which earn no points: ${names}.`];
 }
 
 /** The teacher has said that the groups are teams. */
@@ -46,16 +46,14 @@ function tellDivided({ learners, groups }: Arrivals, exercises: readonly string[
   const divided = groups === 'teams' ? listDivided(learners, exercises) : [];
   if (divided.length === 0) return [];
   return [
-    `Members of these teams handed in different work, and the newest file of each exercise counts for all: ${nameSome(divided)}.`,
+    `Members of these teams submitted different work, so the newest file for each exercise counts for the whole team: ${nameSome(divided)}.`,
   ];
 }
 
 function tellRecoded({ recoded }: Arrivals): string[] {
   if (recoded.length === 0) return [];
   const names = nameSome(recoded.map(({ name, encoding }) => `"${name}" (${encoding})`));
-  return [
-    `These names are not stored as UTF-8, so the course read them in another encoding: ${names}.`,
-  ];
+  return [`These names aren't stored as UTF-8, so they were read in another encoding: ${names}.`];
 }
 
 /** Where a due time is set, the teacher must hear of submissions whose time is unsure. */

@@ -51,7 +51,7 @@ function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly str
   const findOwners = hasRoster ? ownersByName(owners) : ownersOfCopy(owners);
   const strays = learners.filter(({ inRoster }) => !inRoster).flatMap(({ attempts }) => attempts);
   const remedy = (name: string, entry: string) =>
-    `If it is, put it into one folder with the learner's other work, and call that folder "${name}". If it is another learner's, rename it or name it in the column "entry" of the roster. Then run \`class grade\` again. To leave it out, add:\n  --answer ${quoteWord(`${entry}=ignore`)}`;
+    `If so, put it in one folder with the student's other work and name that folder "${name}". If it belongs to another student, rename it or put its name in the roster's "entry" column. Then run \`class grade\` again. To skip it, add:\n  --answer ${quoteWord(`${entry}=ignore`)}`;
   return strays.flatMap((stray) =>
     findOwners(stray).flatMap((owner): Question[] => {
       const isNew = (id: string) => {
@@ -61,7 +61,7 @@ function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly str
           owner.attempts.every((own) => contentOf(own, id, exercises) !== content)
         );
       };
-      const text = `Is "${nameAttempt(stray)}" another upload of ${nameLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`;
+      const text = `Is "${nameAttempt(stray)}" another upload from ${nameLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`;
       const { id } = owner.person;
       const open = exercises.filter(isNew);
       return open.length > 0
@@ -104,8 +104,8 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
       exercises: open,
       text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
       remedy: areNumbered(attempts)
-        ? `${tellHowToAnswer(numbers.subject, numbers.choices)}\nOr choose for one learner with \`class attempt LEARNER NUMBER --out FOLDER\`.`
-        : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or on the page of \`class mark\`.`,
+        ? `${tellHowToAnswer(numbers.subject, numbers.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
+        : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,
     },
   ];
 }
@@ -131,17 +131,16 @@ function askForTime(learner: Arrival): Question[] {
   if (marked.length === 0) return [];
   const { lateBy, time } = marked.at(-1)!;
   const least = learner.person.extension
-    ? 'no penalty counts, because of the extension'
-    : 'the least penalty counts';
+    ? 'the extension means that no penalty applies'
+    : 'the minimum penalty applies';
   return [
     {
       about: 'time',
       learners: [learner.person.id],
       exercises: [],
       attempts: marked.map(({ number }) => number!),
-      text: `When did ${nameLearner(learner)} hand in? The name "${lateBy}" says that the work was late, but not how late. Until you answer, ${time ? 'the time of the files counts' : least}.`,
-      remedy:
-        'Write the time into the column "submitted" of the roster, then run `class grade` again.',
+      text: `When did ${nameLearner(learner)} submit? The name "${lateBy}" shows that the work was late, but not how late. Until you answer, ${time ? 'the file times are used' : least}.`,
+      remedy: 'Enter the time in the roster\'s "submitted" column, then run `class grade` again.',
     },
   ];
 }

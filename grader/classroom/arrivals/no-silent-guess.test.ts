@@ -284,11 +284,11 @@ describe('points by hand for late work', () => {
 
   it('take the penalty', async () => {
     await course.override(given);
-    expect(await read()).toEqual([5.2, expect.stringContaining('penalty of 20 % is taken off')]);
+    expect(await read()).toEqual([5.2, expect.stringContaining('20% late penalty applies')]);
   });
 
   it('are final where the teacher says so', async () => {
     await course.override({ ...given, latePenalty: false });
-    expect(await read()).toEqual([6.5, expect.stringContaining('nothing is taken off')]);
+    expect(await read()).toEqual([6.5, expect.stringContaining('the penalty is waived for')]);
   });
 });

@@ -40,9 +40,9 @@ const zip =
 
 /** What somebody handed in, and what the teacher reads of it. */
 const lost: Readonly<Record<string, readonly [Make, RegExp]>> = {
-  'too-deep': [files(`${'d/'.repeat(13)}lease.ts`), /deeper than 12 folders/],
+  'too-deep': [files(`${'d/'.repeat(13)}lease.ts`), /more than 12 folders deep/],
   'other-exercise': [file('mvcc-store.ts', '1'), /only "mvcc-store.ts" for etcd\/mvcc-store/],
-  'empty-archive': [zip(), /there are no files in it/],
+  'empty-archive': [zip(), /it contains no files/],
   'archive-of-macos': [
     zip(['.DS_Store', 'x'], ['__MACOSX/._lease.ts', 'x']),
     /no TypeScript, only "__MACOSX/,
@@ -52,28 +52,28 @@ const lost: Readonly<Record<string, readonly [Make, RegExp]>> = {
       mkdirSync(path);
       return writeZip(join(path, 'a.zip'), {});
     },
-    /no files in it/,
+    /contains no files/,
   ],
-  icloud: [file('.lease.ts.icloud', 'x'), /only says where the file is/],
-  google: [file('lease.gdoc', '{}'), /only says where the file is/],
-  shortcut: [file('lease.ts.url', 'x'), /only says where the file is/],
+  icloud: [file('.lease.ts.icloud', 'x'), /only a pointer to the file/],
+  google: [file('lease.gdoc', '{}'), /only a pointer to the file/],
+  shortcut: [file('lease.ts.url', 'x'), /only a pointer to the file/],
   rar: [file('work.rar', 'x'), /pack it as \.zip/],
-  'text-file': [file('solution.txt', solution), /does not end with "\.ts"/],
-  'jsx-file': [file('lease.tsx', solution), /does not end with "\.ts"/],
-  'no-ending': [file('lease', solution), /does not end with "\.ts"/],
-  javascript: [file('lease.js', 'exports.Lessor = 1'), /does not end with "\.ts"/],
+  'text-file': [file('solution.txt', solution), /doesn't end in "\.ts"/],
+  'jsx-file': [file('lease.tsx', solution), /doesn't end in "\.ts"/],
+  'no-ending': [file('lease', solution), /doesn't end in "\.ts"/],
+  javascript: [file('lease.js', 'exports.Lessor = 1'), /doesn't end in "\.ts"/],
   document: [file('week.docx', 'x'), /no TypeScript, only "week.docx"/],
   picture: [file('IMG_1.HEIC', 'x'), /no TypeScript, only "IMG_1.HEIC"/],
-  'table-alone': [(path) => writeFileSync(`${path}.csv`, '1,2'), /neither a folder nor TypeScript/],
-  'link-alone': [(path) => symlinkSync(tmpdir(), path), /only a link to another place/],
+  'table-alone': [(path) => writeFileSync(`${path}.csv`, '1,2'), /isn't a folder, a TypeScript/],
+  'link-alone': [(path) => symlinkSync(tmpdir(), path), /only a link to another location/],
   'icloud-alone': [
     (path) => writeFileSync(path.replace(/([^/]+)$/, '.$1.zip.icloud'), 'x'),
-    /only says where/,
+    /only a pointer to/,
   ],
   'readme-alone': [file('README.md', 'see my mail'), /no TypeScript, only "README.md"/],
-  'no-bytes': [file('lease.ts', ''), /it is empty/],
-  'pdf-inside': [file('lease.ts', '%PDF-1.7'), /no TypeScript inside/],
-  'page-inside': [file('lease.ts', '<!DOCTYPE html><title>Log in</title>'), /no TypeScript inside/],
+  'no-bytes': [file('lease.ts', ''), /it's empty/],
+  'pdf-inside': [file('lease.ts', '%PDF-1.7'), /isn't TypeScript/],
+  'page-inside': [file('lease.ts', '<!DOCTYPE html><title>Log in</title>'), /isn't TypeScript/],
   'link-to-folder': [
     (path) => {
       mkdirSync(path);
@@ -142,7 +142,7 @@ const lost: Readonly<Record<string, readonly [Make, RegExp]>> = {
         archive[archive.indexOf(sign, 0, 'latin1') + at]! |= 1;
       writeFileSync(`${path}.zip`, archive);
     },
-    /it is encrypted/,
+    /it's encrypted/,
   ],
 };
 
@@ -200,7 +200,7 @@ it.each(Object.keys(fine))('what only looks odd is graded: %s', (id) => {
 
 it('a stub is graded, and named as what it is', () => {
   expect(standing('stub').status).toBe('waiting');
-  expect(findings.notes).toEqual([expect.stringMatching(/only stubs.*: stub\.$/)]);
+  expect(findings.notes).toEqual([expect.stringMatching(/only unchanged stubs.*: stub\.$/)]);
 });
 
 it('who handed in nothing has not submitted', () => {

@@ -6,7 +6,7 @@ import { compareNumbers, isSurelyNewer } from './upload-order.ts';
 /** The question about `ann_9.ts` and `ann_10.ts`: such numbers can count uploads, but also tasks or weeks. */
 export const numbers = {
   subject: 'numbers in names',
-  choices: { attempts: 'for all learners, the highest number is the newest upload' },
+  choices: { attempts: 'the highest number is the newest upload, for every student' },
 } as const;
 
 /** Whether the names of several attempts differ only in their numbers. */

@@ -46,7 +46,7 @@ function describeLearner(learner: Arrival, exercises: readonly string[], clocks:
       describeTime(attempt, clocks),
       ...listFiles(attempt, exercises),
     ]),
-    ...(attempts.length === 0 ? ['nothing was handed in'] : []),
+    ...(attempts.length === 0 ? ['nothing submitted'] : []),
   ];
   return [nameLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
 }
@@ -56,9 +56,11 @@ function describeTime(attempt: ReadAttempt, clocks: Clocks): string {
   const name = nameAttempt(attempt);
   if (time !== null) {
     const moment = tellMoment(time.ms, clocks);
-    return time.source === 'files' ? `${name}, files of ${moment}` : `${name}, handed in ${moment}`;
+    return time.source === 'files'
+      ? `${name}, files dated ${moment}`
+      : `${name}, submitted ${moment}`;
   }
-  if (late === undefined) return `${name}, handed in at an unknown time`;
+  if (late === undefined) return `${name}, submitted at an unknown time`;
   return `${name}, ${late ? 'marked late' : 'not marked late'}`;
 }
 
@@ -67,7 +69,7 @@ function listFiles(attempt: ReadAttempt, exercises: readonly string[]): string[]
     const file =
       'file' in found
         ? found.file
-        : { 'not-submitted': 'not handed in', 'not-gradable': 'not clear' }[found.missing];
+        : { 'not-submitted': 'not submitted', 'not-gradable': 'unclear' }[found.missing];
     return `  ${id}: ${file}`;
   });
 }

@@ -51,7 +51,7 @@ it('a day of copying costs nobody points, and everybody is told', async () => {
   const { lost, notes, remarks } = await enroll();
   expect(lost).toEqual([0, 0]);
   expect(notes).toEqual([
-    expect.stringMatching(/not known when these .*: ben\. Write.*"submitted"/),
+    expect.stringMatching(/Submission time unknown.*: ben\. Enter.*"submitted"/),
   ]);
   expect(remarks.filter((remark) => notes.includes(remark))).toEqual(notes);
 });
@@ -72,7 +72,7 @@ it('what the roster, a platform or an archive tells costs points; an archive alo
   ];
   const { lost, notes } = await enroll(...roster);
   expect(lost).toEqual([20, 10, 0, 20]);
-  expect(notes).toEqual([expect.stringMatching(/^Late only by the times of their files.*: dan\./)]);
+  expect(notes).toEqual([expect.stringMatching(/^Late based only on file times.*: dan\./)]);
 });
 
 it("a time that is removed from the roster isn't kept", async () => {
@@ -106,7 +106,7 @@ describe('in a class of a version that took the times of all files for those of 
     await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
     expect(await enroll()).toMatchObject({
       lost: [0, 20],
-      notes: [expect.stringMatching(/^Late only by the times of their files.*: ben\./)],
+      notes: [expect.stringMatching(/^Late based only on file times.*: ben\./)],
     });
     writeFiles(dir, { 'ben/lease.ts': '3' });
     expect((await enroll()).lost).toEqual([0, 0]);

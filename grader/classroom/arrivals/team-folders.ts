@@ -16,8 +16,8 @@ import type { Arrival, GroupMeaning } from './arrival.ts';
 export const teamFolderSubject = 'folders';
 
 const choices = {
-  teams: "the learners in a folder share its work, and each exercise's newest file counts",
-  ignore: 'each learner gets points only for their own entry',
+  teams: 'the students in a folder share its work, and the newest file for each exercise counts',
+  ignore: 'each student gets points only for their own entry',
 } as const;
 
 /** A folder of the download with the entries of several learners. */

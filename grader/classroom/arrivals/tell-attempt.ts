@@ -8,7 +8,7 @@ export function tellAttempt(attempt: ReadAttempt, exercises: readonly string[]):
   const { problem } = attempt.work;
   const missing = listMissing(attempt, exercises, 'not-gradable');
   if (missing.length === 0) return [];
-  if (problem !== null) return [`It cannot be read: ${problem}.`];
+  if (problem !== null) return [`It can't be read: ${problem}.`];
   return [...missing.flatMap((id) => tellExercise(attempt, id)), ...tellOthers(attempt, missing)];
 }
 
@@ -28,20 +28,22 @@ export function tellPassedOver(attempt: ReadAttempt, exercises: readonly string[
   return [
     ...exercises.flatMap((id) => {
       const files = found.passedOver.get(id);
-      return files ? [`${found.files.get(id)} was taken for ${id}, not ${listNames(files)}.`] : [];
+      return files
+        ? [`${found.files.get(id)} was used for ${id} instead of ${listNames(files)}.`]
+        : [];
     }),
     ...(others.length > 0 && missing.length > 0
-      ? [`The course does not grade ${listNames(others)}, and ${tellMissing(missing)}.`]
+      ? [`${listNames(others)} won't be graded, and ${tellMissing(missing)}.`]
       : []),
   ];
 }
 
 /** What there is in an attempt that holds nothing that counts. */
 export function tellInstead({ work, found }: ReadAttempt, exercises: readonly string[]): string {
-  if (found.files.size === 0) return `It has no TypeScript, only ${listNames(work.notes)}.`;
+  if (found.files.size === 0) return `It contains no TypeScript, only ${listNames(work.notes)}.`;
   const files = listNames([...found.files.values()]);
   const others = [...found.files.keys()].slice(0, shown).join(', ');
-  return `It has only ${files} for ${others}, which does not count here, and ${tellMissing(exercises)}.`;
+  return `It contains only ${files} for ${others}, which isn't part of this assignment, and ${tellMissing(exercises)}.`;
 }
 
 /** The exercises of which an attempt has no file to grade, in one of the two ways. */
@@ -59,15 +61,15 @@ export function listMissing(
 function tellExercise({ name, found, elsewhere }: ReadAttempt, id: string): string[] {
   const [files, unfit, branch] = [found.unclear.get(id), found.unfit.get(id), elsewhere.get(id)];
   if (branch === 'HEAD')
-    return [`${id} is in the last commit of the repository, but not among its files here.`];
+    return [`${id} is in the repository's last commit, but missing from its working tree.`];
   if (branch)
     return [
-      `${id} was written only on the branch "${branch}". Check that branch out, or merge it.`,
+      `The work on ${id} is only on the branch "${branch}". Check out that branch or merge it.`,
     ];
-  if (unfit) return [`"${unfit.path}" cannot be graded as ${id}: ${unfit.why}.`];
+  if (unfit) return [`"${unfit.path}" can't be graded as ${id}: ${unfit.why}.`];
   if (!files) return [];
   const several = files.every((file) => file.includes('/'))
-    ? ` If "${name}" holds the work of several learners, run the command with that folder.`
+    ? ` If "${name}" contains several students' work, run the command on that folder.`
     : '';
   return [`${id} could be ${listNames(files, 'or')}. Move the wrong ones elsewhere.${several}`];
 }
@@ -76,11 +78,11 @@ function tellExercise({ name, found, elsewhere }: ReadAttempt, id: string): stri
 function tellOthers({ work, found }: ReadAttempt, missing: readonly string[]): string[] {
   const named = work.notes.filter((note) => missing.some((id) => isNamedFor(note, id)));
   const others = [...work.others, ...named];
-  const unknown = `${listNames(found.others)} belongs to no exercise that the course knows, and ${tellMissing(missing)}. If it is that, give it the exercise's name: ${missing[0]}.ts.`;
+  const unknown = `${listNames(found.others)} doesn't match any known exercise, and ${tellMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
   const isAlone = work.files.size === 0 && work.leftOut.length === 0;
   const other = isAlone
-    ? `It has no TypeScript, only ${listNames(others)}.`
-    : `The course cannot grade ${listNames(others)}, and ${tellMissing(missing)}.`;
+    ? `It contains no TypeScript, only ${listNames(others)}.`
+    : `${listNames(others)} can't be graded, and ${tellMissing(missing)}.`;
   return [...(found.others.length > 0 ? [unknown] : []), ...(others.length > 0 ? [other] : [])];
 }
 

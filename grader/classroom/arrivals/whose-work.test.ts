@@ -168,7 +168,7 @@ describe('a download that looks like one entry', () => {
     await writeZip(join(dir, 'rest.zip'), { 'ada/lease.ts': 'A', 'Ben Brandt/lease.ts': 'B' });
     const { graded, reported } = await enroll();
     expect(graded).toBe('ada:? ben:? cleo:0 dev:D rest:?');
-    expect(reported.at(-1)).toContain('rest.zip may hold the work of several learners');
+    expect(reported.at(-1)).toContain("rest.zip may contain several students' work");
   });
 
   it('is opened without a roster if it is named for the assignment', async () => {

@@ -91,8 +91,10 @@ export class Answers {
     const unknown = forgotten.find((subject) => !subjects.map(fold).includes(fold(subject)));
     if (unknown !== undefined)
       throw new ClassInputError(
-        `The class remembers no answer for "${unknown}".`,
-        subjects.length > 0 ? `It has answers for ${quoteAll(subjects)}.` : 'Leave out --forget.',
+        `There is no saved answer for "${unknown}".`,
+        subjects.length > 0
+          ? `There are saved answers for ${quoteAll(subjects)}.`
+          : 'Remove --forget.',
       );
     const without = (gone: readonly string[]) =>
       subjects.filter((subject) => !gone.map(fold).includes(fold(subject)));
@@ -121,7 +123,7 @@ export class Answers {
       const [, , values] = withValues.exec(answer) ?? [];
       if (values !== undefined && !this.#matched.has(`${fold(subject)}=${answer}`))
         throw new ClassInputError(
-          `No learner has "${values}" in "${subject}".`,
+          `No student has "${values}" in "${subject}".`,
           'Copy the values from the question, and separate them with commas.',
         );
     }
@@ -131,10 +133,10 @@ export class Answers {
     const away = (other: string) => distance(fold(other), fold(subject));
     const asked = [...this.#asked.values()].sort((one, other) => away(one) - away(other));
     return new ClassInputError(
-      `The answer for "${subject}" has no effect, because the course has no question about it.`,
+      `The answer for "${subject}" has no effect, because there is no question about it.`,
       asked.length > 0
-        ? `Write the subject as the question shows it. The nearest: ${quoteAll(asked.slice(0, 3))}.`
-        : 'Leave out this --answer.',
+        ? `Spell the subject as it appears in the question. Closest matches: ${quoteAll(asked.slice(0, 3))}.`
+        : 'Remove this --answer.',
     );
   }
 }
@@ -153,7 +155,7 @@ function requireChoice<Meaning extends string>(
 ): Meaning {
   if (Object.hasOwn(choices, answer)) return answer as Meaning;
   throw new ClassInputError(
-    `"${answer}" is no answer for "${subject}".`,
+    `"${answer}" isn't a valid answer for "${subject}".`,
     tellHowToAnswer(subject, choices),
   );
 }
@@ -176,9 +178,10 @@ export function tellHowToAnswer(subject: string, choices: Choices): string {
     ([meaning, effect]) =>
       `  --answer ${quoteWord(makeVisible(`${subject}=${meaning}`))}  ${effect}`,
   );
-  return ['Run `class grade` again with one of these. The class remembers it.', ...lines].join(
-    '\n',
-  );
+  return [
+    'Run `class grade` again with one of these. Your answer will be remembered.',
+    ...lines,
+  ].join('\n');
 }
 
 function quoteAll(subjects: readonly string[]): string {

@@ -65,7 +65,7 @@ describe('an assignment', () => {
   });
 
   it.each([
-    ['not JSON', '{', /a\.json: is not JSON/],
+    ['not JSON', '{', /a\.json: invalid JSON/],
     ['an unknown exercise', { exercises: { 'etcd/wtach': 1 } }, /no exercise "etcd\/wtach"/],
     ['a misspelled field', { exercices: {} }, /exercices/],
     ['a due time without a zone', { due: '2026-11-30 23:59' }, /due is "2026-11-30 23:59"/],
@@ -75,7 +75,7 @@ describe('an assignment', () => {
       { late: { percentPerDay: 10 } },
       /late is set, but due is not/,
     ],
-    ['answer keys that are not there', { answerKeys: 'nowhere' }, /answerKeys names .*nowhere/],
+    ['answer keys that are not there', { answerKeys: 'nowhere' }, /answerKeys points to .*nowhere/],
     [
       'too many percent',
       { due: '2026-11-30T23:59Z', late: { percentPerDay: 200 } },
@@ -179,7 +179,9 @@ describe('a roster', () => {
     const read = (text: string) =>
       parseRoster(`id;submitted\nada;${text}\n`, 'r.csv', 'Europe/Berlin')[0]!.submittedMs;
     expect(read('01.12.2026 08:00')).toBe(Date.parse('2026-12-01T07:00:00Z'));
-    expect(() => read('01/12/2026 08:00')).toThrow(/line 2: submitted .* could be exchanged/);
+    expect(() => read('01/12/2026 08:00')).toThrow(
+      /line 2: submitted .* day and month are ambiguous/,
+    );
   });
 
   it.each([
@@ -196,12 +198,12 @@ describe('a roster', () => {
     ['a shortened id', 'id;name\n1,20E+05;Ada\n', /line 2: the id "1,20E\+05".*digits are lost/],
     ['an unclear excuse', 'id,excused\nada,perhaps\n', /line 2: excused is "perhaps"/],
     ['a zone that can be two', 'id,submitted\nada,2026-12-01 08:00 CST\n', /-06:00 or \+08:00/],
-    ['no learners', 'id,name\n', /no learners/],
-    ['no id column', 'name\nada\n', /no column "id", only name/],
+    ['no students', 'id,name\n', /no students/],
+    ['no id column', 'name\nada\n', /no "id" column, only name/],
     ['an empty id', 'id,name\n,ada\n', /line 2: the id is empty/],
-    ['an id twice', 'id\nada\nbob\nada\n', /line 4: the id "ada" is on line 2 already/],
+    ['an id twice', 'id\nada\nbob\nada\n', /line 4: the id "ada" already appears on line 2/],
     ['an extension in words', 'id,extension\nada,two days\n', /line 2: extension is "two days"/],
-    ['broken quotes', 'id,name\n1,"ada\n', /not CSV/],
+    ['broken quotes', 'id,name\n1,"ada\n', /isn't valid CSV/],
   ])('%s is refused', (_, text, message) => {
     expect(() => parseRoster(text, 'r.csv')).toThrow(ClassInputError);
     expect(() => parseRoster(text, 'r.csv')).toThrow(message);

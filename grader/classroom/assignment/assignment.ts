@@ -32,7 +32,7 @@ const AssignmentSchema = v.strictObject({
   exercises: v.optional(
     v.union(
       [v.array(v.string()), v.record(v.string(), amount)],
-      'write a list of exercises, or an object with points: {"etcd/mvcc-store": 10}',
+      'use a list of exercises, or an object with points: {"etcd/mvcc-store": 10}',
     ),
   ),
   /** Lessons and goals that belong to it. Learners see them, and they are never graded. */
@@ -112,10 +112,7 @@ export function parseAssignment(
   const keys = given.answerKeys && answerKeysFolder(given.answerKeys, path);
   const exercises = listCounting(given.exercises, catalog, path);
   if (given.late && !given.due)
-    throw new ClassInputError(
-      `${path}: late is set, but due is not.`,
-      'Set due, or leave out late.',
-    );
+    throw new ClassInputError(`${path}: late is set, but due is not.`, 'Set due, or remove late.');
   const timeZone = readTimeZone(given.timeZone, path);
   return {
     title: given.title,
@@ -138,8 +135,8 @@ function readTimeZone(name: string | undefined, path: string): string | null {
   if (name === undefined) return null;
   if (isTimeZone(name)) return name;
   throw new ClassInputError(
-    `${path}: timeZone is ${JSON.stringify(name)}, which is no time zone.`,
-    'Write it like Europe/Berlin or America/New_York.',
+    `${path}: timeZone is ${JSON.stringify(name)}, which isn't a known time zone.`,
+    'Use a name such as Europe/Berlin or America/New_York.',
   );
 }
 
@@ -167,7 +164,7 @@ function findExercise(id: string, catalog: readonly Exercise[], path: string): E
   const ids = catalog.map((exercise) => exercise.id);
   throw new ClassInputError(
     `${path}: there is no exercise "${id}".`,
-    `${askMeant(id, ids)}"npx course list" shows all exercises.`,
+    `${askMeant(id, ids)}Run "npx course list" to see all exercises.`,
   );
 }
 
@@ -175,8 +172,8 @@ function answerKeysFolder(folder: string, path: string): string {
   const dir = resolve(dirname(path), folder);
   if (existsSync(dir)) return dir;
   throw new ClassInputError(
-    `${path}: answerKeys names ${dir}, which is not there.`,
-    'Name a folder with <component>/<exercise>/suite.test.ts, relative to the assignment.',
+    `${path}: answerKeys points to ${dir}, which doesn't exist.`,
+    'Set it to a folder that contains <component>/<exercise>/suite.test.ts, relative to the assignment file.',
   );
 }
 

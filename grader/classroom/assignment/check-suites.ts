@@ -17,8 +17,8 @@ export async function checkSuites(
       // A suite of the course that does not load is our bug.
       if (ownKey === exercise.answerKey) throw error;
       throw new ClassInputError(
-        `Your own suite for ${exercise.id} does not load: ${reasonOf(error as Error)}`,
-        `Correct ${join(exercise.answerKey, secretFiles.suite)}, then run the same command again. Nothing was graded.`,
+        `Your custom suite for ${exercise.id} failed to load: ${reasonOf(error as Error)}`,
+        `Fix ${join(exercise.answerKey, secretFiles.suite)}, then run the same command again. Nothing was graded.`,
       );
     }
 }

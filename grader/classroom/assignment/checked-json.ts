@@ -48,8 +48,8 @@ function parseJson(text: string, path: string): unknown {
       .split('\n');
     const line = text.split('\n')[lines.length - 1]!.trim().slice(0, 100);
     throw new ClassInputError(
-      `${path}: is not JSON. ${line ? `The mistake is on line ${lines.length} or just before it: ${line}` : 'The file is empty.'}`,
-      'Put names and texts in straight double quotes ("), write commas between entries but not after the last one, and close each bracket. JSON has no comments.',
+      `${path}: invalid JSON. ${line ? `The error is on or just before line ${lines.length}: ${line}` : 'The file is empty.'}`,
+      'Put keys and strings in straight double quotes ("), separate entries with commas (none after the last one), and close every bracket. JSON doesn\'t allow comments.',
     );
   }
 }
@@ -86,11 +86,11 @@ function explain(root: Shape, issue: Issue, above: readonly string[]): [string, 
   const field = nameField(keys);
   if (isUnknownField(issue)) {
     const known = Object.keys(shapeAt(root, keys.slice(0, -1))?.entries ?? {});
-    const fix = `${askMeant(keys.at(-1)!, known)}The fields there are: ${known.join(', ')}.`;
+    const fix = `${askMeant(keys.at(-1)!, known)}Valid fields: ${known.join(', ')}.`;
     return [`${field} is not a known field`, fix];
   }
   if (issue.input === undefined)
-    return [`${field} is missing`, `Add it, with ${describe(shapeAt(root, keys))}.`];
+    return [`${field} is missing`, `Set it to ${describe(shapeAt(root, keys))}.`];
   return tellValue(root, keys, issue.input, hasOwnWords(issue) ? issue.message : undefined);
 }
 
@@ -98,7 +98,7 @@ function tellValue(
   root: Shape,
   keys: readonly string[],
   value: unknown,
-  fix = `write ${describe(shapeAt(root, keys))}`,
+  fix = `use ${describe(shapeAt(root, keys))}`,
 ): [string, fix: string] {
   const shown = JSON.stringify(value).replace(/(?<=^.{60}).+/, '…');
   return [
@@ -144,12 +144,13 @@ function describe(shape: Shape | undefined): string {
   if (shape?.type === 'number')
     return `a number${describeRange(limit('min_value'), limit('max_value'))}, without quotes`;
   if (shape?.type === 'string')
-    return `a text in double quotes${limit('min_length') ? ' that is not empty' : ''}`;
+    return `a ${limit('min_length') ? 'non-empty ' : ''}string in double quotes`;
   if (shape?.type === 'boolean') return 'true or false, without quotes';
   if (shape?.type === 'picklist') return shape.options!.map((one) => `"${one}"`).join(' or ');
-  if (shape?.item) return `a list in [ ], in which each entry is ${describe(shape.item)}`;
-  if (shape?.entries) return `fields in { }: ${Object.keys(shape.entries).join(', ')}`;
-  return 'a value as docs/teaching.md shows it';
+  if (shape?.item) return `a list in [ ] where each entry is ${describe(shape.item)}`;
+  if (shape?.entries)
+    return `an object in { } with these fields: ${Object.keys(shape.entries).join(', ')}`;
+  return 'a value as described in docs/teaching.md';
 }
 
 function describeRange(least: unknown, most: unknown): string {

@@ -7,8 +7,8 @@ import { parseWhen } from './when.ts';
 export function readId(text: string, where: string): string {
   if (/^\d(?:[.,]\d+)?e\+?\d+$/i.test(text))
     throw new ClassInputError(
-      `${where}: the id "${text}" is a number that a spreadsheet has shortened: its last digits are lost.`,
-      'In the spreadsheet, give the column the format Text, enter the ids again, and save.',
+      `${where}: the id "${text}" is a number that a spreadsheet has rounded, so its last digits are lost.`,
+      'In the spreadsheet, format the column as Text, re-enter the ids, and save.',
     );
   return (
     text
@@ -107,6 +107,6 @@ export function readExcused(text: string, where: string): boolean {
   if (no.test(text)) return false;
   throw new ClassInputError(
     `${where}: excused is ${JSON.stringify(text)}, which is neither yes nor no.`,
-    'Write yes, or leave the cell empty.',
+    'Enter yes, or leave the cell empty.',
   );
 }

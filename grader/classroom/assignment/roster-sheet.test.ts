@@ -133,7 +133,7 @@ describe('a workbook', () => {
 
   it('that is cut off is refused', async () => {
     const whole = await workbook({ A: [['id'], ['ann']] });
-    await expect(read(whole.subarray(0, 300))).rejects.toThrow('cannot be read as a workbook');
+    await expect(read(whole.subarray(0, 300))).rejects.toThrow(/Can't read .* as a workbook/);
   });
 });
 

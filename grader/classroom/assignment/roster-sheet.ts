@@ -31,12 +31,12 @@ function chooseSheet(sheets: readonly Sheet[], { path, sheet }: RosterFile): She
   if (lists.length === 1) return lists[0]!;
   if (lists.length === 0)
     throw new ClassInputError(
-      `${path} has no sheet with a column "id" and learners below it. Its sheets are ${nameAll(sheets)}.`,
-      'Write "id" above the column that tells learners apart.',
+      `${path} has no sheet that lists students under an "id" column. Its sheets are ${nameAll(sheets)}.`,
+      'Use "id" as the header of the column that identifies students.',
     );
   throw new ClassInputError(
-    `${path} has learners on several sheets: ${nameAll(lists)}.`,
-    `Choose one with --sheet "${lists[0]!.name}", or copy all learners into one sheet.`,
+    `${path} has students on several sheets: ${nameAll(lists)}.`,
+    `Choose one with --sheet "${lists[0]!.name}", or copy all students into one sheet.`,
   );
 }
 
@@ -45,7 +45,9 @@ function findNamed(sheets: readonly Sheet[], name: string, path: string): Sheet 
   if (found) return found;
   throw new ClassInputError(
     `${path} has no sheet "${name}".`,
-    sheets[0]?.name ? `Choose one of ${nameAll(sheets)}.` : 'It is a text file. Leave out --sheet.',
+    sheets[0]?.name
+      ? `Choose one of ${nameAll(sheets)}.`
+      : 'This is a text file, so remove --sheet.',
   );
 }
 

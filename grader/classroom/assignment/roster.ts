@@ -62,7 +62,7 @@ export function parseRoster(
   refuseUncalculatedIds(table, asides);
   const identity = chooseIdentity(table, rows);
   if (rows.length === 0)
-    throw new ClassInputError(`${path} has a header, but no learners.`, 'Export it again.');
+    throw new ClassInputError(`${path} has a header but no students.`, 'Export it again.');
   const scores = title === undefined ? [] : scoreColumns(table.header, title);
   const seen = new Map<string, number>();
   const readWorksheet = worksheetReader({ ...table, rows }, clockZone, dueMs);
@@ -74,12 +74,12 @@ export function parseRoster(
     if (id === '')
       throw new ClassInputError(
         `${where}: the id is empty in the row "${cells.filter(Boolean).join(', ')}".`,
-        `Fill in the column "${table.header[identity]}", or delete the row if it isn't a learner.`,
+        `Fill in the "${table.header[identity]}" column, or delete the row if it isn't a student.`,
       );
     if (seen.has(id))
       throw new ClassInputError(
-        `${where}: the id "${id}" is on line ${seen.get(id)} already.`,
-        'Keep one of the two.',
+        `${where}: the id "${id}" already appears on line ${seen.get(id)}.`,
+        'Keep only one of the two rows.',
       );
     seen.set(id, line);
     const excused = scores.some((index) => /^ex$/i.test(cells[index]!));
@@ -187,8 +187,8 @@ function chooseIdentity({ header, path }: RosterTable, rows: readonly TableRow[]
   const found = identities.map((kind) => findColumn(header, kind)).filter((index) => index >= 0);
   if (found.length === 0)
     throw new ClassInputError(
-      `${path} has no column "id", only ${header.join(', ')}.`,
-      `Write "id" above the column that tells learners apart. Other known columns are ${columns.slice(1).join(', ')}.`,
+      `${path} has no "id" column, only ${header.join(', ')}.`,
+      `Use "id" as the header of the column that identifies students. Other recognized columns are ${columns.slice(1).join(', ')}.`,
     );
   if (kindOfColumn(header[found[0]!]!) === 'id') return found[0]!;
   return found.find((index) => rows.every(({ cells }) => cells[index] !== '')) ?? found[0]!;
@@ -207,8 +207,8 @@ function refuseMisspelled({ header, path }: RosterTable, answers: Answers): void
     );
     if (meant)
       throw new ClassInputError(
-        `${path} has a column "${name}", which is not known. Did you mean "${meant}"?`,
-        `Rename the column to "${meant}", or to something else if it is not meant.`,
+        `${path} has an unrecognized column "${name}". Did you mean "${meant}"?`,
+        `If so, rename the column to "${meant}". If not, give it a clearly different name.`,
       );
   }
 }

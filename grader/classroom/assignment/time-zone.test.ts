@@ -17,7 +17,7 @@ describe('a time without an offset', () => {
   });
 
   it('is refused where no time zone is known, and one with an offset means itself', () => {
-    expect(() => parseWhen('2026-11-30T23:59', 'due')).toThrow(/does not say in which time zone/);
+    expect(() => parseWhen('2026-11-30T23:59', 'due')).toThrow(/has no time zone/);
     expect(iso(parseWhen('2026-11-30T23:59+05:00', 'due', zone))).toBe('2026-11-30T18:59');
     expect(() => parseWhen('30.11.2026', 'due', zone)).toThrow(/is not a date with a time/);
   });

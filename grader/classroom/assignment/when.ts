@@ -3,7 +3,7 @@ import { momentOf, offsetOf } from './time-zone.ts';
 import { findDate } from './written-date.ts';
 import { zones } from './zone-letters.ts';
 
-const example = 'Write it like 2026-11-30T23:59:00+01:00.';
+const example = 'Use a format like 2026-11-30T23:59:00+01:00.';
 
 /**
  * Parses a date and time into ms since 1970, and never guesses. A time without an offset is in `timeZone`. Throws ClassInputError,
@@ -15,16 +15,16 @@ export function parseWhen(text: string, what: string, timeZone: string | null = 
     new ClassInputError(`${what} is ${JSON.stringify(text)}, ${reason}.`, remedy);
   const date = findDate(text);
   if (!date || date.timeMs === null) throw invalid('which is not a date with a time of day');
-  if (date.days.length > 1) throw invalid('where day and month could be exchanged');
+  if (date.days.length > 1) throw invalid('where the day and month are ambiguous');
   const wallMs = date.days[0]! + date.timeMs;
   const offsets = offsetOf(date.zone) === null ? (zones[date.zone]?.split(' ') ?? []) : [date.zone];
   if (offsets.length === 1) return momentOf(wallMs, offsets[0]!);
   const localMs = timeZone === null ? null : momentOf(wallMs, timeZone);
   if (offsets.length > 1 && !offsets.some((offset) => momentOf(wallMs, offset) === localMs))
-    throw invalid(`whose time zone can be ${offsets.join(' or ')}`);
+    throw invalid(`whose time zone could be ${offsets.join(' or ')}`);
   if (localMs !== null) return localMs;
   throw invalid(
-    'which does not say in which time zone',
-    'Write it like 2026-11-30T23:59:00+01:00, or set "timeZone": "Europe/Berlin" in the assignment.',
+    'which has no time zone',
+    'Use a format like 2026-11-30T23:59:00+01:00, or set "timeZone": "Europe/Berlin" in the assignment.',
   );
 }

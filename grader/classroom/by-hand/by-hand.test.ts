@@ -44,18 +44,18 @@ describe('points by hand', () => {
 
   it('of more than there are need a word that bonus is meant', async () => {
     await expect(course.override({ ...given, points: 700 })).rejects.toThrow(
-      /700 points are more than/,
+      /700 points is more than/,
     );
     await expect(course.override({ ...given, group: 'Score', points: 21 })).rejects.toThrow(
-      /counts: 20/,
+      /is worth: 20/,
     );
     await course.override({ ...given, points: 12, bonus: true });
     expect((await cellOf('ada')).points).toBe(12);
   });
 
   it.each([
-    ['an unknown group', { ...given, group: 'Scores', points: 1 }, /no group of tests "Scores"/],
-    ['an unknown learner', { ...given, learner: 'adda', points: 1 }, /no learner "adda"/],
+    ['an unknown group', { ...given, group: 'Scores', points: 1 }, /no test group "Scores"/],
+    ['an unknown learner', { ...given, learner: 'adda', points: 1 }, /no student "adda"/],
     ['an unknown exercise', { ...given, exercise: 'taints', points: 1 }, /no exercise "taints"/],
   ])('for %s are refused', async (_, wrong, message) => {
     await expect(course.override(wrong)).rejects.toThrow(message);

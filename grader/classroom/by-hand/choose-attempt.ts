@@ -21,7 +21,7 @@ export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): 
     throw new ClassInputError(
       `${learner} has no attempt ${attempt}.`,
       made.length === 0
-        ? 'Nothing was handed in.'
+        ? 'Nothing was submitted.'
         : `The attempts are ${made.join(', ')}, oldest first.`,
     );
   await course.store.book.byHand.decide(

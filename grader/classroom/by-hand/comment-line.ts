@@ -22,14 +22,14 @@ export async function commentLine(course: OpenedClass, given: GivenComment): Pro
   if (job === null)
     throw new ClassInputError(
       `${learner} has no file for ${exercise}.`,
-      'Only a file that was handed in can be commented.',
+      'You can only comment on a file that was submitted.',
     );
   const lines = linesOf(await course.readHandedIn(job));
   const code = lines[line - 1];
   if (code === undefined)
     throw new ClassInputError(
-      `The file has no line ${line}: it ends with line ${lines.length}.`,
-      'Count from 1, as an editor does.',
+      `The file has no line ${line}: it ends at line ${lines.length}.`,
+      'Line numbers start at 1, as in an editor.',
     );
   await course.store.book.byHand.comment({ ...given, learner: id, job }, given.since);
   return code;

@@ -44,13 +44,13 @@ function parseExtension(text: string, rules: GradingRules): Extension {
   const dueMs = extension && dueFor(rules.dueMs, extension, rules.timeZone)!;
   if (dueMs === null || Number.isNaN(new Date(dueMs).getTime()))
     throw new ClassInputError(
-      `The extension is ${JSON.stringify(text)}. Write it like 48h, 2d, 2026-12-04 or 2026-12-04T18:00+01:00.`,
-      'Hours and days count from the deadline. To take an extension back, give none.',
+      `${JSON.stringify(text)} isn't a valid extension. Use a value like 48h, 2d, 2026-12-04 or 2026-12-04T18:00+01:00.`,
+      'Hours and days are added to the deadline. To remove an extension, use none.',
     );
   if ('untilMs' in extension! && dueMs === rules.dueMs)
     throw new ClassInputError(
       `${text} is not after the deadline, which is ${tellMoment(rules.dueMs, rules)}.`,
-      'Give a later date, or hours or days such as 48h or 2d.',
+      'Use a later date, or a duration such as 48h or 2d.',
     );
   return extension!;
 }

@@ -35,7 +35,7 @@ export async function findCell(
   if (!known.includes(exercise))
     throw new ClassInputError(
       `The class has no exercise "${exercise}".`,
-      `It has: ${known.join(', ')}.`,
+      `Its exercises are: ${known.join(', ')}.`,
     );
   const { rows, questions } = await course.gradebook();
   const row = await findRow(course, learner, rows);

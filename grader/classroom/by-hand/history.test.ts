@@ -44,7 +44,7 @@ it('tells who changed a grade and when, and a reason that was typed in parts onl
     '2 Jan 2040, 03:04 UTC Kim set the points to 5: Good',
     '2 Jan 2040, 03:04 UTC Lee set the points to 5: Fine',
     '2 Jan 2040, 03:04 UTC Lee set the points from 5 to 7: Fine',
-    '2 Jan 2040, 03:05 UTC Kim took back the points by hand (7)',
+    '2 Jan 2040, 03:05 UTC Kim removed the override of the points (7)',
   ]);
 });
 
@@ -52,7 +52,7 @@ it('lists the changes of an older version, which recorded no name', async () => 
   expect((await run('history')).out).toMatch(
     /^\d+ \w+ \d{4}, .* UTC {2}name not recorded\n.*set the points/,
   );
-  expect((await run('history', 'nobody')).err).toContain('no learner "nobody"');
+  expect((await run('history', 'nobody')).err).toContain('no student "nobody"');
 });
 
 it('shows a comment on the whole as text on the learner’s page, until it is taken back', async () => {

@@ -71,17 +71,19 @@ function isContinued(change: Change, next: Change | undefined): boolean {
 function tellOverride({ group, points, beforeLateness }: Override, was?: Override): string {
   const what = group ? `the points for "${group}"` : 'the points';
   const from = was?.points ?? null;
-  if (points === null) return `took back ${what} by hand${from === null ? '' : ` (${from})`}`;
+  if (points === null) return `removed the override of ${what}${from === null ? '' : ` (${from})`}`;
   const final = group || beforeLateness ? '' : ', with no late penalty';
   return `set ${what} ${from === null || from === points ? '' : `from ${from} `}to ${points}${final}`;
 }
 
 function tellDecision(change: Decision | ExtensionByHand): string {
   if ('extension' in change) {
-    if (change.extension === null) return 'took back the extension';
-    return `gave an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;
+    if (change.extension === null) return 'removed the extension';
+    return `granted an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;
   }
   const { about, value } = change;
-  if (about === 'excused') return value ? 'excused the learner' : 'gave a grade again';
-  return value === null ? 'left the attempt to the assignment' : `chose attempt ${value}`;
+  if (about === 'excused') return value ? 'excused the student' : 'restored the grade';
+  return value === null
+    ? "went back to the assignment's rule for attempts"
+    : `chose attempt ${value}`;
 }

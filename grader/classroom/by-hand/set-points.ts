@@ -35,13 +35,13 @@ export async function setPoints(course: OpenedClass, given: GivenPoints): Promis
   const [unit, full] = given.unit === 'percent' ? ['%', '100%'] : ['points', most];
   if (points !== null && points > most && !given.bonus)
     throw new ClassInputError(
-      `${given.points} ${unit} are more than ${what} counts: ${most}.`,
-      `Give a number up to ${full}, or add --bonus if you mean more than full points.`,
+      `${given.points} ${unit} is more than ${what} is worth: ${most}.`,
+      `Use a number up to ${full}, or add --bonus to award more than full points.`,
     );
   if (group !== null && !latePenalty)
     throw new ClassInputError(
-      `The late penalty is taken off the whole of ${exercise}, not off one group of its tests.`,
-      'Leave out --group, and give the points for the whole exercise.',
+      `The late penalty applies to all of ${exercise}, not to a single test group.`,
+      'Remove --group and set the points for the whole exercise.',
     );
   await course.store.book.byHand.override(
     { learner: id, exercise, group, points, reason, beforeLateness: latePenalty },
@@ -76,7 +76,7 @@ function findGroup(course: OpenedClass, exercise: string, name: string): string 
   if (step?.length === 1) return step[0]!;
   const known = Object.entries(points).map(([group, worth]) => `"${group}" (${worth})`);
   throw new ClassInputError(
-    `${exercise} has no group of tests "${name}".`,
-    `It has: ${known.join(', ')}.`,
+    `${exercise} has no test group "${name}".`,
+    `Its groups are: ${known.join(', ')}.`,
   );
 }

@@ -43,7 +43,7 @@ it('Gradescope gets the score that the gradebook has, also 0 with the reason, an
       isGraded(row) ? row.total : undefined,
       isGraded(row),
     ]);
-    if (row.total === 0) expect(output).toMatch(/Nothing was handed in|could not/);
+    if (row.total === 0) expect(output).toMatch(/Nothing was submitted|could not|couldn't/);
     // Without lateness and points by hand, the tests make the score.
     const sum = tests.reduce((all: number, test: { score?: number }) => all + (test.score ?? 0), 0);
     if (score !== undefined && row.percentOff === 0) expect(sum).toBeCloseTo(score, 1);
@@ -116,7 +116,7 @@ it('who may have handed in under another name gets no 0, unless told to', async 
   const left = await course.exportAs('moodle', {});
   expect(left.data).not.toMatch(/^dan,/m);
   expect(left).toMatchObject({ complete: false });
-  expect(left.remarks.join()).toMatch(/Nothing was found from these.*: dan\./);
+  expect(left.remarks.join()).toMatch(/no work was found for them.*: dan\./);
   const zeros = await course.exportAs('moodle', { zeros: true });
   expect(zeros.data).toMatch(/^dan,.*,0,/m);
   expect(zeros).toMatchObject({ complete: true, remarks: [] });

@@ -47,7 +47,9 @@ it('the comment on the whole is in the exports, as text', () => {
   const [row] = parse<{ comment: string }>(gradebookCsv(told).data as string, { columns: true });
   expect(row!.comment).toBe(`'${comment}`);
   expect(JSON.parse(gradebookJson(told).data as string).learners[0].comment).toBe(comment);
-  expect(moodleImport(told).data).toContain('teacher: =1+1 <br>&lt;b&gt;Good&lt;/b&gt; <br>Watch');
+  expect(moodleImport(told).data).toContain(
+    'teacher’s comments: =1+1 <br>&lt;b&gt;Good&lt;/b&gt; <br>Watch',
+  );
 });
 
 it('JSON says what could not be graded and what is known', () => {

@@ -70,8 +70,8 @@ async function exportGrades(
     case 'canvas':
       if (options.into) return fillCanvas(grades, await filledFile(course, options));
       throw new ClassInputError(
-        'Canvas takes only its own gradebook back.',
-        'Give the export of your course: --into grades.csv',
+        'Canvas can only import a gradebook that it exported.',
+        "Pass your course's gradebook export: --into grades.csv",
       );
     case 'moodle':
       if (options.into)
@@ -155,5 +155,5 @@ async function oneRow(
   options: ExportOptions,
 ): Promise<GradebookRow> {
   if (options.learner !== undefined) return (await chooseRows(course, grades, options))[0]!;
-  throw new ClassInputError('This format is for one learner.', 'Name one: --learner ID');
+  throw new ClassInputError('This format covers a single student.', 'Choose one: --learner ID');
 }

@@ -22,12 +22,12 @@ export function exportedWithout(
   const left = [
     ...(rest.length > 0
       ? [
-          `Handed in, but not graded, so left out: ${idsOf(rest)}. Grade them (class grade), set their points by hand (class override), or give --zeros to count it as 0.`,
+          `Left out because their work was submitted but not graded: ${idsOf(rest)}. Grade it (class grade), set their points manually (class override), or add --zeros to count it as 0.`,
         ]
       : []),
     ...(unmatched.length > 0
       ? [
-          `Nothing was found from these, so they are left out: ${idsOf(unmatched)}. Work that the roster does not know can be theirs: class grade lists it and says what to do. If they handed in nothing, give --zeros to count it as 0.`,
+          `Left out because no work was found for them: ${idsOf(unmatched)}. A submission that wasn't matched to the roster may be theirs; class grade lists those and explains what to do. If they submitted nothing, add --zeros to count it as 0.`,
         ]
       : []),
   ];

@@ -55,21 +55,21 @@ it('a changed grade is told with its reasons', () => {
       name: 'Ada',
       before: '6 of 10',
       after: '8 of 10',
-      because: ['etcd/watch: 6 of 10 -> 8 of 10, because another file counts'],
+      because: ['etcd/watch: 6 of 10 -> 8 of 10, because a different file counts'],
     },
   ]);
   expect(because(facts('c', 8))[0]!.because[0]).toMatch(
-    /because its tests changed, and the course has another version$/,
+    /because its tests changed, and the course version changed$/,
   );
 });
 
 it.each([
-  ['a rule', facts('a', 6), { exercises: [{ ...rules.exercises[0]!, points: 20 }] }, /counts 20/],
+  ['a rule', facts('a', 6), { exercises: [{ ...rules.exercises[0]!, points: 20 }] }, /worth 20/],
   [
     'the teacher',
     { ...facts('a', 6), overrides: [{ ...work('a'), points: 9, reason: 'r', atMs: 1 }] },
     {},
-    /points were set by hand/,
+    /points were set manually/,
   ],
   ['an excuse', { ...facts('a', 6), learners: [{ ...ada, excused: true }] }, {}, /^excused$/],
   ['a file that is gone', { ...facts('a', 6), works: [] }, {}, /no longer in the folder/],
@@ -115,7 +115,7 @@ describe('a changed late penalty', () => {
       {},
       { dueMs: 2 * day },
     ],
-    ['the late rule changed', {}, { late: null }],
+    ['the late policy changed', {}, { late: null }],
   ])('says that %s', (cause, changed, rule) => {
     const [change] = listChanges(
       gradebook({ ...rules, ...due }, late),
@@ -123,7 +123,7 @@ describe('a changed late penalty', () => {
       () => jobs.a,
     );
     expect(change!.because).toEqual([
-      `etcd/watch: 8 of 10 -> 10 of 10, because ${cause}, so 0 % instead of 20 % are taken off for lateness`,
+      `etcd/watch: 8 of 10 -> 10 of 10, because ${cause}, so the late penalty is 0% instead of 20%`,
     ]);
   });
 });
@@ -133,7 +133,7 @@ it.each<[string, Partial<StoredLearner>]>([
   ['the submission changed from "ada" to "ada.zip"', { entry: '/in/ada.zip' }],
 ])('a change of work says that %s', (cause, changed) => {
   const [change] = because({ ...facts('b', 8), learners: [{ ...ada, ...changed }] });
-  expect(change!.because[0]).toContain(`because ${cause}, and another file counts`);
+  expect(change!.because[0]).toContain(`because ${cause}, and a different file counts`);
 });
 
 it('an excuse names its source', () => {

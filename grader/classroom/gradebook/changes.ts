@@ -49,7 +49,7 @@ export function listChangedJobs(before: Gradebook, after: Gradebook): string[] {
 function tellTotal({ excused, undecided, total }: GradebookRow, of: number): string {
   if (excused) return 'excused';
   if (undecided === 0) return `${total} of ${of}`;
-  return undecided === of ? 'not decided' : `${total} of ${of}, not all decided`;
+  return undecided === of ? 'pending' : `${total} of ${of}, some points pending`;
 }
 
 /** A learner's row with the rules by which it was computed. */
@@ -80,7 +80,7 @@ function compareRows(
     ...gone.map(({ exercise }) => `${exercise} no longer counts`),
     ...now.cells.flatMap((cell) => {
       const earlier = old.get(cell.exercise);
-      if (!earlier) return `${cell.exercise} counts now: ${tellCell(cell)}`;
+      if (!earlier) return `${cell.exercise} now counts: ${tellCell(cell)}`;
       if (tellCell(earlier) === tellCell(cell)) return [];
       const why = listReasons({ ...before, cell: earlier }, { ...after, cell }, factsOf);
       return `${cell.exercise}: ${tellCell(earlier)} -> ${tellCell(cell)}, because ${why.join(', and ')}`;
@@ -90,7 +90,7 @@ function compareRows(
 
 /** Points, or why there are none; that a passed exercise is a failed one now shows in them. */
 function tellCell({ status, points, of, override, held, open }: Cell): string {
-  if (held || open) return 'not decided';
+  if (held || open) return 'pending';
   if (override === null && status === 'not-gradable') return 'could not be graded';
   if (override === null && status === 'waiting') return 'not graded yet';
   return `${points} of ${of}`;
@@ -100,13 +100,13 @@ function listReasons(was: CellState, now: CellState, factsOf: (job: string) => J
   const [before, after] = [was.cell, now.cell];
   const byHand = ({ override, groups }: Cell) => JSON.stringify([override, groups]);
   const reasons = [
-    byHand(before) !== byHand(after) && 'points were set by hand',
-    before.held !== after.held && (after.held ? 'there is a question' : 'a question is settled'),
+    byHand(before) !== byHand(after) && 'points were set manually',
+    before.held !== after.held && (after.held ? 'a question is open' : 'a question was answered'),
     before.open !== after.open &&
       (after.open
         ? "an entry that isn't in the roster may be theirs"
-        : 'no unmatched entry can be theirs'),
-    before.of !== after.of && `it counts ${after.of} points instead of ${before.of}`,
+        : 'no unmatched entry could be theirs'),
+    before.of !== after.of && `it's worth ${after.of} points instead of ${before.of}`,
     before.count !== after.count &&
       `${after.count ?? 'tests'} count instead of ${before.count ?? 'tests'}`,
     ...(before.job !== after.job ? listSubmissionChanges(was, now) : []),
@@ -115,9 +115,7 @@ function listReasons(was: CellState, now: CellState, factsOf: (job: string) => J
   ].filter((reason) => reason !== false);
   if (reasons.length > 0) return reasons;
   return [
-    after.job === null
-      ? 'what was handed in is matched or read in another way'
-      : 'it was graded again',
+    after.job === null ? 'the submission was matched or read differently' : 'it was regraded',
   ];
 }
 
@@ -155,9 +153,9 @@ function listLatenessChanges(before: CellState, after: CellState): string[] {
           row.learner.extension ? formatDeadline(row, rules) : 'none',
         )
       : [],
-    differs(({ rules }) => rules.late) ? ['the late rule changed'] : [],
+    differs(({ rules }) => rules.late) ? ['the late policy changed'] : [],
   ].flat();
-  const effect = `${after.cell.percentOff} % instead of ${before.cell.percentOff} % are taken off for lateness`;
+  const effect = `the late penalty is ${after.cell.percentOff}% instead of ${before.cell.percentOff}%`;
   return [causes.length > 0 ? `${causes.join(', and ')}, so ${effect}` : effect];
 }
 

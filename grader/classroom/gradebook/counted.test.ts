@@ -73,7 +73,7 @@ it('a changed count gives other points without a new grading, and says why', asy
   ]);
   await grade({ count: 'exercises' });
   expect(await cell()).toMatchObject({ points: 0 });
-  expect(await feedback()).toContain('An exercise gives points only when it is passed.');
+  expect(await feedback()).toContain('An exercise earns points only when it passes.');
 });
 
 it('the best attempt is the one with most whole steps', async () => {
@@ -97,7 +97,7 @@ it('lateness is taken off the steps, and the exports add up', async () => {
 
 it('the feedback says why a step gives nothing, until points by hand make it whole', async () => {
   await grade({ count: 'steps' }, '+ ++- +');
-  expect(await feedback()).toContain('Step 1 (First): 1 of its 4 tests does not pass.');
+  expect(await feedback()).toContain('Step 1 (First): 1 of its 4 tests doesn&#39;t pass.');
   expect(await feedback()).toContain('>0 of 2<');
   await course.override({ learner: 'ada', exercise, group: 'B', points: 30, reason: 'our fault' });
   expect(await cell()).toMatchObject({ points: 10 });
@@ -109,11 +109,11 @@ it('all that is read has the scale of the assignment, and a group is stored on i
   await grade({}, '+ ++- +');
   await course.override({ learner: 'ada', exercise, group: 'B', points: 15, reason: 'talk' });
   expect(await cell()).toMatchObject({ points: 8.5, groups: [{ points: 15 }] });
-  expect(await feedback()).toContain('B: set by hand to 1.5 of 3: talk.');
+  expect(await feedback()).toContain('B: manually set to 1.5 of 3: talk.');
   const read = (file: string) => readFileSync(join(root, 'out', file), 'utf8');
   expect(read('feedback/ada.md')).toMatch(/9 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
-  expect(read('index.html')).toContain('B: Set by hand to 1.5: talk');
-  expect((await course.exportAs('csv', {})).data).toContain('B: Set by hand to 1.5: talk');
+  expect(read('index.html')).toContain('B: Manually set to 1.5: talk');
+  expect((await course.exportAs('csv', {})).data).toContain('B: Manually set to 1.5: talk');
   expect(await viewWork(course, 'ada', exercise)).toMatchObject({
     groups: [{ worth: 2 }, { earned: 2, worth: 3, override: { points: 1.5 } }, { worth: 5 }],
     history: [{ text: 'set the points for "B" to 1.5: talk' }],
@@ -145,7 +145,7 @@ it('a new reason on the marking page leaves the points of a group as they were s
 it('the feedback says why a group gives nothing although most of its tests pass', async () => {
   await grade({}, '+ -++ +');
   expect(await cell()).toMatchObject({ points: 7 });
-  expect(await feedback()).toContain('B&quot; gives points only when its first test passes.');
+  expect(await feedback()).toContain('B&quot; earns points only when its first test passes.');
 });
 
 it('each exercise has 100 points of its own, from which the pages convert', () => {

@@ -137,7 +137,7 @@ export function gradebook(rules: GradingRules, facts: GradebookFacts): Gradebook
 }
 
 function nameMarker({ author }: Pick<Decision, 'author'>): string {
-  return author ? `${author}, by hand` : 'hand';
+  return author ? `${author}, manually` : 'a teacher';
 }
 
 /** A learner whom an extension by hand has made punctual is no longer told of as late. */

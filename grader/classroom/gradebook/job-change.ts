@@ -15,14 +15,14 @@ export function tellJobChange(
 ): string {
   if (after.job === null)
     return after.status === 'not-gradable'
-      ? 'what was handed in cannot be read'
+      ? "the submission can't be read"
       : 'its file is no longer in the folder (leave older downloads there to keep it)';
-  if (before.job === null) return 'a file for it is there now';
+  if (before.job === null) return 'there is now a file for it';
   const [old, now] = [factsOf(before.job), factsOf(after.job)];
   const reasons = [
-    old.submission !== now.submission && 'another file counts',
+    old.submission !== now.submission && 'a different file counts',
     old.suite !== now.suite && 'its tests changed',
-    old.version !== now.version && 'the course has another version',
+    old.version !== now.version && 'the course version changed',
   ].filter((reason) => reason !== false);
   // A file can import others of the submission.
   return reasons.join(', and ') || 'a file that it imports changed';

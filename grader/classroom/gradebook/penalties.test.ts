@@ -100,10 +100,10 @@ it('says why a learner got a zero', async () => {
   expect((await list()).zero).toEqual({
     closed: expect.stringMatching(/^Too late to earn points \| 20 Nov 2020.*; due 10 Nov 2020/),
     nothing: 'Nothing submitted | ',
-    stub: 'Untouched stub | ',
-    wrong: 'No test that earns points passes | ',
-    broken: expect.stringMatching(/^The tests could not run \| The file has a syntax error/),
-    manual: 'Set by hand | <copied>',
+    stub: 'Unchanged stub | ',
+    wrong: 'No scoring test passes | ',
+    broken: expect.stringMatching(/^The tests couldn't run \| The file has a syntax error/),
+    manual: 'Set manually | <copied>',
   });
 });
 
@@ -111,14 +111,14 @@ it('says why a learner has no grade', async () => {
   expect((await list()).ungraded).toEqual({
     ill: 'Excused by the roster | ',
     listed: 'Excused by the assignment | ',
-    absent: 'Excused by Kim, by hand | In hospital',
-    corrupt: expect.stringMatching(/^Could not be graded \| It is damaged/),
+    absent: 'Excused by Kim, manually | In hospital',
+    corrupt: expect.stringMatching(/^Could not be graded \| It's damaged/),
   });
 });
 
 it("shows the lists on the class's page", async () => {
   expect(readFileSync(await course.report(0), 'utf8')).toMatch(
-    /id="penalties".*>closed<.*10 of 10 points.*Got a zero.*&lt;copied&gt;.*No grade.*In hospital.*id="learners"/s,
+    /id="penalties".*>closed<.*10 of 10 points.*Scored zero.*&lt;copied&gt;.*No grade.*In hospital.*id="learners"/s,
   );
 });
 

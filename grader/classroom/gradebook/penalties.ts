@@ -63,12 +63,12 @@ export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
 }
 
 const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string>> = {
-  teacher: 'By a time that you supplied',
-  platform: "By the platform's time",
-  mark: 'By a late mark, which costs the smallest penalty',
-  commit: 'By the time of a commit',
-  archive: 'By file times in an archive',
-  files: 'By file times',
+  teacher: 'Based on a time that you supplied',
+  platform: "Based on the platform's timestamp",
+  mark: 'Based on a late mark (minimum penalty)',
+  commit: 'Based on a commit time',
+  archive: 'Based on file times in an archive',
+  files: 'Based on file times',
 };
 
 function listLate(row: GradebookRow, rules: GradingRules): LatePenalty[] {
@@ -85,7 +85,7 @@ function listLate(row: GradebookRow, rules: GradingRules): LatePenalty[] {
       : '';
     return {
       learner: row.learner,
-      reason: time.source ? lateReasons[time.source] : 'By a time whose source was not recorded',
+      reason: time.source ? lateReasons[time.source] : 'Based on a time with no recorded source',
       detail: describeLateness(time, lateMs, rules),
       lost,
       cost: `${lost} of ${sumPoints(cells.map(pointsInTime))} points (${percentOff}%${outscored ? ', so an earlier attempt counts' : ''})${scope}`,
@@ -140,14 +140,14 @@ function explainZero(
       const evidence = `${describeLateness(time, lateMs, rules)}; due ${formatDeadline(row, rules)}${closing}`;
       return ['Too late to earn points', evidence];
     }
-    if (override) return ['Set by hand', override.reason];
-    if (groups.length > 0) return ['Set by hand', groups[0]!.reason];
+    if (override) return ['Set manually', override.reason];
+    if (groups.length > 0) return ['Set manually', groups[0]!.reason];
     if (cell.status === 'not-submitted') return ['Nothing submitted'];
-    if (cell.isStub) return ['Untouched stub'];
+    if (cell.isStub) return ['Unchanged stub'];
     const cause = stopped.find(({ exercise }) => exercise === cell.exercise)?.cause;
-    if (cause) return ['The tests could not run', cause];
+    if (cause) return ["The tests couldn't run", cause];
     if (cell.count) return [cell.count === 'steps' ? 'No step is complete' : 'No exercise passes'];
-    return ['No test that earns points passes'];
+    return ['No scoring test passes'];
   };
   // Missing exercises explain a zero only if all are missing.
   const counting = row.cells.filter(({ of }) => of > 0);

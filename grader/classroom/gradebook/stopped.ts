@@ -33,8 +33,8 @@ export async function listStopped(book: ClassBook, { rows }: Gradebook): Promise
 
 const problems: Readonly<Record<string, string>> = {
   syntax: 'The file has a syntax error',
-  load: 'The file fails while it loads',
-  'timed-out': 'The file does not finish loading',
+  load: 'The file fails to load',
+  'timed-out': 'The file times out while loading',
 };
 
 function tellCause({ problem, tests }: ResultRecord): string | null {
@@ -44,14 +44,14 @@ function tellCause({ problem, tests }: ResultRecord): string | null {
     const said = firstLine(message).replace(/^.*?:\d+:\d+: /, (where) =>
       kind === 'syntax' && at ? '' : where,
     );
-    return `${problems[kind] ?? 'The file cannot be run'}${place}: ${said.replace(/^your /, 'the ')}`;
+    return `${problems[kind] ?? "The file can't be run"}${place}: ${said.replace(/^your /, 'the ')}`;
   }
   if (tests.some(({ status }) => status === 'passed')) return null;
   const lacking = tests.find(({ message }) => message.startsWith('Your file exports no '));
   if (lacking) return firstLine(lacking.message).replace('Your', 'The');
   const slow = tests.find(({ status }) => status === 'timed-out');
   if (!slow) return null;
-  return `The code runs out of time${slow.at ? ` (${slow.at.file}, line ${slow.at.line})` : ''}, and no test passes.`;
+  return `The code times out${slow.at ? ` (${slow.at.file}, line ${slow.at.line})` : ''}, and no test passes.`;
 }
 
 const longest = 200;

@@ -11,7 +11,7 @@ export async function fetchTree(
 ): Promise<void> {
   if (existsSync(join(trees, tree))) return;
   const packed = await submissions.get(tree);
-  if (!packed) throw new Error(`the database does not hold the submission ${tree}`);
+  if (!packed) throw new Error(`the database doesn't contain submission ${tree}`);
   mkdirSync(trees, { recursive: true });
   unpackTree(packed, trees, tree);
 }

@@ -39,7 +39,7 @@ describe('a lane', () => {
     process.kill(lane.pid!, 'SIGSTOP');
     const answer = lane.grade(order);
     process.kill(lane.pid!, 'SIGKILL');
-    expect(await answer).toEqual({ trouble: 'the grading process ended (SIGKILL)' });
+    expect(await answer).toEqual({ trouble: 'the grading process exited (SIGKILL)' });
     expect(await lane.grade(order)).toMatchObject({ record: { status: 'passed' } });
   });
 });

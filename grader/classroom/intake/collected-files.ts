@@ -122,7 +122,7 @@ export class CollectedFiles {
   offer(name: string, bytes: number): string | null {
     if (!isPassedOver(name)) this.entries += 1;
     if (this.entries > caps.entries)
-      throw new IntakeProblem(`it holds more than ${caps.entries} files and folders`);
+      throw new IntakeProblem(`it contains more than ${caps.entries} files and folders`);
     const verdict = pathVerdict(name);
     if ('is' in verdict && verdict.is === 'trace') return this.offerSide(name, bytes);
     this.count += 1;
@@ -246,10 +246,10 @@ export class CollectedFiles {
 }
 
 const nameAdvice =
-  'it exports something, but its name does not end with ".ts". If it is TypeScript, rename it';
+  'it has exports, but its name doesn\'t end in ".ts". If it\'s TypeScript, rename it';
 
-const fenceAdvice = `${nameAdvice}, and remove the lines that begin with \`\`\``;
+const fenceAdvice = `${nameAdvice} and remove the lines that start with \`\`\``;
 
 function tooLarge(bytes: number, most: number = caps.fileBytes): string {
-  return `it has ${bytes} bytes, more than ${most}`;
+  return `it's ${bytes} bytes, over the limit of ${most}`;
 }

@@ -29,8 +29,8 @@ export function checkSubmissionCount(path: string, names: readonly string[]): vo
 /** `found` and `limit` are phrases such as "has 30,000 files" and "20,000". */
 export function limitError(path: string, found: string, limit: string): ClassInputError {
   return new ClassInputError(
-    `${path} ${found}, and the limit is ${limit}. No grade was changed.`,
-    "Check that this is the download of one assignment. If it is, remove what isn't a submission, or split it and grade each part with its own --out.",
+    `${path} ${found}, but the limit is ${limit}. No grades were changed.`,
+    "Check that this download is for a single assignment. If it is, remove anything that isn't a submission, or split it and grade each part with its own --out.",
   );
 }
 

@@ -70,12 +70,12 @@ it.each(['cy', 'Cy Doe_7_assignsubmission_file'])(
 it('does not choose between two folders with work of the same learners', async () => {
   for (const path of ['new/ann', 'new/ben', 'old/ann', 'old/ben'])
     writeFiles(join(dir, path), { 'a.ts': '' });
-  await expect(namesIn('ann', 'ben')).rejects.toThrow(/new and .*old hold work of ann/);
+  await expect(namesIn('ann', 'ben')).rejects.toThrow(/new and .*old contain work from ann/);
 });
 
 it('asks for a download to be unpacked, but not for the only archive of a learner', async () => {
   await writeZip(join(dir, 'all.zip'), { 'ann.ts': '' });
   expect(await namesIn()).toEqual(['all.zip']);
   await writeZip(join(dir, 'all.zip'), { 'exampleann_12345_678901_lease.ts': '' });
-  await expect(namesIn()).rejects.toThrow('holds the submissions of a whole class');
+  await expect(namesIn()).rejects.toThrow("contains a whole class's submissions");
 });

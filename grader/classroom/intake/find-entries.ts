@@ -46,8 +46,8 @@ export async function findEntries(
   const [only, ...more] = top.entries;
   if (only?.kind === 'zip' && more.length === 0 && countOwners(await listZip(only.path)) > 0)
     throw new ClassInputError(
-      `${only.path} holds the submissions of a whole class.`,
-      'Unpack it, and give the path of the new folder.',
+      `${only.path} contains a whole class's submissions.`,
+      'Unpack it and pass the path of the new folder.',
     );
   const places = expand(top, search, 1, true);
   refuseTwice(places, clues.findLearner);
@@ -160,8 +160,8 @@ function refuseTwice(places: readonly EntryPlace[], findLearner: FindLearner): v
       const other = seen.get(learner);
       if (other !== undefined)
         throw new ClassInputError(
-          `Both ${other} and ${dir} hold work of ${learner}.`,
-          'Run the command with the folder that counts.',
+          `Both ${other} and ${dir} contain work from ${learner}.`,
+          'Run the command on the folder that should count.',
         );
       seen.set(learner, dir);
     }

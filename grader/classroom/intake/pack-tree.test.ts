@@ -37,7 +37,7 @@ it('other files than those of the name are refused, and so are paths that lead o
         ),
       ),
     );
-  expect(() => unpackTree(pack({ 'a.ts': '1' }), trees, 'f'.repeat(32))).toThrow('other files');
+  expect(() => unpackTree(pack({ 'a.ts': '1' }), trees, 'f'.repeat(32))).toThrow('its hash');
   const inside = join(trees, 'inside');
   mkdirSync(inside);
   const outside = { '../a.ts': '1' };

@@ -30,9 +30,11 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
     ),
   );
   const hashes = new Map(Array.from(files, ([path, content]) => [path, hashBytes(content)]));
-  if (hashTree(hashes) !== tree) throw new Error(`the submission ${tree} came with other files`);
+  if (hashTree(hashes) !== tree)
+    throw new Error(`the files of submission ${tree} don't match its hash`);
   for (const path of files.keys())
-    if (!('keep' in pathVerdict(path))) throw new Error(`the submission ${tree} holds ${path}`);
+    if (!('keep' in pathVerdict(path)))
+      throw new Error(`submission ${tree} contains the invalid path ${path}`);
   const dir = mkdtempSync(join(trees, '.new-'));
   for (const [path, content] of files) {
     mkdirSync(dirname(join(dir, path)), { recursive: true });

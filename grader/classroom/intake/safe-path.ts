@@ -61,20 +61,20 @@ export function isPassedOver(name: string): boolean {
 
 /** What to do with an archive that is not opened here. */
 export const packedAdvice =
-  'the course does not open this kind of archive. Unpack it there, or pack it as .zip';
+  "this kind of archive isn't supported. Unpack it in place, or repack it as .zip";
 
-const placeholderAdvice = 'it only says where the file is. Ask for the file itself';
+const placeholderAdvice = "it's only a pointer to the file. Ask for the file itself";
 
 function wrongWith(name: string, parts: readonly string[]): string | null {
-  if (name.startsWith('/') || /^[A-Za-z]:/.test(name)) return 'it is an absolute path';
-  if (parts.includes('..')) return 'it leads out of the submission';
-  if (parts.some((part) => part === '' || part === '.')) return 'it is not a plain path';
-  if (name.includes('\\')) return 'it holds a backslash';
+  if (name.startsWith('/') || /^[A-Za-z]:/.test(name)) return "it's an absolute path";
+  if (parts.includes('..')) return 'it points outside the submission';
+  if (parts.some((part) => part === '' || part === '.')) return "it isn't a plain path";
+  if (name.includes('\\')) return 'it contains a backslash';
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
-  if (/[\u0000-\u001f\u007f]/.test(name)) return 'it holds control characters';
-  if (name.length > caps.pathLength) return `it is longer than ${caps.pathLength} characters`;
+  if (/[\u0000-\u001f\u007f]/.test(name)) return 'it contains control characters';
+  if (name.length > caps.pathLength) return `it's longer than ${caps.pathLength} characters`;
   if (parts.some((part) => Buffer.byteLength(part) > caps.nameBytes))
-    return `it has a name of more than ${caps.nameBytes} bytes`;
-  if (parts.length > caps.depth) return `it lies deeper than ${caps.depth} folders`;
+    return `it has a name longer than ${caps.nameBytes} bytes`;
+  if (parts.length > caps.depth) return `it's nested more than ${caps.depth} folders deep`;
   return null;
 }

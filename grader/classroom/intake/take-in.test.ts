@@ -98,8 +98,8 @@ PATH='${PATH}' exec git "$@"
   );
 
   it.each([
-    ['git', 'git was ended by SIGKILL'],
-    ['its helper', 'git says: error: index-pack died of signal 9'],
+    ['git', 'git was killed by SIGKILL'],
+    ['its helper', 'git reported: error: index-pack died of signal 9'],
   ] as const)(
     'is given up after three times, with a word to the teacher (%s)',
     async (victim, problem) => {
@@ -353,7 +353,7 @@ describe('what is left out', () => {
     writeFiles(join(dir, 'ada'), { ...work, 'big.ts': 'x'.repeat(caps.fileBytes + 1) });
     const taken = await takeInOnly();
     expect(taken.remarks).toEqual([
-      `"big.ts" was left out: it has ${caps.fileBytes + 1} bytes, more than ${caps.fileBytes}`,
+      `"big.ts" was left out: it's ${caps.fileBytes + 1} bytes, over the limit of ${caps.fileBytes}`,
     ]);
   });
 
@@ -378,13 +378,13 @@ describe('what cannot be read', () => {
 
   it('a zip bomb', async () => {
     await writeZip(join(dir, 'ada.zip'), { 'a.ts': 'x'.repeat(80_000_000) });
-    await expectProblem('bomb', /such an archive is not opened/);
+    await expectProblem('bomb', /which exceeds the compression limit/);
   });
 
   it('a tar bomb', async () => {
     const path = join(dir, 'ada.tar.gz');
     await writeTarGz(path, { 'a.txt': 'x'.repeat(caps.unpackedBytes + 1024) });
-    await expectProblem('bomb', /more than \d+ bytes come out of it/);
+    await expectProblem('bomb', /it's more than \d+ bytes unpacked/);
   });
 
   it.each([
@@ -392,8 +392,8 @@ describe('what cannot be read', () => {
     ['7z\xbc\xaf\x27\x1c\0', /a 7z archive.*Unpack it/],
     ['%PDF-1.7\n', /a PDF document.*Ask for/],
     ['\n<!DOCTYPE html><title>Log in</title>', /a web page.*Download it again/],
-    ['export const a = 1;', /it is text/],
-    ['\0\0\0\0', /damaged or cut off/],
+    ['export const a = 1;', /it's text/],
+    ['\0\0\0\0', /damaged or truncated/],
   ])('%j with the name of a zip', async (bytes, problem) => {
     writeFileSync(join(dir, 'ada.zip'), bytes, 'latin1');
     await expectProblem('ada', problem);
@@ -410,15 +410,15 @@ describe('what cannot be read', () => {
         git(join(root, 'repo'), '', 'bundle', 'create', '--quiet', path, 'HEAD');
       }
       truncateSync(path, 100);
-      await expectProblem('cut', /damaged or cut off.*Download it again|git cannot read it/);
+      await expectProblem('cut', /damaged or truncated.*Download it again|git can't read it/);
       truncateSync(path, 0);
-      await expectProblem('empty', /it is empty/);
+      await expectProblem('empty', /it's empty/);
     },
   );
 
   it('a file that is none of it', async () => {
     writeFileSync(join(dir, 'notes.docx'), 'x');
-    await expectProblem('docx', /neither a folder nor/);
+    await expectProblem('docx', /isn't a folder, a TypeScript file/);
   });
 
   it('too many files', async () => {
@@ -432,11 +432,11 @@ describe('what cannot be read', () => {
   it('a repository whose objects lie elsewhere, or with nothing in it', async () => {
     const repo = join(dir, 'ada.git');
     git(root, '', 'init', '--quiet', '--bare', repo);
-    await expectProblem('unborn', /its HEAD names no commit/);
+    await expectProblem('unborn', /its HEAD doesn't point to a commit/);
     makeRepository(join(root, 'repo'), work, '2026-11-03T10:00:00Z');
     rmSync(repo, { recursive: true });
     git(root, '', 'clone', '--quiet', '--bare', '--shared', join(root, 'repo'), repo);
-    await expectProblem('alternates', /objects lie in another repository/);
+    await expectProblem('alternates', /objects are stored in another repository/);
   });
 
   it('a configuration in a repository names a program: it is never run', async () => {

@@ -120,7 +120,7 @@ async function openArchives(
   for (const { name, path } of archives) {
     try {
       if (depth > caps.archiveDepth)
-        throw new IntakeProblem(`it lies in more than ${caps.archiveDepth} other archives`);
+        throw new IntakeProblem(`it's nested inside more than ${caps.archiveDepth} other archives`);
       const sink = isWhole ? files : files.below(name);
       if (isWhole) files.wrapper += `${name}/`;
       const count = files.count;
@@ -137,7 +137,7 @@ async function openArchives(
 
 /** Throws IntakeProblem when nothing came to `count`. */
 function requireFiles(files: CollectedFiles, count: number): void {
-  if (files.count === count) throw new IntakeProblem('there are no files in it');
+  if (files.count === count) throw new IntakeProblem('it contains no files');
 }
 
 /** Whatever is no IntakeProblem is a fault of ours. */

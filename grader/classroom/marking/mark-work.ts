@@ -9,7 +9,7 @@ import type { OpenedClass } from '../opened-class.ts';
 import { DecidedMeanwhile } from '../store/by-hand.ts';
 import { type GivenByHand, viewWork, type WorkView } from './marking-view.ts';
 
-const text = v.pipe(v.string(), v.maxLength(10_000, 'A text can have at most 10,000 characters.'));
+const text = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
 const points = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
 const work = { learner: v.string(), exercise: v.string() };
 

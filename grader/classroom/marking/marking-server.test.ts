@@ -93,7 +93,7 @@ it('says what is wrong with a decision', async () => {
     was: false,
   };
   const answer = await ask('/mark', headers, nobody);
-  expect([answer.status, answer.body]).toEqual([400, expect.stringContaining('no learner')]);
+  expect([answer.status, answer.body]).toEqual([400, expect.stringContaining('no student')]);
   expect(await ask('/mark', headers, { do: 'delete' })).toMatchObject({ status: 400 });
 });
 
@@ -117,7 +117,7 @@ it('answers what it cannot read with 400, and goes on', async () => {
 it('tells why work has no grade', async () => {
   const work = await viewWork(course, 'cleo', exercise);
   expect(work).toMatchObject({ isDecided: false, status: 'could not be graded' });
-  expect(work.causes).toEqual([expect.stringMatching(/^The upload could not be read: \w/)]);
+  expect(work.causes).toEqual([expect.stringMatching(/^The upload couldn't be read: \w/)]);
 });
 
 it('calls a learner marked when all their work is, and no longer after a new upload', async () => {

@@ -70,15 +70,15 @@ export class MarkingServer {
     request: IncomingMessage,
   ): Promise<{ readonly status: number; readonly type?: string; readonly body: unknown }> {
     if (!isFromHere(request))
-      return { status: 403, body: { problem: 'Use the address that the command has printed.' } };
+      return { status: 403, body: { problem: 'Use the link that the command printed.' } };
     if (!URL.canParse(request.url ?? '/', 'http://here'))
-      return { status: 400, body: { problem: 'That is no address of a page.' } };
+      return { status: 400, body: { problem: "That isn't a valid page address." } };
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://here');
     if (pathname === '/') return { status: 200, type: 'text/html', body: this.#page() };
     if (!this.#knowsKey(request))
       return {
         status: 403,
-        body: { problem: 'Open the whole address that the command has printed.' },
+        body: { problem: 'Open the full link that the command printed.' },
       };
     try {
       const asked = [
@@ -135,7 +135,10 @@ function parseMark(body: string): Mark {
   try {
     return v.parse(markSchema, JSON.parse(body));
   } catch (error) {
-    throw new ClassInputError(`This cannot be read: ${(error as Error).message}`, 'Send it again.');
+    throw new ClassInputError(
+      `The request couldn't be read: ${(error as Error).message}`,
+      'Send it again.',
+    );
   }
 }
 
@@ -144,7 +147,7 @@ async function readBody(request: IncomingMessage): Promise<string> {
   let length = 0;
   for await (const part of request) {
     length += (part as Buffer).length;
-    if (length > mostBytes) throw new ClassInputError('That is too long.', 'Write less.');
+    if (length > mostBytes) throw new ClassInputError('The text is too long.', 'Shorten it.');
     parts.push(part as Buffer);
   }
   return Buffer.concat(parts).toString('utf8');

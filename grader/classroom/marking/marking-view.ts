@@ -148,7 +148,7 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
         trouble:
           tellTrouble(cell) ||
           (stopped.some((one) => one.learner === row.learner && one.exercise === cell.exercise)
-            ? 'no test ran'
+            ? 'no tests ran'
             : ''),
         points: cell.points,
         of: cell.of,
@@ -230,10 +230,10 @@ export async function viewWork(
 }
 
 const groupsDoNotCount =
-  'The points for groups of tests do not count while the whole exercise has points by hand.';
+  'Points for test groups are ignored while the whole exercise has manual points.';
 
 const codeIsGone =
-  'The code is not there: the folder submissions was deleted from the class’s folder, or not copied with it.';
+  'The code is missing: the submissions folder was deleted from the class’s folder, or wasn’t copied with it.';
 
 /** The lines of a file that was handed in; undefined where it was deleted since. */
 async function readCode(course: OpenedClass, job: string): Promise<string[] | undefined> {
@@ -246,7 +246,7 @@ async function readCode(course: OpenedClass, job: string): Promise<string[] | un
 }
 
 function tellTrouble({ status, held, open }: Cell): string {
-  if (held || open) return 'waits for your answer';
+  if (held || open) return 'waiting for your answer';
   return status === 'passed' || status === 'failed' ? '' : words.status[status];
 }
 

@@ -11,13 +11,13 @@ export function tellCauses(
 ): string[] {
   const isMissing = cell.job === null;
   return [
-    isMissing && learner.problem !== null && `The upload could not be read: ${learner.problem}`,
+    isMissing && learner.problem !== null && `The upload couldn't be read: ${learner.problem}`,
     isMissing && learner.remarks.length > 0 && `Left out:\n${learner.remarks.join('\n')}`,
-    cell.aside !== null && `Set aside: ${cell.aside}. \`class grade\` tries it again.`,
+    cell.aside !== null && `Set aside: ${cell.aside}. \`class grade\` will retry it.`,
     record?.problem && reportWords.problem(record.problem),
-    cell.status === 'waiting' && 'The grading has not run yet. Run `class grade` again.',
-    cell.held && 'It is not known which work counts. Answer the question about this learner.',
+    cell.status === 'waiting' && "This hasn't been graded yet. Run `class grade` again.",
+    cell.held && "It's unclear which work counts. Answer the question about this student.",
     cell.open &&
-      'No work was found, but the class has uploads that fit no learner. `class grade` lists them.',
+      "No work was found, but some uploads weren't matched to any student. `class grade` lists them.",
   ].filter((cause) => typeof cause === 'string');
 }

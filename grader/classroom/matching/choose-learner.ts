@@ -29,12 +29,12 @@ export function chooseLearner<T>(
     if (found.length === 1) return found[0]!;
     if (found.length > 1)
       throw new ClassInputError(
-        `"${typed}" fits several learners.`,
+        `"${typed}" matches several students.`,
         `Use one of their ids: ${found.map((one) => namesOf(one).id).join(', ')}.`,
       );
   }
   throw new ClassInputError(
-    `The class has no learner "${typed}".`,
-    'Use the id, the whole name or the e-mail address, as the roster has it.',
+    `The class has no student "${typed}".`,
+    'Use the id, full name or email address as it appears in the roster.',
   );
 }

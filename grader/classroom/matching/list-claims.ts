@@ -65,12 +65,12 @@ function statementReader(
     matchOwner(index, { ids: [text], name: text }, [], reader);
   return ({ rows = [], signatures = [] }) => [
     ...rows.map((row) => ({
-      why: `a list beside it says "${row}"`,
+      why: `an accompanying list says "${row}"`,
       match: match(row, ofRows),
       names: '',
     })),
     ...signatures.map((text) => ({
-      why: `the hand-in says that it is from "${text}"`,
+      why: `the submission says it's from "${text}"`,
       match: match(text, ofSignatures),
       names: ofSignatures.findNames(text),
     })),

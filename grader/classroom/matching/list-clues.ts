@@ -15,7 +15,7 @@ export function listClues(
 ): Clue[] {
   const names = [...entries, ...entries.map((entry) => entry.replace(/(?:\.tar)?\.\w+$/, ''))];
   const named = names.flatMap((text) =>
-    clueOf('entry', index.entries.find(text), 'the roster names this entry'),
+    clueOf('entry', index.entries.find(text), 'the roster lists this entry'),
   );
   if (named.length > 0) return named;
   const clues = [
@@ -35,7 +35,7 @@ function readPlain(index: RosterIndex, text: string, reader: TextReader): Clue[]
   const word = own.length > 0 && /^\p{L}+$/u.test(text) ? text : '';
   return [
     ...own,
-    ...clueOf('name', index.words.find(word), `"${text}" is in a name`),
+    ...clueOf('name', index.words.find(word), `"${text}" is part of a name`),
     // One learner's whole name can be another one's name and login.
     ...(named.length > 0 ? reader.read(text) : []),
     ...findGroup(index, text),
@@ -58,11 +58,11 @@ function readTold(index: RosterIndex, { ids, name, accounts = [] }: Owner): Clue
 }
 
 function findLikeEntry(index: RosterIndex, text: string, beside = ''): Clue[] {
-  return clueOf('like-entry', index.likeEntries.find(text), `the roster names "${text}"`, beside);
+  return clueOf('like-entry', index.likeEntries.find(text), `the roster lists "${text}"`, beside);
 }
 
 function findAccount(index: RosterIndex, account: Account, beside: string): Clue[] {
-  const why = `"${account.name}" is what ${account.platform} calls them`;
+  const why = `"${account.name}" is their ${account.platform} account`;
   return clueOf('id', index.findAccount(account), why, beside);
 }
 
@@ -72,14 +72,19 @@ function findId(index: RosterIndex, id: string, beside = ''): Clue[] {
     clueOf(
       'like-id',
       index.likeIds.find(id),
-      `"${id}", apart from capitals, accents or zeros`,
+      `"${id}" matches, ignoring case, accents or zeros`,
       beside,
     ),
   ]);
 }
 
 function findMailbox(index: RosterIndex, id: string, beside = ''): Clue[] {
-  return clueOf('mailbox', index.mailboxes.find(id), `"${id}" begins an e-mail address`, beside);
+  return clueOf(
+    'mailbox',
+    index.mailboxes.find(id),
+    `"${id}" is the start of an email address`,
+    beside,
+  );
 }
 
 function findName(index: RosterIndex, name: string): Clue[] {
@@ -87,7 +92,7 @@ function findName(index: RosterIndex, name: string): Clue[] {
 }
 
 function findGroup(index: RosterIndex, name: string): Clue[] {
-  return clueOf('group', index.findGroup(name), `it has the name of the group "${name}"`);
+  return clueOf('group', index.findGroup(name), `it has the group name "${name}"`);
 }
 
 function clueOf(way: Way, people: People, why: string, beside = ''): Clue[] {

@@ -37,7 +37,7 @@ export function matchOwner(
     people = common;
   }
   if (![...people].some(({ name }) => canBeOnePerson(first.beside, name)))
-    return doubt(first, [...people], `"${first.beside.trim()}" is another name than theirs`);
+    return doubt(first, [...people], `"${first.beside.trim()}" doesn't match their name`);
   if (first.but) return { ...doubt(first, [...people], first.but), open: true };
   const clear = people.size === 1 || first.way === 'group';
   return { learners: [...people], clear, open: !clear, way: first.way, why: first.why };
@@ -49,7 +49,7 @@ function guessByNumber(index: RosterIndex, { accounts = [] }: Owner): Match | nu
   const alike = [...index.likeIds.find(account?.name ?? '')].filter(({ id, name }) => id === name);
   if (!account || alike.length === 0) return null;
   const { platform, name } = account;
-  const why = `"${name}" is a number of ${platform}'s own. If the roster has these, call their column "${platform} ID"`;
+  const why = `"${name}" is an internal ${platform} id. If the roster uses these ids, name their column "${platform} ID"`;
   return { learners: alike, clear: false, way: 'id', why };
 }
 

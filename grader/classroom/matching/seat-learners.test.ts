@@ -70,7 +70,7 @@ describe('a doubtful match is never taken', () => {
 
   it('of two entries for one name', () => {
     const found = summarize(['doejo_77_901_a.zip', 'doejo_78_902_a.zip'], 'id,name', '1,Jo Doe');
-    expect(found[1]).toMatch(/^\? .*one of several that fit Jo Doe/);
+    expect(found[1]).toMatch(/^\? .*one of several that match Jo Doe/);
   });
 
   it('when there is only a first name', () => {
@@ -82,7 +82,7 @@ describe('a doubtful match is never taken', () => {
 
   it('when a name is only much like one', () => {
     const found = summarize(['Ann Exampel_7_assignsubmission_file_'], 'id,name', '1,Ann Example');
-    expect(found[1]).toContain('a name much like it');
+    expect(found[1]).toContain('the names are very similar');
   });
 
   it('and the column "entry" settles it', () => {
@@ -136,7 +136,7 @@ describe('a number that a platform gives to an entry', () => {
 
   it('is asked about where the roster has nothing but ids', () => {
     const found = summarize(['dropoutzed_1002_901_a.zip'], 'id', '1002');
-    expect(found[1002]).toContain('call their column "Canvas ID"');
+    expect(found[1002]).toContain('name their column "Canvas ID"');
   });
 
   it("of a group's is no learner's", () => {

@@ -97,7 +97,7 @@ function doubtOfCollection(
   const learners = without.filter((one) => isOnlyEntry || (named.size > 1 && named.has(one)));
   if (learners.length === 0) return undefined;
   const people = nameSome(learners.map(({ name }) => name));
-  const text = `${names[0]} may hold the work of several learners (${people}). If so, move their entries out of it, or run the command on that folder or archive`;
+  const text = `${names[0]} may contain several students' work (${people}). If so, move their entries out of it, or run the command on that folder or archive`;
   return { learners, text };
 }
 
@@ -108,12 +108,15 @@ function doubtOf({ handIn, owner, match }: Claim, without: readonly RosterLearne
   const learners = [...new Set([...(match?.learners ?? []), ...near])];
   const people = learners.map(({ name, id }) => (name === id ? id : `${name} (${id})`));
   if (!match)
-    return { learners, text: `${entry} could be from ${people.join(' or ')}: a name much like it` };
+    return {
+      learners,
+      text: `${entry} could be from ${people.join(' or ')}: the names are very similar`,
+    };
   if (!match.clear)
     return { learners, text: `${entry} could be from ${people.join(' or ')}: ${match.why}` };
   return without.some((person) => learners.includes(person))
-    ? { learners, text: `${entry} is one of several that fit ${people.join(', ')}: ${match.why}` }
-    : { learners, text: `${entry} also fits ${people.join(', ')}, who has a better match` };
+    ? { learners, text: `${entry} is one of several that match ${people.join(', ')}: ${match.why}` }
+    : { learners, text: `${entry} also matches ${people.join(', ')}, who has a better match` };
 }
 
 /** A row of their own for those whom the roster does not know. Equal ids are one person; an id of the roster's is never taken. */

@@ -111,28 +111,28 @@ export class TextReader {
   }
 
   #findDoubt(mention: Mention, words: readonly Word[], rest: readonly Word[]): string | undefined {
-    if (this.#isUsual(mention)) return 'this does not tell the entries apart';
-    if (this.#isDate(mention, words)) return 'this number can be a date';
+    if (this.#isUsual(mention)) return "that doesn't distinguish the entries";
+    if (this.#isDate(mention, words)) return 'that number could be a date';
     const isLonger = goesOn(mention, words, rest, this.#habits?.joins ?? []);
-    const longer = isLonger ? 'it can be a part of a longer name' : undefined;
+    const longer = isLonger ? 'it could be part of a longer name' : undefined;
     if (mention.kind === 'name')
       return mention.words.some((one) => this.#isPlain(one)) ||
         this.#habits?.coversSlot(mention, words)
-        ? 'a part of it can mean something else there'
+        ? 'part of it could mean something else there'
         : longer;
     const isPlaced = this.#habits?.hasPlace(mention, words);
     // `Paula Abel` need not be Paul Abel with his login `paula`.
     if (mention.kind === 'id') return isPlaced || /[\d@]/.test(mention.text) ? undefined : longer;
     const isAmongWords = mention.kind === 'word' && rest.length > 0;
     if (!isAmongWords && isPlaced !== false) return undefined;
-    return `this ${mention.kind} can mean something else there`;
+    return `that ${mention.kind} could mean something else there`;
   }
 
   /** A login can be another learner's first name, and so can a name without spaces: `Lina` need not be Li Na. */
   #findNamesakes({ text }: Mention): Clue[] {
     const people = this.index.words.find(text);
     if (people.size === 0) return [];
-    return [{ way: 'part', people, why: `"${text}" is in a name`, beside: '' }];
+    return [{ way: 'part', people, why: `"${text}" is part of a name`, beside: '' }];
   }
 }
 

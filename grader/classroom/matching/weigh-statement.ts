@@ -41,7 +41,7 @@ export function weighStatement(
 function takeStatement(match: Match, why: string, names: string): Match {
   const way = match.way === 'group' ? 'group' : 'said';
   if (match.learners.some(({ name }) => canBeOnePerson(names, name))) return { ...match, way, why };
-  const but = `"${names}" is another name than theirs`;
+  const but = `"${names}" doesn't match their name`;
   return { learners: match.learners, clear: false, way, why: `${why}, but ${but}` };
 }
 

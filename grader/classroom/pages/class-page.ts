@@ -40,26 +40,26 @@ export function classPage(facts: ClassPageFacts): string {
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${tellDates(gradebook.rules, madeMs)}</p>
 ${factList(gradebook)}
-<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Learners</a> · ${copies.length > 0 && markup`<a href="#copies">Equal files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
+<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
 ${needsALook(facts)}
 ${penaltyTables(listPenalties(gradebook, stopped), links)}
-<h2 id="learners">Learners</h2>
+<h2 id="learners">Students</h2>
 ${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${learnerTable(facts)}
 ${copyList(facts)}
 <h2 id="points">Points</h2>
 ${histogram(gradebook)}
 <h2 id="exercises">Exercises</h2>
 ${exerciseTable(gradebook, exercises)}
-<h2 id="tests">Tests most often failed or not written yet</h2>
+<h2 id="tests">Tests most often failed or not yet implemented</h2>
 ${exercises.map(testTable)}
-<h2 id="slowest">Slowest gradings</h2>
+<h2 id="slowest">Slowest grading jobs</h2>
 ${slowTable(slowest)}`;
   return page(title, body, { script: sortScript });
 }
 
 function tellDates(rules: Gradebook['rules'], madeMs: number): string {
   const due = rules.dueMs === null ? '' : `Due ${tellMoment(rules.dueMs, rules)}. `;
-  return `${due}This page was made on ${tellMoment(madeMs, rules)}.`;
+  return `${due}Generated on ${tellMoment(madeMs, rules)}.`;
 }
 
 function factList({ rows, of }: Gradebook): Markup {
@@ -67,12 +67,12 @@ function factList({ rows, of }: Gradebook): Markup {
   const count = (keep: (cell: Cell) => boolean) => cells.filter(keep).length;
   const excused = rows.filter((row) => row.excused).length;
   return factsMarkup([
-    ['learners', rows.length],
-    ['handed something in', rows.filter(({ learner }) => learner.entry !== null).length],
+    ['students', rows.length],
+    ['submitted', rows.filter(({ learner }) => learner.entry !== null).length],
     ...(excused > 0 ? [['excused', excused] as const] : []),
     ['late', rows.filter(isShownLate).length],
     ['mean points', `${mean(rows.filter(hasGrade).map(({ total }) => total))} of ${of}`],
-    ['gradings passed', `${count(({ status }) => status === 'passed')} of ${cells.length}`],
+    ['exercises passed', `${count(({ status }) => status === 'passed')} of ${cells.length}`],
     ['not graded yet', count(({ status }) => status === 'waiting')],
     ['could not be graded', count(({ status }) => status === 'not-gradable')],
     ['set aside', count(({ aside }) => aside !== null)],
@@ -93,11 +93,11 @@ function copyList({ copies = [], gradebook, links }: ClassPageFacts): Markup | n
     const names = learners.map(
       (learner, at) => markup`${at > 0 && ', '}${learnerLink({ learner }, links)}`,
     );
-    return markup`<tr><td class="text">${titles.get(exercise) ?? exercise}</td><td class="text">${isSolution ? 'a solution of the course' : 'each other'}</td><td class="text">${names}</td></tr>`;
+    return markup`<tr><td class="text">${titles.get(exercise) ?? exercise}</td><td class="text">${isSolution ? 'a course solution' : 'each other'}</td><td class="text">${names}</td></tr>`;
   });
-  return markup`<h2 id="copies">Equal files</h2>
-<p>These files have the same code, apart from comments and format. This changes no grade, and does not show who wrote the code. Ask the learners to explain it.</p>
-${table(['Exercise', 'Equal to', 'Learners'], body)}`;
+  return markup`<h2 id="copies">Identical files</h2>
+<p>These files have the same code, apart from comments and formatting. This doesn't affect any grade or show who wrote the code. Ask the students to explain it.</p>
+${table(['Exercise', 'Identical to', 'Students'], body)}`;
 }
 
 function histogram(gradebook: Gradebook): Markup {
@@ -109,7 +109,7 @@ function histogram(gradebook: Gradebook): Markup {
     return markup`<rect x="${x + 6}" y="${140 - height}" width="48" height="${height}"/><text x="${x + 30}" y="${134 - height}" text-anchor="middle">${count || ''}</text><text x="${x + 30}" y="158" text-anchor="middle">${label(index)}</text>`;
   });
   const said = bars.map((count, index) => `${label(index)} percent: ${count}`).join('; ');
-  return markup`<div class="scroll"><svg viewBox="0 0 600 170" style="width:100%;max-width:600px" role="img" aria-label="Learners by share of all points. ${said}">${drawn}</svg></div>`;
+  return markup`<div class="scroll"><svg viewBox="0 0 600 170" style="width:100%;max-width:600px" role="img" aria-label="Students by share of total points. ${said}">${drawn}</svg></div>`;
 }
 
 function label(bar: number): string {
@@ -133,7 +133,7 @@ function exerciseTable({ rows }: Gradebook, exercises: readonly ExerciseSummary[
 <td class="text">${hardest[0] && countFailed(hardest[0]) > 0 ? `${hardest[0].group}: ${hardest[0].name}` : '–'}</td></tr>`,
   );
   return table(
-    ['Exercise', '#Handed in', '#Passed', '#Mean points', '#Median time', 'Most often failed'],
+    ['Exercise', '#Submitted', '#Passed', '#Mean points', '#Median time', 'Most often failed'],
     body,
   );
 }
@@ -149,8 +149,8 @@ function testTable({ column, hardest, submitted }: ExerciseSummary): Markup | nu
         markup`<tr><td class="text">${test.group}</td><td class="text">${test.name}</td><td class="number">${countFailed(test)}</td><td class="number">${test.timedOut || ''}</td><td class="number">${test.unwritten || ''}</td></tr>`,
     );
   const more = hardest.length - shownTests;
-  return markup`<details><summary>${column.title}: ${countNoun(hardest.length, 'test')} failed, or not written yet, by some of ${submitted}</summary>
-${table(['Group', 'Test', '#Failed', '#of these out of time', '#Not written yet'], body)}${more > 0 && markup`<p class="quiet">and ${more} more</p>`}</details>`;
+  return markup`<details><summary>${column.title}: ${countNoun(hardest.length, 'test')} failed or not yet implemented (${countNoun(submitted, 'submission')})</summary>
+${table(['Group', 'Test', '#Failed', '#Of which timed out', '#Not implemented'], body)}${more > 0 && markup`<p class="quiet">and ${more} more</p>`}</details>`;
 }
 
 function slowTable(slowest: readonly SlowGrading[]): Markup {
@@ -159,7 +159,7 @@ function slowTable(slowest: readonly SlowGrading[]): Markup {
     ({ exercise, learners, durationMs }) =>
       markup`<tr><td>${exercise}</td><td class="text">${learners.join(', ')}</td><td class="number" data-sort="${durationMs}">${Math.round(durationMs)} ms</td></tr>`,
   );
-  return table(['Exercise', 'Learner', '#Time'], body);
+  return table(['Exercise', 'Student', '#Time'], body);
 }
 
 function learnerTable({
@@ -168,9 +168,9 @@ function learnerTable({
   onlyWaiting,
 }: ClassPageFacts): Markup {
   const heads = [
-    'Learner',
+    'Student',
     'Group',
-    `#Total of ${of}`,
+    `#Total out of ${of}`,
     '#Late',
     ...rules.exercises.map(({ title }) => `#${title}`),
   ];
@@ -178,7 +178,7 @@ function learnerTable({
     (
       row,
     ) => markup`<tr><td class="name">${learnerLink(row, links)}</td><td class="group">${row.learner.group}</td>${totalMarkup(row, of)}
-<td class="number" data-sort="${row.lateMs}">${isShownLate(row) && `${row.lateMs > 0 ? hours(row.lateMs) : 'late'}, −${row.percentOff} %`}</td>${row.cells.map((cell) => cellMarkup(row, cell, onlyWaiting.has(cell.job ?? '')))}</tr>`,
+<td class="number" data-sort="${row.lateMs}">${isShownLate(row) && `${row.lateMs > 0 ? hours(row.lateMs) : 'late'}, −${row.percentOff}%`}</td>${row.cells.map((cell) => cellMarkup(row, cell, onlyWaiting.has(cell.job ?? '')))}</tr>`,
   );
   return table(heads, body);
 }
@@ -194,7 +194,7 @@ function totalMarkup({ excused, undecided, total }: GradebookRow, of: number): M
 
 function cellMarkup({ excused }: GradebookRow, cell: Cell, onlyWaits: boolean): Markup {
   if (cell.held)
-    return markup`<td class="number" data-sort="-1" title="waits for your answer">?</td>`;
+    return markup`<td class="number" data-sort="-1" title="waiting for your answer">?</td>`;
   const { sign, text } = tellCell(cell.status, onlyWaits);
   const said = `${text}${cell.override ? `; ${words.override(cell.override.points, cell.override.reason)}` : ''}`;
   const tone =

@@ -42,7 +42,7 @@ function partMarkup(row: GradebookRow, part: FeedbackPart): Markup {
   const { sign, text } = tellCell(cell.status, record !== null && isOnlyWaiting(record));
   const counted = tellCounted(row, part);
   return markup`<h2>${sign} ${exercise.title}</h2>
-<p class="quiet">${exercise.id}: ${text}${counted && `, counts ${counted}`}</p>
+<p class="quiet">${exercise.id}: ${text}${counted && `, score ${counted}`}</p>
 ${partNotes(row, part).map((note) => markup`<p>${note}</p>`)}
 ${comments.length > 0 && markup`<h3>${words.comments}</h3>${comments.map(commentMarkup)}`}
 ${record && recordMarkup(part, record)}

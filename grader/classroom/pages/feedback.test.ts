@@ -58,22 +58,24 @@ describe('feedback', () => {
   it('tells points and lateness where there is a grade', () => {
     for (const text of pagesOf('ada')) {
       expect(text).toContain('2 of 10 points');
-      expect(text).toMatch(/60 % of the points are taken off/);
+      expect(text).toMatch(/60% penalty applies/);
     }
   });
 
   it('of an entry that could not be read says that alone', () => {
     for (const text of pagesOf('cleo')) {
-      expect(text).toContain('The course could not read what you handed in.');
+      expect(text).toMatch(/Your submission couldn(?:'|&#39;)t be read\./);
       expect(text).toContain('it is no zip archive');
-      expect(text).not.toMatch(/of 10|taken off|Watch/);
+      expect(text).not.toMatch(/of 10|penalty|Watch/);
     }
   });
 
   it('of an excused learner shows how the work went, and no grade', () => {
     for (const text of pagesOf('eve')) {
-      expect(text).toContain('You are excused and get no grade for this.');
-      expect(text).not.toMatch(/of 10\b|taken off/);
+      expect(text).toMatch(
+        /You(?:'|&#39;)re excused from this assignment and won(?:'|&#39;)t get a grade for it\./,
+      );
+      expect(text).not.toMatch(/of 10\b|penalty/);
       expect(text).toContain('No event.');
     }
   });
@@ -88,7 +90,9 @@ describe('feedback', () => {
   it('tells of points by hand before it tells what lateness takes off them', () => {
     const override = { points: 5, reason: 'talked', beforeLateness: true };
     const cell = { ...grades.rows[0]!.cells[0]!, override };
-    expect(pagesOf('ada', { cell })[1]).toContain('Set by hand to 5: talked. The late penalty');
+    expect(pagesOf('ada', { cell })[1]).toContain(
+      'Manually set to 5: talked. The 60% late penalty',
+    );
   });
 
   it("shows the teacher's comment beside the code, as text", () => {
@@ -111,7 +115,7 @@ it("the class's mean and its bars know only those with a grade", () => {
     madeMs: 0,
     onlyWaiting: new Set(),
   });
-  expect(html).toMatch(/Due \d+ \w+ 19\d\d, .*This page was made on \d+ \w+ 19\d\d, /);
+  expect(html).toMatch(/Due \d+ \w+ 19\d\d, .*Generated on \d+ \w+ 19\d\d, /);
   expect(html).toContain('<b>2.0 of 10</b>mean points');
   expect(html).toContain('<b>1</b>excused');
   expect(html).toContain('<b>1</b>late');

@@ -136,7 +136,7 @@ function partMarkdown(row: GradebookRow, part: FeedbackPart): string {
   const { exercise } = part;
   const record = chooseRecord(part);
   const counted = tellCounted(row, part);
-  const notes = [...partNotes(row, part), counted && `Counts ${counted}.`];
+  const notes = [...partNotes(row, part), counted && `Score: ${counted}.`];
   const body = record
     ? exerciseMarkdown({ exercise, record })
     : `## ${markdownText(exercise.title)} (${markdownText(exercise.id)})`;

@@ -47,7 +47,7 @@ it('names who has no points because the tests could not run, until points are gi
     );
   expect(await list()).toEqual([
     'ben: The file has a syntax error (warm-up.ts, line 2): Unexpected end of file.',
-    'cleo: The file fails while it loads (warm-up.ts, line 1): Error: <b>.',
+    'cleo: The file fails to load (warm-up.ts, line 1): Error: <b>.',
     'dan: The file exports no chooseNode.',
   ]);
   expect(await readPage()).toMatch(/id="look".*>cleo<.*line 1\): Error: &lt;b&gt;.*id="notes"/s);
@@ -57,7 +57,7 @@ it('names who has no points because the tests could not run, until points are gi
 
 it('the page has the notes of the grading, and the learners before all figures', async () => {
   const page = await readPage();
-  expect(page).toMatch(/Good to know.*only stubs.*: eve\./);
+  expect(page).toMatch(/Notes.*only unchanged stubs.*: eve\./);
   const headings = [...page.matchAll(/<h2 id="(\w+)"/g)].map(([, id]) => id);
   expect(headings.slice(0, 4)).toEqual(['look', 'notes', 'penalties', 'learners']);
 });

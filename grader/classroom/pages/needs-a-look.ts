@@ -40,11 +40,11 @@ export function needsALook(facts: LookFacts): Markup {
 <p>Some grades depend on your answers.</p>
 <ol class="questions">${questions.map(questionItem)}</ol>`
   }
-${(isCalm || times.length + lines.length > 0) && markup`<h2 id="look">Needs a look</h2>`}
-${isCalm && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing: every submission was read and graded.'}</p>`}
+${(isCalm || times.length + lines.length > 0) && markup`<h2 id="look">Needs attention</h2>`}
+${isCalm && markup`<p>${notes.length > 0 ? 'Only the notes below.' : 'Nothing. Every submission was read and graded.'}</p>`}
 ${times.map((text) => markup`<p class="warn">${text}</p>`)}
-${lines.length > 0 && table(['Learner', 'Exercise', 'What'], lines)}
-${notes.length > 0 && markup`<h2 id="notes">Good to know</h2>${notes.map((text) => markup`<p>${withCode(text)}</p>`)}`}`;
+${lines.length > 0 && table(['Student', 'Exercise', 'Issue'], lines)}
+${notes.length > 0 && markup`<h2 id="notes">Notes</h2>${notes.map((text) => markup`<p>${withCode(text)}</p>`)}`}`;
 }
 
 /** Unsure times stand under "Needs a look", and only as long as they can change a grade. */
@@ -74,7 +74,7 @@ function listLines({
     ),
     ...rows
       .filter(({ learner }) => hasRoster && !learner.inRoster)
-      .map((row) => line(row, '', 'The roster does not know this entry.')),
+      .map((row) => line(row, '', "This entry isn't in the roster.")),
   ];
 }
 
@@ -105,12 +105,12 @@ function rowRemarks(row: GradebookRow): (readonly [string, string])[] {
     ),
   );
   if (excused) return [];
-  const problem = learner.problem ? [['', `Cannot be read: ${learner.problem}.`] as const] : [];
+  const problem = learner.problem ? [['', `Can't be read: ${learner.problem}.`] as const] : [];
   const empty =
     learner.entry !== null &&
     !learner.problem &&
     cells.every(({ status }) => status === 'not-submitted')
-      ? [['', 'The entry has no file of an exercise.'] as const]
+      ? [['', 'The entry contains no exercise files.'] as const]
       : [];
   return [
     ...problem,
@@ -130,10 +130,12 @@ function tellUngraded({ learner, cells }: GradebookRow): (readonly [string, stri
   const isTold = learner.problem !== null || learner.remarks.length > 0;
   return [
     ...(open.some(({ status }) => status === 'waiting')
-      ? [['', 'Not all is graded yet. Run `class grade` again.'] as const]
+      ? [['', "Grading isn't finished. Run `class grade` again."] as const]
       : []),
     ...open
       .filter(({ status, job }) => status === 'not-gradable' && (job !== null || !isTold))
-      .map(({ exercise }) => [exercise, 'Could not be graded. `class mark` shows why.'] as const),
+      .map(
+        ({ exercise }) => [exercise, 'Could not be graded. Run `class mark` to see why.'] as const,
+      ),
   ];
 }

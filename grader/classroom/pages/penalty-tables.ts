@@ -22,11 +22,11 @@ export function penaltyTables(
           markup`<tr>${name(one)}<td class="text">${one.reason}</td><td class="text">${withCode(one.detail)}</td></tr>`,
       );
   const section = (title: string, heads: readonly string[], rows: readonly Markup[]) =>
-    rows.length > 0 && markup`<h3>${title}</h3>\n${table(['Learner', ...heads], rows)}`;
+    rows.length > 0 && markup`<h3>${title}</h3>\n${table(['Student', ...heads], rows)}`;
   const isEmpty = late.length + zero.length + ungraded.length === 0;
   return markup`<h2 id="penalties">Penalties</h2>
-${isEmpty && markup`<p>Nobody lost points for lateness or got a zero, and everybody has a grade.</p>`}
-${section('Lost points for lateness', ['Lost', 'Submitted', 'Deadline'], lateRows)}
-${section('Got a zero', ['Why', 'Details'], reasonRows(zero))}
-${section('No grade', ['Why', 'Details'], reasonRows(ungraded))}`;
+${isEmpty && markup`<p>There are no late penalties or zeros, and everyone has a grade.</p>`}
+${section('Late penalties', ['Lost', 'Submitted', 'Deadline'], lateRows)}
+${section('Scored zero', ['Reason', 'Details'], reasonRows(zero))}
+${section('No grade', ['Reason', 'Details'], reasonRows(ungraded))}`;
 }

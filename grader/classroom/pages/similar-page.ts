@@ -11,16 +11,16 @@ export function similarPage(
   { equal, references, pairs }: Similarities,
   least: number,
 ): string {
-  const body = markup`<h1>${title}: what is alike</h1>
-<p class="quiet">Code from the stub and the reference does not count. There are only a few ways to write a short exercise, so look at the passages before you ask a learner.</p>
-<h2>The course’s own solution</h2>
-<p class="quiet">It lies on the disk of everybody who has installed the course.</p>
+  const body = markup`<h1>${title}: similar submissions</h1>
+<p class="quiet">Code from the stub and the reference solution is ignored. There are only a few ways to solve a short exercise, so read the matching code before you approach a student.</p>
+<h2>Copies of the reference solution</h2>
+<p class="quiet">Everyone who installs the course has it on their disk.</p>
 ${setsMarkup(references)}
-<h2>Equal files</h2>
+<h2>Identical files</h2>
 ${setsMarkup(equal)}
-<h2>Similar files, from ${percent(least)} on</h2>
+<h2>Similar files (${percent(least)} or more)</h2>
 ${pairs.length === 0 ? markup`<p>None.</p>` : pairs.map(pairMarkup)}`;
-  return page(`${title}: what is alike`, body);
+  return page(`${title}: similar submissions`, body);
 }
 
 function setsMarkup(sets: Similarities['equal']): Markup {
@@ -29,7 +29,7 @@ function setsMarkup(sets: Similarities['equal']): Markup {
     ({ exercise, learners }) =>
       markup`<tr><td>${exercise}</td><td class="text">${learners.join(', ')}</td></tr>`,
   );
-  return markup`<div class="scroll"><table><thead><tr><th>Exercise</th><th>Learners</th></tr></thead><tbody>${rows}</tbody></table></div>`;
+  return markup`<div class="scroll"><table><thead><tr><th>Exercise</th><th>Students</th></tr></thead><tbody>${rows}</tbody></table></div>`;
 }
 
 function pairMarkup({ exercise, left, right, likeness, texts }: SimilarPair): Markup {
@@ -48,7 +48,7 @@ function numberLines(text: string, { from, to }: Lines): string {
   return shown.join('\n');
 }
 
-/** 0.914 -> 91 % */
+/** 0.914 -> 91% */
 export function percent(share: number): string {
-  return `${Math.round(share * 100)} %`;
+  return `${Math.round(share * 100)}%`;
 }

@@ -16,12 +16,12 @@ export function tellUnsureTimes(
       .flatMap((id) => nameOf(id) ?? [])
       .map(
         (name) =>
-          `${name} is marked late, but the download does not tell how late, so the least counts. Write the time into the column "submitted" of the roster.`,
+          `${name} is marked late, but the download doesn't say how late, so the minimum penalty applies. Enter the time in the roster's "submitted" column.`,
       ),
-    ...tell('It is not known when these handed in, so their work counts as in time', unknown),
-    ...tell('Late only by the times of their files, which can be those of a copy', byFiles),
+    ...tell('Submission time unknown, so the work counts as on time', unknown),
+    ...tell('Late based only on file times, which may show when the files were copied', byFiles),
     ...tell(
-      'In time only by the times in their archives or commits, which learners can choose',
+      'On time based only on archive or commit times, which students can set themselves',
       byLearner,
     ),
   ];
@@ -40,4 +40,4 @@ export function tellUnsureGrades({ rows, unsureTimes }: Gradebook): string[] {
   return tellUnsureTimes(unsureTimes, (id) => names.get(id));
 }
 
-const todo = 'Write the right time into the column "submitted" of the roster.';
+const todo = 'Enter the correct time in the roster\'s "submitted" column.';

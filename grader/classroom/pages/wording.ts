@@ -8,7 +8,7 @@ export const words = {
   status: {
     passed: 'passed',
     failed: 'not passed',
-    'timed-out': 'ran out of time',
+    'timed-out': 'timed out',
     error: 'could not be graded',
     'not-gradable': 'could not be graded',
     'not-submitted': 'not submitted',
@@ -24,46 +24,45 @@ export const words = {
     waiting: '…',
   } satisfies Record<CellStatus, string>,
   late: (hours: number, percentOff: number) =>
-    `Handed in ${tellTime(hours)}late: ${percentOff} % of the points are taken off.`,
+    `Submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies.`,
   lateExercise: (hours: number, percentOff: number) =>
-    `This was handed in ${tellTime(hours)}late: ${percentOff} % of its points are taken off.`,
+    `This exercise was submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies to it.`,
   total: (points: number, of: number) => `${points} of ${of} points`,
   totalSoFar: (points: number, of: number, undecided: number) =>
-    `${points} of ${of} points so far. Another ${undecided} points are not decided yet.`,
-  excused: 'You are excused and get no grade for this.',
+    `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
+  excused: "You're excused from this assignment and won't get a grade for it.",
   excusedShort: 'excused',
-  isExcused: (reason: string) => `Is excused and gets no grade${reason ? `: ${reason}` : '.'}`,
+  isExcused: (reason: string) => `Excused, so no grade${reason ? `: ${reason}` : '.'}`,
   isChosen: (attempt: number, reason: string) =>
-    `Attempt ${attempt} was chosen by hand${reason ? `: ${reason}` : '.'}`,
-  lostComment: (text: string) => `The line of your comment is no longer there: ${text}`,
+    `Attempt ${attempt} was chosen manually${reason ? `: ${reason}` : '.'}`,
+  lostComment: (text: string) => `The line you commented on no longer exists: ${text}`,
   unreadable:
-    'The course could not read what you handed in. This does not lower your grade. Your teacher sees the problem and will look at it.',
-  attempt: (attempt: number) => `Your attempt ${attempt} counts.`,
-  comments: 'Comments of your teacher',
+    "Your submission couldn't be read. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  attempt: (attempt: number) => `Attempt ${attempt} counts toward your grade.`,
+  comments: 'Your teacher’s comments',
   overallComment: 'Your teacher’s comment on your work',
   override: (points: number | null, reason: string) =>
-    `Set by hand to ${points}${reason ? `: ${reason}` : '.'}`,
+    `Manually set to ${points}${reason ? `: ${reason}` : '.'}`,
   penaltyTaken: (percentOff: number, points: number) =>
-    `The late penalty of ${percentOff} % is taken off the points that were set by hand, so ${points} count.`,
-  penaltyWaived:
-    'This was handed in late, but nothing is taken off the points that were set by hand.',
-  held: 'Your teacher must first decide which work counts. This does not lower your grade.',
+    `The ${percentOff}% late penalty applies to the manually set points, which leaves ${points}.`,
+  penaltyWaived: 'This was submitted late, but the penalty is waived for the manually set points.',
+  held: "Your teacher needs to decide which work counts. This doesn't lower your grade.",
   group: ({ group, points, reason }: GroupOverride, worth: number, of: number) =>
-    `${group}: set by hand to ${scalePoints(points, of)} of ${scalePoints(worth, of)}${reason ? `: ${reason}` : '.'}`,
+    `${group}: manually set to ${scalePoints(points, of)} of ${scalePoints(worth, of)}${reason ? `: ${reason}` : '.'}`,
   count: {
-    steps: 'A step gives points only when all its tests pass. One mistake can cost several steps.',
-    exercises: 'An exercise gives points only when it is passed.',
+    steps: 'A step earns points only when all its tests pass. One mistake can cost several steps.',
+    exercises: 'An exercise earns points only when it passes.',
   },
-  blockedGroup: (group: string) => `"${group}" gives points only when its first test passes.`,
+  blockedGroup: (group: string) => `"${group}" earns points only when its first test passes.`,
   heldStep: ({ number, title, tests, notPassed }: HeldStep) =>
-    `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? 'does' : 'do'} not pass.`,
+    `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? "doesn't" : "don't"} pass.`,
   matchEntry:
-    'Write the name of the entry into the column "entry" of the right learner. If none of them is right, move the entry out of the folder. Then run `class grade` again.',
+    'Put the entry\'s name in the right student\'s "entry" column. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',
   notGradable:
-    'The course could not grade this exercise. This does not lower your grade. Your teacher sees the problem and will look at it.',
-  notSubmitted: 'Nothing was handed in for this exercise.',
-  waiting: 'This has not been graded yet.',
-  leftOut: 'These files that you handed in were left out:',
+    "This exercise couldn't be graded. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  notSubmitted: 'Nothing was submitted for this exercise.',
+  waiting: "This hasn't been graded yet.",
+  leftOut: 'These files in your submission were left out:',
 } as const;
 
 /** What lateness does to a cell's points by hand; nothing where it is in time, or has none. */

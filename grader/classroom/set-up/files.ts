@@ -18,7 +18,7 @@ export function readGivenBytes(path: string, what: string): Uint8Array {
     return readFileSync(path);
   } catch (error) {
     throw new ClassInputError(
-      `The ${what} ${path} cannot be read (${(error as NodeJS.ErrnoException).code}).`,
+      `Can't read the ${what} ${path} (${(error as NodeJS.ErrnoException).code}).`,
       'Check the path.',
     );
   }
@@ -51,6 +51,6 @@ export function shorten(path: string): string {
 }
 
 export function tellFile({ path, since }: Omit<UsedFile, 'bytes'>): string {
-  if (since === 'gone') return `${path} (it is gone, so the class's copy counts)`;
+  if (since === 'gone') return `${path} (missing, so the class's saved copy is used)`;
   return since === 'changed' ? `${path} (changed since the last run)` : path;
 }

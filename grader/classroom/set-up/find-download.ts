@@ -36,8 +36,8 @@ export async function findDownload(
   }
   if (found.length < 2) return found[0]?.path;
   throw new ClassInputError(
-    `${dir} holds several downloads: ${found.map(({ name }) => name).join(', ')}.`,
-    'Give the path of the one that counts. If all count, unpack them into one folder, the newest last.',
+    `${dir} contains several downloads: ${found.map(({ name }) => name).join(', ')}.`,
+    'Pass the path of the one to grade. To grade them all, unpack them into one folder, newest last.',
   );
 }
 

@@ -25,8 +25,8 @@ export function refuseLostWork(
   );
   if (lost.length === 0) return;
   throw new ClassInputError(
-    `The class has work that these submissions lack: ${nameSome([...new Set(lost.map(keyOf))])}. No grade was changed.`,
-    `${remedy}\nIf that work must not count any more, add --replace. For another assignment, give another --out.`,
+    `Some of the class's earlier work is missing from these submissions: ${nameSome([...new Set(lost.map(keyOf))])}. No grades were changed.`,
+    `${remedy}\nIf that work should no longer count, add --replace. For a different assignment, use a different --out.`,
   );
 }
 
@@ -40,12 +40,9 @@ export function checkGroups(
   { without }: Findings,
 ): string[] {
   if (!groups || roster?.some(({ group }) => group !== '')) return [];
-  const problem = `--groups ${groups} has no effect, because ${roster ? 'the roster names no groups' : 'there is no roster'}.`;
+  const problem = `--groups ${groups} has no effect, because ${roster ? 'the roster has no groups' : 'there is no roster'}.`;
   if (groups === 'sections' || (roster && without.length === 0)) return [problem];
-  throw new ClassInputError(
-    problem,
-    'Give a roster with the column "group", or leave out --groups.',
-  );
+  throw new ClassInputError(problem, 'Use a roster with a "group" column, or remove --groups.');
 }
 
 /** A class of an older version kept no set-up. Throws ClassInputError where it had a roster or an assignment that is not `given`. */
@@ -61,8 +58,8 @@ export function requireOldFiles(
   ];
   if (missing.length === 0) return;
   throw new ClassInputError(
-    `${shorten(out)} was graded by an older version, which did not keep the ${missing.join(' and the ')}. No grade was changed.`,
-    `Add ${missing.map((one) => `--${one} FILE`).join(' and ')} once more. From then on, the class remembers its set-up.`,
+    `${shorten(out)} was graded by an older version, which didn't save the ${missing.join(' and the ')}. No grades were changed.`,
+    `Add ${missing.map((one) => `--${one} FILE`).join(' and ')} one more time. After that, the settings will be remembered.`,
   );
 }
 

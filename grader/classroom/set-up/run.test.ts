@@ -46,9 +46,9 @@ it('an answer counts until a later one comes, or it is taken back', async () => 
   await enroll({ ...first(), answer: { Status: 'ignore' } });
   expect((await enroll({})).status).toBe('ignore');
   await enroll({ answer: { status: 'excused' } });
-  await expect(enroll({ answer: { Status: 'maybe' } })).rejects.toThrow('is no answer');
+  await expect(enroll({ answer: { Status: 'maybe' } })).rejects.toThrow("isn't a valid answer");
   await expect(enroll({ answer: { Staus: 'ignore' } })).rejects.toMatchObject({
-    fix: expect.stringContaining('The nearest: "Status"'),
+    fix: expect.stringContaining('Closest matches: "Status"'),
   });
   expect((await enroll({})).status).toBe('excused');
   await enroll({ forget: ['STATUS'] });
@@ -57,16 +57,18 @@ it('an answer counts until a later one comes, or it is taken back', async () => 
 
 it('a first run that is refused leaves no class', async () => {
   await expect(enroll({ ...first(), answer: { Room: 'ignore' } })).rejects.toThrow('no effect');
-  await expect(CourseClass.open(at('out'), catalog)).rejects.toThrow('has no class yet');
+  await expect(CourseClass.open(at('out'), catalog)).rejects.toThrow(
+    "doesn't contain a graded class yet",
+  );
 });
 
 it('the notes on times follow an extension by hand', async () => {
-  expect((await enroll(first())).notes).toContain('so the least counts');
+  expect((await enroll(first())).notes).toContain('so the minimum penalty applies');
   const course = await CourseClass.open(at('out'), catalog);
   await course.extend({ learner: 'ada', text: '2d', reason: '' });
   expect((await course.gradebook()).unsureTimes).toMatchObject({ marked: [], unknown: ['ada'] });
   await course.close();
-  expect((await enroll({})).notes).toMatch(/^It is not known when .* counts as in time: Ada/);
+  expect((await enroll({})).notes).toMatch(/^Submission time unknown.* counts as on time: Ada/);
 });
 
 it.skipIf(!findPostgres())('the set-up moves into a database with its class', async () => {

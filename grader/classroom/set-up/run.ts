@@ -109,7 +109,7 @@ export class Run {
       download && !this.#trialFolder && `unpacked in ${shorten(dir)}`,
       roster ? `roster ${tellFile(roster)}` : 'no roster',
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
-      assignment ? `assignment ${tellFile(assignment)}` : 'all exercises of the course',
+      assignment ? `assignment ${tellFile(assignment)}` : 'all course exercises',
       groups && `groups as ${groups}`,
       ...this.#answers.list().map((pair) => `answer "${pair.join('=')}"`),
     ];
@@ -181,8 +181,8 @@ export class Run {
     const path = named === undefined ? this.#before?.submissions : resolve(named);
     if (path === undefined)
       throw new ClassInputError(
-        `${shorten(out)} does not know yet where the submissions are.`,
-        `Name their folder or the download: npx course class grade submissions --out ${shorten(out)}`,
+        `${shorten(out)} has no saved location for the submissions yet.`,
+        `Pass their folder or the download: npx course class grade submissions --out ${shorten(out)}`,
       );
     const kept = named === undefined && findKept(this.#before!);
     const archive =
@@ -271,6 +271,6 @@ function chooseRoster({ roster: path, sheet }: RunRequest, before: SetUp | undef
   if (sheet === undefined) return undefined;
   throw new ClassInputError(
     '--sheet has no effect without a roster.',
-    'Name the workbook with --roster, or leave out --sheet.',
+    'Pass the workbook with --roster, or remove --sheet.',
   );
 }

@@ -27,7 +27,7 @@ export async function openDownload(
   print?: (line: string) => void,
 ): Promise<Omit<Submissions, 'path'>> {
   const hash = await hashArchive(archive).catch(({ code }) => {
-    throw new ClassInputError(`${archive} cannot be read (${code}).`, 'Check the path.');
+    throw new ClassInputError(`Can't read ${archive} (${code}).`, 'Check the path.');
   });
   const isKept = existsSync(downloadFolder(out, hash));
   const folder = downloadFolder(isKept ? out : room(), hash);
@@ -47,12 +47,12 @@ export function isFolder(path: string): boolean {
   if (!existsSync(path))
     throw new ClassInputError(
       `There is no ${isArchive(path) ? 'file' : 'folder'} ${path}.`,
-      'Name the download, or the folder that holds one entry per learner.',
+      'Pass the download, or a folder with one entry per student.',
     );
   if (statSync(path).isDirectory()) return true;
   if (isArchive(path)) return false;
   throw new ClassInputError(
     `${path} is neither a folder nor a .zip, .tar.gz or .tar file.`,
-    'Unpack it, and give the path of the new folder.',
+    'Unpack it and pass the path of the new folder.',
   );
 }

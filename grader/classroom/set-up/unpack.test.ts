@@ -42,10 +42,10 @@ it('makes no link', async () => {
 });
 
 it.each([
-  ['leads out of it', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', '../b.ts': 'b' })],
-  ['has "./a.ts" twice', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', './a.ts': 'b' })],
-  ['is cut off, damaged', async () => writeFileSync(at('a.tgz'), 'Rar!')],
-  ['is empty', () => writeTarGz(at('a.tgz'), {})],
+  ['points outside the archive', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', '../b.ts': 'b' })],
+  ['contains "./a.ts" twice', () => writeTarGz(at('a.tgz'), { 'a.ts': 'a', './a.ts': 'b' })],
+  ["it's truncated, damaged", async () => writeFileSync(at('a.tgz'), 'Rar!')],
+  ["it's empty", () => writeTarGz(at('a.tgz'), {})],
 ])('leaves nothing of an archive that %s', async (cause, write) => {
   await write();
   await expect(unpack(at('a.tgz'), at('to'))).rejects.toThrow(cause);
@@ -58,7 +58,7 @@ it('refuses a small archive that says it holds gigabytes', async () => {
   packed.writeUInt32LE(2 ** 31, packed.indexOf('PK\x01\x02') + 24);
   writeFileSync(at('a.zip'), packed);
   await expect(unpack(at('a.zip'), at('to'))).rejects.toThrow(
-    /unpacks to at least 2,048 MiB, [\d,]+ times its size, and the limit is 200 times/,
+    /unpacks to at least 2,048 MiB, [\d,]+ times its size, but the limit is 200 times/,
   );
   expect(readdirSync(root)).toEqual(['a.zip']);
 });
@@ -74,7 +74,7 @@ it.each([
   const files = { 'assignment.json': '{}', ...manyFiles((at) => `${folder}${at}.ts`) };
   await (name === 'a.zip' ? writeZip : writeTarGz)(at(name), files);
   await expect(unpack(at(name), at('out/to'))).rejects.toThrow(
-    'has 20,001 submissions, and the limit is 20,000',
+    'has 20,001 submissions, but the limit is 20,000',
   );
   expect(readdirSync(root)).toEqual([name]);
 });

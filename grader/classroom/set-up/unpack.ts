@@ -26,7 +26,7 @@ export async function unpack(
   const unfinished = `${to}.new-${process.pid}`;
   try {
     const count = await checkDownload(archive);
-    if (count === 0) throw new Error('it is empty');
+    if (count === 0) throw new Error("it's empty");
     if (count > quietEntries) print?.(`Unpacking ${formatCount(count)} files and folders.`);
     mkdirSync(unfinished, { recursive: true });
     await writeEntries(archive, unfinished);
@@ -35,8 +35,8 @@ export async function unpack(
     rmSync(unfinished, { recursive: true, force: true });
     if (error instanceof ClassInputError) throw error;
     throw new ClassInputError(
-      `${archive} cannot be unpacked: ${tellCause(error as Error)}.`,
-      'Download it again. Or unpack it yourself, and give the path of the new folder.',
+      `Can't unpack ${archive}: ${tellCause(error as Error)}.`,
+      'Download it again, or unpack it yourself and pass the path of the new folder.',
     );
   }
 }
@@ -61,7 +61,7 @@ async function writeEntries(archive: string, to: string): Promise<void> {
 function splitName(entry: ArchiveEntry): string[] {
   const parts = entry.name.toString('latin1').split('/');
   if (parts.some((part) => part.split('\\').includes('..')))
-    throw new Error(`${tellName(entry)} leads out of it`);
+    throw new Error(`${tellName(entry)} points outside the archive`);
   return parts.filter((part) => part !== '' && part !== '.');
 }
 
@@ -70,7 +70,7 @@ async function writeEntry(entry: ArchiveEntry, path: Buffer): Promise<void> {
   const isLink = entry.kind === 'link';
   const file = isLink ? Buffer.concat([path, Buffer.from('.lnk')]) : path;
   await writeFile(file, isLink ? '' : await entry.read(), { flag: 'wx' }).catch((error) => {
-    throw error.code === 'EEXIST' ? new Error(`it has ${tellName(entry)} twice`) : error;
+    throw error.code === 'EEXIST' ? new Error(`it contains ${tellName(entry)} twice`) : error;
   });
   utimesSync(file, entry.changed, entry.changed);
 }
@@ -80,7 +80,7 @@ function tellName({ name }: ArchiveEntry): string {
 }
 
 function tellCause({ message }: Error): string {
-  if (/encrypted/.test(message)) return 'it has a password';
+  if (/encrypted/.test(message)) return "it's password-protected";
   const isDamaged = /central directory|header|unexpected end|invalid|bytes in the stream/i;
-  return isDamaged.test(message) ? 'it is cut off, damaged, or another kind of file' : message;
+  return isDamaged.test(message) ? "it's truncated, damaged, or a different kind of file" : message;
 }

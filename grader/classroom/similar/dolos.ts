@@ -50,16 +50,16 @@ async function loadDolos(from: string): Promise<Dolos> {
   const path = findDolos(join(from, 'here.js')) ?? findDolos(import.meta.url);
   if (path === undefined)
     throw new ClassInputError(
-      `Comparing submissions needs the package ${name}, which is not installed.`,
-      `Install it where you run the course: npm install ${name}\nIt compiles native parts, for which python3, make and a C++ compiler are needed.\nIf npm says that it blocked install scripts, allow them: ${allowScripts}`,
+      `Comparing submissions requires the ${name} package, which isn't installed.`,
+      `Install it where you run the course: npm install ${name}\nIt compiles native modules, so you need python3, make and a C++ compiler.\nIf npm says that it blocked install scripts, allow them: ${allowScripts}`,
     );
   try {
     return (await import(pathToFileURL(path).href)) as Dolos;
   } catch (error) {
     const [reason] = (error as Error).message.split('\n');
     throw new ClassInputError(
-      `The package ${name} is installed, but its native parts are not built (${reason}).`,
-      `npm 12 builds them only when you allow it: ${allowScripts}`,
+      `The ${name} package is installed, but its native modules haven't been built (${reason}).`,
+      `npm 12 builds them only if you allow it: ${allowScripts}`,
     );
   }
 }

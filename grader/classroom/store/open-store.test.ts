@@ -102,7 +102,9 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
 
   it('stays in its file when the database cannot be reached', async () => {
     const options = { database: 'postgres://nobody@127.0.0.1:1/school' };
-    await expect(CourseClass.begin(out, catalog, options)).rejects.toThrow('nothing listens there');
+    await expect(CourseClass.begin(out, catalog, options)).rejects.toThrow(
+      'nothing is listening at that address',
+    );
     const course = await CourseClass.open(out, catalog);
     expect(await readGrades(course)).toMatchObject(decemberGrades);
     await course.close();
@@ -122,7 +124,7 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     const said: string[] = [];
     await move((line) => said.push(line));
     expect(said).toEqual([
-      `The class is "${JSON.parse(readNote()).class}" in the database ${server.address}.`,
+      `The class is stored as "${JSON.parse(readNote()).class}" in the database ${server.address}.`,
       expect.stringContaining(join(out, 'class-before-database.db')),
     ]);
     expect(readdirSync(out).sort()).toEqual(['class-before-database.db', 'database.json']);
@@ -151,7 +153,9 @@ describe.skipIf(!hasPostgres)('a class that began in a file', () => {
     const note = readNote();
     const other = server.address.replace(/postgres$/, 'other');
     await expect(openStore(out, { database: other })).rejects.toMatchObject({
-      fix: expect.stringContaining(`It was in ${server.address}. Name that one`),
+      fix: expect.stringContaining(
+        `It was in ${server.address}. Set COURSE_DATABASE to that address`,
+      ),
     });
     expect(readNote()).toBe(note);
   });

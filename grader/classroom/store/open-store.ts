@@ -46,11 +46,12 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
     if (place) await requireIn(database, out, place);
     const id = place?.class ?? (await beginIn(database, out, options.title ?? 'Class'));
     await writePlace(out, { format, database: database.address, class: id });
-    if (!place) options.tell?.(`The class is "${id}" in the database ${database.address}.`);
+    if (!place)
+      options.tell?.(`The class is stored as "${id}" in the database ${database.address}.`);
     // Only now: where the program ends before, the class is still in its file.
     if (existsSync(classFile(out))) {
       const old = putFileAside(out);
-      options.tell?.(`It stays there. Its old file is kept: ${old}`);
+      options.tell?.(`It will stay there from now on. Its old file was kept: ${old}`);
     }
     await database.migrate(id);
     return database.open(id);
@@ -77,12 +78,12 @@ export async function openStoreCopy(out: string, options: StoreOptions = {}): Pr
 /** Throws ClassInputError where the class of a folder is not in a database. The folder still says where it was. */
 async function requireIn(database: ClassDatabase, out: string, place: Place): Promise<void> {
   if (await database.has(place.class)) return;
-  const beginAgain = `To begin the class again, with no points by hand, delete ${placeFile(out)} and run \`class grade\`.`;
+  const beginAgain = `To start the class over, without any manual points, delete ${placeFile(out)} and run \`class grade\`.`;
   throw new ClassInputError(
-    `The class of ${out} is not in the database ${database.address}.`,
+    `The class for ${out} isn't in the database ${database.address}.`,
     database.address === place.database
       ? `Was it deleted? ${beginAgain}`
-      : `It was in ${place.database}. Name that one in COURSE_DATABASE.\n${beginAgain}`,
+      : `It was in ${place.database}. Set COURSE_DATABASE to that address.\n${beginAgain}`,
   );
 }
 
@@ -134,13 +135,13 @@ function readPlace(out: string): Place | null {
   const place = parsePlace(readFileSync(path, 'utf8'));
   if (!place)
     throw new ClassInputError(
-      `${path} is damaged. It says in which database the class is.`,
-      `Write it again: {"format": "${format}", "database": "postgres://USER@HOST/DATABASE", "class": "ID"}. \`class status\` shows the ID.`,
+      `${path} is damaged. This file records which database holds the class.`,
+      `Recreate it: {"format": "${format}", "database": "postgres://USER@HOST/DATABASE", "class": "ID"}. \`class status\` shows the ID.`,
     );
   if (place.format === format) return place;
   throw new ClassInputError(
-    `${path} was made by a newer version of the course.`,
-    'Use that version, or a newer one.',
+    `${path} was created by a newer version of the course.`,
+    'Use that version or a newer one.',
   );
 }
 

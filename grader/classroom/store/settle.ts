@@ -32,5 +32,5 @@ function doubtOf(result: TryResult): string | null {
   const { status, problem, boxesEnded } = result.record;
   if (status === 'error' || status === 'not-gradable')
     return problem?.message ?? 'it could not be graded';
-  return boxesEnded > 0 ? 'it ended or crashed its own box' : null;
+  return boxesEnded > 0 ? 'it exited or crashed its sandbox' : null;
 }

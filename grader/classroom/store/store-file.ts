@@ -62,8 +62,8 @@ function migrate(file: StoreFile): void {
     const version = versionOf(file);
     if (version > steps.length)
       throw new ClassInputError(
-        `${file.path} was made by a newer version of the course.`,
-        'Use that version, or a newer one.',
+        `${file.path} was created by a newer version of the course.`,
+        'Use that version or a newer one.',
       );
     if (version === 0) file.exec(firstTables);
     for (const step of steps.slice(version)) file.exec(step);

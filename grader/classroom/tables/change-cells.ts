@@ -27,7 +27,7 @@ export function changeCells(table: Table, changes: readonly CellChange[]): Uint8
     const written = encoding.encode(text);
     if (written === null)
       throw new ClassInputError(
-        `${table.path} is stored in a code page that cannot hold ${JSON.stringify(text)}.`,
+        `${table.path} is stored in a code page that can't represent ${JSON.stringify(text)}.`,
         'Save it as "CSV UTF-8" and try again.',
       );
     parts.push(bytes.subarray(at, from), written);

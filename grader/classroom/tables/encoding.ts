@@ -14,7 +14,7 @@ export interface Encoding {
 }
 
 const remedy =
-  'Open it in the program that wrote it, and save it as "CSV UTF-8" (in Excel: Save As, File Format).';
+  'Open it in the program that created it and save it as "CSV UTF-8" (in Excel: Save As, File Format).';
 
 /** Finds out how a file is stored: by its mark, or by its content. Throws ClassInputError where it is no text, or could be two. */
 export function findEncoding(bytes: Uint8Array, path: string): Encoding {
@@ -44,7 +44,7 @@ export function decodeFile(bytes: Uint8Array, path: string): string {
 /** Files that are no text, by their first bytes and by names that stand in them. The first that fits counts. */
 const otherFiles = [
   { kind: 'an OpenDocument file (.ods)', sign: /^PK.*vnd\.oasis\.opendocument/s },
-  { kind: 'a file of Apple Numbers', sign: /^PK.*Index(?:\/Document\.iwa|\.zip)/s },
+  { kind: 'an Apple Numbers file', sign: /^PK.*Index(?:\/Document\.iwa|\.zip)/s },
   { kind: 'a binary workbook (.xlsb)', sign: /^PK.*xl\/workbook\.bin/s },
   { kind: 'a workbook (.xlsx)', sign: /^PK.*xl\/workbook\.xml/s },
   { kind: 'a zip archive', sign: /^PK[^ -~]{2}/ },
@@ -71,14 +71,14 @@ function refuseOtherFiles(bytes: Uint8Array, path: string): void {
   const kind = kindOfFile(bytes);
   if (kind === undefined) return;
   throw new ClassInputError(
-    `${path} is ${kind}, which the course cannot read here.`,
-    'Open it in your spreadsheet program, and save or export it as "CSV UTF-8". A roster can also be .xlsx without a password.',
+    `${path} is ${kind}, which isn't supported here.`,
+    'Open it in your spreadsheet program, and save or export it as "CSV UTF-8". A roster can also be an .xlsx file without a password.',
   );
 }
 
 function unreadable(bytes: Uint8Array, path: string): ClassInputError {
   return new ClassInputError(
-    `${path} has characters that cannot be read, first on line ${lineOfFirstOddByte(bytes)}: it is neither UTF-8 nor in a code page that fits its words.`,
+    `${path} has unreadable characters, starting on line ${lineOfFirstOddByte(bytes)}: it isn't UTF-8, and no known code page fits its text.`,
     remedy,
   );
 }
@@ -92,7 +92,7 @@ function findCodePage(bytes: Uint8Array, path: string): Encoding {
   if (!best) throw unreadable(bytes, path);
   if (next && next.languages === best.languages)
     throw new ClassInputError(
-      `${path} is not stored as UTF-8, and it can be read in two ways: ${differenceOf(best, next)}.`,
+      `${path} isn't UTF-8, and its encoding is ambiguous: ${differenceOf(best, next)}.`,
       remedy,
     );
   return inCodePage(best.page);

@@ -51,7 +51,8 @@ export function readTable(bytes: Uint8Array, path: string, countKnown: CountKnow
   const { scan, separator, place } = findHeader(text, textOf, countKnown);
   if (scan.brokenQuoteLine !== null) throw brokenQuote(path, scan.brokenQuoteLine);
   const [top, ...below] = scan.rows.slice(place);
-  if (!top) throw new ClassInputError(`${path} is empty.`, 'Export it with its learners.');
+  if (!top)
+    throw new ClassInputError(`${path} is empty.`, 'Export it again with the students included.');
   const header = top.cells.map(textOf);
   const filled = below.filter(({ cells }) => cells.some((cell) => textOf(cell) !== ''));
   return {
@@ -113,14 +114,14 @@ function tableRow(
   if (over >= header.length)
     throw new ClassInputError(
       `${path}, line ${line} has ${over + 1} values, but the header has ${header.length} columns: ${texts.join(' | ')}`,
-      'A value with a separator in it needs quotes: "Lee, Ann". Save the file again from the spreadsheet, or add the quotes.',
+      'A value that contains a separator needs quotes: "Lee, Ann". Save the file again from the spreadsheet, or add the quotes.',
     );
   return { line, cells: header.map((_, index) => texts[index] ?? '') };
 }
 
 function brokenQuote(path: string, line: number): ClassInputError {
   return new ClassInputError(
-    `${path} is not CSV: on line ${line}, a quote is opened and not closed where the value ends.`,
-    'Close it. A quote inside a value is written twice: "Ann ""Annie"" Lee".',
+    `${path} isn't valid CSV: a quoted value on line ${line} isn't closed properly.`,
+    'Add the closing quote. Double any quote inside a value: "Ann ""Annie"" Lee".',
   );
 }

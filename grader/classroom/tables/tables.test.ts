@@ -59,7 +59,7 @@ describe('a file of text', () => {
     ['Muñoz', '96'],
     ['Nicolà', '85'],
   ])('in which a letter could be a sign is not guessed at: %s', (text, hex) => {
-    expect(() => decodeFile(stored(text, hex), 'r.csv')).toThrow(/can be read in two ways/);
+    expect(() => decodeFile(stored(text, hex), 'r.csv')).toThrow(/encoding is ambiguous/);
   });
 
   it.each([
@@ -73,9 +73,9 @@ describe('a file of text', () => {
 
   it('that is damaged is refused with the reason', () => {
     const mixed = Buffer.concat([Buffer.from('id\nMüller\n'), stored('José\n', 'e9')]);
-    expect(() => decodeFile(mixed, 'r.csv')).toThrow(/cannot be read, first on line 3/);
+    expect(() => decodeFile(mixed, 'r.csv')).toThrow(/unreadable characters, starting on line 3/);
     const marked = Buffer.concat([Buffer.from('\ufeff'), mixed]);
-    expect(() => decodeFile(marked, 'r.csv')).toThrow(/cannot be read, first on line 3/);
+    expect(() => decodeFile(marked, 'r.csv')).toThrow(/unreadable characters, starting on line 3/);
   });
 });
 
@@ -107,7 +107,7 @@ describe('a table', () => {
   });
 
   it.each([
-    ['a quote that is not closed', 'id,name\nann,"Lee\n', /on line 2, a quote/],
+    ['a quote that is not closed', 'id,name\nann,"Lee\n', /a quoted value on line 2/],
     ['more values than columns', 'id,name\nann,Lee, Ann\n', /line 2 has 3 values.*2 columns/],
     ['nothing', '', /is empty/],
   ])('with %s is refused', (_, text, message) => {

@@ -76,7 +76,7 @@ function isXml(path: string): boolean {
 
 export function damagedWorkbookError(path: string, problem: string): ClassInputError {
   return new ClassInputError(
-    `${path} cannot be read as a workbook: ${problem}`,
+    `Can't read ${path} as a workbook: ${problem}`,
     'Open it in your spreadsheet program, and save it again as .xlsx or as "CSV UTF-8".',
   );
 }
@@ -84,7 +84,7 @@ export function damagedWorkbookError(path: string, problem: string): ClassInputE
 export function tooLargeError(path: string, problem: string, limit: string): ClassInputError {
   return new ClassInputError(
     `${path} is too large: ${problem}. The limit for a workbook is ${limit}.`,
-    'Copy the cells of the table into a new workbook, or save its sheet as "CSV UTF-8".',
+    'Copy the table\'s cells into a new workbook, or save its sheet as "CSV UTF-8".',
   );
 }
 

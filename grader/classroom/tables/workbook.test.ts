@@ -155,7 +155,7 @@ describe('a workbook', () => {
   });
 
   it.each([
-    ['a sheet that is cut off', A.slice(0, -20), 'the sheet "A" is missing or cut off'],
+    ['a sheet that is cut off', A.slice(0, -20), 'the sheet "A" is missing or truncated'],
     ['a missing string', worksheet(['<c t="s"><v>7</v></c>']), 'the text of cell A1 is missing'],
     ['an impossible address', worksheet([textCell('A9999999', 'x')]), 'invalid address'],
     [

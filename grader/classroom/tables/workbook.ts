@@ -116,7 +116,7 @@ function checkSize(rows: Rows, size: { cells: number; characters: number }, path
   if (size.characters > maxCharacters)
     throw tooLargeError(
       path,
-      'its cells hold too much text',
+      'its cells contain too much text',
       `${maxCharacters / 1e6} million characters`,
     );
 }

@@ -32,7 +32,7 @@ export function readWorksheets(workbook: Workbook): Worksheet[] {
       damagedWorkbookError(path, `the sheet "${sheet.name}" ${problem}.`);
     const xml = readPart(parts, sheet.part);
     if (!/<\/(?:[\w.-]+:)?worksheet\s*>|worksheet[^<>]*\/>\s*$/.test(xml))
-      throw damaged('is missing or cut off');
+      throw damaged('is missing or truncated');
     const cells = Array.from(parseCells(xml), (cell) => {
       if (!contains(allCells, cell)) throw damaged('has a cell with an invalid address');
       count += 1;

@@ -13,7 +13,7 @@ type Sign = (graded: readonly TermCell[], least: number, row: TermRow) => string
 const signs: readonly Sign[] = [
   (graded) => {
     const missed = lastInRow(graded, ({ status }) => status === 'not-submitted');
-    return missed.length > 0 && `Handed in nothing for ${titlesOf(missed)}.`;
+    return missed.length > 0 && `Submitted nothing for ${titlesOf(missed)}.`;
   },
   (graded, least) => {
     const last = graded.at(-1);
@@ -22,12 +22,12 @@ const signs: readonly Sign[] = [
   },
   (graded) => {
     const late = lastInRow(graded, ({ status, row }) => status === 'graded' && row!.percentOff > 0);
-    return late.length > 1 && `Late in ${titlesOf(late)}.`;
+    return late.length > 1 && `Late for ${titlesOf(late)}.`;
   },
   (graded, least, { soFar }) => {
     const low = graded.filter(({ percent, dropped }) => !dropped && percent! < least);
     if (soFar === null || soFar >= least || low.length === 0) return false;
-    return `Below ${least} % over the term, because of ${titlesOf(low)}.`;
+    return `Below ${least}% for the term, because of ${titlesOf(low)}.`;
   },
 ];
 
@@ -59,6 +59,6 @@ function tellUnpassed({ row, week }: TermCell): string {
   const titles = exercises.flatMap(({ title }, i) =>
     row!.cells[i]!.status === 'passed' ? [] : title,
   );
-  const late = row!.percentOff > 0 ? ` Late: ${row!.percentOff} % off.` : '';
+  const late = row!.percentOff > 0 ? ` Late penalty: ${row!.percentOff}%.` : '';
   return `${titles.length > 0 ? ` Not passed: ${titles.join('; ')}.` : ''}${late}`;
 }

@@ -40,7 +40,7 @@ export async function sumUpTerm(
   const { data, remarks, complete } = format
     ? await exportTerm(term, format, request)
     : { data: summaryOf(term, behind.length), remarks: [], complete: true };
-  const page = out === undefined ? [] : [`The term's page: ${writeTermPage(term, behind, out)}`];
+  const page = out === undefined ? [] : [`Term report: ${writeTermPage(term, behind, out)}`];
   const open = listOpen(term);
   const told = [...page, ...remarks, ...listNotes(term), ...open];
   return { data, remarks: told, complete: complete && open.length === 0 };
@@ -49,11 +49,11 @@ export async function sumUpTerm(
 function checkCounting(weeks: readonly Week[], drop: number): void {
   const { length } = weeks.filter(({ weight }) => weight > 0);
   if (length === 0)
-    throw new ClassInputError('No week has a weight above 0.', 'Give one: --weight FOLDER=1');
+    throw new ClassInputError('No week has a weight above 0.', 'Set one: --weight FOLDER=1');
   if (drop >= length)
     throw new ClassInputError(
       `--drop is ${drop}, but the term has only ${countNoun(length, 'week')} with a weight.`,
-      `Give a number below ${length}.`,
+      `Use a number below ${length}.`,
     );
 }
 
@@ -61,9 +61,9 @@ function summaryOf(term: Term, behind: number): string {
   const { rows, weeks } = term;
   const graded = rows.filter(({ total }) => total !== null).length;
   return [
-    `${countNoun(rows.length, 'learner')}, ${countNoun(weeks.length, 'week')}:`,
+    `${countNoun(rows.length, 'student')}, ${countNoun(weeks.length, 'week')}:`,
     ...weeks.map(({ title, weight }) => `  ${title}, weight ${weight}`),
     tellRules(term),
-    `With a grade: ${graded}. Falling behind: ${behind}.\n`,
+    `Graded: ${graded}. Falling behind: ${behind}.\n`,
   ].join('\n');
 }

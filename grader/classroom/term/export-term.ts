@@ -23,8 +23,8 @@ const writers: Readonly<Record<TermFormat, Writer>> = {
   canvas: (term, options) => {
     if (options.into) return fillCanvas(asGradebook(term), filledFile(term, options));
     throw new ClassInputError(
-      'Canvas takes only its own gradebook back.',
-      'Give the export of your course: --into grades.csv',
+      'Canvas can only import a gradebook that it exported.',
+      "Pass your course's gradebook export: --into grades.csv",
     );
   },
   moodle: (term, options) =>
@@ -83,8 +83,8 @@ function asGradebook({ rules: { title }, rows }: Term): Gradebook {
   const settled = rows.filter(isSettled);
   if (settled.length === 0)
     throw new ClassInputError(
-      'Nobody has a grade for the term yet.',
-      'Run the same command without --format: it says what is open.',
+      'No one has a term grade yet.',
+      "Run the same command without --format to see what's still open.",
     );
   const rules = { title, exercises: [], dueMs: null, late: null, feedback: 'class' } as const;
   return { rules, rows: settled.map(asRow), of: 100, questions: [] };

@@ -68,6 +68,6 @@ function requireSamePerson(key: string, ...both: readonly [Week, GradebookRow][]
   const where = both.map(([{ folder }, { learner }]) => `${learner.name} in ${folder}`);
   throw new ClassInputError(
     `"${key}" is ${where.join(', but ')}.`,
-    'Give each learner one id and one name in all rosters, and run class grade for that week again.',
+    'Use the same id and name for each student in every roster, then run class grade again for that week.',
   );
 }

@@ -15,7 +15,7 @@ function listOpenIn({ rows }: Term, week: Week): string[] {
   const { folder, grades } = week;
   if (!grades)
     return [
-      `${folder} has no class yet, so nobody has a grade for the term. Grade it, or leave it out for the grades so far.`,
+      `${folder} hasn't been graded yet, so no one has a term grade. Grade it, or leave it out to see the grades so far.`,
     ];
   const waiting = (wanted: WeekStatus) =>
     rows.filter(
@@ -28,15 +28,17 @@ function listOpenIn({ rows }: Term, week: Week): string[] {
     ...tellOf(
       waiting('ungraded'),
       `${folder}: no grade yet for`,
-      "The week's page says why. Settle it there, or give --zeros to count it as 0.",
+      "That week's report explains why. Resolve it there, or add --zeros to count it as 0.",
     ),
     ...tellOf(
       waiting('unknown'),
-      hasRoster(week) ? `${folder}: its roster lacks` : `${folder} has no roster, and no work of`,
-      'Grade it with a roster that has them, or give --zeros to count it as 0.',
+      hasRoster(week)
+        ? `${folder}: its roster doesn't include`
+        : `${folder} has no roster, and no work from`,
+      'Grade it with a roster that includes them, or add --zeros to count it as 0.',
     ),
     ...(questions > 0
-      ? [`${folder}: the week's page has ${countNoun(questions, 'question')} for you.`]
+      ? [`${folder}: this week's report has ${countNoun(questions, 'question')} for you.`]
       : []),
   ];
 }
@@ -53,19 +55,19 @@ export function listNotes({ rules, rows, weeks, strangers }: Term): string[] {
     ...tellOf(
       having('not-joined'),
       'Joined late:',
-      isSkipped ? 'The weeks before do not count.' : 'The weeks before count as 0.',
+      isSkipped ? "Their earlier weeks don't count." : 'Their earlier weeks count as 0.',
     ),
     ...tellOf(
       having('left'),
-      'Left:',
+      'Left the class:',
       isSkipped
-        ? 'They get no grade. With --absent zero, the weeks that they lack count as 0.'
-        : 'The weeks after count as 0.',
+        ? 'They get no grade. With --absent zero, their missing weeks count as 0.'
+        : 'Their later weeks count as 0.',
     ),
-    ...(unknown.length > 0 ? [`In no roster, so in no grade: ${nameSome(unknown)}.`] : []),
+    ...(unknown.length > 0 ? [`Not in any roster, so not graded: ${nameSome(unknown)}.`] : []),
     ...weeks.flatMap(({ folder, grades }) =>
       grades && tellUnsureGrades(grades).length > 0
-        ? [`${folder}: some times of submission are not sure. The week's page names them.`]
+        ? [`${folder}: some submission times are uncertain. That week's report lists them.`]
         : [],
     ),
   ];

@@ -33,17 +33,17 @@ export function termPage(facts: TermPageFacts): string {
 ${factList(facts)}
 ${open.length > 0 && markup`<h2 id="open">Not final yet</h2><ul class="questions">${open.map((text) => markup`<li>${text}</li>`)}</ul>`}
 ${term.weeks.map((week) => questionList(facts, week))}
-<h2 id="behind">Who falls behind</h2>
-${behind.length > 0 ? table(['Learner', '#So far', 'Why'], behind.map(behindMarkup)) : markup`<p>Nobody.</p>`}
+<h2 id="behind">Falling behind</h2>
+${behind.length > 0 ? table(['Student', '#So far', 'Reason'], behind.map(behindMarkup)) : markup`<p>No one.</p>`}
 <h2 id="weeks">Weeks</h2>
 ${table(
   ['Week', '#Weight', '#Mean', '#Not submitted', '#Excused', '#No grade yet'],
   term.weeks.map((week) => weekMarkup(facts, week)),
 )}
-<h2 id="learners">Learners</h2>
+<h2 id="learners">Students</h2>
 ${listNotes(term).map((text) => markup`<p class="quiet">${text}</p>`)}
 ${table(
-  ['Learner', '#Term, %', ...term.weeks.map(({ title }) => `#${title}`)],
+  ['Student', '#Term (%)', ...term.weeks.map(({ title }) => `#${title}`)],
   term.rows.map((row) => learnerMarkup(facts, row)),
 )}`;
   return page(term.rules.title, body, { script: sortScript, style });
@@ -52,16 +52,16 @@ ${table(
 function questionList({ linkTo }: TermPageFacts, week: Week): Markup | null {
   const questions = week.grades?.questions ?? [];
   if (questions.length === 0 || week.weight === 0) return null;
-  return markup`<h3>Questions of <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(questionItem)}</ol>`;
+  return markup`<h3>Questions for <a href="${linkTo(week)}">${week.title}</a>, in ${week.folder}</h3><ol class="questions">${questions.map(questionItem)}</ol>`;
 }
 
 function factList({ term: { rows, weeks }, behind }: TermPageFacts): Markup {
   const staying = rows.filter(({ status }) => status !== 'left');
   return factsMarkup([
-    ['learners', staying.length],
+    ['students', staying.length],
     ['weeks graded', `${weeks.filter(({ grades }) => grades).length} of ${weeks.length}`],
     ['mean so far', tellMean(staying.map(({ soFar }) => soFar))],
-    ['fall behind', behind.length],
+    ['falling behind', behind.length],
   ]);
 }
 
@@ -98,5 +98,5 @@ function cellMarkup({ linkTo }: TermPageFacts, cell: TermCell): Markup {
 function tellMean(percents: readonly (number | null)[]): string {
   const known = percents.filter((percent) => percent !== null);
   if (known.length === 0) return '–';
-  return `${(known.reduce((sum, percent) => sum + percent, 0) / known.length).toFixed(1)} %`;
+  return `${(known.reduce((sum, percent) => sum + percent, 0) / known.length).toFixed(1)}%`;
 }

@@ -64,7 +64,7 @@ describe("a learner's grade", () => {
     const first = week(1, [{ id: 'ada', percent: 80 }]);
     const waiting = term([first, week(2, null)], { zeros: true, absent: 'zero' });
     expect(waiting.rows[0]).toMatchObject({ total: null, soFar: 80 });
-    expect(listOpen(waiting)[0]).toContain('week-2 has no class yet');
+    expect(listOpen(waiting)[0]).toContain("week-2 hasn't been graded yet");
     expect(term([first, week(2, null, 0)]).rows[0]!.total).toBe(80);
   });
 
@@ -105,7 +105,7 @@ describe('across weeks', () => {
   it('work that no roster knows is named, and is no learner', () => {
     const made = term([week(1, [ada, { id: 'upload', percent: 50, inRoster: false }])]);
     expect(made.rows).toHaveLength(1);
-    expect(listNotes(made)).toEqual(['In no roster, so in no grade: upload in week-1.']);
+    expect(listNotes(made)).toEqual(['Not in any roster, so not graded: upload in week-1.']);
   });
 
   it('week 10 comes after week 2', () => {
@@ -116,13 +116,13 @@ describe('across weeks', () => {
 
 it('who falls behind is told why, and never for work without a grade', () => {
   expect(listBehind(adaHas([100, 90, 30]), 50)).toMatchObject([
-    { reasons: ['30 % in Week 3. Not passed: Watch.'] },
+    { reasons: ['30% in Week 3. Not passed: Watch.'] },
   ]);
   expect(listBehind(adaHas([10, 20, 60]), 50)).toMatchObject([
-    { reasons: ['Below 50 % over the term, because of Week 1, Week 2.'] },
+    { reasons: ['Below 50% for the term, because of Week 1, Week 2.'] },
   ]);
   expect(listBehind(adaHas([10, 20, 60], { drop: 1 }), 50)).toMatchObject([
-    { reasons: ['Below 50 % over the term, because of Week 2.'] },
+    { reasons: ['Below 50% for the term, because of Week 2.'] },
   ]);
   expect(listBehind(adaHas([60, null, null], { zeros: true }), 50)).toEqual([]);
 });

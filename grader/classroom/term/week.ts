@@ -42,8 +42,8 @@ export async function readWeeks(
   }
   if (weeks.some(({ grades }) => grades)) return orderWeeks(withOwnTitles(weeks));
   throw new ClassInputError(
-    `None of these folders has a class: ${folders.join(', ')}.`,
-    'Name the folders that you gave to class grade as --out.',
+    `None of these folders contains a graded class: ${folders.join(', ')}.`,
+    'Pass the folders that you used as --out for class grade.',
   );
 }
 
@@ -71,19 +71,19 @@ function checkFolders(folders: readonly string[], weights: readonly GivenWeight[
   if (file)
     throw new ClassInputError(
       `${file} is a file, not a folder.`,
-      'Name the folders that you gave to class grade as --out.',
+      'Pass the folders that you used as --out for class grade.',
     );
   const places = folders.map(placeOf);
   const twice = folders.find((_, index) => places.indexOf(places[index]!) !== index);
   if (twice)
     throw new ClassInputError(
-      `The week ${twice} is named twice.`,
-      `Name it once. To count it twice, add --weight ${twice}=2`,
+      `The week ${twice} is listed twice.`,
+      `List it once. To count it twice, add --weight ${twice}=2`,
     );
   const unknown = weights.find(({ folder }) => !places.includes(placeOf(folder)));
   if (unknown)
     throw new ClassInputError(
-      `There is a weight for ${unknown.folder}, which is no week of this term.`,
+      `There is a weight for ${unknown.folder}, which isn't one of this term's weeks.`,
       `The weeks are: ${folders.join(', ')}.`,
     );
 }

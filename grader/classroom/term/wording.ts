@@ -15,9 +15,9 @@ export const statusWords: Readonly<Record<WeekStatus, string>> = {
   ahead: 'not graded yet',
 };
 
-/** `87.5 %`. */
+/** `87.5%`. */
 export function tellPercent(percent: number): string {
-  return `${roundPoints(percent)} %`;
+  return `${roundPoints(percent)}%`;
 }
 
 /** A learner with name and id. */
@@ -38,11 +38,11 @@ export function listCellNotes({ status, dropped, row }: TermCell): string[] {
 export function tellRules({ rules: { drop, absent, zeros }, weeks }: Term): string {
   const areEqual = new Set(weeks.map(({ weight }) => weight)).size === 1;
   return [
-    areEqual ? 'Each week counts the same.' : 'Each week counts by its weight.',
+    areEqual ? 'All weeks count equally.' : 'Each week counts according to its weight.',
     drop > 0 &&
-      `Each learner's worst ${drop === 1 ? 'week is' : `${countNoun(drop, 'week')} are`} dropped.`,
-    absent === 'zero' && 'Weeks before somebody joined, or after they left, count as 0.',
-    zeros && 'Work without a grade counts as 0.',
+      `Each student's lowest ${drop === 1 ? 'week is' : `${countNoun(drop, 'week')} are`} dropped.`,
+    absent === 'zero' && 'Weeks before a student joined or after they left count as 0.',
+    zeros && 'Ungraded work counts as 0.',
   ]
     .filter(Boolean)
     .join(' ');

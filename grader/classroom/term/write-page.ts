@@ -12,8 +12,8 @@ import type { Week } from './week.ts';
 export function writeTermPage(term: Term, behind: readonly Behind[], out: string): string {
   if (hasClass(out))
     throw new ClassInputError(
-      `${out} has a class, and the term's page would replace its page.`,
-      'Give the term a folder of its own: --out term',
+      `${out} contains a graded class, and the term report would overwrite its report.`,
+      'Use a separate folder for the term: --out term',
     );
   const idsOf = ({ grades }: Week) => grades?.rows.map(({ learner }) => learner.id) ?? [];
   const names = new Map(term.weeks.map((week) => [week, fileNames(idsOf(week))]));

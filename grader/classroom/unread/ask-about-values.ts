@@ -21,10 +21,11 @@ import type { UnreadValue } from './unread-value.ts';
 const advice: Record<Concern, string> = {
   formula: calculateAdvice,
   struck: 'Or clear the cell if it no longer applies.',
-  work: 'Or put the right work into the folder, or set points with `class override`.',
-  attempt: 'If another upload counts, or none, first use `class attempt` or `class override`.',
+  work: 'Or put the right work in the folder, or set points with `class override`.',
+  attempt:
+    'If a different upload should count, or none should, use `class attempt` or `class override` first.',
   time: 'Or enter the full date and time in the roster\'s "submitted" or "extension" column.',
-  excuse: 'Or excuse a learner with `class excuse`.',
+  excuse: 'Or excuse a student with `class excuse`.',
   remark: 'Or grant an extension with `class extend`, and grade again.',
 };
 
@@ -54,7 +55,7 @@ export function askAboutValues(arrivals: Arrivals, assignment: Assignment): Ques
     return own.map(
       ({ value, learner, concern }): Doubt => ({
         subject,
-        question: `How should the course read ${describeSource(value)}? The answer could change these grades`,
+        question: `How should ${describeSource(value)} be interpreted? The answer could change these grades`,
         learner,
         exercises,
         evidence: describeValue(value) + (learner.attempts.length > 0 ? '' : ' and no work'),

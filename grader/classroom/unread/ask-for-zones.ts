@@ -19,12 +19,12 @@ export function askForZones({ learners }: Arrivals, assignment: Assignment): Que
       return [
         {
           subject: zone.subject,
-          question: `In which time zone are the times of the download? They say ${zone.says}, and the late penalty depends on it`,
+          question: `Which time zone are the download's times in? They say ${zone.says}, and the late penalty depends on the answer`,
           learner,
           exercises,
           evidence: `"${name}"`,
           choices: Object.fromEntries(choices),
-          otherwise: 'You can also name any other zone in this way.',
+          otherwise: 'You can specify any other zone the same way.',
         },
       ];
     }),

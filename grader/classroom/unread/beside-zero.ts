@@ -7,7 +7,7 @@ import { askOnce, type Doubt } from './doubts.ts';
 import { kindOfEnding, kindOfName } from './kind-of-file.ts';
 
 /** The one answer for a kind of file that is not graded. */
-const noWork = { ignore: 'such files hold no work that counts' } as const;
+const noWork = { ignore: 'these files contain no work that counts' } as const;
 
 /** A file that was not graded can be the work for which its owner gets a zero. */
 export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[]): Question[] {
@@ -32,12 +32,12 @@ export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[])
         {
           subject,
           question:
-            'Is there work in these files? The course does not grade them, and would give 0 points',
+            "Do these files contain work? They aren't graded, so the result would be 0 points",
           learner,
           exercises: zeros.get(learner)!,
-          evidence: `no work on ${nameSome(zeros.get(learner)!)}, and there is "${name}"`,
+          evidence: `no work on ${nameSome(zeros.get(learner)!)}, but there is a file "${name}"`,
           choices: noWork,
-          otherwise: 'Or save the work there as a .ts file, or give points with `class override`.',
+          otherwise: 'Or save that work as a .ts file, or award points with `class override`.',
         },
       ];
     });

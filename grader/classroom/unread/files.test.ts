@@ -177,7 +177,7 @@ describe('a time that no reader has used', () => {
   it('takes no answer that was not offered', async () => {
     const files = { ...all, 'ccruz/.stamp': times[2]! };
     await expect(takeIn(files, { '.stamp': 'sumbitted' })).rejects.toThrow(
-      '"sumbitted" is no answer',
+      '"sumbitted" isn\'t a valid answer',
     );
   });
 });
@@ -203,7 +203,7 @@ describe('the letters of a time zone', () => {
     expect((await takeIn(receipt('CST'), { CST: '+08:00' })).counts[2]).toBe('c');
     expect((await takeIn(receipt('CST'), { CST: 'America/Chicago' })).counts[2]).toBe('c -10');
     await expect(takeIn(receipt('CST'), { CST: 'China' })).rejects.toThrow(
-      '"China" is no time zone',
+      '"China" isn\'t a known time zone',
     );
   });
 });
@@ -266,7 +266,7 @@ describe('a zero', () => {
     const reports = forEach((id) => [`${id}/report-${id}.pdf`, '%PDF\0']);
     const { counts, notes } = await takeIn({ ...all, 'ccruz/lease.ts': stub, ...reports });
     expect(counts).toEqual(['a', 'b', 'stub']);
-    expect(notes).toContain('Not used, in the submissions: report-*.pdf (3).');
+    expect(notes).toContain('Unused in the submissions: report-*.pdf (3).');
   });
 });
 
@@ -397,7 +397,7 @@ it("a teacher's files are told, and are no learners", async () => {
     'Cora Cruz_7_assignfeedback_file/lease.ts': 'x',
   });
   expect(counts).toEqual(['a', 'b', 'c']);
-  expect(notes).toMatch(/Not used, beside the submissions: .*Report\.txt, solutions\/lease\.ts/);
+  expect(notes).toMatch(/Unused next to the submissions: .*Report\.txt, solutions\/lease\.ts/);
 });
 
 describe('unknown files in a right class', () => {

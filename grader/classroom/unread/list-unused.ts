@@ -40,7 +40,7 @@ export function listUnused(
     'in the roster': [...new Set(columns)]
       .filter((name) => !settled.has(name))
       .map((name) => `"${name}"`),
-    'beside the submissions': countKinds(loose.map(({ name }) => [name, name])),
+    'next to the submissions': countKinds(loose.map(({ name }) => [name, name])),
     'in the submissions': countKinds(
       graded.flatMap((learner) =>
         listUngraded(learner).map(({ name }) => [name, kindOfName(name, [learner])] as const),
@@ -48,6 +48,6 @@ export function listUnused(
     ),
   };
   return Object.entries(lists).flatMap(([where, names]) =>
-    names.length > 0 ? makeVisible(`Not used, ${where}: ${nameSome(names)}.`) : [],
+    names.length > 0 ? makeVisible(`Unused ${where}: ${nameSome(names)}.`) : [],
   );
 }

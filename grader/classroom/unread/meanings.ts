@@ -12,16 +12,16 @@ import type { UnreadValue } from './unread-value.ts';
 
 /** The answers that a teacher can give about a column or a field. */
 export const meanings = {
-  submitted: 'this is the time of submission',
+  submitted: 'this is the submission time',
   late: 'this says whether work was late, or how late (numbers are days)',
-  extension: "this is the learner's own deadline, or extra time",
+  extension: "this is the student's own deadline, or extra time",
   days: 'this is an extension in days',
   hours: 'this is an extension in hours',
-  until: "this is the learner's own deadline",
-  partner: 'learners share their work with those they name',
-  team: 'learners with the same value share their work',
-  excused: 'these learners get no grade',
-  ignore: 'this changes no grade',
+  until: "this is the student's own deadline",
+  partner: 'students share their work with the people they name',
+  team: 'students with the same value share their work',
+  excused: 'these students get no grade',
+  ignore: "this doesn't affect any grade",
 } as const;
 export type Meaning = keyof typeof meanings;
 

@@ -19,7 +19,7 @@ import { thresholds } from './thresholds.ts';
 
 const choices = {
   partner: 'they worked together, and both get the points',
-  ignore: 'each learner gets points only for their own hand-in',
+  ignore: 'each student gets points only for their own submission',
 } as const;
 
 /** Searches signatures, comments in the code, and side files. `trees` holds the learners' files. */
@@ -133,12 +133,12 @@ export function askForPartners(arrivals: Arrivals, exercises: readonly string[])
     return [
       {
         subject,
-        question: 'Did these learners work with a partner? They would get 0 points',
+        question: 'Did these students work with a partner? They would get 0 points',
         learner: find(learner),
         exercises,
         evidence: `no work, but is named with ${nameLearner(find(of))} in "${text.slice(0, 80)}"`,
         choices: answer ? { ignore: choices.ignore } : choices,
-        otherwise: 'Or write the teams into the column "team" of the roster.',
+        otherwise: 'Or enter the teams in the roster\'s "team" column.',
       },
     ];
   });

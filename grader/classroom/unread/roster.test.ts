@@ -199,8 +199,8 @@ describe('a column that the course does not know', () => {
   });
 
   it.each([
-    [{ Days: 'weeks' }, /"weeks" is no answer for "Days"/],
-    [{ Days: 'excused:all' }, /No learner has "all" in "Days"/],
+    [{ Days: 'weeks' }, /"weeks" isn't a valid answer for "Days"/],
+    [{ Days: 'excused:all' }, /No student has "all" in "Days"/],
   ])('refuses the answer %j', (given, message) =>
     expect(grade(rosterWith(['Days', '||some|']), given)).rejects.toThrow(message),
   );
@@ -239,7 +239,7 @@ it.each<[string, ...Column[]]>([
 });
 
 it.each<[Column, object, RegExp]>([
-  [['Room', 'a|a|b|b'], {}, /Not used, in the roster: "Room"/],
+  [['Room', 'a|a|b|b'], {}, /Unused in the roster: "Room"/],
   [['extension', '2019-11-23 12:00|||'], {}, /before the deadline.*Nora Holt/],
   [['extension', '2d|||'], { due: undefined, late: undefined }, /no "due".*Nora Holt/],
 ])('what has no effect is told: %j', async (column, changed, note) => {

@@ -23,9 +23,9 @@ it('a job whose tests are others here is refused', async () => {
   const { hash } = await suiteCode(id, exercises.get(id)!.answerKey);
   await expect(examineJob({ ...job, suite: hash }, exercises)).resolves.toBeUndefined();
   await expect(examineJob({ ...job, suite: 'another' }, exercises)).rejects.toThrow(
-    'the tests of start/warm-up are not the same here',
+    'the tests for start/warm-up are different here',
   );
   await expect(
     examineJob({ ...job, exercise: 'etcd/new', suite: hash }, exercises),
-  ).rejects.toThrow('etcd/new, which is not in this course');
+  ).rejects.toThrow("etcd/new, which isn't in this course");
 });

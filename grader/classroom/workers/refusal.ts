@@ -20,11 +20,11 @@ export class ClassRefused extends Error {
 export function examineDemand({ course, sandbox }: ClassDemand, strength: Strength): void {
   if (course !== courseVersion)
     throw new ClassRefused(
-      `it is graded with version ${course} of the course, and here is ${courseVersion}. Install version ${course} here.`,
+      `it uses version ${course} of the course, but this computer has ${courseVersion}. Install version ${course} here.`,
     );
   if (sandbox === 'required' && strength !== 'bubblewrap')
     throw new ClassRefused(
-      'it is graded in bubblewrap boxes alone, and bubblewrap does not work here. `npx course doctor` says why.',
+      "it requires the bubblewrap sandbox, which doesn't work here. Run `npx course doctor` to see why.",
     );
 }
 
@@ -34,9 +34,10 @@ export async function examineJob(
   exercises: ReadonlyMap<string, Exercise>,
 ): Promise<void> {
   const exercise = exercises.get(id);
-  if (!exercise) throw new ClassRefused(`it has the exercise ${id}, which is not in this course.`);
+  if (!exercise)
+    throw new ClassRefused(`it includes the exercise ${id}, which isn't in this course.`);
   if ((await suiteCode(id, exercise.answerKey)).hash === suite) return;
   throw new ClassRefused(
-    `the tests of ${id} are not the same here. Install the same course as where the class was begun; if it has tests of its own, name its assignment: --assignment FILE`,
+    `the tests for ${id} are different here. Install the same course as on the computer that created the class. If the class has custom tests, pass its assignment: --assignment FILE`,
   );
 }

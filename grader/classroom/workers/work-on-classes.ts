@@ -93,7 +93,7 @@ class Worker {
   async #leave({ id, title }: ClassEntry, error: unknown): Promise<void> {
     if (error instanceof ClassRefused) {
       this.refused.add(id);
-      this.#options.tell(`This computer does not grade "${title}": ${error.message}`);
+      this.#options.tell(`This computer can't grade "${title}": ${error.message}`);
     } else if (await this.#database.has(id)) throw error;
   }
 

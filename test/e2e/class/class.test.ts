@@ -28,7 +28,7 @@ const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres)
   console.warn('SKIPPED: many computers grade a class, because PostgreSQL is not installed');
 
-const allDone = /(\d+) of \1 gradings are done/;
+const allDone = /(\d+) of \1 grading jobs/;
 
 interface Grade {
   readonly status: string;
@@ -166,7 +166,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
         if (killOneOf(run, random)) done += 1;
       }
       // Broken entries make it end with 1, as a stop does; what it printed last tells the two apart.
-      const isDone = / page: .*\n/.test((await end).out);
+      const isDone = /Class report: .*\n/.test((await end).out);
       if (isDone && done >= kills) return done;
       // Too quick for so many kills: the rest of them hits a class that is begun anew.
       if (isDone) rmSync(join(dir, out), { recursive: true });

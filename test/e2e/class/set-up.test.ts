@@ -66,7 +66,7 @@ describe('a graded week', () => {
     writeFileSync(at('roster.csv'), roster.replace('11-22', '11-21'));
     expect((await grade('in')).out).toContain('roster.csv (changed since the last run)');
     for (const file of ['roster.csv', 'week.json']) rmSync(at(file));
-    expect((await grade()).out).toContain("week.json (it is gone, so the class's copy counts)");
+    expect((await grade()).out).toContain("week.json (missing, so the class's saved copy is used)");
     expect(await totals()).toEqual({ ada: 9, ben: 10 });
     expect((await grade('--no-roster')).out).toContain('no roster');
     expect((await run('export', '--format', 'csv')).out).not.toContain('Ada Abel');
@@ -100,21 +100,23 @@ describe('a graded week', () => {
       err: expect.stringContaining('"Room" has no effect'),
     });
     expect(await totals()).toEqual({ ada: 8, ben: 10 });
-    expect((await grade()).out).toMatch(/assignment week\.json\..*No grade changed/s);
+    expect((await grade()).out).toMatch(/assignment week\.json\..*No grades changed/s);
   });
 
   it("takes the learners' copy of the assignment only from another week's folder", async () => {
     writeFiles(at('in'), { 'assignment.json': JSON.stringify({ ...rules, title: 'Week 2' }) });
     expect((await grade()).out).toContain('assignment week.json');
     renameSync(at('in'), at('in-2'));
-    expect((await grade('in-2')).err).toContain('has the grades of another assignment');
+    expect((await grade('in-2')).err).toContain(
+      'already contains grades for a different assignment',
+    );
     expect((await grade('in-2', '--replace')).code).toBe(0);
     expect((await grade()).out).toContain('assignment in-2/assignment.json');
   });
 
   it('keeps an extension above the roster, until it is taken back', async () => {
     const { out } = await run('extend', 'ada@example.org', '1d', '--reason', 'ill');
-    expect(out).toContain('The deadline of ada is 21 Nov 2020, 23:59 UTC+01:00.');
+    expect(out).toContain('Deadline for ada: 21 Nov 2020, 23:59 UTC+01:00.');
     expect(readFileSync(at('results/feedback/ada.md'), 'utf8')).toContain('9 of 10');
     await run('extend', 'Abel, Ada', '2020-11-22');
     await grade();
@@ -122,7 +124,7 @@ describe('a graded week', () => {
     await run('extend', 'aabel', 'none');
     expect(await totals()).toEqual({ ada: 8, ben: 10 });
     expect((await run('history', 'Ada Abel')).out).toMatch(
-      /extension of 1d: ill.*extension until 2020-11-22.*took back the extension/s,
+      /extension of 1d: ill.*extension until 2020-11-22.*removed the extension/s,
     );
     for (const wrong of ['soon', '2020-11-01', '2021-02-31', '99999999999d'])
       expect(await run('extend', 'ada', wrong)).toMatchObject({
@@ -164,7 +166,7 @@ it('a class of an older version is not graded again without its roster and assig
   const before = await totals();
   expect((await grade('in')).err).toContain('Add --roster FILE and --assignment FILE');
   expect((await grade('in', '--assignment', 'week.json', '--replace')).err).toContain(
-    'Add --roster FILE once',
+    'Add --roster FILE one more time',
   );
   expect(await totals()).toEqual(before);
   await run('extend', 'bob@example.org', '2d');
@@ -178,7 +180,7 @@ describe('a download that is one archive', () => {
     expect(existsSync(at('results'))).toBe(false);
     expect((await grade('all.zip', '--roster', 'roster.csv')).code).toBe(0);
     rmSync(at('all.zip'));
-    expect((await grade()).out).toMatch(/all\.zip \(it is gone.*No grade changed/s);
+    expect((await grade()).out).toMatch(/all\.zip \(missing, so.*No grades changed/s);
     expect(await totals()).toEqual({ ada: 8, ben: 10 });
   });
 
@@ -188,7 +190,7 @@ describe('a download that is one archive', () => {
     expect((await grade('one', ...files)).code).toBe(0);
     expect(await totals()).toEqual({ ada: 8, ben: 10 });
     cpSync(at('one/all.tar.gz'), at('one/all (1).tar.gz'));
-    expect((await grade()).err).toContain('holds several downloads');
+    expect((await grade()).err).toContain('contains several downloads');
     mkdirSync(at('own'));
     await writeZip(at('own/ada.zip'), works);
     expect((await grade('own', '--dry-run')).out).toContain('Using own, roster');
@@ -200,10 +202,10 @@ describe('a download that is one archive', () => {
     await writeZip(at('all.zip'), { 'ada/warm-up.ts': right });
     const { code, err } = await grade();
     expect([code, await totals()]).toEqual([2, { ada: 8, ben: 10 }]);
-    expect(err).toContain('lack: ben (start/warm-up)');
+    expect(err).toContain('missing from these submissions: ben (start/warm-up)');
     const [, from, to] = /from\s+(\S+)\s+into\s+(\S+),/.exec(err)!;
     cpSync(at(`${from}/ben`), at(`${to}/ben`), { recursive: true });
-    expect((await grade()).out).toContain('No grade changed');
+    expect((await grade()).out).toContain('No grades changed');
   });
 
   it('gives no zero for a link', async () => {

@@ -102,10 +102,10 @@ describe.skipIf(!browser)('marking by keys', () => {
 
   it('tells why there is no grade, and why no test ran', async () => {
     expect(await readText('nav [aria-current]')).toMatch(/no grade\s+could not be graded/);
-    expect(await readText('.cause')).toContain('The upload could not be read');
+    expect(await readText('.cause')).toContain("The upload couldn't be read");
     await press('p');
     await shows('This is not TypeScript yet');
-    expect(await readText('nav [aria-current]')).toContain('no test ran');
+    expect(await readText('nav [aria-current]')).toContain('no tests ran');
     expect(await readText('aside ol')).toContain('set the points to 3: Close');
   });
 });

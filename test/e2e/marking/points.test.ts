@@ -91,7 +91,7 @@ describe.skipIf(!browser)('the marking page', () => {
       await page.waitFor(`${find('aside .reason .warn')}.textContent.includes('${text}')`);
       await page.read(`${find('footer span')}.textContent = ''`);
       await click('Next');
-      await shows('is not kept yet');
+      await shows('unsaved changes');
       await page.press('Escape');
       expect([await page.read(`${find(points)}.value`), (await readCell()).points]).toEqual([
         '5',
@@ -103,7 +103,7 @@ describe.skipIf(!browser)('the marking page', () => {
   it('gives more than full points only as a bonus', async () => {
     await fill(points, '7');
     await page.press('Enter');
-    await click('Give 7 as a bonus');
+    await click('Award 7 as a bonus');
     await shows('7 of 6 points');
   });
 
@@ -111,7 +111,7 @@ describe.skipIf(!browser)('the marking page', () => {
     await fill(points, '2');
     await course.override({ learner: 'ada', exercise: warmUp.id, points: 3, reason: 'theirs' });
     await page.press('Enter');
-    await shows('somebody else has just set 3 points, “theirs”');
+    await shows('someone else just changed this to 3 points, “theirs”');
     await click('Save again');
     await shows('2 of 6 points');
   });
@@ -120,23 +120,23 @@ describe.skipIf(!browser)('the marking page', () => {
     const extension = '.extension input';
     await fill(extension, 'soon');
     await page.press('Enter');
-    await shows('The extension is "soon". Write it like 48h');
+    await shows('"soon" isn\'t a valid extension. Use a value like 48h');
     await fill(extension, '2d');
     await page.press('Enter');
     await shows('Due 22 Nov 2020, 23:59');
-    await shows('gave an extension of 2d');
-    expect(await page.read('document.body.innerText')).not.toContain('Do not take off');
+    await shows('granted an extension of 2d');
+    expect(await page.read('document.body.innerText')).not.toContain('Waive the ');
     expect((await readCell(0)).percentOff).toBe(0);
     await fill(extension, 'none');
     await page.press('Enter');
-    await shows('took back the extension');
+    await shows('removed the extension');
     expect((await readCell(0)).percentOff).toBe(20);
   });
 
   it('takes points for a group on the scale of the assignment', async () => {
     await fill('aside tbody:nth-child(2) input', '1.2');
     await page.press('Enter');
-    await shows('set by hand to 1.2 of');
+    await shows('manually set to 1.2 of');
     expect((await readCell()).groups).toMatchObject([{ points: 20 }]);
   });
 

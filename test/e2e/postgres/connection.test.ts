@@ -29,11 +29,11 @@ it.each([
 });
 
 it.each([
-  ['school', /"school" is not the address of a PostgreSQL database/],
-  ['mysql://ada:secret@db/school', /"mysql:\/\/ada@db\/school" is not the address/],
-  ['postgres://ada:12/cret@db/school', /"postgres:\/\/ada@db\/school" is not the address/],
+  ['school', /"school" isn't a PostgreSQL connection URL/],
+  ['mysql://ada:secret@db/school', /"mysql:\/\/ada@db\/school" isn't a PostgreSQL/],
+  ['postgres://ada:12/cret@db/school', /"postgres:\/\/ada@db\/school" isn't a PostgreSQL/],
   ['postgres://ada@127.0.0.1:1/school?sslrootcert=/none', /no such file/],
-  ['postgres://ada@127.0.0.1:1/school', /nothing listens there/],
+  ['postgres://ada@127.0.0.1:1/school', /nothing is listening at that address/],
 ])('%s is refused with a reason', async (address, reason) => {
   await expect(Connection.open(address)).rejects.toThrow(reason);
 });
@@ -111,8 +111,8 @@ describe.skipIf(!hasPostgres)('a server', () => {
     await server.run();
     expect(await answer).toBe(1);
     expect(told).toEqual([
-      expect.stringContaining('does not answer'),
-      expect.stringContaining('is back'),
+      expect.stringContaining("isn't responding"),
+      expect.stringContaining('is reachable again'),
     ]);
     await connection.close();
   });
@@ -136,7 +136,7 @@ describe.skipIf(!hasPostgres)('a server', () => {
     const late = Connection.open(server.address, { tell }).finally(() => {
       isOpen = true;
     });
-    await expect.poll(() => tell).toHaveBeenCalledWith(expect.stringContaining('does not answer'));
+    await expect.poll(() => tell).toHaveBeenCalledWith(expect.stringContaining("isn't responding"));
     expect(isOpen).toBe(false);
     release();
     await Promise.all(busy);

@@ -218,7 +218,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     expect(await queue.record(claimed[0]!, 'x', { record: madeRecord() })).toBe('done');
     expect(await queue.record(claimed[1]!, 'x', { trouble: 'the power went' })).toBe('again');
     expect(await submissions!.get('none')).toBeUndefined();
-    await expect(own.remove(id)).rejects.toThrow('this user may not do that there');
+    await expect(own.remove(id)).rejects.toThrow("this user doesn't have permission");
     await Promise.all([close(), store.close()]);
     await Promise.all([own.close(), teacher.close()]);
   });

@@ -25,7 +25,7 @@ const forms: Partial<Record<EntryKind, Form>> = {
 };
 
 const noFile = {
-  why: 'Canvas takes feedback only for an archive or a TypeScript file that they uploaded there, and the download has none',
+  why: 'Canvas only accepts feedback for an archive or TypeScript file that they uploaded there, and the download has none',
   remedy: byMail,
 };
 

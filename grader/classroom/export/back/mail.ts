@@ -8,9 +8,9 @@ import { notesOf, tellNotes } from '../notes.ts';
 import type { Delivery, Plan, RoutedClass } from './route.ts';
 
 const toRoster =
-  'Write it into the column "email" of the roster, and run class grade again. Or hand out their pages from the folder "feedback" of the class.';
-const noAddress = { why: 'They have no e-mail address', remedy: toRoster };
-const sameAddress = { why: 'Their e-mail address is not theirs alone', remedy: toRoster };
+  'Enter each student\'s own address in the roster\'s "email" column and run class grade again, or hand out their pages from the class\'s "feedback" folder.';
+const noAddress = { why: 'They have no email address', remedy: toRoster };
+const sameAddress = { why: 'They share an email address with someone else', remedy: toRoster };
 
 const header = ['email', 'name', 'id', 'assignment', 'points', 'of', 'attachment', 'notes'];
 

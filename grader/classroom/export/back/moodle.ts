@@ -11,14 +11,17 @@ import { byMail, type Delivery, obstacles, type Plan, type RoutedClass } from '.
 import { findMailboxes, type Mailbox } from './uploads.ts';
 
 const noNumber = {
-  why: "Moodle's number for them is not known, because no upload of their own is in the download",
-  remedy: 'Add the grading worksheet of this assignment: --into worksheet.csv.',
+  why: 'Their Moodle participant number is unknown, because the download has no upload from them',
+  remedy: "Add this assignment's grading worksheet: --into worksheet.csv.",
 };
 const notListed = {
-  why: 'The grading worksheet has no number that is surely theirs',
+  why: 'No participant number in the grading worksheet clearly belongs to them',
   remedy: byMail,
 };
-const byGroups = { why: 'Moodle numbers teams here, and theirs uploaded nothing', remedy: byMail };
+const byGroups = {
+  why: "Moodle identifies this assignment's uploads by team, and their team uploaded nothing",
+  remedy: byMail,
+};
 
 /** Moodle, "Upload multiple feedback files in a zip". */
 export function routeMoodle({ rows, entries, into }: RoutedClass): Plan {
@@ -65,7 +68,7 @@ function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox
   if (!numbers.some(Boolean))
     throw new ClassInputError(
       `${file.path} is not an offline grading worksheet: it has no cell such as "Participant 4711".`,
-      'In Moodle: the assignment, Submissions, Actions, Download grading worksheet.',
+      'In Moodle, open the assignment and choose Submissions > Actions > Download grading worksheet.',
     );
   const named = rows.map((row) => ({ row, names: file.namesOf(row.learner) }));
   const { learners } = matchLearners(named, table, [...table.rows.keys()]);

@@ -37,17 +37,17 @@ export interface Obstacle {
 
 export type Route = (class_: RoutedClass) => Plan;
 
-export const byMail = 'Send their feedback yourself: --format mail.';
+export const byMail = 'Send their feedback yourself, using --format mail.';
 
 /** The obstacles that all platforms have. */
 export const obstacles = {
   ungraded: {
-    why: 'Their grade is not decided yet',
-    remedy: 'class grade says what is missing. Or set their points by hand (class override).',
+    why: 'Their grade is still pending',
+    remedy: "Run class grade to see what's missing, or set their points manually (class override).",
   },
   team: {
-    why: 'The whole team would read the file, but its members have different feedback',
+    why: 'The whole team would see the file, but its members have different feedback',
     remedy: byMail,
   },
-  misnamed: { why: 'Their work was uploaded under another name', remedy: byMail },
+  misnamed: { why: 'Their work was uploaded under a different name', remedy: byMail },
 } as const satisfies Record<string, Obstacle>;

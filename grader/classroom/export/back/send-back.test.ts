@@ -108,7 +108,7 @@ describe("Moodle's archive", () => {
       await enroll(people, [`Ada Abel_7${form}lease.ts`, `Ben Brandt_8${form}lease.ts`]);
       const { got, told, complete } = await sendToMoodle();
       expect([got, complete]).toEqual([[ada, ben], true]);
-      expect(told).toMatch(/for 2 of 3 learners.\nNo file for cem\..*--into worksheet/);
+      expect(told).toMatch(/for 2 of 3 students.\nNo file for cem\..*--into worksheet/);
     },
   );
 
@@ -116,7 +116,7 @@ describe("Moodle's archive", () => {
     await enroll(people, [moodle('Ada Abel_7'), moodle('Ben Brandt_8')], ['ada']);
     const { got, told, complete } = await sendToMoodle({ zeros: true });
     expect([got, complete]).toEqual([[ada], false]);
-    expect(told).toContain('No file for ben. Their grade is not decided yet.');
+    expect(told).toContain('No file for ben. Their grade is still pending.');
   });
 
   it("is not misled by a name that looks like another one's number or a path", async () => {
@@ -128,14 +128,16 @@ describe("Moodle's archive", () => {
 
   it('takes other numbers from the worksheet, never from ids', async () => {
     await enroll(people, ['ada.zip', 'ben.zip']);
-    await expect(sendToMoodle()).rejects.toThrow('No learner would get feedback');
+    await expect(sendToMoodle()).rejects.toThrow("This archive wouldn't contain feedback");
     const ids = { into: { path: 'w.csv', bytes: Buffer.from('Moodle ID,email\n8,ada@x.org') } };
     await expect(sendToMoodle(ids)).rejects.toThrow('not an offline grading worksheet');
     const { got, told, complete } = await sendToMoodle(
       worksheet('Participant 7,Ada Abel,ada@x.org,,10,-,'),
     );
     expect([got, complete]).toEqual([[ada], false]);
-    expect(told).toContain('No file for ben, cem. The grading worksheet has no number');
+    expect(told).toContain(
+      'No file for ben, cem. No participant number in the grading worksheet clearly belongs to',
+    );
   });
 
   it('sends nothing to somebody who uploaded for another learner', async () => {
@@ -147,7 +149,7 @@ describe("Moodle's archive", () => {
     await enroll(roster, [moodle('Ada Abel_7'), moodle('Zoe Zorn_9')]);
     const { got, told } = await sendToMoodle();
     expect(got).toEqual([ada]);
-    expect(told).toContain('No file for ben. Their work was uploaded under another name.');
+    expect(told).toContain('No file for ben. Their work was uploaded under a different name.');
   });
 
   it('gives members of a team their own feedback in their own accounts', async () => {
@@ -160,7 +162,7 @@ describe("Moodle's archive", () => {
     await enroll(team, [moodle('Red_3'), moodle('Blue_4')], ['ada', 'ben', 'cem']);
     const { got, told, complete } = await sendToMoodle(worksheet('Participant 5,Ada Abel,,,10,-,'));
     expect([got, complete]).toEqual([['4, Cem Çetin, for cem alone'], false]);
-    expect(told).toContain('No file for ada, ben. The whole team would read the file');
+    expect(told).toContain('No file for ada, ben. The whole team would see the file');
     for (const learner of ['ada', 'ben']) await give(learner, 'for Red alone');
     expect((await sendToMoodle()).got).toContain('3, Red, for Red alone');
   });
@@ -190,7 +192,7 @@ describe("Canvas' archive", () => {
     ]);
     const [zip, text, tar] = files.map(([, content]) => content);
     expect(`${await unzip(zip!)}`).toMatch(/^feedback.html,.*for ada alone/s);
-    expect(`${text}`).toMatch(/^\/\/ # Week 1: Ben Brandt.*late: 10 %.*for ben alone/s);
+    expect(`${text}`).toMatch(/^\/\/ # Week 1: Ben Brandt.*late: a 10%.*for ben alone/s);
     expect(`${gunzipSync(tar!)}`).toMatch(/^feedback.html.*for cem alone/s);
   });
 
@@ -198,7 +200,7 @@ describe("Canvas' archive", () => {
     await enroll(people, ['abelada_11_500_lease.ts', 'brandtben_12_link.html']);
     const { files, told, complete } = await send('canvas-feedback');
     expect([files.length, complete]).toEqual([1, false]);
-    expect(told).toMatch(/No file for ben, cem\. Canvas takes.*--format mail/);
+    expect(told).toMatch(/No file for ben, cem\. Canvas only accepts.*--format mail/);
   });
 
   it('keeps the form of anonymous grading', async () => {
@@ -223,8 +225,8 @@ describe('with lateness, a reason, a comment and an excuse', () => {
     await course.excuse({ learner: 'ben', excused: true, reason: 'in hospital' });
   });
   const notes = [
-    'Handed in 3.0 hours late: 10 % of the points are taken off.',
-    'etcd/lease: Set by hand to 7: for ada alone',
+    'Submitted 3.0 hours late: a 10% penalty applies.',
+    'etcd/lease: Manually set to 7: for ada alone',
     'etcd/lease, line 2: Why <b>?',
   ];
 
@@ -238,7 +240,7 @@ describe('with lateness, a reason, a comment and an excuse', () => {
     ]);
     expect(`${byName.get('feedback-ada.html')}`).toContain('Why &lt;b&gt;?');
     expect(`${files}`).not.toMatch(/hospital|<img>/);
-    expect(told).toMatch(/No file for cem\. They have no e-mail.*\nNo file for dan, eve\. /);
+    expect(told).toMatch(/No file for cem\. They have no email.*\nNo file for dan, eve\. /);
   });
 
   it('the exports tell all but the reason for the excuse', async () => {

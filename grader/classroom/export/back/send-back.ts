@@ -43,13 +43,13 @@ export async function sendBack(
   const remarks = tellLeft(left, plan);
   if (files.length === 0)
     throw new ClassInputError(
-      'No learner would get feedback from this archive.',
+      "This archive wouldn't contain feedback for any student.",
       remarks.join('\n'),
     );
   return {
     data: await packZip([...files, ...(plan.extras?.(sent) ?? [])]),
     remarks: [
-      `The archive has feedback for ${chosen.length - left.length} of ${chosen.length} learners.`,
+      `The archive contains feedback for ${chosen.length - left.length} of ${chosen.length} students.`,
       ...remarks,
     ],
     complete: left.every((row) => row.excused || (hasNothing(row.cells) && !isUngraded(row))),

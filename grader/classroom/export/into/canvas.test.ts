@@ -77,8 +77,8 @@ describe('a Canvas gradebook', () => {
     const alone = `${header}\n${points}\n"Lee, Ann",1,,alee,Lab A,,,\n`;
     const byName = fill([folder], alone);
     expect(importIntoCanvas(byName.data).scores['Week 1 (98)']).toEqual({ 1: '75' });
-    expect(byName.remarks).toEqual([expect.stringContaining('by their names alone')]);
-    expect(() => fill([folder], exported)).toThrow(/No learner of this class is in g\.csv/);
+    expect(byName.remarks).toEqual([expect.stringContaining('by name only')]);
+    expect(() => fill([folder], exported)).toThrow(/No student from this class appears in g\.csv/);
     const inLabB = fill([{ ...folder, section: 'Lab B' }], exported);
     expect(importIntoCanvas(inLabB.data).scores['Week 1 (98)']).toMatchObject({ 1: '', 2: '75' });
     const other = `${header}\n${points}\nBen,5,,ben,,,,\n"Lee, Ann",2,,alee7,Lab B,9.00,,\n`;
@@ -114,7 +114,7 @@ describe('a Canvas gradebook', () => {
     const rows = `${header}\n${points}\nAnn,7,1,ann,,,,\nBen,1,7,ben,,,,\n`;
     const class_ = ['1', '7'].map((id) => ({ id, percent: 10 }));
     expect(() => fill(class_, rows)).toThrow(
-      /fit the column "ID" of g\.csv, and "SIS User ID" too/,
+      /match both the "ID" and "SIS User ID" columns of g\.csv/,
     );
   });
 
@@ -125,7 +125,7 @@ describe('a Canvas gradebook', () => {
       scores: { 'Week 1': { 1: '7.5' } },
       newAssignments: { 'Week 1': '10' },
     });
-    expect(remarks).toEqual([expect.stringContaining('new assignment of 10 points')]);
+    expect(remarks).toEqual([expect.stringContaining('new assignment for it, worth 10 points')]);
   });
 
   it('with several assignments of the title needs to be told which', () => {
@@ -146,7 +146,7 @@ describe('a Canvas gradebook', () => {
     [
       'a title that is spelled otherwise',
       exported.replace('Week 1', 'week-1'),
-      /but "week-1 \(98\)"/,
+      /but it does have "week-1 \(98\)"/,
     ],
     ['an assignment without points', exported.replace('100.00', '0.00'), /has "0\.00" for "Points/],
     ['a gradebook without its points', exported.replace(points, ''), /no row "Points Possible"/],

@@ -56,7 +56,7 @@ export function fillCanvas(gradebook: Gradebook, file: FilledFile): Exported {
       : [];
     return exportedWithout(changeCells(table, changes), ungraded, [...chosen, ...remarks]);
   }
-  const added = `${file.path} has no column "${title}", so one is added. Canvas will make a new assignment of ${gradebook.of} points for it.`;
+  const added = `${file.path} has no column "${title}", so one was added. Canvas will create a new assignment for it, worth ${gradebook.of} points.`;
   return exportedWithout(
     changeCells(
       table,
@@ -71,8 +71,8 @@ function refuseOthers({ header, path }: Table): void {
   const has = (name: string) => header.includes(name);
   if ((has('Student') || (has('LastName') && has('FirstName'))) && has('ID')) return;
   throw new ClassInputError(
-    `${path} has no column "${has('ID') ? 'Student' : 'ID'}": it is not a Canvas gradebook.`,
-    'In Canvas: Grades, Export, Export Entire Gradebook.',
+    `${path} has no column "${has('ID') ? 'Student' : 'ID'}", so it isn't a Canvas gradebook.`,
+    'In Canvas, choose Grades > Export > Export Entire Gradebook.',
   );
 }
 
@@ -84,15 +84,15 @@ function findScoreColumn(table: Table, title: string, column: string | undefined
   if (fits.length > 1)
     throw new ClassInputError(
       `${path} has ${fits.length} columns for "${column ?? title}": ${named(fits)}.`,
-      `Say which one: --column '${header[fits[0]!]}'`,
+      `Choose one: --column '${header[fits[0]!]}'`,
     );
   if (fits.length === 1) return { index: fits[0]!, worth: pointsPossible(table, fits[0]!) };
   const similar = header.flatMap((name, index) => (isNearly(name, column ?? title) ? [index] : []));
   const near = [...new Set([...similar, ...listPartialMatches(header, column ?? title)])];
   if (near.length > 0 || column !== undefined)
     throw new ClassInputError(
-      `${path} has no column "${column ?? title}"${near.length > 0 ? `, but ${named(near)}` : ''}.`,
-      `Name the column as its first line has it: --column ${near.length > 0 ? `'${header[near[0]!]}'` : 'NAME'}`,
+      `${path} has no column "${column ?? title}"${near.length > 0 ? `, but it does have ${named(near)}` : ''}.`,
+      `Use the column's name as it appears in the header row: --column ${near.length > 0 ? `'${header[near[0]!]}'` : 'NAME'}`,
     );
   return { index: header.length, worth: null };
 }
@@ -123,8 +123,8 @@ function pointsPossible({ header, path, rows }: Table, column: number): number {
     ? `${path}, line ${row.line}: "${header[column]}" has ${JSON.stringify(text)} for "Points Possible"`
     : `${path} has no row "Points Possible"`;
   throw new ClassInputError(
-    `${problem}, so the scale of the grades is not known.`,
-    'Give the assignment its points in Canvas, and export the gradebook again.',
+    `${problem}, so the scale of the grades is unknown.`,
+    "Set the assignment's points in Canvas, then export the gradebook again.",
   );
 }
 

@@ -76,7 +76,9 @@ it('tells what it replaced, and whose rows it left alone', async () => {
   ];
   const { text, told, complete } = await fill(table, [ann, ben, cem, dan]);
   expect(text).toBe(table.replace(',4', ',7.5').replace('-', '10'));
-  expect(told).toMatch(/4 is now 7\.5\nExcused.*\n {2}cem\nNot in the class.*: zed\.\n.*out: dan/);
+  expect(told).toMatch(
+    /4 is now 7\.5\nExcused.*\n {2}cem\nNot in the class.*: zed\.\nLeft out.*: dan/,
+  );
   expect(complete).toBe(false);
 });
 
@@ -84,8 +86,8 @@ describe('a grade is left out and named', () => {
   it.each([
     ['without a row', '', /Not in the table/],
     ['in two rows', '123,Ann Lee,\n123,Ann Lee,', /several rows/],
-    ['for a namesake with another id', '999,Ann Lee,', /whose row/],
-    ['for another person with the id', '123,Zed Quist,', /whose row/],
+    ['for a namesake with another id', '999,Ann Lee,', /identify their row/],
+    ['for another person with the id', '123,Zed Quist,', /identify their row/],
     ['for a longer name', ',Mary Ann Lee,', /Not in the table/],
     ['for a formula', '123,Ann Lee,=A1', /formula/],
     ['for a text', '123,Ann Lee,ill', /has "ill"/],
@@ -112,13 +114,17 @@ describe('a grade is left out and named', () => {
 it.each([
   ['no such column', 'id,Week 11\nalee,', /no column "Week 1".*\n {2}A {2}id\n {2}B {2}Week 11/],
   ['two columns', 'id,Quiz: Week 1,Lab: Week 1\nalee,,', /2 columns for "Week 1"/],
-  ['two scales', 'id,Week 1 /20\nPoints,30\nalee,', /20 by its name, and 30 by the row/],
-  ['a scale that is a formula', 'id,Week 1\nPoints,=4*5\nalee,', /Line 2 can tell it/],
-  ['a number without a label below the header', 'id,Week 1\n,5\nalee,', /Line 2 can tell it/],
-  ['a weight', 'id,Week 1 (15%)\nalee,', /scale .* not clear/],
-  ['letters', 'id,Week 1 [Total Pts: 20 Letter] |7\nalee,', /scale .* not clear/],
+  [
+    'two scales',
+    'id,Week 1 /20\nPoints,30\nalee,',
+    /20 according to its name, but 30 according to the row/,
+  ],
+  ['a scale that is a formula', 'id,Week 1\nPoints,=4*5\nalee,', /Line 2 may specify it/],
+  ['a number without a label below the header', 'id,Week 1\n,5\nalee,', /Line 2 may specify it/],
+  ['a weight', 'id,Week 1 (15%)\nalee,', /scale .* unclear/],
+  ['letters', 'id,Week 1 [Total Pts: 20 Letter] |7\nalee,', /scale .* unclear/],
   ['numbers above the points', 'id,Week 1\nalee,\nzed,85', /Line 3 has 85/],
-  ['another class', 'id,Week 1\nzed,', /No learner of this class/],
+  ['another class', 'id,Week 1\nzed,', /No student from this class/],
 ])('refuses %s', async (_, table, message) => {
   await expect(fill(table)).rejects.toThrow(message);
 });

@@ -31,17 +31,23 @@ import { explainUncalculated } from './uncalculated.ts';
 const obstacles = {
   missing: ['Not in the table', 'Add their rows, or enter their grades yourself.'],
   uncalculated: [
-    'Not found, perhaps because some ids or names are formulas without a result',
+    'Not found, possibly because some ids or names are formulas with no saved result',
     calculateAdvice,
   ],
   unsure: [
-    'Left out, because id and name do not show surely whose row it is',
-    'Correct the id or the name there, or add a column with ids.',
+    "Skipped because the id and name don't clearly identify their row",
+    'Correct the id or name in the table, or add a column of ids.',
   ],
-  doubled: ['Left out, because they are in several rows', 'Keep one row for each learner.'],
-  formula: ['Left out, because their cell has a formula', 'Empty the cell to get the grade.'],
-  merged: ['Left out, because their cell is merged with others', 'Unmerge it.'],
-  text: ['Left out, because their cell has a text', 'Empty the cell to get the grade.'],
+  doubled: ['Skipped because they appear in several rows', 'Keep one row for each student.'],
+  formula: [
+    'Skipped because their cell contains a formula',
+    'Clear the cell so that the grade can be filled in.',
+  ],
+  merged: ['Skipped because their cell is merged with others', 'Unmerge it.'],
+  text: [
+    'Skipped because their cell contains text',
+    'Clear the cell so that the grade can be filled in.',
+  ],
 } as const;
 
 type Obstacle = keyof typeof obstacles;
@@ -78,7 +84,7 @@ export async function fillTable(
   );
   if (found.columns.includes(column))
     throw new ClassInputError(
-      `The column "${table.header[column]}" of ${table.path} has the learners' names.`,
+      `The column "${table.header[column]}" in ${table.path} contains the students' names.`,
       'Choose the column for the grades with --column.',
     );
   return fillColumn({ ...opened, column, found }, grades, file);
@@ -92,13 +98,13 @@ function fillForPlatform(
 ): Exported | undefined {
   if (isXlsx(file.bytes) || file.outOf !== undefined) return undefined;
   const tell = (filled: Exported, kind: string, scale: string) => {
-    const remark = `${file.path} is ${kind}, so the grades are on the scale of its ${scale}.`;
+    const remark = `${file.path} is ${kind}, so the grades are scaled to its ${scale}.`;
     return { ...filled, remarks: [remark, ...filled.remarks] };
   };
   if (isCanvasGradebook(header) && header.some((name) => name.startsWith('SIS ')))
-    return tell(fillCanvas(grades, file), "Canvas' gradebook", 'row "Points Possible"');
+    return tell(fillCanvas(grades, file), 'a Canvas gradebook', '"Points Possible" row');
   if (findColumn(header, 'graded') < 0 || file.column !== undefined) return undefined;
-  return tell(fillMoodle(grades, file, lineNotes), "Moodle's worksheet", 'maximum grade');
+  return tell(fillMoodle(grades, file, lineNotes), 'a Moodle worksheet', 'maximum grade');
 }
 
 function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Exported {
@@ -127,13 +133,15 @@ function fillColumn(target: Target, grades: Gradebook, file: FilledFile): Export
     grades.rows.filter((row) => outcomeOf(row, file.zeros) === outcome);
   const strangers = [...found.strangers].filter(([place]) => !isRemark(target, place));
   const filled = exportedWithout(target.write(column, written), having('ungraded'), [
-    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} of this class.`,
+    `${table.path}: the column "${table.header[column]}" has ${countNoun(written.size + same, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
-    `Learners were found by ${[...new Set(found.columns)].map((at) => `"${table.header[at]}"`).join(', ')}.`,
+    `Students were matched by ${[...new Set(found.columns)].map((at) => `"${table.header[at]}"`).join(', ')}.`,
     ...tellList('Replaced', replaced),
-    ...tellList('Excused, so their cells stay as they were', having('excused').map(nameOf)),
+    ...tellList('Excused, so their cells are unchanged', having('excused').map(nameOf)),
     ...(strangers.length > 0
-      ? [`Not in the class, so their rows stay: ${nameSome(strangers.map(([, name]) => name))}.`]
+      ? [
+          `Not in the class, so their rows are unchanged: ${nameSome(strangers.map(([, name]) => name))}.`,
+        ]
       : []),
     ...[...left].flatMap(([obstacle, names]) => {
       const [why, remedy] = obstacles[obstacle];
@@ -181,28 +189,30 @@ function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): 
   const { table, column, found } = target;
   const [header, { title }] = [table.header[column]!, grades.rules];
   const places = new Set([...found.rows.values()].flat());
-  const doubt = (problem: string, remedy = 'Give its full points, such as --out-of 100.') =>
-    new ClassInputError(`${table.path}: the scale of "${header}" is not clear. ${problem}`, remedy);
+  const doubt = (problem: string, remedy = 'Specify its maximum points, such as --out-of 100.') =>
+    new ClassInputError(`${table.path}: the scale of "${header}" is unclear. ${problem}`, remedy);
   const percents = [...places].filter((place) => target.describe(place, column).isPercent);
   if (percents.length > 0 && (outOf ?? 100) !== 100)
-    throw doubt(`Its cells show percent, but --out-of is ${outOf}.`, 'Leave out --out-of.');
-  if (outOf !== undefined) return { outOf, source: 'as --out-of says.' };
+    throw doubt(`Its cells show percentages, but --out-of is ${outOf}.`, 'Remove --out-of.');
+  if (outOf !== undefined) return { outOf, source: 'according to --out-of.' };
   const told = listScales(table, column, places, title);
   if (percents.length > 0) told.push({ outOf: 100, source: 'the format of its cells' });
   const [first] = told;
   const other = told.find((scale) => scale.outOf !== first!.outOf);
   if (first && other)
-    throw doubt(`It is ${first.outOf} by ${first.source}, and ${other.outOf} by ${other.source}.`);
+    throw doubt(
+      `It's ${first.outOf} according to ${first.source}, but ${other.outOf} according to ${other.source}.`,
+    );
   if (isDoubtful(header, title) && told.every(({ source }) => source === 'its name'))
-    throw doubt('Its name can mean something else than points.');
-  if (first) return { outOf: first.outOf, source: `as ${first.source} says.` };
+    throw doubt('Its name may refer to something other than points.');
+  if (first) return { outOf: first.outOf, source: `according to ${first.source}.` };
   const top = Math.min(...places);
   const unread = table.rows.find(({ cells }, place) => {
     const isNameless = place < top && !found.strangers.has(place) && !isRemark(target, place);
     const isFilled = /\d/.test(cells[column]!) || target.describe(place, column).isFormula;
     return isFilled && !places.has(place) && (isNameless || findScaleLabel(cells));
   });
-  if (unread) throw doubt(`Line ${unread.line} can tell it, but does not do so clearly.`);
+  if (unread) throw doubt(`Line ${unread.line} may specify it, but is ambiguous.`);
   const most = Math.max(grades.of, ...grades.rows.map(({ total }) => total));
   const high = [...places, ...found.strangers.keys()].find(
     (place) => !isRemark(target, place) && numberIn(target, place) > most,
@@ -211,7 +221,8 @@ function chooseScale(target: Target, grades: Gradebook, { outOf }: FilledFile): 
     throw doubt(
       `Line ${table.rows[high]!.line} has ${numberIn(target, high)}, but the grades are out of ${grades.of}.`,
     );
-  const source = 'as in the course, because the table tells no scale. For another, give --out-of.';
+  const source =
+    "as in the assignment, because the table doesn't specify a scale. To change it, use --out-of.";
   return { outOf: grades.of, source };
 }
 

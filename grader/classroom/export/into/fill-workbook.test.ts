@@ -205,7 +205,7 @@ describe('formulas without results', () => {
     ['all cells', [formula('A1'), formula('A2')], 'A1, A2'],
   ])('are named as the cause when they hide the %s', async (_, rows, addresses) => {
     await expect(fill(buildWorkbook({ A: worksheet(rows) }))).rejects.toMatchObject({
-      message: expect.stringContaining(`no results for their formulas: ${addresses}.`),
+      message: expect.stringContaining(`no saved results for their formulas: ${addresses}.`),
       fix: expect.stringMatching(/^Open the workbook in your spreadsheet program, recalculate it/),
     });
   });
@@ -214,6 +214,6 @@ describe('formulas without results', () => {
     const { remarks } = await fill(
       buildWorkbook({ A: worksheet([names, textCell('A2', 'ann'), formula('A3')]) }),
     );
-    expect(remarks).toMatch(/formulas without a result:\n {2}ben gets 10\nOpen the workbook/);
+    expect(remarks).toMatch(/formulas with no saved result:\n {2}ben gets 10\nOpen the workbook/);
   });
 });

@@ -52,8 +52,8 @@ export function findRows(
   const clues = chooseClues([...listIds(index, table, grades), ...listNames(index, table)]);
   if (!clues.some(countHits))
     throw new ClassInputError(
-      `No learner of this class is in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
-      `Is it the table of the same course? It needs a column with ids such as "${class_[0]?.learner.id}", addresses or whole names.`,
+      `No student from this class appears in ${table.path}. Its first row is: ${table.rows[0]?.cells.filter(Boolean).join(', ') ?? 'missing'}.`,
+      `Is this table from the same course? It needs a column of ids (such as "${class_[0]?.learner.id}"), email addresses or full names.`,
     );
   const rows = new Map<string, number[]>();
   const [unsure, strangers] = [new Set<number>(), new Map<number, string>()];

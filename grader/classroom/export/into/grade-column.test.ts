@@ -48,7 +48,7 @@ describe('a Canvas gradebook', () => {
 
   it('gets a new column rather than have a quiz or the total of a group overwritten', () => {
     const { remarks } = fill('Week 5', 'Week 5: Quiz (1)', 'Week 5: Pods Current Score');
-    expect(remarks.join()).toContain('has no column "Week 5", so one is added');
+    expect(remarks.join()).toContain('has no column "Week 5", so one was added');
   });
 
   it.each([
@@ -56,6 +56,6 @@ describe('a Canvas gradebook', () => {
     [long, 'Week 5 - Where a Pod fits (1)', 'Week 5 (2)'],
     ['Week 5', `${long} (1)`, 'Week 5: Quiz (2)'],
   ])('asks whether "%s" means "%s" or "%s"', (title, first, second) => {
-    expect(() => fill(title, first, second)).toThrow(`but "${first}", "${second}"`);
+    expect(() => fill(title, first, second)).toThrow(`but it does have "${first}", "${second}"`);
   });
 });

@@ -89,7 +89,7 @@ export function findGradeColumn({ header, path }: Table, name: string, isGiven: 
     fits.length > 0
       ? `${path} has ${fits.length} columns for "${name}":${list(fits).join('')}`
       : `${path} has no column "${name}". Its columns are:${list(named).join('')}`,
-    `Choose one with --column and its name or letter${fits.length > 0 ? '' : ', or add the column to the table'}.`,
+    `Choose one by passing its name or letter to --column${fits.length > 0 ? '' : ', or add the column to the table'}.`,
   );
 }
 

@@ -51,14 +51,16 @@ export function matchLearners(
       ...(byId.length > 0
         ? []
         : [
-            `Learners were found by their names alone, because ${table.path} and the class have no id in common.`,
+            `Students were matched by name only, because ${table.path} and the class have no ids in common.`,
           ]),
       ...(doubled.length > 0
-        ? [`In several rows of ${table.path}, so left as they were: ${nameSome(doubled)}.`]
+        ? [
+            `Left unchanged because they appear in several rows of ${table.path}: ${nameSome(doubled)}.`,
+          ]
         : []),
       ...(misnamed.length > 0
         ? [
-            `Another learner has the same id in ${table.path}, so these were left out: ${nameSome(misnamed.map(({ learner }) => `${learner.name} (${learner.id})`))}.`,
+            `Skipped because another student has the same id in ${table.path}: ${nameSome(misnamed.map(({ learner }) => `${learner.name} (${learner.id})`))}.`,
           ]
         : []),
       ...(missing.length > 0 ? [`Not in ${table.path}: ${nameSome(missing)}.`] : []),
@@ -104,8 +106,8 @@ function refuseTie({ header, path }: Table, [first, second]: readonly IdColumn[]
   });
   if (disagree)
     throw new ClassInputError(
-      `The ids of the class fit the column "${header[first.column]}" of ${path}, and "${header[second.column]}" too, but they mean different learners there.`,
-      'Add a column "login" or "email" to the roster, and run class grade again.',
+      `The class's ids match both the "${header[first.column]}" and "${header[second.column]}" columns of ${path}, but the two columns point to different students.`,
+      'Add a "login" or "email" column to the roster, then run class grade again.',
     );
 }
 
@@ -153,10 +155,10 @@ function nobodyFound(
 ): ClassInputError {
   const first = rows[places[0] ?? -1];
   const column = header.findIndex((name) => identities.includes(kindOfColumn(name)!));
-  const theirs = first ? `, whose first learner is "${first.cells[Math.max(0, column)]}"` : '';
-  const ours = class_[0] ? ` The class's first is "${class_[0].row.learner.id}".` : '';
+  const theirs = first ? `, whose first student is "${first.cells[Math.max(0, column)]}"` : '';
+  const ours = class_[0] ? ` The first student in the class is "${class_[0].row.learner.id}".` : '';
   return new ClassInputError(
-    `No learner of this class is in ${path}${theirs}.${ours}`,
-    'Is it the export of the same course? If so, add a column "login" or "number" to the roster with the names of that file, and run class grade again.',
+    `No student from this class appears in ${path}${theirs}.${ours}`,
+    'Is this export from the same course? If so, add a "login" or "number" column to the roster with the identifiers that the file uses, then run class grade again.',
   );
 }

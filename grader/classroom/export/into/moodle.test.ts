@@ -59,7 +59,7 @@ describe('a grading worksheet of Moodle', () => {
       grade: 100,
       comment: 'Well done',
     });
-    expect(kept.remarks).toContainEqual(expect.stringContaining('comments of yours'));
+    expect(kept.remarks).toContainEqual(expect.stringContaining('Your existing comments'));
     const again = fill(
       worksheet.replace('Well done', '<p>Watch: 1 of 10 (not passed)</p>'),
       graded,
@@ -69,8 +69,8 @@ describe('a grading worksheet of Moodle', () => {
 
   it.each([
     ['something else', 'a,b\n1,2', /not an offline grading worksheet/],
-    ['grades in words', worksheet.replace('Maximum Grade', 'Scale'), /graded with words/],
-    ['another class', worksheet.replaceAll('x.org', 'y.org'), /No learner of this class/],
+    ['grades in words', worksheet.replace('Maximum Grade', 'Scale'), /graded on a scale of words/],
+    ['another class', worksheet.replaceAll('x.org', 'y.org'), /No student from this class/],
   ])('is refused: %s', (_, text, message) => {
     expect(() => fill(text)).toThrow(message);
   });

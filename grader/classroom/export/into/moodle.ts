@@ -54,11 +54,11 @@ export function fillMoodle(
     ...match.remarks,
     ...(excused.length > 0
       ? [
-          `Excused, so left as they were (Moodle has no sign for it in this file): ${nameSome(excused)}.`,
+          `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${nameSome(excused)}.`,
         ]
       : []),
     ...(ownComments.length > 0
-      ? [`These have comments of yours, which were kept: ${nameSome(ownComments)}.`]
+      ? [`Your existing comments were kept for: ${nameSome(ownComments)}.`]
       : []),
   ]);
 }
@@ -85,14 +85,14 @@ function findColumns({ header, path }: Table) {
   const [grade, highest] = [findColumn(header, 'grade'), findColumn(header, 'highestGrade')];
   if (findColumn(header, 'scale') >= 0)
     throw new ClassInputError(
-      `${path} is for an assignment that is graded with words, not with points.`,
-      'In Moodle, set the type of its grade to Point, and download the worksheet again.',
+      `${path} is for an assignment that is graded on a scale of words rather than points.`,
+      'In Moodle, set its grade type to Point, then download the worksheet again.',
     );
   if (grade >= 0 && highest >= 0 && findColumn(header, 'graded') >= 0)
     return { grade, highest, comments: findColumn(header, 'comments') };
   throw new ClassInputError(
     `${path} is not an offline grading worksheet: it has only the columns ${header.join(', ')}.`,
-    'In Moodle: the assignment, Submissions, Actions, Download grading worksheet. The assignment needs the feedback type "Offline grading worksheet".',
+    'In Moodle, open the assignment and choose Submissions > Actions > Download grading worksheet. The assignment must have the "Offline grading worksheet" feedback type enabled.',
   );
 }
 
@@ -100,7 +100,7 @@ function readHighest(text: string, where: string): number {
   const points = parseNumber(text);
   if (points > 0) return points;
   throw new ClassInputError(
-    `${where}: the maximum grade is ${JSON.stringify(text)}, so the scale of the grades is not known.`,
+    `${where}: the maximum grade is ${JSON.stringify(text)}, so the scale of the grades is unknown.`,
     'Download the worksheet from Moodle again.',
   );
 }

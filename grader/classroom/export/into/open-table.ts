@@ -33,7 +33,7 @@ export async function openTable(file: FilledFile, name: string): Promise<OpenTab
   };
   if (!isXlsx(bytes)) {
     if (file.sheet === undefined) return openText(readTable(bytes, path, countKnown));
-    throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Leave out --sheet.');
+    throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Remove --sheet.');
   }
   const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, countKnown);
   const workbook = await unpackWorkbook(bytes, path);
@@ -59,7 +59,7 @@ function chooseSheet(
   rank: (sheet: Sheet) => number,
 ): Sheet {
   const used = sheets.filter(({ text }) => /[^",\s]/.test(text));
-  if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your learners to it.');
+  if (used.length === 0) throw new ClassInputError(`${path} is empty.`, 'Add your students to it.');
   const ranks = used.map((one) => (sheet === undefined ? rank(one) : 0));
   const fits = used.filter(({ name }, at) =>
     sheet === undefined ? ranks[at] === Math.max(...ranks) : name.trim() === sheet.trim(),
@@ -68,8 +68,8 @@ function chooseSheet(
   const names = (fits.length > 0 ? fits : used).map(({ name }) => `"${name}"`).join(', ');
   throw new ClassInputError(
     fits.length > 0
-      ? `${path} has several sheets that the grades can go into.`
-      : `${path} has no table on a sheet "${sheet}".`,
+      ? `${path} has several sheets that could take the grades.`
+      : `${path} has no table on a sheet named "${sheet}".`,
     `Choose one with --sheet: ${names}.`,
   );
 }

@@ -14,7 +14,7 @@ export function explainUncalculated<T>(cells: readonly CellAnnotation[], search:
     if (!(error instanceof ClassInputError) || cells.length === 0) throw error;
     const addresses = nameSome(cells.map(({ address }) => address));
     const explained = new ClassInputError(
-      `${error.message}\nThese cells look empty, because the file has no results for their formulas: ${addresses}.`,
+      `${error.message}\nThese cells look empty because the file has no saved results for their formulas: ${addresses}.`,
       `${calculateAdvice}\nIf that doesn't help: ${error.fix}`,
     );
     throw Object.assign(explained, { cause: error });

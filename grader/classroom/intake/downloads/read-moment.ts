@@ -66,7 +66,7 @@ function readAnswer(subject: string, { answers }: ZoneClues): string | undefined
   const answer = answers?.textFor(subject);
   if (answer === undefined || offsetOf(answer) !== null || isTimeZone(answer)) return answer;
   throw new ClassInputError(
-    `"${answer}" is no time zone.`,
+    `"${answer}" isn't a known time zone.`,
     `Answer with a name or an offset: --answer "${subject}=Asia/Shanghai", or "${subject}=+08:00".`,
   );
 }

@@ -16,7 +16,8 @@ const unpackedFile =
   /^(?:HEAD|shallow|objects\/(?:[0-9a-f]{2}\/[0-9a-f]{38,62}|pack\/pack-[0-9a-f]{40,64}\.(?:pack|idx)))$/;
 const refFile = /^(?:packed-refs|refs\/[^\s]+)$/;
 const maxRefBytes = 1024 * 1024;
-const bareAdvice = 'it belongs to a bare git repository. Unpack the archive, and clone that there';
+const bareAdvice =
+  "it's part of a bare git repository. Unpack the archive and clone the repository in its place";
 
 /** Sets aside the git repositories in an archive while its other files are collected. */
 export class ArchivedRepositories {

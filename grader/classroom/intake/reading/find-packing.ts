@@ -15,8 +15,8 @@ const opened: readonly (readonly [RegExp, EntryKind])[] = [
 ];
 
 const unpack = (kind: string) =>
-  `it is a ${kind} archive, which the course does not open. Unpack it there, or pack it as .zip`;
-const askForFiles = (kind: string) => `it is ${kind}, not an archive. Ask for the .ts files`;
+  `it's a ${kind} archive, which isn't supported. Unpack it in place, or repack it as .zip`;
+const askForFiles = (kind: string) => `it's ${kind}, not an archive. Ask for the .ts files`;
 
 const refused: readonly (readonly [RegExp, string])[] = [
   [/^Rar!/, unpack('rar')],
@@ -29,11 +29,11 @@ const refused: readonly (readonly [RegExp, string])[] = [
   [/^(?:\x89PNG|\xff\xd8\xff|GIF8)/, askForFiles('a picture')],
   [
     /^(?:\xef\xbb\xbf)?\s*<(?:!doctype html|!--|html|head|body|script|meta|\?xml)/i,
-    'it is a web page, perhaps one that asks you to log in, and not an archive. Download it again',
+    "it's a web page (possibly a login page), not an archive. Download it again",
   ],
   [
     /^[^\0]*$/,
-    'it is text, not an archive. If it is TypeScript, give it the name of the exercise with .ts',
+    "it's text, not an archive. If it's TypeScript, name it after the exercise, ending in .ts",
   ],
 ];
 
@@ -53,7 +53,7 @@ export function findPacking(path: string, named: EntryKind): EntryKind {
 export function brokenArchive(error: unknown): IntakeProblem {
   if (error instanceof IntakeProblem) return error;
   return new IntakeProblem(
-    'it is damaged or cut off, perhaps by an upload that broke off. Download it again, or ask for a new one',
+    "it's damaged or truncated, possibly from an interrupted upload. Download it again, or ask for a new copy",
     { cause: error },
   );
 }

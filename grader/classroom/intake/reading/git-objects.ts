@@ -40,7 +40,9 @@ export class GitObjects {
     const refs = readRefs(path);
     const commit = chooseHead(refs);
     if (existsSync(encodePath(join(path, 'objects', 'info', 'alternates'))))
-      throw new IntakeProblem('its objects lie in another repository (objects/info/alternates)');
+      throw new IntakeProblem(
+        'its objects are stored in another repository (objects/info/alternates)',
+      );
     const git = new GitObjects(refs, readShallow(path));
     await git.openRepository(commit.length === 64 ? 'sha256' : 'sha1', async () => {
       const info = join(git.dir, 'objects', 'info');
@@ -93,9 +95,9 @@ export class GitObjects {
         .toString('utf8')
         .trim()
         .split('\n')[0];
-      if (wasKilled(error)) throw new IntakeInterrupted(`git was ended by ${error.signal}`);
-      if (said && helperKilled.test(said)) throw new IntakeInterrupted(`git says: ${said}`);
-      throw new IntakeProblem(`git cannot read it (${said || shortMessage})`);
+      if (wasKilled(error)) throw new IntakeInterrupted(`git was killed by ${error.signal}`);
+      if (said && helperKilled.test(said)) throw new IntakeInterrupted(`git reported: ${said}`);
+      throw new IntakeProblem(`git can't read it (${said || shortMessage})`);
     }
   }
 

@@ -58,7 +58,7 @@ async function readCommit(
 }
 
 const submoduleAdvice =
-  'it is a repository of its own (a submodule), which was not cloned. Run `git submodule update --init` there';
+  "it's a separate repository (a submodule) that wasn't cloned. Run `git submodule update --init` there";
 
 function isEmpty(folder: string): boolean {
   try {

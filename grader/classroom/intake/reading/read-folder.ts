@@ -16,12 +16,13 @@ export function readFolder(root: string, files: FileSink): HandInTime | null {
     for (const entry of entries) {
       const name = prefix + entry.name;
       if (entry.isFolder) {
-        if (depth >= caps.depth) files.leaveOut(name, `it lies deeper than ${caps.depth} folders`);
+        if (depth >= caps.depth)
+          files.leaveOut(name, `it's nested more than ${caps.depth} folders deep`);
         else if (skippedFolders.has(entry.name)) files.offer(`${name}/.`, 0);
         else visit(entry.path, `${name}/`, depth + 1);
       } else if (entry.isFile) {
         times.push(readOne(entry.path, name, files));
-      } else files.leaveOut(name, 'it is a link or a device, not an ordinary file');
+      } else files.leaveOut(name, "it's a link or a device, not a regular file");
     }
   };
   visit(root, '', 0);
@@ -43,7 +44,7 @@ export function listFolder(folder: string): ListedItem[] {
     });
   } catch (error) {
     throw new IntakeProblem(
-      `the computer refuses to read it (${(error as NodeJS.ErrnoException).code})`,
+      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
     );
   }
 }
@@ -66,7 +67,7 @@ export function readOne(path: string, name: string, files: FileSink): HandInTime
   } catch (error) {
     files.leaveOut(
       name,
-      `the computer refuses to read it (${(error as NodeJS.ErrnoException).code})`,
+      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
     );
     return null;
   }

@@ -36,4 +36,4 @@ export async function readGit(
   }
 }
 
-const linkAdvice = 'it is a link or a repository of its own, not an ordinary file';
+const linkAdvice = "it's a link or a nested repository, not a regular file";

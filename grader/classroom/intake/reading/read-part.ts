@@ -45,9 +45,9 @@ export async function readArchive(
   if (named === 'unknown') throw new IntakeProblem(whyUnknown(path));
   const { size, mtimeMs } = statSync(encodePath(path));
   requireReadable(path);
-  if (size === 0) throw new IntakeProblem('it is empty, perhaps an upload that broke off');
+  if (size === 0) throw new IntakeProblem("it's empty, possibly from an interrupted upload");
   if (size > caps.archiveBytes)
-    throw new IntakeProblem(`it has ${size} bytes, more than ${caps.archiveBytes}`);
+    throw new IntakeProblem(`it's ${size} bytes, over the limit of ${caps.archiveBytes}`);
   const kind = findPacking(path, named);
   if (kind === 'bundle') return readGit(path, kind, files);
   const repositories = new ArchivedRepositories(files);
@@ -76,16 +76,16 @@ function requireReadable(path: string): void {
     accessSync(encodePath(path), constants.R_OK);
   } catch (error) {
     throw new IntakeProblem(
-      `the computer refuses to read it (${(error as NodeJS.ErrnoException).code})`,
+      `the operating system returned an error (${(error as NodeJS.ErrnoException).code})`,
     );
   }
 }
 
 function whyUnknown(path: string): string {
   const verdict = pathVerdict(basename(path));
-  if (lstatSync(encodePath(path)).isSymbolicLink()) return 'it is only a link to another place';
+  if (lstatSync(encodePath(path)).isSymbolicLink()) return "it's only a link to another location";
   if ('refuse' in verdict) return verdict.refuse;
-  return 'it is neither a folder nor TypeScript, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files';
+  return "it isn't a folder, a TypeScript file, a zip or tar.gz archive, a git bundle or a repository. Ask for the .ts files";
 }
 
 /** A repository can lie alone in the learner's folder. */

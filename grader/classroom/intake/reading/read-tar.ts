@@ -22,8 +22,8 @@ export async function readTar(
   files: FileSink,
 ): Promise<number | null> {
   const archive = extract();
-  const packed = counter('bytes are in it', caps.archiveBytes);
-  const unpacked = counter('bytes come out of it', caps.unpackedBytes);
+  const packed = counter('bytes packed', caps.archiveBytes);
+  const unpacked = counter('bytes unpacked', caps.unpackedBytes);
   const file = createReadStream(encodePath(path));
   const streams = gzipped
     ? [file, packed, createGunzip(), unpacked, archive]
@@ -46,7 +46,7 @@ async function takeEntries(
     const { name, size = 0, type, mtime } = entry.header;
     const kept = ordinary.has(type) ? files.offer(name, size) : null;
     if (!ordinary.has(type) && type !== 'directory')
-      files.leaveOut(name, 'it is a link or a device, not an ordinary file');
+      files.leaveOut(name, "it's a link or a device, not a regular file");
     if (kept === null) {
       entry.resume();
       continue;
@@ -65,7 +65,7 @@ function counter(what: string, cap: number): Transform {
   return new Transform({
     transform(chunk: Buffer, _, done) {
       bytes += chunk.length;
-      if (bytes > cap) done(new IntakeProblem(`more than ${cap} ${what}`));
+      if (bytes > cap) done(new IntakeProblem(`it's more than ${cap} ${what}`));
       else done(null, chunk);
     },
   });

@@ -35,7 +35,7 @@ export async function readContents(git: GitObjects, ids: readonly string[]): Pro
   return ids.map((id) => {
     const end = output.indexOf('\n', at);
     const [known, type, size] = output.toString('utf8', at, end).split(' ');
-    if (known !== id || type !== 'blob') throw new IntakeProblem(`git does not find ${id} in it`);
+    if (known !== id || type !== 'blob') throw new IntakeProblem(`git can't find ${id} in it`);
     const start = end + 1;
     at = start + Number(size) + 1;
     return output.subarray(start, at - 1);

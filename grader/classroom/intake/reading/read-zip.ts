@@ -27,7 +27,7 @@ export async function readZip(
       if (kept === null) continue;
       bytes += entry.uncompressedSize;
       if (bytes > caps.unpackedBytes)
-        throw new IntakeProblem(`more than ${caps.unpackedBytes} bytes come out of it`);
+        throw new IntakeProblem(`it's more than ${caps.unpackedBytes} bytes unpacked`);
       const ms = changedMs(entry, timeZone);
       if (files.keep(kept, await readContent(zip, entry), packedTime(ms)))
         newest = laterOf(newest, ms);
@@ -76,13 +76,13 @@ function offerEntry(entry: Entry, files: FileSink): string | null {
   const name = nameOf(entry);
   if (name.endsWith('/')) return null;
   if (!isOrdinary(entry)) {
-    files.leaveOut(name, 'it is a link or a device, not an ordinary file');
+    files.leaveOut(name, "it's a link or a device, not a regular file");
     return null;
   }
   if (!entry.canDecodeFileData()) {
     const why = entry.isEncrypted()
-      ? 'it is encrypted. Ask for an archive without a password'
-      : 'the course does not know its compression. Unpack the archive there';
+      ? "it's encrypted. Ask for an archive without a password"
+      : "its compression method isn't supported. Unpack the archive in place";
     files.leaveOut(name, why);
     return null;
   }
@@ -122,7 +122,7 @@ function changedMs(entry: Entry, timeZone: string | null): number {
 function refuseBomb({ compressedSize, uncompressedSize }: Entry): void {
   if (uncompressedSize > caps.fileBytes && uncompressedSize > compressedSize * caps.ratio)
     throw new IntakeProblem(
-      `a file of ${uncompressedSize} bytes is packed into ${compressedSize}: such an archive is not opened`,
+      `a file of ${uncompressedSize} bytes is compressed to ${compressedSize}, which exceeds the compression limit`,
     );
 }
 

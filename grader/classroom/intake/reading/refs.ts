@@ -48,8 +48,8 @@ export function chooseHead(refs: readonly Ref[]): string {
   if (commit ?? (more.length === 0 && only)) return (commit ?? only)!;
   throw new IntakeProblem(
     only === undefined
-      ? 'its HEAD names no commit: was nothing pushed?'
-      : `it has no HEAD, main or master, but ${more.length + 1} other branches`,
+      ? "its HEAD doesn't point to a commit. Perhaps nothing was pushed"
+      : `it has no HEAD, main or master, only ${more.length + 1} other branches`,
   );
 }
 

@@ -153,7 +153,7 @@ function drawLegend({ code, own }: WorkView): (Node | string)[] {
   if (code.length === 0) return ['There is no code to show.'];
   const count = own.filter(Boolean).length;
   return [
-    make('span', { className: 'own', textContent: `Written by the learner: ${count}` }),
+    make('span', { className: 'own', textContent: `Written by the student: ${count}` }),
     ` From the stub: ${code.length - count} lines`,
   ];
 }
@@ -162,8 +162,8 @@ function offerPhrases(phrases: readonly string[], field: HTMLTextAreaElement): H
   if (phrases.length === 0) return null;
   const used = make(
     'select',
-    { aria: { label: 'A comment that was used before' } },
-    new Option('Used before …', ''),
+    { aria: { label: 'Reuse an earlier comment' } },
+    new Option('Reuse a comment…', ''),
     ...phrases.map((text) => new Option(text.slice(0, 80), text)),
   );
   used.onchange = () => {

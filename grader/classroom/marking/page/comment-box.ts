@@ -98,14 +98,14 @@ export class CommentBox implements Draft {
 
   async #send(text: string | null, sent?: string | null): Promise<boolean> {
     const now = await this.#keepComment(text, this.#was, sent);
-    if (now instanceof Error) return this.#refuse(`Your text was not kept yet. ${now.message}`);
+    if (now instanceof Error) return this.#refuse(`Your text hasn't been saved. ${now.message}`);
     // A later text was faster.
     if (now !== undefined && this.#sending && this.#sending.text !== text) return true;
     this.#was = now === undefined ? text : now;
     if (now === undefined) return this.#accept();
     this.#isContested = true;
     return this.#refuse(
-      `Somebody else has written here meanwhile: “${now ?? 'nothing any more'}”. Your text was not kept yet. Ctrl+Enter replaces theirs, Esc takes theirs.`,
+      `Someone else changed this in the meantime: “${now ?? '(deleted)'}”. Your text hasn't been saved. Press Ctrl+Enter to overwrite theirs, or Esc to keep theirs.`,
     );
   }
 

@@ -67,7 +67,7 @@ export class ExtensionField implements Draft {
     }
     this.#was = answer.work.extended;
     if (!answer.kept)
-      this.#warning.textContent = `Somebody else has set “${this.#was ?? 'none'}” meanwhile. Enter replaces it, Esc takes it.`;
+      this.#warning.textContent = `Someone else set this to “${this.#was ?? 'none'}” in the meantime. Press Enter to overwrite it, or Esc to keep it.`;
     return answer.kept;
   }
 }

@@ -5,7 +5,7 @@ type Learner = ClassView['learners'][number];
 
 /** The learners with their points for one exercise, the filters above them, and how many of them are marked. */
 export class LearnerList {
-  readonly search = make('input', { type: 'search', placeholder: 'Find a learner' });
+  readonly search = make('input', { type: 'search', placeholder: 'Find a student' });
   readonly element: HTMLElement;
   readonly #sections = make('select', { aria: { label: 'Section' } });
   readonly #bar = make('progress', { aria: { label: 'Marked' } });
@@ -31,7 +31,7 @@ export class LearnerList {
     this.search.oninput = () => this.#draw();
     this.search.onkeydown = ({ key }) => void (key === 'Enter' && this.#openListed());
     const head = make('div', {}, this.search, this.#sections, this.#bar, this.#progress);
-    this.element = make('nav', { aria: { label: 'Learners' } }, head, this.#list);
+    this.element = make('nav', { aria: { label: 'Students' } }, head, this.#list);
   }
 
   /** Those whom the filters let through. */
@@ -112,5 +112,5 @@ function tellGrade({ isDecided, points, of }: MarkedCell): string {
 
 function tellDetails({ trouble, comments, byHand }: MarkedCell): string {
   const commented = comments > 0 && `${comments} comment${comments > 1 ? 's' : ''}`;
-  return [trouble, commented, byHand && 'by hand'].filter(Boolean).join(', ');
+  return [trouble, commented, byHand && 'manual points'].filter(Boolean).join(', ');
 }

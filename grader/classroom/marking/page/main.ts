@@ -43,15 +43,15 @@ let points: WorkPanel | undefined;
 let learner = '';
 
 const bindings: readonly Binding[] = [
-  { keys: ['n', 'p'], help: 'learner', act: (back) => step(back ? -1 : 1) },
+  { keys: ['n', 'p'], help: 'student', act: (back) => step(back ? -1 : 1) },
   { keys: [']', '['], help: 'exercise', act: (back) => stepExercise(back ? -1 : 1) },
   { keys: ['ArrowDown', 'ArrowUp'], help: 'line', act: (back) => code.move(back ? -1 : 1) },
-  { keys: ['j', 'k'], help: 'learner’s lines', act: (back) => code.moveToOwn(back ? -1 : 1) },
+  { keys: ['j', 'k'], help: 'student’s lines', act: (back) => code.moveToOwn(back ? -1 : 1) },
   // Without code, the words that follow would be taken for keys.
   { keys: ['c'], help: 'comment', act: () => code.write() || points?.overall.field.focus() },
   { keys: ['o'], help: 'overall comment', act: () => points?.overall.field.focus() },
   { keys: ['g'], help: 'points', act: () => panel.querySelector('input')?.select() },
-  { keys: ['m'], help: 'marked, go on', act: () => void keyboard.holdDuring(finishWork) },
+  { keys: ['m'], help: 'mark and continue', act: () => void keyboard.holdDuring(finishWork) },
   { keys: ['u'], help: 'next unmarked', act: () => void stepToUnmarked() },
   { keys: ['/'], help: 'find', act: () => list.search.focus() },
 ];
@@ -127,7 +127,7 @@ async function saveDrafts(): Promise<boolean> {
   const kept = await Promise.all(listDrafts().map((draft) => !draft.isRefused && draft.save()));
   if (!kept.includes(false)) return true;
   say.textContent =
-    'Something that you wrote here is not kept yet. Save it again, or take it back with Esc in its field.';
+    'You have unsaved changes here. Save again, or press Esc in the field to discard them.';
   return false;
 }
 
@@ -165,12 +165,12 @@ async function decide(about: WorkView, decision: Decision): Promise<Answer | Err
     const answer = await sendMark({ ...decision, learner, exercise });
     take(answer.work);
     say.textContent = answer.kept
-      ? `Kept for ${answer.work.name}.`
-      : 'Somebody else has just changed this, so yours was not kept.';
+      ? `Saved for ${answer.work.name}.`
+      : "Someone else just changed this, so your change wasn't saved.";
     void refresh().catch(tellProblem);
     return answer;
   } catch (error) {
-    say.textContent = `Not kept: ${(error as Error).message}`;
+    say.textContent = `Not saved: ${(error as Error).message}`;
     return error as Error;
   }
 }
@@ -213,7 +213,7 @@ function step(by: number): void {
   const { listed } = list;
   const next = listed[listed.findIndex(({ id }) => id === learner) + by];
   if (next) void open(next.id, exercises.value);
-  else say.textContent = by > 0 ? 'That was the last learner.' : 'This is the first learner.';
+  else say.textContent = by > 0 ? 'That was the last student.' : 'This is the first student.';
 }
 
 function stepExercise(by: number): void {
@@ -224,7 +224,7 @@ function stepExercise(by: number): void {
 async function stepToUnmarked(): Promise<void> {
   const next = list.findUnmarked();
   if (next) await open(next, exercises.value);
-  else say.textContent = 'No other work in this list is left to mark.';
+  else say.textContent = 'Nothing else in this list needs marking.';
 }
 
 // What is being written is kept when the page is closed. Where it cannot be, the browser asks first.

@@ -20,7 +20,7 @@ export class PointsRow {
   readonly element: HTMLElement;
   readonly #points = make('input', { inputMode: 'decimal', placeholder: '–' });
   readonly #reason = make('input', {
-    placeholder: 'Reason, which the learner reads',
+    placeholder: 'Reason (shown to the student)',
     className: 'wide',
   });
   readonly #waived = make('input', { type: 'checkbox' });
@@ -41,8 +41,8 @@ export class PointsRow {
     this.#view = view;
     this.#decide = decide;
     const name = view.group ?? 'Whole exercise';
-    this.#points.ariaLabel = `Points by hand for ${name}`;
-    this.#reason.ariaLabel = `Reason for points by hand for ${name}`;
+    this.#points.ariaLabel = `Manual points for ${name}`;
+    this.#reason.ariaLabel = `Reason for manual points for ${name}`;
     this.#showPenalty(view);
     this.element = make(
       'tbody',
@@ -126,7 +126,7 @@ export class PointsRow {
     // Later fields are on their way.
     if (this.#sending?.fields !== fields) return this.#sending?.done ?? !this.isChanged;
     this.#sending = undefined;
-    if (answer instanceof Error) return this.#refuse(`Not kept: ${answer.message}`);
+    if (answer instanceof Error) return this.#refuse(`Not saved: ${answer.message}`);
     const now =
       (group === null ? answer.work : answer.work.groups.find((each) => each.group === group))
         ?.override ?? null;
@@ -134,8 +134,10 @@ export class PointsRow {
     // The reason goes with the points that are taken back.
     if (answer.kept && !now && this.#describeFields() === fields) this.#fill();
     if (answer.kept) return true;
-    const theirs = now ? `${now.points} points, “${now.reason}”` : 'no points by hand';
-    return this.#refuse(`Not kept: somebody else has just set ${theirs}. Esc takes theirs.`);
+    const theirs = now ? `${now.points} points, “${now.reason}”` : 'no manual points';
+    return this.#refuse(
+      `Not saved: someone else just changed this to ${theirs}. Press Esc to keep theirs.`,
+    );
   }
 
   #refuse(text: string): false {
@@ -153,19 +155,19 @@ export class PointsRow {
     if (points === null) {
       const reason = this.#reason.value.trim();
       if (reason === '' || reason === oneLine(override?.reason ?? '')) return null;
-      return ['Not kept yet: a reason needs points. Write them, or press Esc.'];
+      return ['Not saved yet: a reason needs points. Enter them, or press Esc.'];
     }
     if (points === override?.points) return null;
     if (!decimal.test(this.#points.value.trim()))
-      return [`Not kept: “${this.#points.value}” is not a number from 0 to ${most}, such as 0.5.`];
+      return [`Not saved: “${this.#points.value}” is not a number from 0 to ${most}, such as 0.5.`];
     if (points <= most || points === this.#bonus) return null;
     const confirm = () => {
       this.#bonus = points;
       void this.save();
     };
     return [
-      `Not kept: ${points} points are more than ${most}. `,
-      makeButton(`Give ${points} as a bonus`, confirm),
+      `Not saved: ${points} points is more than the maximum of ${most}. `,
+      makeButton(`Award ${points} as a bonus`, confirm),
     ];
   }
 
@@ -184,7 +186,7 @@ export class PointsRow {
   /** An extension or another attempt changes it. */
   #showPenalty({ percentOff }: RowView): void {
     this.#late.hidden = percentOff === 0;
-    this.#penalty.textContent = ` Do not take off ${percentOff} % for lateness`;
+    this.#penalty.textContent = ` Waive the ${percentOff}% late penalty`;
   }
 
   #fill(): void {

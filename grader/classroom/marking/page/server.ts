@@ -25,7 +25,7 @@ const key = location.hash.slice(1);
 
 async function ask(path: string, options: RequestInit = {}): Promise<Response> {
   return fetch(path, { ...options, headers: { 'x-course-key': key } }).catch((cause) => {
-    throw new Error('`class mark` does not answer. Is it still running?', { cause });
+    throw new Error("`class mark` isn't responding. Is it still running?", { cause });
   });
 }
 

@@ -31,7 +31,7 @@ export class WorkPanel {
       {},
       this.#head,
       make('table', {}, ...this.#rows.map(({ element }) => element)),
-      drawHeading('Overall comment', 'for all exercises; the learner reads it'),
+      drawHeading('Overall comment', 'for all exercises; shown to the student'),
       this.overall.field,
       this.overall.warning,
       ...drawFailures(work),
@@ -80,13 +80,13 @@ function drawFailures({ failures }: WorkView): HTMLElement[] {
   const details = failures.map(({ title, text }, index) =>
     make('details', { open: index === 0 }, make('summary', {}, title), make('pre', {}, text)),
   );
-  return [drawHeading(`Failed tests: ${failures.length}`, 'you see them in full'), ...details];
+  return [drawHeading(`Failed tests: ${failures.length}`, 'with full details for you'), ...details];
 }
 
 function drawNotes({ notes }: WorkView): HTMLElement[] {
   if (notes.length === 0) return [];
   return [
-    drawHeading('Notes', 'as the learner reads them'),
+    drawHeading('Notes', 'as shown to the student'),
     ...notes.map((note) => make('p', { className: 'quiet' }, note)),
   ];
 }
@@ -96,7 +96,7 @@ function drawHistory({ history }: WorkView): HTMLElement[] {
   const entries = history.map(({ when, author, text }) =>
     make('li', {}, make('small', { className: 'quiet' }, `${when}, ${author}`), text),
   );
-  return [drawHeading('History', 'only teachers see it'), make('ol', {}, ...entries.reverse())];
+  return [drawHeading('History', 'visible only to teachers'), make('ol', {}, ...entries.reverse())];
 }
 
 function tellPoints({ excused, isDecided, points, of }: WorkView): string {
@@ -131,21 +131,21 @@ function drawAttempts(work: WorkView, decide: Decide): HTMLElement | string {
           was: work.chosen,
         }),
     },
-    make('option', { value: '', textContent: 'as the assignment says' }),
+    make('option', { value: '', textContent: "follow the assignment's rule" }),
     ...work.attempts.map((number) =>
-      make('option', { value: String(number), textContent: `number ${number}` }),
+      make('option', { value: String(number), textContent: `attempt ${number}` }),
     ),
   );
   choice.value = String(work.chosen ?? '');
-  return make('p', {}, make('label', {}, 'The attempt that counts: ', choice));
+  return make('p', {}, make('label', {}, 'Attempt that counts: ', choice));
 }
 
 function drawExcuse(work: WorkView, decide: Decide): HTMLElement {
-  const word = work.excused ? 'Give a grade after all' : 'Excuse: no grade';
+  const word = work.excused ? 'Restore grade' : 'Excuse (no grade)';
   const press = () => {
     const reason = work.excused
       ? ''
-      : prompt('Why is this learner excused? Only you will read it.');
+      : prompt('Why is this student excused? Only you will see the reason.');
     if (reason !== null)
       void decide({ do: 'excuse', excused: !work.excused, reason, was: work.excused });
   };

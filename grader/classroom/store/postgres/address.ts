@@ -5,8 +5,8 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 export function checkAddress(text: string): void {
   if (parseAddress(text)) return;
   throw new ClassInputError(
-    `${JSON.stringify(hidePassword(text))} is not the address of a PostgreSQL database.`,
-    'Write it like this: postgres://USER@HOST:PORT/DATABASE. In a password, write @ as %40, / as %2F, # as %23 and ? as %3F.',
+    `${JSON.stringify(hidePassword(text))} isn't a PostgreSQL connection URL.`,
+    'Use this format: postgres://USER@HOST:PORT/DATABASE. In a password, write @ as %40, / as %2F, # as %23 and ? as %3F.',
   );
 }
 

@@ -218,14 +218,14 @@ export class ClassDatabase {
       const known = (await this.classes()).map((each) => each.id).join(', ');
       throw new ClassInputError(
         `The database ${this.address} has no class "${id}".`,
-        known ? `It has: ${known}.` : 'It has none yet.',
+        known ? `Its classes are: ${known}.` : 'It has no classes yet.',
       );
     }
     const tables = Number(row.tables);
     if (tables <= tablesVersion) return { id, title: row.title as string, tables };
     throw new ClassInputError(
-      `The class "${id}" was made by a newer version of the course.`,
-      'Use that version, or a newer one.',
+      `The class "${id}" was created by a newer version of the course.`,
+      'Use that version or a newer one.',
     );
   }
 

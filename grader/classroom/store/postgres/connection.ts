@@ -107,14 +107,14 @@ export class Connection {
   }
 
   #noteAnswer(): void {
-    if (this.#isGone) this.#tell(`The database ${this.address} is back.`);
+    if (this.#isGone) this.#tell(`The database ${this.address} is reachable again.`);
     this.#isGone = false;
   }
 
   #noteSilence(error: unknown): void {
     const { message } = error as Error;
     if (!this.#isGone)
-      this.#tell(`The database ${this.address} does not answer (${message}). Waiting for it.`);
+      this.#tell(`The database ${this.address} isn't responding (${message}). Waiting for it.`);
     this.#isGone = true;
   }
 

@@ -32,7 +32,7 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
     const connect = vi.spyOn(Socket.prototype, 'connect');
     onTestFinished(() => connect.mockRestore());
     await expect(Connection.open(addressOf('ada'))).rejects.toMatchObject({
-      message: expect.stringMatching(/postgres:\/\/ada@.* it wants a password\.$/),
+      message: expect.stringMatching(/postgres:\/\/ada@.* it requires a password\.$/),
       fix: expect.stringContaining('PGPASSWORD'),
     });
     // The server itself would hang up only after a minute.
@@ -40,7 +40,9 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
   });
 
   it('without a right reads which one, also for classes that another user began', async () => {
-    const refusal = { fix: expect.stringContaining('Use the user that began the classes there') };
+    const refusal = {
+      fix: expect.stringContaining('Connect as the user that created the classes there'),
+    };
     await expect(ClassDatabase.open(addressOf('bob'))).rejects.toMatchObject(refusal);
     await (await ClassDatabase.open(server.address)).close();
     await ask('grant create on database postgres to bob');
@@ -52,7 +54,7 @@ describe.skipIf(!findPostgres())('a teacher whose database refuses', () => {
     await ask('alter role reader set default_transaction_read_only = on');
     const reader = await Connection.open(addressOf('reader'));
     await expect(reader.lend((client) => client.query('create table x ()'))).rejects.toMatchObject({
-      message: expect.stringContaining('it can only be read'),
+      message: expect.stringContaining("it's read-only"),
     });
     await reader.close();
     const slow = admin.lend(async (client) => {

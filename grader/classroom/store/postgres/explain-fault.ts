@@ -25,17 +25,17 @@ export function isPassing(fault: unknown): boolean {
 /** What PgBouncer says to the settings that a connection begins with. */
 const isPooler = /unsupported startup parameter/;
 const useDirect =
-  'A pooler such as PgBouncer stands before it, which keeps no settings of a connection. Use the address of PostgreSQL itself; its port is usually 5432.';
+  "It's behind a connection pooler such as PgBouncer, which doesn't preserve session settings. Connect to PostgreSQL directly, usually on port 5432.";
 
 /** For a connection that has lost its settings on the way, so that tables would lie in the wrong place. */
 export function refusePooler(address: string): ClassInputError {
-  return new ClassInputError(`The database ${address} cannot be used in this way.`, useDirect);
+  return new ClassInputError(`Can't use the database ${address} over this connection.`, useDirect);
 }
 
 const givePassword =
-  'Give it in PGPASSWORD, in ~/.pgpass, or in the address: COURSE_DATABASE=postgres://USER:PASSWORD@HOST/DATABASE';
+  'Set it in PGPASSWORD, in ~/.pgpass, or in the address: COURSE_DATABASE=postgres://USER:PASSWORD@HOST/DATABASE';
 const useOwner =
-  'Use the user that began the classes there. To begin the first one, a user needs this: grant create on database NAME to USER';
+  'Connect as the user that created the classes there. To create the first class, a user needs this permission: grant create on database NAME to USER';
 
 /**
  * Whether others were in the way, so that the same works at once or a little later: a deadlock that PostgreSQL has ended (40P01),
@@ -47,37 +47,40 @@ export function isCollision(fault: unknown): boolean {
 }
 
 const reasons: Readonly<Record<string, readonly [what: string, fix: string]>> = {
-  ECONNREFUSED: ['nothing listens there', 'Check host and port, and whether PostgreSQL runs.'],
-  ENOTFOUND: ['there is no such host', 'Check the name of the host.'],
-  EAI_AGAIN: ['the name of the host cannot be looked up', 'Check the name and your network.'],
-  ETIMEDOUT: ['no answer comes', 'Check the host, and whether a firewall is between you.'],
+  ECONNREFUSED: [
+    'nothing is listening at that address',
+    'Check the host and port, and that PostgreSQL is running.',
+  ],
+  ENOTFOUND: ['there is no such host', 'Check the host name.'],
+  EAI_AGAIN: ["the host name can't be resolved", 'Check the name and your network.'],
+  ETIMEDOUT: [
+    'the connection timed out',
+    'Check the host, and whether a firewall is blocking the connection.',
+  ],
   '22P05': [
-    'it cannot hold all characters of the class',
-    'Make another one for the class: createdb --encoding=UTF8 --template=template0 NAME',
+    "its encoding can't store all the characters in the class",
+    'Create a new database for the class: createdb --encoding=UTF8 --template=template0 NAME',
   ],
-  '25006': [
-    'it can only be read',
-    'It is probably a copy of another server. Use the address of the one that takes changes.',
-  ],
+  '25006': ["it's read-only", "It's probably a replica. Use the address of the primary server."],
   '28P01': ['the password is wrong', givePassword],
   '28000': [
-    'this user may not connect',
-    'Check the name, and pg_hba.conf on the server. If it demands encryption, write ?sslmode=require behind the address.',
+    "this user isn't allowed to connect",
+    'Check the user name, and pg_hba.conf on the server. If the server requires encryption, append ?sslmode=require to the address.',
   ],
-  '3D000': ['there is no such database', 'Make it with: createdb NAME'],
-  '3F000': ['this user may not do that there', useOwner],
-  '42501': ['this user may not do that there', useOwner],
+  '3D000': ['there is no such database', 'Create it with: createdb NAME'],
+  '3F000': ["this user doesn't have permission", useOwner],
+  '42501': ["this user doesn't have permission", useOwner],
   '42P01': [
-    'the class is not there any more',
-    'Was it deleted with "class remove"? `class status` lists the classes that are there.',
+    'the class no longer exists',
+    'Was it deleted with "class remove"? `class status` lists the existing classes.',
   ],
   '57014': [
-    'it ends what takes longer than it allows',
-    'Allow more for this user: alter role USER set statement_timeout = 0',
+    'it canceled a statement that took too long',
+    'Remove the limit for this user: alter role USER set statement_timeout = 0',
   ],
-  '53100': ['its disk is full', 'Make room there, then run the same command again.'],
+  '53100': ['its disk is full', 'Free up some space, then run the same command again.'],
   '53300': [
-    'it has no free connection',
+    'it has no free connections',
     'Raise max_connections on the server, or use fewer workers.',
   ],
 };
@@ -95,18 +98,18 @@ export function explainFault(fault: unknown, address: string): unknown {
   const [what, fix] = reasons[code] ?? explainMessage(fault as DatabaseFault) ?? [];
   if (!what) return fault;
   const said = quoted.has(code) ? ` (${message})` : '';
-  return new ClassInputError(`The database ${address} cannot be used: ${what}${said}.`, fix!);
+  return new ClassInputError(`Can't use the database ${address}: ${what}${said}.`, fix!);
 }
 
 /** The driver's own errors have no code of PostgreSQL. */
 function explainMessage(fault: DatabaseFault): readonly [string, string] | null {
   const { code = '', message } = fault;
   if (isPooler.test(message)) return [message, useDirect];
-  if (/password must be a string/i.test(message)) return ['it wants a password', givePassword];
+  if (/password must be a string/i.test(message)) return ['it requires a password', givePassword];
   if (/CERT|SIGNATURE/.test(code))
     return [
       `its certificate is not trusted (${message})`,
-      'Add the certificate of its authority to the address: ?sslrootcert=FILE\nIn a network that you trust, ?sslmode=no-verify connects without this check.',
+      'Add its CA certificate to the address: ?sslrootcert=FILE\nOn a trusted network, ?sslmode=no-verify connects without this check.',
     ];
   if (isPassing(fault) || /SSL|SASL|password|ENOENT/.test(message))
     return [message, 'Check the address: postgres://USER@HOST:PORT/DATABASE'];

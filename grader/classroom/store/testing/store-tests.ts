@@ -176,7 +176,7 @@ export function testClassStore(begin: () => Promise<TestedClass>): void {
       expect(await tryThree({ record: madeRecord({ boxesEnded: 1 }) })).toMatchObject({
         status: 'failed',
         points: 60,
-        aside: 'it ended or crashed its own box (3 times)',
+        aside: 'it exited or crashed its sandbox (3 times)',
       });
     });
 
