@@ -84,5 +84,5 @@ export async function gradeWithWorkers(
 
 /** Broken entries make it end with 1, as a stop does; what it printed last tells the two apart. */
 function isFinished(end: Ended | undefined): end is Ended {
-  return end !== undefined && / page: .*\n/.test(end.out);
+  return end !== undefined && /Class report: .*\n/.test(end.out);
 }
