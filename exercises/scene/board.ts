@@ -78,14 +78,14 @@ export class Board {
       for (const text of missing) items.splice(wanted.indexOf(text), 0, { text, state: 'missing' });
     this.set({ name, items, ...(items.length === 0 && { note: 'nothing' }) });
     if (came.join() === wanted.join()) return undefined;
-    if (!wrong && missing[0]) return { wanted: rule, came: `"${missing[0]}" did not come` };
+    if (!wrong && missing[0]) return { wanted: rule, came: `"${missing[0]}" is missing` };
     const right = (wanted.length > 0 ? wanted : ['nothing']).map((text) => ({ text }));
     this.#parts.get(name)!.push({ name: '  should be', items: right });
     if (!wrong) return { wanted: rule, came: 'the order is different' };
-    if (wanted.includes(wrong)) return { wanted: rule, came: `"${wrong}" came twice` };
+    if (wanted.includes(wrong)) return { wanted: rule, came: `"${wrong}" appeared twice` };
     return {
       wanted: rule,
-      came: `the answer is "${wrong}"${missing[0] ? ` in place of "${missing[0]}"` : ''}`,
+      came: `the result is "${wrong}"${missing[0] ? ` instead of "${missing[0]}"` : ''}`,
     };
   }
 }
@@ -96,5 +96,5 @@ export function tellEach<T>(
   tell: (each: T) => string | string[],
 ): string[] {
   if (refused) return [`error ${refused}`];
-  return Array.isArray(value) ? value.flatMap(tell) : ['no list'];
+  return Array.isArray(value) ? value.flatMap(tell) : ['not an array'];
 }

@@ -41,7 +41,7 @@ export function wordFilter({
   return {
     asked: `filterResources(Pod ${name}, ${place})`,
     answered: fits ? result.code : `${result.code}: ${result.reasons?.join(', ')}`,
-    meaning: fits ? `The Pod fits on ${place}.` : `The scheduler leaves ${place} out.`,
+    meaning: fits ? `The Pod fits on ${place}.` : `The scheduler filters out ${place}.`,
   };
 }
 
@@ -54,14 +54,14 @@ export function wordActions(
   meaning: string,
 ): CallWords {
   const [run] = status.containers;
-  const state = run?.state === 'Exited' ? `has ended with code ${run.exitCode}` : 'runs';
+  const state = run?.state === 'Exited' ? `exited with code ${run.exitCode}` : 'is running';
   const deeds = [
     ...(result.createSandbox ? ['create a sandbox'] : []),
     ...result.kill.map(({ reason }) => `stop a container (${reason})`),
-    ...result.start.map((name) => `start the container ${name}`),
+    ...result.start.map((name) => `start container ${name}`),
   ];
   return {
-    asked: `computePodActions(Pod ${pod.metadata?.name}, ${run ? `its container ${state}` : 'nothing runs'})`,
+    asked: `computePodActions(Pod ${pod.metadata?.name}, ${run ? `its container ${state}` : 'nothing running'})`,
     answered: deeds.join(', ') || 'nothing to do',
     meaning,
   };
@@ -84,7 +84,7 @@ export function wordRules(
     const ends = tracePacket(parseIptables(result), packet, { addresses: [packet.source] });
     const shares = ends.flatMap(({ destination, probability }) => {
       const name = nameOf(destination);
-      return name ? [`${Math.round(probability * 100)} % to ${name}`] : [];
+      return name ? [`${Math.round(probability * 100)}% to ${name}`] : [];
     });
     const isRefused = ends.every(({ verdict }) => verdict === 'REJECT');
     if (pods.length === 0 ? !isRefused : shares.length !== pods.length) return undefined;

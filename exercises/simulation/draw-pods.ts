@@ -7,11 +7,11 @@ import type { Line, Tone } from './simulation.ts';
 export const podSigns: Readonly<
   Record<PodPicture['state'], { sign: string; tone: Tone; says: string }>
 > = {
-  running: { sign: '■', tone: 'good', says: 'runs' },
-  starting: { sign: '◐', tone: 'warn', says: 'starts' },
-  waiting: { sign: '○', tone: 'warn', says: 'waits' },
-  failing: { sign: '✗', tone: 'bad', says: 'fails' },
-  leaving: { sign: '◌', tone: 'dim', says: 'ends' },
+  running: { sign: '■', tone: 'good', says: 'running' },
+  starting: { sign: '◐', tone: 'warn', says: 'starting' },
+  waiting: { sign: '○', tone: 'warn', says: 'waiting' },
+  failing: { sign: '✗', tone: 'bad', says: 'failing' },
+  leaving: { sign: '◌', tone: 'dim', says: 'stopping' },
 };
 
 /** What is shown beside a Pod's sign. `bar` is the length of the longest bar of requests. */

@@ -69,7 +69,7 @@ function tellPods(pods: readonly PodPicture[]): string {
 
 function tellPod({ name, state, requests, note, mine }: PodPicture): string {
   const answered = requests !== undefined && countNoun(requests, 'request');
-  return `${name} ${podSigns[state].says}${remarks(answered, note, mine && decided)}`;
+  return `${name} is ${podSigns[state].says}${remarks(answered, note, mine && decided)}`;
 }
 
 function tellCall({ from, to, label, mine }: CallPicture): string {

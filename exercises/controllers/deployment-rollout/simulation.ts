@@ -6,6 +6,6 @@ import { RolloutWorld } from './simulation/rollout-world.ts';
 export const simulation: Simulation<RolloutPart> = {
   title: 'A rolling update',
   about:
-    'In each step, 10 seconds pass, and the controller syncs once. A colleague releases versions, and some of them crash. Release, scale, pause or undo, or change maxSurge and maxUnavailable. Are there ever too many Pods, or too few available ones? In the picture, │ marks these two limits.',
+    'Each step takes 10 seconds and runs one sync. A colleague releases new versions, some of which crash. You can release, scale, pause, undo, or change maxSurge and maxUnavailable. Are there ever too many Pods, or too few available? In the picture, │ marks these two limits.',
   begin: (part, seed) => new RolloutWorld(part, seed),
 };

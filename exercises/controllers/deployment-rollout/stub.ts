@@ -34,16 +34,16 @@ import {
   wasResized,
 } from 'course/kit';
 
-/** Sizes (`spec.replicas`) by the names of ReplicaSets. One that keeps its size can be left out. */
+/** Sizes (`spec.replicas`), keyed by ReplicaSet name. You can omit a ReplicaSet whose size doesn't change. */
 export type Sizes = Record<string, number>;
 
-/** How far a rolling update may go above and below the wanted number of Pods. Both in Pods, 0 or more. */
+/** How far a rolling update may go above and below the desired count. Both are numbers of Pods, 0 or more. */
 export interface FencePosts {
   readonly maxSurge: number;
   readonly maxUnavailable: number;
 }
 
-/** What the controller works with. */
+/** The controller's dependencies. */
 export interface DeploymentControllerOptions {
   readonly client: Client;
   readonly deployments: Informer<Deployment>;
@@ -55,18 +55,18 @@ export interface DeploymentControllerOptions {
 }
 
 /**
- * The two numbers that bound every step, from `spec.strategy`.
+ * Returns the two limits that constrain every step, based on `spec.strategy`.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/util/deployment_util.go
  */
 export function fencePosts(deployment: Deployment): FencePosts {
-  // TODO step 1, Fence posts (rules 1 to 3).
+  // TODO step 1, Surge and unavailability (rules 1 to 3).
   throw new NotImplemented('step 1: fencePosts');
 }
 
 /**
- * The size that the new ReplicaSet should have now. `newSet` is undefined if it does not exist yet.
+ * Returns the size that the new ReplicaSet should have now. `newSet` is undefined if it doesn't exist yet.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/rolling.go
@@ -76,12 +76,12 @@ export function newReplicaSetSize(
   newSet: ReplicaSet | undefined,
   oldSets: readonly ReplicaSet[],
 ): number {
-  // TODO step 2, The new one grows (rules 4 and 5).
+  // TODO step 2, Scaling up (rules 4 and 5).
   throw new NotImplemented('step 2: newReplicaSetSize');
 }
 
 /**
- * The sizes that the old ReplicaSets should have now, so that enough Pods stay available.
+ * Returns the sizes that the old ReplicaSets should have now, keeping enough Pods available.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/rolling.go
@@ -91,12 +91,12 @@ export function oldReplicaSetSizes(
   newSet: ReplicaSet,
   oldSets: readonly ReplicaSet[],
 ): Sizes {
-  // TODO step 3, The old ones shrink (rules 6 to 8).
+  // TODO step 3, Scaling down (rules 6 to 8).
   throw new NotImplemented('step 3: oldReplicaSetSizes');
 }
 
 /**
- * Takes each Deployment one step on, by the sizes of its ReplicaSets. It never touches a Pod.
+ * Advances each Deployment one step at a time by scaling its ReplicaSets. It never touches Pods directly.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/deployment/deployment_controller.go
@@ -105,7 +105,7 @@ export class DeploymentController implements Controller {
   readonly #options: DeploymentControllerOptions;
   readonly #writer: ReplicaSetWriter;
 
-  /** Given. */
+  /** Provided. */
   constructor(options: DeploymentControllerOptions) {
     this.#options = options;
     const maxSurgeOf = (deployment: Deployment) => fencePosts(deployment).maxSurge;
@@ -113,23 +113,23 @@ export class DeploymentController implements Controller {
     wakeDeployments(options);
   }
 
-  /** One step of a rolling update. Says whether it has written a size. */
+  /** Takes one step of a rolling update. Returns whether it changed a size. */
   #roll(
     deployment: Stored<Deployment>,
     newSet: Stored<ReplicaSet>,
     oldSets: readonly Stored<ReplicaSet>[],
   ): boolean {
-    // TODO step 4, Rolling (rules 9 to 12).
+    // TODO step 4, Rolling update (rules 9 to 12).
     throw new NotImplemented('step 4: #roll');
   }
 
-  /** Recreate: ends the old Pods and waits for them. Says whether this sync must stop here. */
+  /** Recreate: stops the old Pods and waits for them. Returns whether this sync must stop here. */
   #endOldPods(deployment: Stored<Deployment>, oldSets: readonly Stored<ReplicaSet>[]): boolean {
     // TODO step 5, Recreate (rules 13 to 15).
     throw new NotImplemented('step 5: #endOldPods');
   }
 
-  /** Given. Reads, takes one step and writes the status. Says when to look again while a deadline runs. */
+  /** Provided. Reads the cache, takes one step and writes the status. While a deadline is pending, returns when to sync again. */
   sync(key: string): SyncResult {
     const { client, deployments, replicaSets, clock } = this.#options;
     const { namespace, name } = splitKey(key);
@@ -148,7 +148,7 @@ export class DeploymentController implements Controller {
     return nextLook(deployment, status, now);
   }
 
-  /** Given. The first of these steps that changes anything. Gives the new ReplicaSet if the step was to create it. */
+  /** Provided. Takes the first of these steps that changes anything. Returns the new ReplicaSet if it was just created. */
   #takeStep(
     deployment: Stored<Deployment>,
     newSet: Stored<ReplicaSet> | undefined,
@@ -175,11 +175,11 @@ export class DeploymentController implements Controller {
   }
 }
 
-// Given: the other decisions of the controller.
+// Provided: the controller's other decisions.
 
 export { findNewReplicaSet, nextRevision, setsToDelete };
 
-/** The sizes after the Deployment's replicas were changed, perhaps in the middle of a rollout. */
+/** Returns the sizes after the Deployment was scaled, possibly in the middle of a rollout. */
 export function resizedSizes(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,
@@ -188,7 +188,7 @@ export function resizedSizes(
   return shareReplicas(deployment, newSet, oldSets, fencePosts(deployment).maxSurge);
 }
 
-/** The status that the Deployment should have. `now` in milliseconds; `created` says that `newSet` was created just now. */
+/** Returns the status that the Deployment should have. `now` is in milliseconds. `created` means that `newSet` was just created. */
 export function deploymentStatus(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,

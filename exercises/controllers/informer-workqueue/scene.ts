@@ -18,13 +18,13 @@ export const scene: Scene = {
       if (error instanceof Stop) return error.mismatch;
       throw error;
     }
-    return 'Each controller in your cluster now works with your cache and your queue.';
+    return 'Every controller in your cluster now uses your cache and your queue.';
   },
 };
 
 async function listFirst(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    `A controller wants ${replicas} Pods, and they exist. Your informer lists them.`,
+    `A controller wants ${replicas} Pods, which already exist. Your informer lists them.`,
     'kubectl get pods --show-labels',
   );
   const heard: string[] = [];
@@ -34,13 +34,13 @@ async function listFirst(stage: Stage, way: Pipeline): Promise<void> {
     { heard },
     { asked: '#fill(web-1, web-2, web-3)', travels: ['apiserver', 'cache', 'list'] },
   );
-  await stage.step('A second handler comes late. It must hear of all Pods, too.');
+  await stage.step('A second handler registers late. It must be notified of every Pod too.');
   await way.make([{ do: 'join' }], { heard }, { travels: ['cache', 'handler', 'all Pods'] });
 }
 
 async function watch(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    'The scene changes web-1, and deletes web-2.',
+    'The scene changes web-1 and deletes web-2.',
     'kubectl label pod web-1 version=v2 --overwrite',
     'kubectl delete pod web-2',
   );
@@ -61,7 +61,7 @@ async function watch(stage: Stage, way: Pipeline): Promise<void> {
 
 async function listAgain(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-3, but the event is lost. Your informer lists again.',
+    'The scene deletes web-3, but the event is lost. Your informer relists.',
     'kubectl delete pod web-3',
   );
   await way.delete('web-3');
@@ -76,7 +76,7 @@ async function listAgain(stage: Stage, way: Pipeline): Promise<void> {
 
 async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-4, and adds its key twice. A worker must replace it once.',
+    'The scene deletes web-4 and adds its key twice. It must be replaced only once.',
     'kubectl delete pod web-4',
   );
   await way.delete('web-4');
@@ -88,7 +88,7 @@ async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
     { asked: 'add(web-4), add(web-1), add(web-4)', travels: ['handler', 'queue', '3 keys'] },
   );
   await way.make([{ do: 'get' }], { taken: ['web-4'] }, { travels: ['queue', 'worker', 'a key'] });
-  await stage.step('The key comes again during the work. It must wait for "done".');
+  await stage.step('The key is added again while a worker holds it. It must wait for "done".');
   await way.make([add], { queue: ['web-1'] }, { travels: ['handler', 'queue', 'web-4'] });
   await replace(way);
   await way.make(
@@ -100,7 +100,7 @@ async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
 
 async function work(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-5. The first sync fails, so your worker must try again.',
+    'The scene deletes web-5. The first sync fails, so your worker must retry.',
     'kubectl delete pod web-5',
   );
   await way.delete('web-5');

@@ -9,9 +9,9 @@ interface OtherParts {
 
 /** Six nodes in two zones, watched over by both controllers; kubelets, ReplicaSets and the scheduler are played. */
 export const simulation: Simulation<NodePart, OtherParts> = {
-  title: 'Nodes that fall silent',
+  title: 'When nodes go silent',
   about:
-    'In each step, 10 seconds pass. Sometimes, a node loses its connection. Cut off one node, a zone or all nodes. Which nodes count as lost, when do they get which taint, and which Pods move? The Pods of web stay on a lost node for 30 s, those of db for 300 s, and the agents for ever.',
+    'Each step takes 10 seconds, and now and then a node loses its connection. Cut off one node, a zone or all nodes. Which nodes count as lost, when do they get each taint, and which Pods move? On a lost node, web Pods stay for 30 s, db Pods for 300 s, and agents forever.',
   uses: ['scheduler/taints-tolerations'],
   begin: (part, seed, others) => new NodeWorld(part, others['scheduler/taints-tolerations'], seed),
 };

@@ -36,7 +36,7 @@ export const scene: Scene = {
       (await follow(stage, 0, 3)) ??
       (await losePod(stage)) ??
       (await shrink(stage)) ??
-      'Your controller now creates the Pods of each Deployment in your cluster.'
+      'Your controller now creates the Pods for every Deployment in your cluster.'
     );
   },
 };
@@ -57,7 +57,7 @@ function slowDeployment(replicas: number): Deployment {
 async function losePod(stage: Stage): Promise<Mismatch | undefined> {
   const { name } = (await stage.cluster.list('pods'))[0]!.metadata;
   await stage.step(
-    'The scene deletes one of the Pods. It needs a while to end.',
+    'The scene deletes one of the Pods, which takes a while to terminate.',
     `kubectl delete pod ${name}`,
   );
   const url = `/api/v1/namespaces/${stage.namespace}/pods/${name}`;
@@ -96,28 +96,28 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
       overshoot ??= pods.length > needed[verb] ? 'at once' : looks < lag.looks ? 'early' : 'late';
     const label = `${verb} ${countNoun(pods.length, 'Pod')}`;
     return {
-      asked: 'sync(the ReplicaSet of web)',
+      asked: "sync(web's ReplicaSet)",
       answered: `${verb}s ${pods.join(', ')}`,
-      meaning: findExcess() ? `That makes ${done[verb]}, and ${needed[verb]} would do.` : '',
+      meaning: findExcess() ? `That makes ${done[verb]}, but it only needed ${needed[verb]}.` : '',
       travels: { from: you, to: pods[0]!, label },
     };
   });
   const blame = async (wanted: string, came: string, suspects: string) => ({
     wanted,
-    came: `${came}. Look at ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
+    came: `${came}. Check ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
   });
   const excess = findExcess();
   if (excess)
     return blame(
       `${countNoun(needed[excess], 'Pod')} to be ${excess}d`,
-      `your controller has ${excess}d ${done[excess]}`,
+      `your controller ${excess}d ${done[excess]}`,
       overshootSuspects[excess][overshoot!],
     );
   if (isLate())
     return blame(
-      'a new Pod at once',
-      'none came while the old one was ending',
-      'claimOf (step 2), and at #podCreated and #podDeleted (step 7)',
+      'a new Pod right away',
+      'none appeared while the old one was terminating',
+      'claimOf (step 2), #podCreated and #podDeleted (step 7)',
     );
   if (count === to) return undefined;
   return blame(
@@ -162,7 +162,7 @@ const verbs = ['create', 'delete'] as const;
 function drawCount(stage: Stage, wanted: number): void {
   stage.draw((plain) => {
     const count = countActive(plain);
-    const note = `${countNoun(wanted, 'Pod')} wanted, ${count} there`;
+    const note = `wants ${countNoun(wanted, 'Pod')}, has ${count}`;
     return {
       ...mapPods(plain, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
       parts: [{ name: you, mine: true, note, isWrong: count !== wanted }],

@@ -23,10 +23,10 @@ import {
   type WorkQueue,
 } from 'course/kit';
 
-// Given: `PodControl` works with these parts of a ReplicaSet's controller. You do not need them here.
+// Provided: helpers that `PodControl` uses. You don't need them here.
 export { replicaSetOf, replicaSetStatus as statusOf, type Started, slowStart } from 'course/kit';
 
-/** What the controller is given. */
+/** The controller's dependencies. */
 export interface ReplicaSetDependencies {
   readonly client: Client;
   readonly replicaSets: Informer<ReplicaSet>;
@@ -35,23 +35,23 @@ export interface ReplicaSetDependencies {
   readonly expectations: Expectations;
   readonly clock: Clock;
   readonly events: EventRecorder;
-  /** At most so many Pods are created, or deleted, in one sync. The real one is given 500. */
+  /** The maximum number of Pods to create or delete in one sync. The real controller uses 500. */
   readonly burstReplicas: number;
 }
 
 /**
- * Whether a Pod counts at all: one that has ended or is being deleted does not.
+ * Whether a Pod counts as a replica. One that has finished or is being deleted doesn't.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_utils.go
  */
 export function isActive(pod: Pod): boolean {
-  // TODO step 1, Which Pods count (rule 1).
+  // TODO step 1, Active Pods (rule 1).
   throw new NotImplemented('step 1: isActive');
 }
 
 /**
- * What the ReplicaSet does with a Pod of its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
+ * What the ReplicaSet does with a Pod in its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_ref_manager.go
@@ -62,8 +62,8 @@ function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
 }
 
 /**
- * The `count` Pods to delete, the first to go first; all of them when there are not more. `related` are the Pods that
- * share their nodes' load with these, `now` is in milliseconds.
+ * Returns the first `count` Pods in deletion order, or all of them if there are fewer. `related` holds the Pods that
+ * count toward how crowded a node is. `now` is in milliseconds.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
  * pkg/controller/replicaset/replica_set.go, getPodsToDelete.
@@ -76,22 +76,22 @@ export function podsToDelete<T extends Pod>(
   count: number,
   now: number,
 ): T[] {
-  // TODO step 5, Who goes first (rules 11 and 12).
+  // TODO step 5, Deletion order (rules 11 and 12).
   throw new NotImplemented('step 5: podsToDelete');
 }
 
 /**
- * Keeps as many Pods of each ReplicaSet as it asks for.
+ * Keeps each ReplicaSet at its desired number of Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
  */
 export class ReplicaSetController implements Controller {
   readonly #given: ReplicaSetDependencies;
-  /** Given: sends the requests to the apiserver, and decides nothing. */
+  /** Provided: sends requests to the apiserver, but makes no decisions. */
   readonly #control: PodControl;
 
-  /** Given: hears of all changes in the caches. Those of a ReplicaSet's own Pods go to the last two methods below. */
+  /** Provided: subscribes to the caches. Changes to a ReplicaSet's own Pods go to the last two methods below. */
   constructor(given: ReplicaSetDependencies) {
     this.#given = given;
     this.#control = new PodControl(given);
@@ -101,7 +101,7 @@ export class ReplicaSetController implements Controller {
     });
   }
 
-  /** Given, but for one question: brings the ReplicaSet with this key (`default/web`) closer to what it asks for. */
+  /** Provided, except for one check: moves the ReplicaSet with this key (`default/web`) toward its desired state. */
   sync(key: string): SyncResult {
     const { replicaSets, expectations } = this.#given;
     const { namespace, name } = splitKey(key);
@@ -110,36 +110,36 @@ export class ReplicaSetController implements Controller {
       expectations.forget(key);
       return undefined;
     }
-    // TODO step 4, Creating once (rule 8): ask here if Pods can be created or deleted now.
+    // TODO step 4, Expectations (rule 8): check whether it's safe to create or delete Pods now.
     const mayAct = true;
     const pods = this.#control.claim(replicaSet, claimOf);
-    // The Pods of a ReplicaSet that is being deleted are the garbage collector's business.
+    // If the ReplicaSet is being deleted, leave its Pods to the garbage collector.
     const isDue = mayAct && !replicaSet.metadata.deletionTimestamp;
     const failure = isDue ? this.#adjust(key, replicaSet, pods) : undefined;
     return this.#control.report(replicaSet, pods, failure);
   }
 
-  /** Creates the Pods that are missing, or deletes those that are too many. `pods` are those that count. Gives the error, if there was one. */
+  /** Creates missing Pods or deletes surplus ones. `pods` holds the Pods that count. Returns the error, if any. */
   #adjust(
     key: string,
     replicaSet: Stored<ReplicaSet>,
     pods: readonly Stored<Pod>[],
   ): ApiError | undefined {
     // TODO step 3, Creating (rules 5 to 7): create the missing Pods.
-    // TODO step 4, Creating once (rules 9 and 10): remember what you have ordered.
-    // TODO step 6, Deleting (rules 13 and 14): delete the surplus, and remember that, too.
+    // TODO step 4, Expectations (rules 9 and 10): keep track of the Pods you've requested.
+    // TODO step 6, Deleting (rules 13 and 14): delete the surplus Pods, and keep track of those too.
     return undefined;
   }
 
-  /** The cache shows a new Pod of the ReplicaSet with this key. */
+  /** Called when a new Pod of the ReplicaSet with this key appears in the cache. */
   #podCreated(key: string): void {
-    // TODO step 7, Waking up (rule 15).
+    // TODO step 7, Event handlers (rule 15).
     throw new NotImplemented('step 7: #podCreated');
   }
 
-  /** The cache shows that a Pod of the ReplicaSet with this key is being deleted, or is gone. */
+  /** Called when the cache shows that a Pod of the ReplicaSet with this key is terminating or gone. */
   #podDeleted(key: string, podKey: string): void {
-    // TODO step 7, Waking up (rule 16).
+    // TODO step 7, Event handlers (rule 16).
     throw new NotImplemented('step 7: #podDeleted');
   }
 }

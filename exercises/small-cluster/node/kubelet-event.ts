@@ -30,10 +30,10 @@ export interface KubeletEvent {
 }
 
 const why: Readonly<Record<KillReason, readonly [tale: string, shown: string]>> = {
-  LivenessProbe: ['its liveness probe has failed', 'failed liveness probe'],
-  StartupProbe: ['its startup probe has failed', 'failed startup probe'],
-  SpecChanged: ['its spec has changed', 'definition changed'],
-  Unknown: ['nobody can tell whether it runs', 'is in unknown state'],
+  LivenessProbe: ['its liveness probe failed', 'failed liveness probe'],
+  StartupProbe: ['its startup probe failed', 'failed startup probe'],
+  SpecChanged: ['its spec changed', 'definition changed'],
+  Unknown: ['its state is unknown', 'is in unknown state'],
 };
 
 const normal = (reason: string, message: string): PodEvent => ({ type: 'Normal', reason, message });
@@ -47,32 +47,32 @@ const warning = (reason: string, message: string): PodEvent => ({
 export const kubeletEvents = {
   sandboxCreated: (attempt: number, ip: string): KubeletEvent => ({
     reason: 'SandboxCreated',
-    message: `Sandbox ${attempt} is made${ip && `, with the address ${ip}`}.`,
+    message: `Sandbox ${attempt} is created${ip && ` with IP address ${ip}`}.`,
     shown: [],
   }),
   sandboxChanged: (): KubeletEvent => ({
     reason: 'SandboxChanged',
-    message: 'The sandbox is of no use any more: everything in it is stopped and begins anew.',
+    message: 'The sandbox is no longer usable, so everything in it is stopped and restarted.',
     shown: [normal('SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.')],
   }),
   podStopped: (why: string, containers: readonly string[]): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops all that still runs: ${why}.`,
+    message: `The kubelet stops everything still running: ${why}.`,
     shown: containers.map((name) => normal('Killing', `Stopping container ${name}`)),
   }),
   created: ({ name, image = '' }: Container): KubeletEvent => ({
     reason: 'Created',
-    message: `${name} is made from the image ${image}.`,
+    message: `${name} is created from the image ${image}.`,
     shown: [normal('Created', `Created container: ${name}`)],
   }),
   started: (container: string, restartCount: number): KubeletEvent => ({
     reason: 'Started',
-    message: `${container} is started${restartCount > 0 ? ` again (restart ${restartCount})` : ''}.`,
+    message: `${container} starts${restartCount > 0 ? ` again (restart ${restartCount})` : ''}.`,
     shown: [normal('Started', `Started container ${container}`)],
   }),
   exited: (container: string, exitCode: number): KubeletEvent => ({
     reason: 'Exited',
-    message: `${container} has ended with exit code ${exitCode}.`,
+    message: `${container} has exited with code ${exitCode}.`,
     shown: [],
   }),
   killing: (container: string, reason: KillReason): KubeletEvent => ({
@@ -82,12 +82,12 @@ export const kubeletEvents = {
   }),
   unhealthy: (container: string, type: ProbeType, said: string): KubeletEvent => ({
     reason: 'Unhealthy',
-    message: `The ${type} probe of ${container} fails.`,
+    message: `The ${type} probe for ${container} fails.`,
     shown: [warning('Unhealthy', `${capitalize(type)} probe failed: ${said}`)],
   }),
   backOff: (pod: Stored<Pod>, container: string, ms: number): KubeletEvent => ({
     reason: 'BackOff',
-    message: `${container} keeps ending: the kubelet waits for ${Math.ceil(ms / 1000)} s before it starts it again.`,
+    message: `${container} keeps exiting, so the kubelet waits ${Math.ceil(ms / 1000)} s before restarting it.`,
     shown: [
       warning(
         'BackOff',
@@ -97,7 +97,7 @@ export const kubeletEvents = {
   }),
   noImage: ({ name, image = '' }: Container, said: string): KubeletEvent => ({
     reason: 'Failed',
-    message: `${name} cannot start, because there is no image ${image}.`,
+    message: `${name} cannot start, because the image ${image} was not found.`,
     shown: [
       normal('Pulling', `Pulling image "${image}"`),
       warning('Failed', `Failed to pull image "${image}": ${said}`),
@@ -114,7 +114,7 @@ export const kubeletEvents = {
   },
   imageBackOff: ({ name, image = '' }: Container, ms: number): KubeletEvent => ({
     reason: 'BackOff',
-    message: `The kubelet waits for ${Math.ceil(ms / 1000)} s before it looks again for the image of ${name}.`,
+    message: `The kubelet waits ${Math.ceil(ms / 1000)} s before retrying the image pull for ${name}.`,
     shown: [
       normal('BackOff', `Back-off pulling image "${image}"`),
       warning('Failed', 'Error: ImagePullBackOff'),
@@ -127,12 +127,12 @@ export const kubeletEvents = {
   }),
   rejected: ({ reason, message }: Rejection): KubeletEvent => ({
     reason: 'Rejected',
-    message: `The kubelet does not take the Pod: ${message}.`,
+    message: `The kubelet rejects the Pod: ${message}.`,
     shown: [warning(reason, message)],
   }),
   failedMount: (said: string): KubeletEvent => ({
     reason: 'FailedMount',
-    message: `A volume cannot be filled: ${said}.`,
+    message: `A volume cannot be set up: ${said}.`,
     shown: [warning('FailedMount', said)],
   }),
 };

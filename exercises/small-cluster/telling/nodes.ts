@@ -6,18 +6,18 @@ import type { Remark } from './remark.ts';
 /** What is worth telling of a write of a Node. Heartbeats are not. */
 export function tellNode({ by, key: subject, before, after }: Write): Remark | undefined {
   const [old, node] = [before as Node | undefined, after as Node | undefined];
-  if (!old) return { subject, label: 'create nodes', one: 'registers its machine as the Node %' };
-  if (!node) return { subject, label: 'delete nodes', one: 'deletes the Node %' };
+  if (!old) return { subject, label: 'create nodes', one: 'registers its machine as Node %' };
+  if (!node) return { subject, label: 'delete nodes', one: 'deletes Node %' };
   const [was, is] = [readiness(old), readiness(node)];
   if (was !== is) {
-    const own = `says that its node is ${is === 'True' ? 'ready' : 'not ready'}`;
-    const one = by === subject ? own : `sets the condition Ready of % to ${is}`;
+    const own = `reports that its node is ${is === 'True' ? 'ready' : 'not ready'}`;
+    const one = by === subject ? own : `sets the Ready condition of % to ${is}`;
     return { subject, label: 'status nodes', one };
   }
   const added = taintsOf(node).filter((taint) => !taintsOf(old).includes(taint));
   const removed = taintsOf(old).filter((taint) => !taintsOf(node).includes(taint));
   if (added.length > 0)
-    return { subject, label: 'taint nodes', one: `gives % the taint ${listNames(added)}` };
+    return { subject, label: 'taint nodes', one: `taints % with ${listNames(added)}` };
   if (removed.length > 0)
     return {
       subject,

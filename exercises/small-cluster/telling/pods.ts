@@ -18,8 +18,8 @@ export function tellPod({ verb, before, after }: Write): Remark | undefined {
     return {
       subject,
       label: 'create pods',
-      one: 'creates the Pod %',
-      many: 'creates the Pods %',
+      one: 'creates Pod %',
+      many: 'creates Pods %',
     };
   if (verb === 'bind') return tellBinding(subject, pod);
   const why = whyUnscheduled(pod);
@@ -33,8 +33,8 @@ export function tellPod({ verb, before, after }: Write): Remark | undefined {
     return {
       subject,
       label: 'delete pods',
-      one: 'deletes %, which has 30 seconds to end',
-      many: 'deletes %, which have 30 seconds to end',
+      one: 'deletes %, which has 30 seconds to shut down',
+      many: 'deletes %, which have 30 seconds to shut down',
     };
   return tellStatus(subject, old, pod);
 }
@@ -61,8 +61,8 @@ function tellStatus(subject: string, old: Pod, pod: Pod): Remark | undefined {
   return {
     subject,
     label: 'status pods',
-    one: `says that % ${one}`,
-    many: `says that % ${many}`,
+    one: `reports that % ${one}`,
+    many: `reports that % ${many}`,
   };
 }
 
@@ -73,19 +73,17 @@ function containerNews(old: Pod, pod: Pod): Predicate[] {
   const [before, now] = [containerOf(old), containerOf(pod)];
   const reason = now?.state?.waiting?.reason;
   if (reason && reason !== 'ContainerCreating' && reason !== before?.state?.waiting?.reason)
-    return [
-      [`waits before its next start (${reason})`, `wait before their next start (${reason})`],
-    ];
+    return [[`is waiting to start (${reason})`, `are waiting to start (${reason})`]];
   if (now?.state?.terminated && !before?.state?.terminated) {
     const code = now.state.terminated.exitCode;
-    return [[`has ended with exit code ${code}`, `have ended with exit code ${code}`]];
+    return [[`has exited with code ${code}`, `have exited with code ${code}`]];
   }
   if (!now?.state?.running || before?.state?.running?.startedAt === now.state.running.startedAt)
     return [];
   const restarts = now.restartCount;
   return restarts > 0
-    ? [[`runs again (restart ${restarts})`, `run again (restart ${restarts})`]]
-    : [['runs', 'run']];
+    ? [[`is running again (restart ${restarts})`, `are running again (restart ${restarts})`]]
+    : [['is running', 'are running']];
 }
 
 function containerOf({ status }: Pod): ContainerStatus | undefined {
@@ -95,5 +93,5 @@ function containerOf({ status }: Pod): ContainerStatus | undefined {
 function conditionNews(old: Pod, pod: Pod): Predicate[] {
   const [before, now] = [isPodReady(old), isPodReady(pod)];
   if (before === now) return [];
-  return now ? [['is ready', 'are ready']] : [['is not ready any more', 'are not ready any more']];
+  return now ? [['is ready', 'are ready']] : [['is no longer ready', 'are no longer ready']];
 }

@@ -7,21 +7,21 @@ import type { Remark } from './remark.ts';
 export function tellReplicaSet({ before, after }: Write): Remark | undefined {
   const [old, set] = [before as ReplicaSet | undefined, after as ReplicaSet | undefined];
   const subject = set?.metadata?.name ?? old?.metadata?.name ?? '';
-  if (!set) return { subject, label: 'delete replicasets', one: 'deletes the ReplicaSet %' };
+  if (!set) return { subject, label: 'delete replicasets', one: 'deletes ReplicaSet %' };
   const size = set.spec?.replicas ?? 0;
   const image = imageOf(set);
   if (!old)
     return {
       subject,
       label: 'create replicasets',
-      one: `creates the ReplicaSet %, which wants ${countNoun(size, 'Pod')} with the image ${image}`,
+      one: `creates ReplicaSet %, which wants ${countNoun(size, 'Pod')} with the image ${image}`,
     };
   const former = old.spec?.replicas ?? 0;
   if (former === size) return undefined;
   return {
     subject,
     label: 'scale replicasets',
-    one: `scales the ReplicaSet of ${image} from ${former} to ${size}`,
+    one: `scales the ReplicaSet for ${image} from ${former} to ${size}`,
   };
 }
 
@@ -33,9 +33,9 @@ export function tellDeployment({ before, after, verb }: Write): Remark | undefin
   const [was, is] = [progress(old), progress(deployment)];
   const label = 'status deployments';
   if (is === 'NewReplicaSetAvailable' && was !== is)
-    return { subject, label, one: `says that the rollout of % is complete` };
+    return { subject, label, one: `reports that the rollout of % is complete` };
   if (is === 'ProgressDeadlineExceeded' && was !== is)
-    return { subject, label, one: `says that the rollout of % makes no progress` };
+    return { subject, label, one: `reports that the rollout of % is not progressing` };
   return undefined;
 }
 

@@ -46,7 +46,7 @@ export interface Wire {
 }
 
 const resources: readonly string[] = [websites, ...childResources];
-const timeout = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no answer' });
+const timeout = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no response' });
 
 /** An operator from its start to its crash, with caches and a queue of its own. */
 export class OperatorProcess<Operator extends Controller = Controller> {

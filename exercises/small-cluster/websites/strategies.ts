@@ -47,7 +47,7 @@ function demandOfMetadata({ metadata }: KubernetesObject, old?: KubernetesObject
     [
       ownerReferences.every(({ apiVersion, kind, name, uid }) => apiVersion && kind && name && uid),
       'metadata.ownerReferences',
-      'each needs apiVersion, kind, name and uid',
+      'each entry needs apiVersion, kind, name and uid',
     ],
     [
       !deletionTimestamp || finalizers.every((each) => old?.metadata?.finalizers?.includes(each)),
@@ -116,7 +116,7 @@ function demandOfDeployment({ spec }: Deployment, old?: Deployment): Demand[] {
     [
       !deepEqual(selector, {}) && matchesLabelSelector(selector, template.metadata?.labels),
       'spec.selector',
-      'it must match the labels of the template',
+      'must match the template labels',
     ],
     [!old || deepEqual(selector, old.spec?.selector), 'spec.selector', 'field is immutable'],
     [
@@ -127,7 +127,7 @@ function demandOfDeployment({ spec }: Deployment, old?: Deployment): Demand[] {
     [
       mounts.every((mount) => volumes.some(({ name }) => name === mount.name)),
       'spec.template.spec.volumes',
-      'each volumeMount needs a volume with its name',
+      'each volumeMount must name an existing volume',
     ],
   ];
 }
@@ -160,7 +160,7 @@ function demandOfService({ spec }: Service, old?: Service): Demand[] {
       ports.length < 2 ||
         new Set(ports.map(({ name }) => name).filter(Boolean)).size === ports.length,
       'spec.ports',
-      'each of several ports needs a name of its own',
+      'each port needs a unique name when there are several',
     ],
     [!old || spec?.clusterIP === old.spec?.clusterIP, 'spec.clusterIP', 'field is immutable'],
   ];

@@ -14,7 +14,7 @@ import { nameObject, readyOf } from './website-cluster.ts';
 
 const mishaps: Readonly<Record<Mishap, string>> = {
   refused: '',
-  lost: ' The answer is lost (504).',
+  lost: ' The response is lost (504).',
   crash: ' Then it crashes.',
 };
 
@@ -39,7 +39,7 @@ function tellChange({ request, before, after }: Attempt): string {
   if (request.verb === 'delete') return `deletes ${what}`;
   if (!after) return `removes the last finalizer, so ${what} is gone`;
   if (deepEqual(before, after)) return `writes ${what}, but changes nothing`;
-  if (request.subresource === 'status') return `reports on ${what}: ${tellReady(after)}`;
+  if (request.subresource === 'status') return `updates the status of ${what}: ${tellReady(after)}`;
   const more = finalizersOf(after) - finalizersOf(before);
   if (more !== 0) return `${more > 0 ? 'adds a finalizer to' : 'removes a finalizer from'} ${what}`;
   const keys = tellEntries(after);

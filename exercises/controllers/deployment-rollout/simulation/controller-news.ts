@@ -20,7 +20,7 @@ function tellCreated(set: ReplicaSet): string {
 }
 
 function tellDeleted(set: ReplicaSet): string {
-  return `deletes the empty ReplicaSet ${versionOf(set)}, so you cannot go back to revision ${revisionOf(set)} any more`;
+  return `deletes the empty ReplicaSet ${versionOf(set)}, so you can no longer roll back to revision ${revisionOf(set)}`;
 }
 
 function tellUpdated(before: ReplicaSet, after: ReplicaSet): string {
@@ -28,8 +28,8 @@ function tellUpdated(before: ReplicaSet, after: ReplicaSet): string {
   if (from !== to)
     return `scales ReplicaSet ${version} ${from < to ? 'up' : 'down'} from ${from} to ${to}`;
   if (revisionOf(before) !== revisionOf(after))
-    return `gives ReplicaSet ${version} revision ${revisionOf(after)}, because its template is the current one`;
-  return `notes on ReplicaSet ${version} for how many replicas its size is meant`;
+    return `renumbers ReplicaSet ${version} as revision ${revisionOf(after)}, because it has the current template`;
+  return `records on ReplicaSet ${version} which replica count its size is based on`;
 }
 
 /** Which conditions now say something else. */
@@ -43,6 +43,7 @@ export function conditionNews(
         !before.some((was) => was.type === type && was.status === status && was.reason === reason),
     )
     .map(
-      ({ type, status, reason }) => `The condition ${type} is now ${status}, because ${reason}.`,
+      ({ type, status, reason }) =>
+        `The ${type} condition is now ${status}, with reason ${reason}.`,
     );
 }

@@ -56,7 +56,7 @@ export class Crew {
   fail(pod: Replica): string {
     pod.state = 'failing';
     pod.left = 4;
-    return `A Pod of ${pod.version} fails its readiness probe, so it is not available any more.`;
+    return `A Pod of ${pod.version} fails its readiness probe and is no longer available.`;
   }
 
   /** What the ReplicaSet's status should say. */
@@ -91,7 +91,7 @@ export class Crew {
     const lost = leaving.filter(({ state }) => state === 'available').length;
     for (const pod of leaving) Object.assign(pod, { state: 'ending', left: 2 });
     return [
-      `ReplicaSet ${versionOf(set)} ends ${countNoun(count, 'Pod')}, ${howMany(lost, count)} available.`,
+      `ReplicaSet ${versionOf(set)} deletes ${countNoun(count, 'Pod')}, ${howMany(lost, count)} available.`,
     ];
   }
 

@@ -21,7 +21,9 @@ export interface RolloutView {
 export function readerChoices(view: RolloutView): Choice[] {
   const { deployment, nextVersion, someAvailable } = view;
   const full =
-    view.sets.length >= mostSets ? `There are ${mostSets} ReplicaSets, and no room for more.` : '';
+    view.sets.length >= mostSets
+      ? `There are ${mostSets} ReplicaSets, which is all that fits.`
+      : '';
   const { maxSurge, maxUnavailable } = nextStrategies(deployment);
   return [
     offer('release', `release ${nextVersion}`, full),
@@ -33,7 +35,7 @@ export function readerChoices(view: RolloutView): Choice[] {
     { id: 'scale', label: `scale to ${nextSize(deployment)}` },
     { id: 'surge', label: `set maxSurge to ${maxSurge}` },
     { id: 'unavailable', label: `set maxUnavailable to ${maxUnavailable}` },
-    offer('fail', 'let a Pod fail for a while', someAvailable ? '' : 'No Pod is available.'),
+    offer('fail', 'make a Pod fail for a while', someAvailable ? '' : 'No Pod is available.'),
   ];
 }
 
@@ -42,7 +44,7 @@ export function undoTarget({
   deployment,
   sets,
 }: Pick<RolloutView, 'deployment' | 'sets'>): Stored<ReplicaSet> | string {
-  if (deployment.spec?.paused) return 'kubectl refuses while it is paused.';
+  if (deployment.spec?.paused) return "kubectl can't undo while paused.";
   const present = sets.find((set) => versionOf(set) === versionOf(deployment));
   if (!present) return `${versionOf(deployment)} has no ReplicaSet yet.`;
   const earlier = sets.filter((set) => revisionOf(set) < revisionOf(present));
@@ -70,5 +72,5 @@ function offerUndo(view: RolloutView): Choice {
   const target = undoTarget(view);
   return typeof target === 'string'
     ? { id: 'undo', label: 'undo', why: target }
-    : { id: 'undo', label: `undo: back to ${versionOf(target)}` };
+    : { id: 'undo', label: `undo: roll back to ${versionOf(target)}` };
 }

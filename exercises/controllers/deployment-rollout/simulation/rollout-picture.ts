@@ -27,12 +27,12 @@ export function rolloutPicture(scene: RolloutScene): Line[] {
   for (const [index, set] of scene.sets.entries()) row(canvas, 5 + index, set, scene);
   const ordered = scene.sets.reduce((sum, set) => sum + sizeOf(set), 0);
   const available = scene.crew.available().length;
-  bar(canvas, 1, 'ordered', ordered, scene.most);
+  bar(canvas, 1, 'requested', ordered, scene.most);
   canvas.put(textColumn, 1, `${ordered}, at most ${scene.most}`);
   bar(canvas, 2, 'available', available, scene.fewest);
   canvas.put(textColumn, 2, `${available}, at least ${scene.fewest}`);
   conditions(canvas, scene);
-  canvas.put(1, 14, '● available  ○ starting  ✗ not available  ◌ ending', 'dim');
+  canvas.put(1, 14, '● available  ○ starting  ✗ unavailable  ◌ terminating', 'dim');
   return canvas.lines();
 }
 
@@ -83,7 +83,7 @@ function conditions(canvas: Canvas, { deployment, now }: RolloutScene): void {
     canvas.put(
       textColumn + 2,
       11 + index,
-      `for ${since} s of ${spec?.progressDeadlineSeconds} s`,
+      `${since} s of ${spec?.progressDeadlineSeconds} s elapsed`,
       'dim',
     );
   }

@@ -78,7 +78,7 @@ export class RolloutWorld implements SimulationRun {
   choose(id: string): void {
     this.said = this.interfere(id);
     if (!this.inHand)
-      this.said.push('From now on, only you change the Deployment, and no Pod fails by chance.');
+      this.said.push('From now on, only you change the Deployment, and no Pods fail at random.');
     this.inHand = true;
   }
 
@@ -149,9 +149,7 @@ export class RolloutWorld implements SimulationRun {
     const news = controllerNews(this.log.takeWrites());
     const { most } = this.limits;
     if (this.ordered > Math.max(ordered, most))
-      news.push(
-        `These are too many Pods. ${this.ordered} are ordered, but at most ${most} are allowed.`,
-      );
+      news.push(`Too many Pods: ${this.ordered} are requested, but at most ${most} are allowed.`);
     if (error) news.push(refusal(error));
     if (news.length === 0) news.push(this.idle());
     return [...news, ...conditionNews(before, this.deployment.status?.conditions)];
@@ -160,10 +158,10 @@ export class RolloutWorld implements SimulationRun {
   private idle(): string {
     const { most, fewest } = this.limits;
     if (this.deployment.spec?.paused)
-      return 'The Deployment is paused, so the controller changes no size.';
+      return "The Deployment is paused, so the controller doesn't scale anything.";
     if (this.isComplete)
-      return `The Deployment has what it wants: ${countNoun(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
-    return `The Deployment controller waits: ${this.ordered} ordered, at most ${most}; ${this.crew.available().length} available, at least ${fewest}.`;
+      return `The Deployment has converged: ${countNoun(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
+    return `The Deployment controller waits: ${this.ordered} requested, at most ${most}; ${this.crew.available().length} available, at least ${fewest}.`;
   }
 
   /** Somebody else who works with this Deployment, and bad luck. */
@@ -172,7 +170,7 @@ export class RolloutWorld implements SimulationRun {
     const available = this.crew.available();
     const { deployment } = this;
     if (deployment.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
-      return this.undo('A colleague undoes it');
+      return this.undo('A colleague rolls back');
     if (this.rest > restBeforeRelease)
       return this.release('A colleague releases', this.versions > 1 && this.random.intn(2) === 0);
     const unlucky = this.random.intn(failure) === 0 && available.length > 0;
@@ -188,7 +186,7 @@ export class RolloutWorld implements SimulationRun {
       case 'break':
         return this.release('You release', id === 'break');
       case 'undo':
-        return this.undo('You undo');
+        return this.undo('You roll back');
       case 'pause':
       case 'resume':
         return this.edit(`You ${id} the Deployment.`, (spec) => {
@@ -204,7 +202,7 @@ export class RolloutWorld implements SimulationRun {
     const version = `v${this.versions}`;
     if (broken) this.crew.broken.add(version);
     return this.edit(
-      `${who} ${version}: the Deployment has its template now.${broken ? ' Its Pods will crash.' : ''}`,
+      `${who} ${version}, which updates the Deployment template.${broken ? ' Its Pods will crash.' : ''}`,
       (spec) => {
         spec.template = templateOf(version);
       },
@@ -216,7 +214,7 @@ export class RolloutWorld implements SimulationRun {
     if (typeof target === 'string') return [];
     const version = versionOf(target);
     return this.edit(
-      `${who}: the Deployment has the template of ${version} again, which was revision ${revisionOf(target)}.`,
+      `${who}: the Deployment returns to the ${version} template, from revision ${revisionOf(target)}.`,
       (spec) => {
         spec.template = templateOf(version);
       },
@@ -225,7 +223,7 @@ export class RolloutWorld implements SimulationRun {
 
   private limitSentence(): string {
     const { most, fewest } = this.limits;
-    return `At most ${countNoun(most, 'Pod')} can be ordered, and at least ${fewest} should be available.`;
+    return `At most ${countNoun(most, 'Pod')} can be requested, and at least ${fewest} should be available.`;
   }
 
   /** As `kubectl edit` would. */
@@ -239,5 +237,5 @@ export class RolloutWorld implements SimulationRun {
 }
 
 function refusal({ code, reason, message }: ApiError): string {
-  return `The sync ends with ${code} ${reason} and is tried again: "${message}".`;
+  return `The sync fails with ${code} ${reason} and will be retried: "${message}".`;
 }

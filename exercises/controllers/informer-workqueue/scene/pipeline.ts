@@ -120,7 +120,7 @@ export class Pipeline {
           ? { ...words, travels: { from, to, label } }
           : undefined,
       );
-    } else stage.seen(`The ${to} gets "${label}".`, { from, to, label });
+    } else stage.seen(`The ${to} receives "${label}".`, { from, to, label });
     if (mismatch) throw new Stop(await this.#showHarm(mismatch));
   }
 
@@ -130,13 +130,13 @@ export class Pipeline {
     if (isOff(this.#rows.cache)) {
       const stale = cache.filter((each) => !this.#listStored().includes(each));
       const missing = this.#listStored().filter((each) => !cache.includes(each));
-      const came = stale.length > 0 ? `still ${tell(stale)}` : `lacks ${missing.join(', ')}`;
-      return { wanted: 'a cache like the apiserver', came: `your cache ${came}` };
+      const came = stale.length > 0 ? `still ${tell(stale)}` : `is missing ${missing.join(', ')}`;
+      return { wanted: 'a cache that matches the apiserver', came: `your cache ${came}` };
     }
     if (isOff(this.#rows.heard))
       return {
-        wanted: `the handler to hear ${wanted.heard!.join(', ')}`,
-        came: `it has heard ${heard.join(', ') || 'nothing'}`,
+        wanted: `the handler to receive ${wanted.heard!.join(', ')}`,
+        came: `it received ${heard.join(', ') || 'nothing'}`,
       };
     if (isOff(this.#rows.taken))
       return {
@@ -162,11 +162,13 @@ export class Pipeline {
     for (let made = 0; made < count; made++) await this.create();
     const { size } = this.#pods;
     const isHarmed = size !== replicas;
-    if (isHarmed) this.#note = `${countNoun(replicas, 'Pod')} wanted, ${size} there`;
+    if (isHarmed) this.#note = `wants ${countNoun(replicas, 'Pod')}, has ${size}`;
     await this.settle();
     return {
       wanted,
-      came: isHarmed ? `${came}. So there are ${countNoun(size, 'Pod')}, not ${replicas}` : came,
+      came: isHarmed
+        ? `${came}. That leaves ${countNoun(size, 'Pod')} instead of ${replicas}`
+        : came,
     };
   }
 
@@ -176,7 +178,7 @@ export class Pipeline {
 
   #drawParts(): PartPicture[] {
     const { cache, heard, queue, taken } = this.#rows;
-    const later = (step: number) => (this.step < step ? { note: `from step ${step} on` } : {});
+    const later = (step: number) => (this.step < step ? { note: `from step ${step}` } : {});
     return [
       { name: 'apiserver', items: this.#listStored().map((text) => ({ text })) },
       { name: 'cache', mine: true, items: cache },

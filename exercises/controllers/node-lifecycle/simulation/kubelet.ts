@@ -49,7 +49,7 @@ export class Kubelet {
     for (const pod of starting) this.ready(pod);
     return [
       ...this.postStatus(),
-      ...this.tell(ending, (names) => `The kubelet of ${this.name} has ended ${names}.`),
+      ...this.tell(ending, (names) => `The kubelet on ${this.name} has stopped ${names}.`),
       ...this.tell(
         starting,
         (names) => `${names} ${starting.length === 1 ? 'is' : 'are'} ready on ${this.name}.`,
@@ -76,7 +76,7 @@ export class Kubelet {
       ...node,
       status: { conditions: this.conditions() },
     });
-    return [`The kubelet of ${this.name} posts its status: Ready is True, no longer ${before}.`];
+    return [`The kubelet on ${this.name} posts its status: Ready changes from ${before} to True.`];
   }
 
   private ready(pod: Stored<Pod>): void {

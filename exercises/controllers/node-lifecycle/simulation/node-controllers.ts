@@ -62,7 +62,8 @@ export class NodeControllers {
     for (let key = queue.get(); key !== undefined; key = queue.get()) {
       const noting = { sync: (each: string) => this.note(each, controller.sync(each), plans) };
       const error = syncKey(noting, queue, key);
-      if (error) refused.push(`A sync of ${key} is refused and tried again: "${error.message}".`);
+      if (error)
+        refused.push(`A sync of ${key} is rejected and will be retried: "${error.message}".`);
       this.cluster.deliver();
     }
     return refused;
@@ -84,7 +85,7 @@ export class NodeControllers {
       ...refused,
       ...changed.map(({ metadata: { name }, spec }) => {
         const left = this.left(name);
-        const time = left === undefined ? 'after all' : `for ${left} s more`;
+        const time = left === undefined ? 'after all' : `for another ${left} s`;
         return `${name} can stay on ${spec?.nodeName} ${time}.`;
       }),
     ];

@@ -11,7 +11,7 @@ export function nodeNews(writes: readonly Write[]): string[] {
   const evicted = writes.filter(({ resource, verb }) => resource === 'pods' && verb === 'delete');
   return [
     ...byText(nodes.flatMap(([before, after]) => readyChange(before, after))).map(
-      ([ready, names]) => `The controller sets Ready of ${listNames(names)} to ${ready}.`,
+      ([ready, names]) => `The controller sets Ready to ${ready} on ${listNames(names)}.`,
     ),
     ...byText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
       ([what, names]) => {
@@ -50,6 +50,6 @@ function notReady(writes: readonly Write[]): string[] {
     marked.map(({ metadata, spec }) => [spec?.nodeName ?? '', metadata.name] as const),
   ).map(
     ([node, names]) =>
-      `On ${node}, ${listNames(names)} ${names.length === 1 ? 'is' : 'are'} marked not ready, so no Service sends connections there any more.`,
+      `On ${node}, ${listNames(names)} ${names.length === 1 ? 'is' : 'are'} marked not ready, so Services stop sending traffic there.`,
   );
 }

@@ -44,15 +44,15 @@ export function nodePicture(scene: NodeScene): Line[] {
   canvas.put(
     1,
     12,
-    'w web  d db  a agent   w1? not ready  w1·20 goes in 20 s  2† are ending',
+    'w web  d db  a agent   w1? not ready  w1·20 evicted in 20 s  2† terminating',
     'dim',
   );
   return canvas.lines();
 }
 
-/** `one node in 10 s`: how often a node may get a NoExecute taint. */
+/** `one node per 10 s`: how often a node may get a NoExecute taint. */
 export function perTime(rate: number): string {
-  return rate === 0 ? 'no node' : `one node in ${Math.round(1 / rate)} s`;
+  return rate === 0 ? 'no node' : `one node per ${Math.round(1 / rate)} s`;
 }
 
 function row(canvas: Canvas, at: number, node: Stored<Node>, scene: NodeScene): void {

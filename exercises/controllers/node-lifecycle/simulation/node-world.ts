@@ -46,7 +46,7 @@ export class NodeWorld implements SimulationRun {
     this.judged = this.zones;
     this.pass();
     this.said = [
-      'Six nodes renew their Leases: n1 to n4 in zone a, n5 and n6 in zone b. The clock of n6 is an hour slow.',
+      'Six nodes renew their Leases: n1 to n4 in zone a, n5 and n6 in zone b. The clock on n6 is an hour slow.',
       `These Pods are ready: ${this.readiness}, and an agent on each node.`,
     ];
   }
@@ -60,7 +60,7 @@ export class NodeWorld implements SimulationRun {
     const told =
       waits.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
         ? [
-            `Nothing was heard ${waits.map(([time, names]) => `${time} from ${listNames(names)}`).join(', ')}.`,
+            `There has been no heartbeat ${waits.map(([time, names]) => `${time} from ${listNames(names)}`).join(', ')}.`,
           ]
         : [];
     this.said = [...chance, ...told, ...news];
@@ -74,7 +74,7 @@ export class NodeWorld implements SimulationRun {
   choose(id: string): void {
     this.said = this.interfere(id);
     if (!this.inHand)
-      this.said.push('From now on, only you cut nodes off. No node is lost by chance.');
+      this.said.push('From now on, only you cut nodes off. None are lost at random.');
     this.inHand = true;
   }
 
@@ -213,6 +213,6 @@ export class NodeWorld implements SimulationRun {
     this.cluster.server.update('nodes', { ...node, spec: { ...node.spec, taints } });
     return on
       ? `You taint ${repaired} with repair:NoExecute.`
-      : `You remove the taint repair:NoExecute from ${repaired}.`;
+      : `You remove the repair:NoExecute taint from ${repaired}.`;
   }
 }

@@ -9,14 +9,14 @@ export function readerChoices(kubelets: readonly Kubelet[], tainted: boolean): C
   return [
     ...kubelets.map(({ name, cut }) =>
       cut
-        ? { id: `join-${name}`, label: `connect ${name} again` }
-        : { id: `cut-${name}`, label: `cut ${name} off` },
+        ? { id: `join-${name}`, label: `reconnect ${name}` }
+        : { id: `cut-${name}`, label: `cut off ${name}` },
     ),
     kubelets.every(({ cut }) => cut)
-      ? { id: 'join-all', label: 'connect all nodes again' }
-      : { id: 'cut-all', label: 'cut all nodes off' },
+      ? { id: 'join-all', label: 'reconnect all nodes' }
+      : { id: 'cut-all', label: 'cut off all nodes' },
     tainted
-      ? { id: 'untaint', label: `remove taint repair from ${repaired}` }
+      ? { id: 'untaint', label: `remove repair taint from ${repaired}` }
       : { id: 'taint', label: `taint ${repaired} repair:NoExecute` },
   ];
 }

@@ -53,11 +53,11 @@ export class Workloads {
 
   private create(kind: WorkloadName): string {
     const node = this.freest(kind);
-    if (!node) return `There is no node for another Pod of ${kind}, because all nodes have taints.`;
+    if (!node) return `No node can take another ${kind} Pod, because they all have taints.`;
     this.created += 1;
     const name = `${kind}-${this.created}`;
     this.place(name, node, kind === 'web' ? lost : undefined);
-    return `${name} is created and goes to ${node}.`;
+    return `${name} is created and scheduled on ${node}.`;
   }
 
   /** The node with the fewest Pods of this kind, then of all; a taint of any kind keeps them away. */

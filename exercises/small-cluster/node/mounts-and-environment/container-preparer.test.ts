@@ -172,7 +172,7 @@ it.each([
     { configMap: { name: 'settings', items: [{ key: 'no', path: 'no' }] } },
     'configmap references non-existent config key: no',
   ],
-  [{ nfs: { server: 'a', path: '/' } }, 'this cluster has no such volumes'],
+  [{ nfs: { server: 'a', path: '/' } }, 'this cluster does not support this volume type'],
 ])('a Pod says which volume cannot be filled: %j', (volume, message) => {
   const pod = podOf({}, { volumes: [{ name: 'data', ...volume }] });
   expect(() => new ContainerPreparer(sources).checkVolumes(pod)).toThrow(

@@ -50,7 +50,7 @@ function listFiles(
     return project(pod, { sources: [{ configMap, downwardAPI }], defaultMode }, sources);
   }
   throw new MissingSource(
-    'this cluster has no such volumes: take configMap, secret, emptyDir, downwardAPI, projected, hostPath or persistentVolumeClaim',
+    'this cluster does not support this volume type: use configMap, secret, emptyDir, downwardAPI, projected, hostPath or persistentVolumeClaim',
   );
 }
 
@@ -101,7 +101,7 @@ function filesOf(pod: Pod, projection: VolumeProjection, sources: Sources): Cont
   }
   if (serviceAccountToken) {
     const token = sources.apiAccess?.(pod, serviceAccountToken)?.token;
-    if (token === undefined) throw new MissingSource('this cluster gives Pods no token');
+    if (token === undefined) throw new MissingSource('this cluster does not issue tokens to Pods');
     return { [serviceAccountToken.path]: { text: token } };
   }
   const files = (downwardAPI?.items ?? []).map((item) => [

@@ -21,7 +21,7 @@ export function explainRefusal(
     },
     ErrImagePull: {
       reason: 'Failed',
-      message: `Failed to pull image "${image}": ensureImage of kubelet/image-store has answered ErrImagePull`,
+      message: `Failed to pull image "${image}": ensureImage in kubelet/image-store returned ErrImagePull`,
     },
     InvalidImageName: {
       reason: 'InspectFailed',

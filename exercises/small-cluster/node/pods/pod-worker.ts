@@ -70,7 +70,7 @@ export class PodWorker {
     const news = [...this.#starter.arrivals(pod, now), ...this.#sync.exits(pod)];
     const probes = this.#probe(this.#observed(pod, now), now, ask);
     const isLate = findDeadline(pod) <= now || hasFailedLate(pod);
-    const over = whyOver(pod) ?? (isLate ? 'it has been active too long' : undefined);
+    const over = whyOver(pod) ?? (isLate ? 'the Pod has exceeded its deadline' : undefined);
     const deeds = over
       ? this.#sync.end(pod, over)
       : this.#sync.sync(pod, this.#probes.results, now);
@@ -112,7 +112,7 @@ export class PodWorker {
     this.#probes.tick(seen, now, (type, container) => {
       const answer = ask(type, container);
       if (answer === 'success') return answer;
-      const said = answer === 'failure' ? 'no answer' : answer.failure;
+      const said = answer === 'failure' ? 'no response' : answer.failure;
       failures.push(kubeletEvents.unhealthy(container.name, type, said));
       return 'failure';
     });
@@ -122,7 +122,7 @@ export class PodWorker {
 
 function whyOver({ metadata, status }: Stored<Pod>): string | undefined {
   if (metadata.deletionTimestamp !== undefined) return 'the Pod is being deleted';
-  return isOver(status) ? 'the Pod is over' : undefined;
+  return isOver(status) ? 'the Pod has finished' : undefined;
 }
 
 function isOver(status: PodStatus | undefined): boolean {

@@ -6,6 +6,6 @@ export class NotAnsweredYet extends Error {
   override readonly name = 'NotAnsweredYet';
 
   constructor(container: string) {
-    super(`${container} has not answered yet`);
+    super(`${container} has not responded yet`);
   }
 }

@@ -33,16 +33,16 @@ import {
   wasResized,
 } from 'course/kit';
 
-/** Sizes (`spec.replicas`) by the names of ReplicaSets. One that keeps its size can be left out. */
+/** Sizes (`spec.replicas`), keyed by ReplicaSet name. You can omit a ReplicaSet whose size doesn't change. */
 export type Sizes = Record<string, number>;
 
-/** How far a rolling update may go above and below the wanted number of Pods. Both in Pods, 0 or more. */
+/** How far a rolling update may go above and below the desired count. Both are numbers of Pods, 0 or more. */
 export interface FencePosts {
   readonly maxSurge: number;
   readonly maxUnavailable: number;
 }
 
-/** What the controller works with. */
+/** The controller's dependencies. */
 export interface DeploymentControllerOptions {
   readonly client: Client;
   readonly deployments: Informer<Deployment>;
@@ -54,7 +54,7 @@ export interface DeploymentControllerOptions {
 }
 
 /**
- * The two numbers that bound every step, from `spec.strategy`.
+ * Returns the two limits that constrain every step, based on `spec.strategy`.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts, MaxUnavailable.
  */
@@ -64,7 +64,7 @@ export function fencePosts(deployment: Deployment): FencePosts {
   const wanted = wantedPods(deployment);
   const maxSurge = Math.ceil(inPods(rollingUpdate?.maxSurge, wanted));
   const maxUnavailable = Math.floor(inPods(rollingUpdate?.maxUnavailable, wanted));
-  // No room above, none below: nothing would ever move.
+  // With no room above or below, the rollout could never advance.
   const least = maxSurge === 0 ? 1 : 0;
   return { maxSurge, maxUnavailable: Math.min(Math.max(maxUnavailable, least), wanted) };
 }
@@ -74,7 +74,7 @@ function inPods(value: number | string = '25%', wanted: number): number {
 }
 
 /**
- * The size that the new ReplicaSet should have now. `newSet` is undefined if it does not exist yet.
+ * Returns the size that the new ReplicaSet should have now. `newSet` is undefined if it doesn't exist yet.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileNewReplicaSet.
  */
@@ -90,7 +90,7 @@ export function newReplicaSetSize(
 }
 
 /**
- * The sizes that the old ReplicaSets should have now, so that enough Pods stay available.
+ * Returns the sizes that the old ReplicaSets should have now, keeping enough Pods available.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
  */
@@ -100,7 +100,7 @@ export function oldReplicaSetSizes(
   oldSets: readonly ReplicaSet[],
 ): Sizes {
   const minAvailable = wantedPods(deployment) - fencePosts(deployment).maxUnavailable;
-  // An old Pod can go only for a new one that serves already.
+  // Only new Pods that are already serving can make up for old ones.
   const budget = sumOf(oldSets, sizeOf) + availablePods(newSet) - minAvailable;
   if (budget <= 0) return {};
   const byTurn = oldSets.toSorted(byAge);
@@ -111,7 +111,7 @@ export function oldReplicaSetSizes(
   return takeAway(byTurn, spare, rest, rest);
 }
 
-/** Takes up to `count` Pods away, ReplicaSet by ReplicaSet, from each at most as many as `most` says. */
+/** Removes up to `count` Pods, one ReplicaSet at a time, taking no more from each than `most` allows. */
 function takeAway(
   sets: readonly ReplicaSet[],
   count: number,
@@ -129,7 +129,7 @@ function takeAway(
 }
 
 /**
- * Takes each Deployment one step on, by the sizes of its ReplicaSets. It never touches a Pod.
+ * Advances each Deployment one step at a time by scaling its ReplicaSets. It never touches Pods directly.
  *
  * Upstream: kubernetes v1.32, pkg/controller/deployment/deployment_controller.go, syncDeployment.
  */
@@ -137,7 +137,7 @@ export class DeploymentController implements Controller {
   readonly #options: DeploymentControllerOptions;
   readonly #writer: ReplicaSetWriter;
 
-  /** Given. */
+  /** Provided. */
   constructor(options: DeploymentControllerOptions) {
     this.#options = options;
     const maxSurgeOf = (deployment: Deployment) => fencePosts(deployment).maxSurge;
@@ -145,30 +145,30 @@ export class DeploymentController implements Controller {
     wakeDeployments(options);
   }
 
-  /** One step of a rolling update. Says whether it has written a size. */
+  /** Takes one step of a rolling update. Returns whether it changed a size. */
   #roll(
     deployment: Stored<Deployment>,
     newSet: Stored<ReplicaSet>,
     oldSets: readonly Stored<ReplicaSet>[],
   ): boolean {
-    // Up before down: what is new has to be there before what is old may go.
+    // Scale up before scaling down, so that new Pods exist before old ones are removed.
     const size = newReplicaSetSize(deployment, newSet, oldSets);
     if (this.#writer.scale(deployment, [newSet], { [newSet.metadata.name]: size })) return true;
     return this.#writer.scale(deployment, oldSets, oldReplicaSetSizes(deployment, newSet, oldSets));
   }
 
-  /** Recreate: ends the old Pods and waits for them. Says whether this sync must stop here. */
+  /** Recreate: stops the old Pods and waits for them. Returns whether this sync must stop here. */
   #endOldPods(deployment: Stored<Deployment>, oldSets: readonly Stored<ReplicaSet>[]): boolean {
     const none = Object.fromEntries(oldSets.map(({ metadata }) => [metadata.name, 0]));
     if (this.#writer.scale(deployment, oldSets, none)) return true;
     if (oldSets.some(({ status }) => (status?.replicas ?? 0) > 0)) return true;
-    // A ReplicaSet no longer counts a Pod that is being shut down, but this Pod still runs.
+    // A ReplicaSet stops counting a terminating Pod, even though it's still running.
     return this.#options.pods
       .list(deployment.metadata.namespace)
       .some((pod) => !hasEnded(pod) && oldSets.some((set) => isOf(pod, set)));
   }
 
-  /** Given. Reads, takes one step and writes the status. Says when to look again while a deadline runs. */
+  /** Provided. Reads the cache, takes one step and writes the status. While a deadline is pending, returns when to sync again. */
   sync(key: string): SyncResult {
     const { client, deployments, replicaSets, clock } = this.#options;
     const { namespace, name } = splitKey(key);
@@ -187,7 +187,7 @@ export class DeploymentController implements Controller {
     return nextLook(deployment, status, now);
   }
 
-  /** Given. The first of these steps that changes anything. Gives the new ReplicaSet if the step was to create it. */
+  /** Provided. Takes the first of these steps that changes anything. Returns the new ReplicaSet if it was just created. */
   #takeStep(
     deployment: Stored<Deployment>,
     newSet: Stored<ReplicaSet> | undefined,
@@ -222,11 +222,11 @@ function hasEnded({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
-// Given: the other decisions of the controller.
+// Provided: the controller's other decisions.
 
 export { findNewReplicaSet, nextRevision, setsToDelete };
 
-/** The sizes after the Deployment's replicas were changed, perhaps in the middle of a rollout. */
+/** Returns the sizes after the Deployment was scaled, possibly in the middle of a rollout. */
 export function resizedSizes(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,
@@ -235,7 +235,7 @@ export function resizedSizes(
   return shareReplicas(deployment, newSet, oldSets, fencePosts(deployment).maxSurge);
 }
 
-/** The status that the Deployment should have. `now` in milliseconds; `created` says that `newSet` was created just now. */
+/** Returns the status that the Deployment should have. `now` is in milliseconds. `created` means that `newSet` was just created. */
 export function deploymentStatus(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,

@@ -3,17 +3,17 @@ import type { Deployment, ReplicaSet } from 'course/kit';
 /** `web: 10 wanted, maxSurge 3, maxUnavailable 2` */
 export function describeDeployment({ metadata, spec = {} as never }: Deployment): string {
   const { type, rollingUpdate = {} } = spec.strategy ?? {};
-  const { maxSurge = 'absent', maxUnavailable = 'absent' } = rollingUpdate;
+  const { maxSurge = 'unset', maxUnavailable = 'unset' } = rollingUpdate;
   const limits =
     type === 'Recreate' ? type : `maxSurge ${maxSurge}, maxUnavailable ${maxUnavailable}`;
-  return `${metadata?.name ?? 'deployment'}: ${spec.replicas ?? 'absent'} wanted, ${limits}`;
+  return `${metadata?.name ?? 'deployment'}: ${spec.replicas ?? 'unset'} desired, ${limits}`;
 }
 
 /** `old: size 10, 9 available` */
 export function describeSet({ metadata, spec, status = {} as never }: ReplicaSet): string {
   const { replicas = 0, availableReplicas = 0, readyReplicas = availableReplicas } = status;
   const ready = readyReplicas === availableReplicas ? '' : `, ${readyReplicas} ready`;
-  const size = spec?.replicas ?? 'absent';
+  const size = spec?.replicas ?? 'unset';
   const counted = replicas === size ? '' : `, status.replicas ${replicas}`;
   return `${metadata?.name ?? 'no name'}: size ${size}, ${availableReplicas} available${ready}${counted}`;
 }

@@ -123,7 +123,7 @@ export class World {
       this.sync();
       if (this.cluster.writes.length === length) return;
     }
-    throw new Error('the controller does not come to rest: 20 syncs, and each wrote something');
+    throw new Error('the controller never converges: it wrote something in each of 20 syncs');
   }
 
   /** The ReplicaSet controller reports: all Pods that it should have, those of `broken` names never available. */

@@ -25,14 +25,14 @@ export interface WorkResult {
 }
 
 /**
- * A cache of all objects of a resource. It tells handlers what has changed.
+ * A cache of all objects of one resource. Notifies its handlers of every change.
  *
  * Upstream: client-go v0.32, tools/cache/delta_fifo.go (Replace), controller.go (processDeltas), shared_informer.go.
  */
 export class SharedInformer<T extends KubernetesObject = KubernetesObject> implements Informer<T> {
-  // Given, up to `hasSynced`. The reflector lists and watches, and calls your #fill, #apply and #replace.
+  // Provided, through `hasSynced`. The reflector lists and watches, and calls your #fill, #apply and #replace.
 
-  /** All objects, by their keys. */
+  /** All objects, by key. */
   readonly #cache = new Map<string, Stored<T>>();
   readonly #handlers: ResourceEventHandler<T>[] = [];
   readonly #reflector: Reflector<T>;
@@ -46,17 +46,17 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
     });
   }
 
-  /** Asks the apiserver for news. The controller manager calls this again and again. */
+  /** Checks the apiserver for changes. The controller manager calls this repeatedly. */
   poll(): void {
     this.#reflector.poll();
   }
 
-  /** The object in the cache, or undefined. `namespace` is '' for resources without. */
+  /** Returns the cached object, or undefined. `namespace` is '' for resources that aren't namespaced. */
   get(namespace: string, name: string): Stored<T> | undefined {
     return this.#cache.get(keyOf({ metadata: { namespace, name } }));
   }
 
-  /** All objects in the cache, or those of one namespace, in any order. */
+  /** Returns all cached objects, or those in one namespace, in any order. */
   list(namespace = ''): Stored<T>[] {
     const all = [...this.#cache.values()];
     return namespace === '' ? all : all.filter(({ metadata }) => metadata.namespace === namespace);
@@ -67,24 +67,24 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
     return this.#reflector.hasSynced();
   }
 
-  /** The first list: all objects that exist. The cache is still empty. */
+  /** Handles the first list, which has every object that exists. The cache is still empty. */
   #fill(objects: readonly Stored<T>[]): void {
     for (const object of objects) this.#store(object, true);
   }
 
-  /** From now on `handler` hears of every change; first, of everything in the cache. */
+  /** Notifies `handler` of everything in the cache, and then of every later change. */
   addEventHandler(handler: ResourceEventHandler<T>): void {
     for (const object of this.#cache.values()) handler.onAdd?.(object, true);
     this.#handlers.push(handler);
   }
 
-  /** The watch brought an event: ADDED, MODIFIED or DELETED. */
+  /** Handles a watch event: ADDED, MODIFIED or DELETED. */
   #apply(event: ObjectEvent<T>): void {
     if (event.type === 'DELETED') this.#remove(keyOf(event.object), event.object);
     else this.#store(event.object, false);
   }
 
-  /** Events were lost, so there is a new list: all objects that exist now. The cache still has the old ones. */
+  /** Handles a new list after events were lost. It has every object that exists now, and the cache is stale. */
   #replace(objects: readonly Stored<T>[]): void {
     const gone = new Map(this.#cache);
     for (const object of objects) {
@@ -94,7 +94,7 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
     for (const [key, lastKnown] of gone) this.#remove(key, { key, lastKnown });
   }
 
-  /** Whether it is an add or an update is decided by what we know, not by what the event is called. */
+  /** The cache, not the event type, determines whether this is an add or an update. */
   #store(object: Stored<T>, isInInitialList: boolean): void {
     const key = keyOf(object);
     const before = this.#cache.get(key);
@@ -111,14 +111,14 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
 }
 
 /**
- * Keys that wait, in order, and keys that a worker has. RateLimitingQueue, at the end of this file, uses it.
+ * Tracks the waiting keys, in order, and the keys that workers hold. Used by RateLimitingQueue at the end of this file.
  *
  * Upstream: client-go v0.32, util/workqueue/queue.go.
  */
 class KeyQueue implements PlainQueue {
-  /** Keys that can be taken, in order. */
+  /** Keys that are ready to be handed out, in order. */
   readonly #waiting: string[] = [];
-  /** Keys that must be looked at: those that wait, and those that were added while a worker has them. */
+  /** Keys that need a sync: those that are waiting, and those that were added while a worker held them. */
   readonly #dirty = new Set<string>();
   readonly #processing = new Set<string>();
 
@@ -146,7 +146,7 @@ class KeyQueue implements PlainQueue {
 }
 
 /**
- * Gives a handler that puts the key of each changed object into the queue, and does nothing else.
+ * Returns a handler that adds each changed object's key to the queue, and does nothing else.
  *
  * Upstream: client-go v0.32, tools/cache/controller.go, DeletionHandlingMetaNamespaceKeyFunc.
  */
@@ -159,7 +159,7 @@ export function enqueueKeys(queue: WorkQueue): ResourceEventHandler {
 }
 
 /**
- * Takes one key from the queue and calls the controller with it. Gives undefined if it took no key.
+ * Takes one key from the queue and has the controller sync it. Returns undefined if it didn't take a key.
  *
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, processNextWorkItem.
  */
@@ -184,14 +184,14 @@ export function processNextWorkItem(
   }
 }
 
-// Given, from here to the end.
+// Provided, from here to the end.
 
-/** How long, in milliseconds, a key waits that was added with rate limit `requeues` times before: 5, 10, 20 and so on. */
+/** The delay in milliseconds for a key that has already been rate-limited `requeues` times: 5, 10, 20 and so on. */
 export function backoffMs(requeues: number): number {
   return Math.min(5 * 2 ** requeues, 1_000_000);
 }
 
-/** Your KeyQueue, with the methods of the kit that add a key later. */
+/** Your KeyQueue, plus the kit's methods for adding a key after a delay. */
 export class RateLimitingQueue extends DelayingQueue {
   constructor(clock: Clock) {
     super(clock, new KeyQueue(), backoffMs);

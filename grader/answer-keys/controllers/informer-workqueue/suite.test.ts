@@ -22,17 +22,17 @@ describe('Watch', () => {
   checkWholeEvents();
   checkSharedObjects();
 });
-describe('A new list', () => {
+describe('Relisting', () => {
   checkNewList();
   checkWholeTombstones();
   checkLongList();
   checkAnyHistory();
 });
-describe('One at a time', () => {
+describe('Work queue', () => {
   checkQueue();
   checkAnyCalls();
 });
-describe('One item of work', () => {
+describe('Processing keys', () => {
   checkEnqueueKeys();
   checkWorkItem();
   checkStories();

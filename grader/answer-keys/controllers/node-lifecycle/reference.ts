@@ -17,7 +17,7 @@ import {
   withConditionTaints,
 } from 'course/kit';
 
-// Given: the other controller, which deletes Pods from nodes with a NoExecute taint, and what both decide by.
+// Provided: the controller that deletes Pods from nodes with a NoExecute taint, and the helpers that both controllers use.
 export {
   defaultTolerations,
   evictionDelayMs,
@@ -27,38 +27,38 @@ export {
   withConditionTaints,
 } from 'course/kit';
 
-/** What you remember of a node from one look to the next. */
+/** What you remember about a node between observations. */
 export interface Sighting {
-  /** When you noticed its last heartbeat, by your own clock, in milliseconds. */
+  /** When you noticed its last heartbeat, in milliseconds on your own clock. */
   readonly at: number;
-  /** Its condition `Ready`. */
+  /** Its `Ready` condition. */
   readonly ready?: NodeCondition | undefined;
-  /** The latest `renewTime` of its Leases, by the clock of the node. */
+  /** The latest `renewTime` seen in its Lease, on the node's clock. */
   readonly renewTime?: string | undefined;
 }
 
-/** How bad it is in a zone. */
+/** How badly a zone is disrupted. */
 export type ZoneState = 'Normal' | 'PartialDisruption' | 'FullDisruption';
 
-/** Given: the condition `Ready` of a node. */
+/** Provided: returns a node's `Ready` condition. */
 function readyOf(node: Node): NodeCondition | undefined {
   return node.status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
-/** Given: the later one of two times that the API writes. Each of them can be missing. */
+/** Provided: returns the later of two API timestamps. Either one may be missing. */
 function laterTime(before: string | undefined, after: string | undefined): string | undefined {
   if (!before || !after) return before || after;
   return parseTime(after) > parseTime(before) ? after : before;
 }
 
-/** Given: the key of a node's zone, '' without labels. */
+/** Provided: returns the key of a node's zone, or '' if it has no topology labels. */
 function zoneOf({ metadata }: Node): string {
   const region = metadata?.labels?.['topology.kubernetes.io/region'] ?? '';
   const zone = metadata?.labels?.['topology.kubernetes.io/zone'] ?? '';
   return region || zone ? `${region}/${zone}` : '';
 }
 
-/** Given: by zone, the status of `Ready` of each node that counts. Nodes with the label `exclude-disruption` do not count. */
+/** Provided: returns each node's `Ready` status, grouped by zone. Skips nodes with the `exclude-disruption` label. */
 function readyByZone(nodes: readonly Node[]): Map<string, (string | undefined)[]> {
   const zones = new Map<string, (string | undefined)[]>();
   for (const node of nodes) {
@@ -71,7 +71,7 @@ function readyByZone(nodes: readonly Node[]): Map<string, (string | undefined)[]
 }
 
 /**
- * What you know of a node after this look at it and at its Lease.
+ * Returns what you know about a node after observing it and its Lease.
  *
  * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
  */
@@ -84,7 +84,7 @@ export function observe(
   const ready = readyOf(node);
   const renewTime = laterTime(seen?.renewTime, lease?.spec?.renewTime);
   const first = ready ? now : parseTime(node.metadata!.creationTimestamp!);
-  // Only that a stamp has changed matters. What it says is of a clock that we do not know.
+  // All that matters is whether a timestamp changed. Its value comes from a clock that we can't trust.
   const posted = seen && seen.ready?.lastHeartbeatTime !== ready?.lastHeartbeatTime;
   const renewed = renewTime !== seen?.renewTime;
   return { at: posted || renewed ? now : (seen?.at ?? first), ready, renewTime };
@@ -96,7 +96,7 @@ export function isSilent(node: Node, sighting: Sighting, now: number): boolean {
 }
 
 /**
- * How bad it is in a zone, by the status of `Ready` of each of its nodes, undefined for a node without that condition.
+ * Returns a zone's state, given the `Ready` status of each of its nodes (undefined for a node without that condition).
  *
  * Upstream: node_lifecycle_controller.go, ComputeZoneState.
  */
@@ -106,13 +106,13 @@ export function zoneState(statuses: readonly (string | undefined)[]): ZoneState 
   return notReady > 2 && notReady / statuses.length >= 0.55 ? 'PartialDisruption' : 'Normal';
 }
 
-/** Is there no ready node in any zone? Then the fault is probably ours. You need this in steps 2 and 4. */
+/** True if no zone has a ready node, so the problem is probably on our side. You need this in steps 2 and 4. */
 function isCutOff(nodes: readonly Node[]): boolean {
   return zoneState([...readyByZone(nodes).values()].flat()) === 'FullDisruption';
 }
 
 /**
- * How many nodes a second can get an eviction taint, by zone.
+ * Returns how many nodes per second can get an eviction taint, by zone.
  *
  * Upstream: node_lifecycle_controller.go, handleDisruption, setLimiterInZone, ReducedQPSFunc.
  */
@@ -128,7 +128,7 @@ function rateOf(statuses: readonly (string | undefined)[]): number {
 }
 
 /**
- * The names of nodes that wait for their eviction taint. One of them gets its turn every 1/rate seconds.
+ * The names of nodes waiting for their eviction taint. One gets its turn every 1/rate seconds.
  *
  * Upstream: pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go, with a token bucket of burst 1.
  */
@@ -145,15 +145,15 @@ export class TaintQueue {
     this.#names.delete(name);
   }
 
-  /** 0 or more nodes a second. */
+  /** Sets the rate in nodes per second, which is 0 or more. */
   setRate(perSecond: number, now: number): void {
     if (perSecond === this.#rate) return;
     this.#rate = perSecond;
-    // A turn that has begun stays, unless there are no turns any more. The rest of a wait does not: it was of another rate.
+    // Keep a turn that has started, unless the new rate is 0. Restart an unfinished wait, since it was based on the old rate.
     if (perSecond === 0 || now < this.#turnAt) this.#turnAt = now + 1000 / perSecond;
   }
 
-  /** Takes out the next name, undefined if there is none or if it is too early. */
+  /** Removes and returns the next name. Returns undefined if there is none or it's too early. */
   next(now: number): string | undefined {
     const [name] = this.#names;
     if (name === undefined || now < this.#turnAt) return undefined;
@@ -168,18 +168,18 @@ export interface NodeLifecycleParts {
   readonly nodes: Informer<Node>;
   readonly leases: Informer<Lease>;
   readonly pods: Informer<Pod>;
-  /** Names of nodes. Whoever runs the controller takes them out. */
+  /** Node names. The code that runs the controller takes them off the queue. */
   readonly queue: WorkQueue;
   readonly clock: Clock;
 }
 
-/** Watches over the nodes: which of them are silent, and which taints they should have. */
+/** Monitors the nodes, deciding which are silent and which taints they should have. */
 export class NodeLifecycleController implements Controller {
   readonly #parts: NodeLifecycleParts;
   readonly #writer: NodeWriter;
-  /** By uid, because a new node can have the name of an old one. */
+  /** Keyed by uid, because a new node can reuse an old one's name. */
   #known = new Map<string, { readonly name: string; readonly sighting: Sighting }>();
-  /** By zone: the nodes that wait for their eviction taint. */
+  /** The nodes waiting for their eviction taint, by zone. */
   readonly #queues = new Map<string, TaintQueue>();
 
   /** Decides which nodes wait for an eviction taint, and which get or lose one now. */
@@ -195,7 +195,7 @@ export class NodeLifecycleController implements Controller {
     }
   }
 
-  /** Should the node have an eviction taint? Then it has one already, or it waits for its turn. */
+  /** A node that should have an eviction taint either has one already or waits for its turn. */
   #judge(node: Stored<Node>, cutOff: boolean): void {
     const ready = readyOf(node)?.status;
     const healthy = cutOff || ready === 'True';
@@ -206,7 +206,7 @@ export class NodeLifecycleController implements Controller {
     else if (tainted) this.#writer.giveEvictionTaint(node);
   }
 
-  // Given: the rest of the class.
+  // Provided: the rest of the class.
 
   constructor(parts: NodeLifecycleParts) {
     this.#parts = parts;
@@ -218,14 +218,14 @@ export class NodeLifecycleController implements Controller {
     });
   }
 
-  /** Brings the NoSchedule taints of a node in line with its conditions. */
+  /** Updates a node's NoSchedule taints to match its conditions. */
   sync(name: string): SyncResult {
     const node = this.#parts.nodes.get('', name);
     if (node) this.#writer.setTaints(node, withConditionTaints(node));
     return undefined;
   }
 
-  /** Is called every 5 seconds or so. */
+  /** Called about every 5 seconds. */
   monitor(): void {
     const now = this.#parts.clock.now();
     const nodes = this.#lookAtNodes(now);
@@ -233,7 +233,7 @@ export class NodeLifecycleController implements Controller {
     this.#updateEvictionTaints(nodes, now);
   }
 
-  /** All nodes, the silent ones with `Ready` Unknown. If the apiserver refuses to write that, the node is left out this time. */
+  /** Returns all nodes, setting `Ready` to Unknown on silent ones. If the apiserver rejects that write, the node is skipped this time. */
   #lookAtNodes(now: number): Stored<Node>[] {
     const before = this.#known;
     this.#known = new Map();
@@ -248,14 +248,14 @@ export class NodeLifecycleController implements Controller {
     return nodes;
   }
 
-  /** The queue of a zone. It is kept from call to call. */
+  /** Returns a zone's queue, which persists between calls. */
   #queueOf(zone: string): TaintQueue {
     const queue = this.#queues.get(zone) ?? new TaintQueue();
     this.#queues.set(zone, queue);
     return queue;
   }
 
-  /** Takes a node out of the queue that it waits in. It does not matter if it waits in none. */
+  /** Removes a node from whichever queue it's waiting in, if any. */
   #stopWaiting(name: string): void {
     for (const queue of this.#queues.values()) queue.remove(name);
   }

@@ -12,7 +12,7 @@ describe('Heartbeats', () => {
   silence();
 });
 describe('Zones', zones);
-describe('Rate', rate);
+describe('Rate limiting', rate);
 describe('NoExecute taints', () => {
   evictionTaints();
   turns();

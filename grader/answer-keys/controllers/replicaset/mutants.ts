@@ -6,107 +6,115 @@ export const mutants: Mutant[] = [
     name: 'a-terminating-pod-counts',
     find: '!hasEnded && !pod.metadata?.deletionTimestamp',
     replace: '!hasEnded',
-    fails: ['Which Pods count > one that is being deleted does not, whatever its phase (rule 1)'],
+    fails: [
+      'Active Pods > treats a Pod that is being deleted as inactive, whatever its phase (rule 1)',
+    ],
   },
   {
     name: 'a-failed-pod-counts',
     find: " || pod.status?.phase === 'Failed'",
     replace: '',
-    fails: ['Which Pods count > those that have ended do not, all others do (rule 1)'],
+    fails: ['Active Pods > treats finished Pods as inactive and all others as active (rule 1)'],
   },
   {
     name: 'only-running-pods-count',
     find: "pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'",
     replace: "pod.status?.phase !== 'Running'",
-    fails: ['Which Pods count > those that have ended do not, all others do (rule 1)'],
+    fails: ['Active Pods > treats finished Pods as inactive and all others as active (rule 1)'],
   },
   {
     name: 'claims-pods-that-have-ended',
     find: "  if (!isActive(pod)) return 'leave';\n",
     replace: '',
-    fails: ['Claiming > a Pod that is not active is left alone (rule 2)'],
+    fails: ['Claiming > leaves an inactive Pod alone (rule 2)'],
   },
   {
     name: 'steals-pods-of-other-controllers',
     find: "if (owner.uid !== replicaSet.metadata.uid) return 'leave';",
     replace: "if (owner.uid !== replicaSet.metadata.uid) return isSelected ? 'adopt' : 'leave';",
-    fails: ['Claiming > a Pod that another one controls is left alone, matching or not (rule 2)'],
+    fails: [
+      'Claiming > leaves a Pod with another controller alone, whether or not it matches (rule 2)',
+    ],
   },
   {
     name: 'knows-owners-by-name',
     find: 'owner.uid !== replicaSet.metadata.uid',
     replace: 'owner.name !== replicaSet.metadata.name',
-    fails: ['Claiming > the uid says who controls it, not the name (rule 2)'],
+    fails: ['Claiming > identifies the controller by uid, not by name (rule 2)'],
   },
   {
     name: 'the-first-owner-is-the-controller',
     find: 'const owner = controllerOf(pod);',
     replace: 'const owner = pod.metadata.ownerReferences?.[0];',
-    fails: ['Claiming > the first of several owners need not be the controller (rules 2 and 4)'],
+    fails: [
+      "Claiming > doesn't assume that the first of several owners is the controller (rules 2 and 4)",
+    ],
   },
   {
     name: 'the-template-selects',
     find: 'replicaSet.spec?.selector,',
     replace: '{ matchLabels: replicaSet.spec?.template?.metadata?.labels ?? {} },',
-    fails: ['Claiming > the selector decides, not the labels of the template (rule 3)'],
+    fails: ["Claiming > matches Pods by the selector, not by the template's labels (rule 3)"],
   },
   {
     name: 'counts-orphans-without-adopting',
     find: "isSelected ? 'adopt' : 'leave'",
     replace: "isSelected ? 'count' : 'leave'",
-    fails: ['Claiming > an orphan that matches is adopted and counts at once (rule 4)'],
+    fails: ['Claiming > adopts a matching orphan and counts it immediately (rule 4)'],
   },
   {
     name: 'never-lets-go',
     find: "isSelected ? 'count' : 'release'",
     replace: "isSelected ? 'count' : 'leave'",
     fails: [
-      'Claiming > a Pod of its own that no longer matches is let go and does not count (rule 3)',
+      'Claiming > releases and stops counting its own Pod when it no longer matches (rule 3)',
     ],
   },
   {
     name: 'absent-replicas-are-none',
     find: 'spec?.replicas ?? 1',
     replace: 'spec?.replicas ?? 0',
-    fails: ['Creating > without replicas it wants 1, with 0 none (rule 5)'],
+    fails: ["Creating > defaults replicas to 1, and creates nothing when it's 0 (rule 5)"],
   },
   {
     name: 'zero-replicas-are-one',
     find: 'spec?.replicas ?? 1',
     replace: 'spec?.replicas || 1',
-    fails: ['Creating > without replicas it wants 1, with 0 none (rule 5)'],
+    fails: ["Creating > defaults replicas to 1, and creates nothing when it's 0 (rule 5)"],
   },
   {
     name: 'believes-the-old-status',
     find: '(replicaSet.spec?.replicas ?? 1) - pods.length',
     replace: '(replicaSet.spec?.replicas ?? 1) - (replicaSet.status?.replicas ?? pods.length)',
-    fails: ['Creating > only Pods that count are there, whatever the old status says (rule 5)'],
+    fails: ['Creating > counts the actual Pods, whatever the stale status says (rule 5)'],
   },
   {
     name: 'creates-all-at-once-however-many',
     find: 'Math.min(missing, burstReplicas)',
     replace: 'missing',
-    fails: ['Creating > at most burstReplicas in one sync (rule 6)'],
+    fails: ['Creating > creates at most burstReplicas Pods per sync (rule 6)'],
   },
   {
     name: 'deletes-all-at-once-however-many',
     find: 'Math.min(-missing, burstReplicas)',
     replace: '-missing',
-    fails: ['Deleting > at most burstReplicas in one sync (rule 6)'],
+    fails: ['Deleting > deletes at most burstReplicas Pods per sync (rule 6)'],
   },
   {
     name: 'swallows-the-failure',
     find: '    for (let i = created; i < count; i++) expectations.creationObserved(key);\n    return error;',
     replace:
       '    for (let i = created; i < count; i++) expectations.creationObserved(key);\n    return undefined;',
-    fails: ['Creating > a refusal goes into the status, and sync throws it (rule 7)'],
+    fails: [
+      'Creating > reports a rejected request in the status, and sync throws the error (rule 7)',
+    ],
   },
   {
     name: 'creates-what-the-cache-has-not-yet-seen',
     find: 'const mayAct = expectations.satisfied(key);',
     replace: 'const mayAct = true;',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
+      "Expectations > doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)",
     ],
   },
   {
@@ -115,21 +123,21 @@ export const mutants: Mutant[] = [
     replace:
       '    const pods = this.#control.claim(replicaSet, claimOf);\n    const mayAct = expectations.satisfied(key);\n',
     fails: [
-      'Creating once > asks before it lists: what arrives while it claims is not in its list (rule 8)',
+      "Expectations > checks expectations before listing, since a Pod that arrives during claiming isn't listed (rule 8)",
     ],
   },
   {
     name: 'does-nothing-at-all-while-it-waits',
     find: 'const mayAct = expectations.satisfied(key);',
     replace: 'const mayAct = expectations.satisfied(key);\n    if (!mayAct) return undefined;',
-    fails: ['Creating once > while it waits it still claims Pods and writes the status (rule 8)'],
+    fails: ['Expectations > still claims Pods and writes the status while waiting (rule 8)'],
   },
   {
     name: 'does-not-expect-creations',
     find: '    expectations.expectCreations(key, count);\n',
     replace: '',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
+      "Expectations > doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)",
     ],
   },
   {
@@ -137,7 +145,7 @@ export const mutants: Mutant[] = [
     find: 'expectations.expectCreations(key, count);',
     replace:
       'expectations.expectCreations(key, (replicaSet.spec?.replicas ?? 1) - this.#given.pods.list().length);',
-    fails: ['Creating once > expects only those that it creates in this sync (rules 6 and 9)'],
+    fails: ['Expectations > expects only the Pods that it creates in this sync (rules 6 and 9)'],
   },
   {
     name: 'expects-creations-too-late',
@@ -145,27 +153,27 @@ export const mutants: Mutant[] = [
     replace:
       '    const { created, error } = this.#control.create(replicaSet, count);\n    expectations.expectCreations(key, count);\n',
     fails: [
-      'Creating once > expects before it creates: the watch may be faster than the answer (rule 9)',
+      'Expectations > sets the expectation before creating, since the watch may beat the response (rule 9)',
     ],
   },
   {
     name: 'waits-for-pods-that-were-refused',
     find: '    for (let i = created; i < count; i++) expectations.creationObserved(key);\n',
     replace: '',
-    fails: ['Creating once > what was refused or never tried is not waited for (rule 10)'],
+    fails: ['Expectations > stops expecting Pods that were rejected or never requested (rule 10)'],
   },
   {
     name: 'takes-back-one-creation-only',
     find: 'for (let i = created; i < count; i++) expectations',
     replace: 'if (created < count) expectations',
-    fails: ['Creating once > what was refused or never tried is not waited for (rule 10)'],
+    fails: ['Expectations > stops expecting Pods that were rejected or never requested (rule 10)'],
   },
   {
     name: 'takes-back-what-was-created',
     find: 'let i = created; i < count',
     replace: 'let i = 0; i < count',
     fails: [
-      'Creating once > does not create again what the cache has not yet seen (rules 8 to 10)',
+      "Expectations > doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)",
     ],
   },
   {
@@ -173,81 +181,83 @@ export const mutants: Mutant[] = [
     find: 'return Boolean(spec?.nodeName);',
     replace: 'return spec?.nodeName !== undefined;',
     fails: [
-      'Who goes first > one without a node before one with a node, though it is ready (rule 11)',
+      "Deletion order > deletes a Pod without a node before one with a node, even if it's ready (rule 11)",
     ],
   },
   {
     name: 'nodes-are-compared-by-name',
     find: 'Number(hasNode(a)) - Number(hasNode(b))',
     replace: "(a.spec?.nodeName ?? '').localeCompare(b.spec?.nodeName ?? '')",
-    fails: ['Who goes first > two on different nodes are not told apart by that (rule 11)'],
+    fails: ["Deletion order > doesn't rank Pods by which node they're on (rule 11)"],
   },
   {
     name: 'readiness-counts-before-the-phase',
     find: '    phaseRank(a) - phaseRank(b) ||\n    Number(isPodReady(a)) - Number(isPodReady(b)) ||',
     replace:
       '    Number(isPodReady(a)) - Number(isPodReady(b)) ||\n    phaseRank(a) - phaseRank(b) ||',
-    fails: ['Who goes first > the phase counts before readiness (rule 11)'],
+    fails: ['Deletion order > compares the phase before readiness (rule 11)'],
   },
   {
     name: 'the-cost-counts-before-readiness',
     find: '    Number(isPodReady(a)) - Number(isPodReady(b)) ||\n    comparePodWorth(a, b, others, now);',
     replace:
       '    comparePodWorth(a, b, others, now) ||\n    Number(isPodReady(a)) - Number(isPodReady(b));',
-    fails: ['Who goes first > readiness counts before what comparePodWorth says (rule 11)'],
+    fails: ['Deletion order > compares readiness before calling comparePodWorth (rule 11)'],
   },
   {
     name: 'the-dearest-goes-first',
     find: 'comparePodWorth(a, b, others, now)',
     replace: 'comparePodWorth(b, a, others, now)',
     fails: [
-      'Who goes first > between equals comparePodWorth decides: by the cost, the crowd on the node, the age (rule 11)',
+      'Deletion order > breaks ties with comparePodWorth: deletion cost, node crowding and age (rule 11)',
     ],
   },
   {
     name: 'neighbours-that-have-ended-count',
     find: 'related.filter(isActive)',
     replace: 'related',
-    fails: ['Who goes first > only active Pods crowd a node (rule 11)'],
+    fails: ["Deletion order > counts only active Pods toward a node's crowding (rule 11)"],
   },
   {
     name: 'neighbours-are-counted-among-the-pods-themselves',
     find: 'related.filter(isActive)',
     replace: 'pods.filter(isActive)',
     fails: [
-      'Who goes first > between equals comparePodWorth decides: by the cost, the crowd on the node, the age (rule 11)',
+      'Deletion order > breaks ties with comparePodWorth: deletion cost, node crowding and age (rule 11)',
     ],
   },
   {
     name: 'the-list-is-sorted-in-place',
     find: 'pods.toSorted(first)',
     replace: '(pods as T[]).sort(first)',
-    fails: ['Who goes first > changes nothing that it is given (rule 12)'],
+    fails: ["Deletion order > doesn't modify its arguments (rule 12)"],
   },
   {
     name: 'deletes-those-that-come-first',
     find: 'podsToDelete(pods, this.#control.related(replicaSet), count, clock.now())',
     replace: 'pods.slice(0, count)',
-    fails: ['Deleting > deletes what is too much, in the order of podsToDelete (rule 13)'],
+    fails: ['Deleting > deletes the surplus Pods, in the order of podsToDelete (rule 13)'],
   },
   {
     name: 'sisters-do-not-count',
     find: 'this.#control.related(replicaSet)',
     replace: 'pods',
-    fails: ['Deleting > Pods of the same Deployment crowd a node, too (rule 13)'],
+    fails: [
+      "Deleting > includes the same Deployment's other Pods when judging how crowded a node is (rule 13)",
+    ],
   },
   {
     name: 'counts-ages-by-another-clock',
     find: 'count, clock.now())',
     replace: 'count, Date.now())',
-    fails: ['Deleting > how long a Pod has been ready is counted by the clock (rule 13)'],
+    fails: ['Deleting > uses the clock to tell how long a Pod has been ready (rule 13)'],
   },
   {
     name: 'does-not-expect-deletions',
     find: '    expectations.expectDeletions(key, victims.map(keyOf));\n',
     replace: '',
     fails: [
-      'Deleting > does not delete others while the first deletions are on their way (rules 8 and 14)',
+      "Deleting > doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)",
     ],
   },
   {
@@ -255,7 +265,7 @@ export const mutants: Mutant[] = [
     find: 'victims.map(keyOf)',
     replace: 'victims.map(({ metadata }) => metadata.name)',
     fails: [
-      'Deleting > does not delete others while the first deletions are on their way (rules 8 and 14)',
+      "Deleting > doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)",
     ],
   },
   {
@@ -263,8 +273,8 @@ export const mutants: Mutant[] = [
     find: '    for (const pod of refused) expectations.deletionObserved(key, keyOf(pod));\n',
     replace: '',
     fails: [
-      'Deleting > a refusal is thrown, and its Pod is not waited for (rules 7 and 14)',
-      'Deleting > a Pod that is gone already is not waited for, and is no error (rule 14)',
+      'Deleting > throws when a deletion is rejected, and stops expecting that Pod (rules 7 and 14)',
+      "Deleting > doesn't wait or fail when a Pod is already gone (rule 14)",
     ],
   },
   {
@@ -272,26 +282,32 @@ export const mutants: Mutant[] = [
     find: 'for (const pod of refused)',
     replace: 'for (const pod of victims)',
     fails: [
-      'Deleting > does not delete others while the first deletions are on their way (rules 8 and 14)',
+      "Deleting > doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)",
     ],
   },
   {
     name: 'new-pods-are-not-seen',
     find: '    this.#given.expectations.creationObserved(key);\n',
     replace: '',
-    fails: ['Waking up > a new Pod: one less is expected, and a sync is due (rule 15)'],
+    fails: [
+      'Event handlers > fulfills one expected creation and queues a sync when a Pod appears (rule 15)',
+    ],
   },
   {
     name: 'sleeps-when-a-pod-is-gone',
     find: '    this.#given.expectations.deletionObserved(key, podKey);\n    this.#given.queue.add(key);\n',
     replace: '    this.#given.expectations.deletionObserved(key, podKey);\n',
-    fails: ['Waking up > a deleted Pod: it is no longer expected, and a sync is due (rule 16)'],
+    fails: [
+      'Event handlers > fulfills the expected deletion and queues a sync when a Pod is deleted (rule 16)',
+    ],
   },
   {
     name: 'one-deletion-ends-all-waiting',
     find: 'this.#given.expectations.deletionObserved(key, podKey);',
     replace: 'this.#given.expectations.forget(key);',
-    fails: ['Waking up > a deleted Pod: it is no longer expected, and a sync is due (rule 16)'],
+    fails: [
+      'Event handlers > fulfills the expected deletion and queues a sync when a Pod is deleted (rule 16)',
+    ],
   },
   {
     name: 'expects-no-creations',
@@ -323,27 +339,27 @@ export const mutants: Mutant[] = [
     replace: `const owners = pod.metadata.ownerReferences;
   const owner =
     owners?.find((each) => each.uid === replicaSet.metadata.uid) ?? controllerOf(pod);`,
-    fails: ['Claiming > only the uid of the controller says whose it is (rule 2)'],
+    fails: ["Claiming > determines ownership only by the controller's uid (rule 2)"],
   },
   {
     name: 'a-condition-that-says-false-is-ready',
     find: 'Number(isPodReady(a)) - Number(isPodReady(b))',
     replace:
       "Number(a.status?.conditions?.some(({ type }) => type === 'Ready')) -\n      Number(b.status?.conditions?.some(({ type }) => type === 'Ready'))",
-    fails: ['Who goes first > readiness counts before what comparePodWorth says (rule 11)'],
+    fails: ['Deletion order > compares readiness before calling comparePodWorth (rule 11)'],
   },
   {
     name: 'takes-the-first-condition-for-ready',
     find: 'Number(isPodReady(a)) - Number(isPodReady(b))',
     replace:
       "Number(a.status?.conditions?.[0]?.status === 'True') -\n      Number(b.status?.conditions?.[0]?.status === 'True')",
-    fails: ['Who goes first > readiness counts before what comparePodWorth says (rule 11)'],
+    fails: ['Deletion order > compares readiness before calling comparePodWorth (rule 11)'],
   },
   {
     name: 'chooses-from-ten-pods',
     find: 'pods.toSorted(first)',
     replace: 'pods.slice(0, 10).toSorted(first)',
-    fails: ['Who goes first > looks at all Pods, however many there are (rule 12)'],
+    fails: ['Deletion order > considers every Pod, however many there are (rule 12)'],
   },
   {
     name: 'a-full-quota-is-no-error',
@@ -351,13 +367,13 @@ export const mutants: Mutant[] = [
     return error;`,
     replace: `for (let i = created; i < count; i++) expectations.creationObserved(key);
     return error?.code === 403 ? undefined : error;`,
-    fails: ['Creating > sync throws every refusal, also that of a quota (rule 7)'],
+    fails: ['Creating > makes sync throw on every rejection, including an exceeded quota (rule 7)'],
   },
   {
     name: 'gives-up-only-one-refused-deletion',
     find: 'for (const pod of refused) expectations',
     replace: 'for (const pod of refused.slice(0, 1)) expectations',
-    fails: ['Deleting > none that is refused is waited for, in any namespace (rule 14)'],
+    fails: ['Deleting > stops expecting every rejected deletion, in any namespace (rule 14)'],
   },
   {
     name: 'expects-all-that-is-too-much',
@@ -366,7 +382,7 @@ export const mutants: Mutant[] = [
     const surplus = podsToDelete(pods, this.#control.related(replicaSet), -missing, clock.now());
     expectations.expectDeletions(key, surplus.map(keyOf));`,
     fails: [
-      'Deleting > waits only for what it deletes now, though the watch may be faster (rules 6 and 14)',
+      "Deleting > expects only this sync's deletions, even if the watch beats the response (rules 6 and 14)",
     ],
   },
   {
@@ -374,7 +390,7 @@ export const mutants: Mutant[] = [
     find: 'for (let i = created; i < count; i++) expectations.creationObserved(key);',
     replace: 'if (error) expectations.expectCreations(key, created);',
     fails: [
-      'Creating once > what was observed before its answer is not waited for after a refusal (rules 9 and 10)',
+      "Expectations > doesn't wait, after a rejection, for Pods that were observed before the response (rules 9 and 10)",
     ],
   },
   {
@@ -383,7 +399,7 @@ export const mutants: Mutant[] = [
     replace: `const deleted = victims.filter((pod) => !refused.includes(pod));
     if (refused.length > 0) expectations.expectDeletions(key, deleted.map(keyOf));`,
     fails: [
-      'Deleting > waits only for what it deletes now, though the watch may be faster (rules 6 and 14)',
+      "Deleting > expects only this sync's deletions, even if the watch beats the response (rules 6 and 14)",
     ],
   },
   {
@@ -392,7 +408,7 @@ export const mutants: Mutant[] = [
     replace:
       'Math.min(Math.max(-missing, pods.filter((pod) => !hasNode(pod)).length), burstReplicas)',
     fails: [
-      'Deleting > deletes no more than what is too much, though others have not started either (rule 13)',
+      "Deleting > deletes only the surplus, even if other Pods haven't started either (rule 13)",
     ],
   },
   {
@@ -402,25 +418,27 @@ export const mutants: Mutant[] = [
     replace: `  constructor(given: ReplicaSetDependencies) {
     const started = given.clock.now();
     this.#given = { ...given, clock: { now: () => started } };`,
-    fails: ['Deleting > how long a Pod has been ready is counted by the clock (rule 13)'],
+    fails: ['Deleting > uses the clock to tell how long a Pod has been ready (rule 13)'],
   },
   {
     name: 'a-replicaset-that-is-deleted-has-no-pods',
     find: "if (!isActive(pod)) return 'leave';",
     replace: "if (!isActive(pod) || replicaSet.metadata.deletionTimestamp) return 'leave';",
-    fails: ['Claiming > its own Pods count also while it is being deleted (rule 3)'],
+    fails: ['Claiming > counts its own Pods even while the ReplicaSet is being deleted (rule 3)'],
   },
   {
     name: 'ignores-the-expressions-of-a-selector',
     find: 'matchesLabelSelector(replicaSet.spec?.selector,',
     replace: `matchesLabelSelector(
     replicaSet.spec?.selector && { matchLabels: replicaSet.spec.selector.matchLabels ?? {} },`,
-    fails: ['Claiming > all of the selector decides, also matchExpressions (rules 3 and 4)'],
+    fails: ['Claiming > applies the whole selector, including matchExpressions (rules 3 and 4)'],
   },
   {
     name: 'a-pod-without-a-phase-goes-before-a-pending-one',
     find: "return status?.phase === 'Unknown' ? 1 : 0;",
     replace: "return status?.phase === 'Unknown' ? 1 : status?.phase ? 0 : -1;",
-    fails: ['Who goes first > an empty node is like none, and no phase is like Pending (rule 11)'],
+    fails: [
+      'Deletion order > treats an empty nodeName as no node, and no phase as Pending (rule 11)',
+    ],
   },
 ];

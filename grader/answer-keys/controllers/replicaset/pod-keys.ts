@@ -7,8 +7,8 @@ interface Use {
 }
 
 const deeds = {
-  expectDeletions: 'expect the deletion of',
-  deletionObserved: 'call deletionObserved for',
+  expectDeletions: 'expected the deletion of',
+  deletionObserved: 'called deletionObserved for',
 } as const;
 
 /** Notes by which keys a controller names Pods to its expectations. */

@@ -22,10 +22,10 @@ import {
   type WorkQueue,
 } from 'course/kit';
 
-// Given: `PodControl` works with these parts of a ReplicaSet's controller. You do not need them here.
+// Provided: helpers that `PodControl` uses. You don't need them here.
 export { replicaSetOf, replicaSetStatus as statusOf, type Started, slowStart } from 'course/kit';
 
-/** What the controller is given. */
+/** The controller's dependencies. */
 export interface ReplicaSetDependencies {
   readonly client: Client;
   readonly replicaSets: Informer<ReplicaSet>;
@@ -34,12 +34,12 @@ export interface ReplicaSetDependencies {
   readonly expectations: Expectations;
   readonly clock: Clock;
   readonly events: EventRecorder;
-  /** At most so many Pods are created, or deleted, in one sync. The real one is given 500. */
+  /** The maximum number of Pods to create or delete in one sync. The real controller uses 500. */
   readonly burstReplicas: number;
 }
 
 /**
- * Whether a Pod counts at all: one that has ended or is being deleted does not.
+ * Whether a Pod counts as a replica. One that has finished or is being deleted doesn't.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
  */
@@ -49,7 +49,7 @@ export function isActive(pod: Pod): boolean {
 }
 
 /**
- * What the ReplicaSet does with a Pod of its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
+ * What the ReplicaSet does with a Pod in its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
  */
@@ -58,14 +58,14 @@ function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
   const isSelected = matchesLabelSelector(replicaSet.spec?.selector, pod.metadata.labels);
   if (!isActive(pod)) return 'leave';
   if (!owner) return isSelected ? 'adopt' : 'leave';
-  // By the uid: a ReplicaSet that was deleted and made anew has the same name.
+  // Compare uids, because a ReplicaSet that was deleted and recreated has the same name.
   if (owner.uid !== replicaSet.metadata.uid) return 'leave';
   return isSelected ? 'count' : 'release';
 }
 
 /**
- * The `count` Pods to delete, the first to go first; all of them when there are not more. `related` are the Pods that
- * share their nodes' load with these, `now` is in milliseconds.
+ * Returns the first `count` Pods in deletion order, or all of them if there are fewer. `related` holds the Pods that
+ * count toward how crowded a node is. `now` is in milliseconds.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
  * pkg/controller/replicaset/replica_set.go, getPodsToDelete.
@@ -77,7 +77,7 @@ export function podsToDelete<T extends Pod>(
   now: number,
 ): T[] {
   const others = related.filter(isActive);
-  // Each question decides only where all before it had the same answer for both.
+  // Each criterion only breaks ties in the ones before it.
   const first = (a: T, b: T) =>
     Number(hasNode(a)) - Number(hasNode(b)) ||
     phaseRank(a) - phaseRank(b) ||
@@ -90,23 +90,23 @@ function hasNode({ spec }: Pod): boolean {
   return Boolean(spec?.nodeName);
 }
 
-/** `Pending`, or none, is 0. */
+/** `Pending`, or no phase, ranks 0. */
 function phaseRank({ status }: Pod): number {
   if (status?.phase === 'Running') return 2;
   return status?.phase === 'Unknown' ? 1 : 0;
 }
 
 /**
- * Keeps as many Pods of each ReplicaSet as it asks for.
+ * Keeps each ReplicaSet at its desired number of Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
  */
 export class ReplicaSetController implements Controller {
   readonly #given: ReplicaSetDependencies;
-  /** Given: sends the requests to the apiserver, and decides nothing. */
+  /** Provided: sends requests to the apiserver, but makes no decisions. */
   readonly #control: PodControl;
 
-  /** Given: hears of all changes in the caches. Those of a ReplicaSet's own Pods go to the last two methods below. */
+  /** Provided: subscribes to the caches. Changes to a ReplicaSet's own Pods go to the last two methods below. */
   constructor(given: ReplicaSetDependencies) {
     this.#given = given;
     this.#control = new PodControl(given);
@@ -116,7 +116,7 @@ export class ReplicaSetController implements Controller {
     });
   }
 
-  /** Given, but for one question: brings the ReplicaSet with this key (`default/web`) closer to what it asks for. */
+  /** Provided, except for one check: moves the ReplicaSet with this key (`default/web`) toward its desired state. */
   sync(key: string): SyncResult {
     const { replicaSets, expectations } = this.#given;
     const { namespace, name } = splitKey(key);
@@ -125,16 +125,16 @@ export class ReplicaSetController implements Controller {
       expectations.forget(key);
       return undefined;
     }
-    // Asked before the Pods are listed: one that arrives in between is missing in the list, yet would count as seen.
+    // Check before listing the Pods. One that arrived in between would count as observed but be missing from the list.
     const mayAct = expectations.satisfied(key);
     const pods = this.#control.claim(replicaSet, claimOf);
-    // The Pods of a ReplicaSet that is being deleted are the garbage collector's business.
+    // If the ReplicaSet is being deleted, leave its Pods to the garbage collector.
     const isDue = mayAct && !replicaSet.metadata.deletionTimestamp;
     const failure = isDue ? this.#adjust(key, replicaSet, pods) : undefined;
     return this.#control.report(replicaSet, pods, failure);
   }
 
-  /** Creates the Pods that are missing, or deletes those that are too many. `pods` are those that count. Gives the error, if there was one. */
+  /** Creates missing Pods or deletes surplus ones. `pods` holds the Pods that count. Returns the error, if any. */
   #adjust(
     key: string,
     replicaSet: Stored<ReplicaSet>,
@@ -151,7 +151,7 @@ export class ReplicaSetController implements Controller {
     const { expectations } = this.#given;
     expectations.expectCreations(key, count);
     const { created, error } = this.#control.create(replicaSet, count);
-    // Nobody will ever see those that were not created.
+    // Pods that weren't created will never be observed.
     for (let i = created; i < count; i++) expectations.creationObserved(key);
     return error;
   }
@@ -170,13 +170,13 @@ export class ReplicaSetController implements Controller {
     return error;
   }
 
-  /** The cache shows a new Pod of the ReplicaSet with this key. */
+  /** Called when a new Pod of the ReplicaSet with this key appears in the cache. */
   #podCreated(key: string): void {
     this.#given.expectations.creationObserved(key);
     this.#given.queue.add(key);
   }
 
-  /** The cache shows that a Pod of the ReplicaSet with this key is being deleted, or is gone. */
+  /** Called when the cache shows that a Pod of the ReplicaSet with this key is terminating or gone. */
   #podDeleted(key: string, podKey: string): void {
     this.#given.expectations.deletionObserved(key, podKey);
     this.#given.queue.add(key);

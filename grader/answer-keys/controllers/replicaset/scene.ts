@@ -18,7 +18,7 @@ export interface Beginning {
 
 /** How a test begins, in a sentence or two. */
 export function sceneOf({ replicaSets = [], pods = [], burstReplicas }: Beginning): string {
-  const burst = burstReplicas === undefined ? '' : `, at most ${burstReplicas} at once`;
+  const burst = burstReplicas === undefined ? '' : `, at most ${burstReplicas} per sync`;
   const sets = replicaSets.map(replicaSetInWords).join(', ') || 'There is no ReplicaSet';
   return `${sets}${burst}. Pods: ${pods.map(podInWords).join(', ') || 'none'}`;
 }
@@ -27,7 +27,7 @@ function replicaSetInWords({ metadata = {}, spec }: ReplicaSet): string {
   const { name, namespace, deletionTimestamp } = metadata;
   const place = namespace ? ` in ${namespace}` : '';
   const dying = deletionTimestamp ? ' and is being deleted' : '';
-  return `${name}${place} wants ${spec?.replicas ?? 'an unsaid number'}${dying}`;
+  return `${name}${place} wants ${spec?.replicas ?? 'the default number'}${dying}`;
 }
 
 /** `b (owner's uid: u-web, app=x, Failed)`. */
@@ -58,8 +58,8 @@ const writes: Readonly<Record<string, string>> = {
 export function told(verb: string, [resource, ...args]: readonly unknown[]): string | undefined {
   const does = writes[verb];
   if (!does) return undefined;
-  if (typeof args[0] === 'string') return `Somebody ${does} ${resource} ${args[0]}/${args[1]}`;
+  if (typeof args[0] === 'string') return `Someone ${does} ${resource} ${args[0]}/${args[1]}`;
   const object = args[0] as KubernetesObject;
   const what = resource === 'pods' ? podInWords(object as Pod) : keyOf(object);
-  return `Somebody ${does} ${resource} ${what}`;
+  return `Someone ${does} ${resource} ${what}`;
 }

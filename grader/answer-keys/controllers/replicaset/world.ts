@@ -101,7 +101,7 @@ export class World {
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
     const which = nth === undefined ? 'every request' : `request ${nth}`;
-    this.meanwhile.push(`The apiserver refuses ${which} to ${verb} ${resource} (${error.message})`);
+    this.meanwhile.push(`The apiserver rejects ${which} to ${verb} ${resource} (${error.message})`);
     this.cluster.fail(plan);
   }
 
@@ -174,15 +174,15 @@ export class World {
   /** Syncs, and expects that it ends without an error. */
   expectSync(): void {
     const ending = this.sync();
-    if ('result' in ending) this.expect(ending.result, 'What sync gave').toEqual(undefined);
-    else this.expect(`${ending.refused}`, 'sync should throw nothing').toBe('no error');
+    if ('result' in ending) this.expect(ending.result, 'What sync returned').toEqual(undefined);
+    else this.expect(`${ending.refused}`, 'sync should not throw').toBe('no error');
   }
 
   /** Syncs, and expects that it throws this refusal. */
   expectSyncToThrow(error: ApiError): void {
     const ending = this.sync();
     const nothing =
-      'Rule 7: sync should throw the ApiError, but it threw nothing. It throws the error that #adjust returns';
+      "Rule 7: sync should throw the ApiError, but it didn't throw. It throws whatever error #adjust returns";
     if ('refused' in ending) this.expect(ending.refused, 'Rule 7: what sync threw').toEqual(error);
     else this.expect('no error', nothing).toBe(`${error}`);
   }

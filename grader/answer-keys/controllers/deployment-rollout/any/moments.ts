@@ -77,10 +77,10 @@ export function describeMoment({ rolling, young, olds }: Moment): string {
 }
 
 function describeCounted({ name, size, available, at, running, ready }: Counted): string {
-  const more = running === size ? '' : `, ${running} run, ${ready} are ready`;
+  const more = running === size ? '' : `, ${running} running, ${ready} ready`;
   return `${name}: size ${size}, ${available} available${more}, created at second ${at}`;
 }
 
 export function describeRolling({ replicas, surge, unavailable }: Rolling): string {
-  return `${replicas} wanted, maxSurge ${surge}, maxUnavailable ${unavailable}`;
+  return `${replicas} desired, maxSurge ${surge}, maxUnavailable ${unavailable}`;
 }

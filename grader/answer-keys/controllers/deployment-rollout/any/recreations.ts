@@ -45,7 +45,7 @@ export function takeSteps(waits: readonly Wait[]): string[] {
 export function describeWait({ namespace, name, olds, ended, last }: Wait): string {
   const sets = olds === 1 ? '1 old ReplicaSet' : `${olds} old ReplicaSets`;
   const owner = last.of < olds ? `${name}-v${last.of}` : 'another ReplicaSet';
-  const pods = ended === 0 ? '' : `; ${ended} Pods have ended`;
+  const pods = ended === 0 ? '' : `; ${ended} Pods have finished`;
   return `${namespace}/${name} has ${sets}${pods}; a Pod of ${owner} is ${last.phase}`;
 }
 

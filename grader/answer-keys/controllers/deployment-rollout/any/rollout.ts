@@ -76,7 +76,7 @@ export class Rollout {
     const { replicas } = this.#run.rolling;
     if (this.#broken) return this.#broken;
     const done = this.#young.size === replicas && this.#olds.every(({ size }) => size === 0);
-    return done ? 'complete' : 'not complete, though all Pods came up at last';
+    return done ? 'complete' : 'incomplete, even though all Pods eventually came up';
   }
 
   story(): string {

@@ -22,14 +22,14 @@ function expectPosts(
   }
 }
 
-/** Fence posts. */
+/** Surge and unavailability. */
 export function testFencePosts(): void {
-  describe('Fence posts', () => {
-    it('numbers are numbers of Pods', () => {
+  describe('Surge and unavailability', () => {
+    it('treats a number as a count of Pods', () => {
       expectPosts('Rule 1', [{ replicas: 10, surge: 3, unavailable: 2 }, 3, 2]);
     });
 
-    it('of percentages the surge is rounded up, what may be unavailable down', () => {
+    it('rounds a maxSurge percentage up and a maxUnavailable percentage down', () => {
       expectPosts(
         'Rule 1',
         [{ replicas: 10, surge: '25%', unavailable: '25%' }, 3, 2],
@@ -39,7 +39,7 @@ export function testFencePosts(): void {
       );
     });
 
-    it('a whole percentage stays whole: no rounding error becomes a Pod', () => {
+    it("doesn't turn a floating-point error into an extra Pod", () => {
       expectPosts(
         'Rule 1: multiply before you divide',
         [{ replicas: 100, surge: '7%', unavailable: '29%' }, 7, 29],
@@ -47,7 +47,7 @@ export function testFencePosts(): void {
       );
     });
 
-    it('if one of them is absent, it is 25 %', () => {
+    it('defaults a missing limit to 25%', () => {
       expectPosts(
         'Rule 1',
         [{ replicas: 10 }, 3, 2],
@@ -57,11 +57,11 @@ export function testFencePosts(): void {
       );
     });
 
-    it('if replicas is absent, one Pod is wanted', () => {
+    it('defaults replicas to 1', () => {
       expectPosts('Rule 1: 25 % of 1', [{}, 1, 0]);
     });
 
-    it('if both are 0, one Pod may be unavailable, or else the rollout could never begin', () => {
+    it('allows one unavailable Pod if both limits are 0, so that the rollout can start', () => {
       expectPosts(
         'Rule 2',
         [{ replicas: 10, surge: 0, unavailable: 0 }, 0, 1],
@@ -70,7 +70,7 @@ export function testFencePosts(): void {
       );
     });
 
-    it('no more Pods can be unavailable than are wanted', () => {
+    it('caps maxUnavailable at the desired count', () => {
       expectPosts(
         'Rule 2',
         [{ replicas: 5, surge: 1, unavailable: 10 }, 1, 5],
@@ -79,7 +79,7 @@ export function testFencePosts(): void {
       );
     });
 
-    it('each call counts with what the Deployment says now', () => {
+    it("uses the Deployment's current values on every call", () => {
       const scaleTo = (replicas: number) => {
         const { spec, metadata } = web({ replicas });
         const strategy = { type: 'RollingUpdate' };
@@ -93,17 +93,17 @@ export function testFencePosts(): void {
       const posts = callAll(
         [4, 8].map((replicas) => ({ on: fencePosts, args: scaleTo(replicas) })),
       );
-      expect(posts, 'Rule 1: 25 % of 4, then of 8').toEqual([
+      expect(posts, 'Rule 1: 25% of 4, then of 8').toEqual([
         { maxSurge: 1, maxUnavailable: 1 },
         { maxSurge: 2, maxUnavailable: 2 },
       ]);
     });
 
-    it('Recreate has none', () => {
+    it('returns 0 for both limits with Recreate', () => {
       expectPosts('Rule 3', [{ replicas: 10, recreate: true }, 0, 0]);
       const changed = web({ replicas: 10, surge: 3, unavailable: 2 });
       changed.spec!.strategy!.type = 'Recreate';
-      expect(fencePosts(changed), 'Rule 3: it was a rolling update before').toEqual({
+      expect(fencePosts(changed), 'Rule 3: the strategy used to be RollingUpdate').toEqual({
         maxSurge: 0,
         maxUnavailable: 0,
       });

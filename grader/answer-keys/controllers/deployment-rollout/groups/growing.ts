@@ -22,23 +22,23 @@ function askSize(wish: Wish, newSet: ReplicaSet | undefined, ...oldSets: Replica
   return newReplicaSetSize(deployment, newSet, oldSets);
 }
 
-/** The new one grows. */
+/** Scaling up. */
 export function testGrowing(): void {
-  describe('The new one grows', () => {
+  describe('Scaling up', () => {
     const ten = { replicas: 10, surge: 3 };
 
-    it('it takes the room that the surge leaves', () => {
+    it('takes all the room that maxSurge leaves', () => {
       expect(askSize(ten, set('young', 0), set('old', 10)), 'Rule 4: 13 - 10').toBe(3);
       const sizes = [set('young', 3), set('old', 5), set('older', 3)] as const;
       expect(askSize(ten, ...sizes), 'Rule 4: 3, and 13 - 11 more').toBe(5);
     });
 
-    it('if it does not exist yet, its size is 0 so far', () => {
+    it("treats a ReplicaSet that doesn't exist yet as size 0", () => {
       expect(askSize(ten, undefined, set('old', 10)), 'Rule 4: 13 - 10').toBe(3);
-      expect(askSize({ replicas: 4 }, undefined), 'Rules 4 and 5: no old ones').toBe(4);
+      expect(askSize({ replicas: 4 }, undefined), 'Rules 4 and 5: no old ReplicaSets').toBe(4);
     });
 
-    it('without room it keeps its size', () => {
+    it('keeps its size when there is no room', () => {
       const full = { replicas: 10, surge: 2 };
       expect(askSize(full, set('young', 2), set('old', 10)), 'Rule 4: 12 of 12').toBe(2);
       expect(askSize(full, set('young', 5), set('old', 10)), 'Rule 4: 15 of 12').toBe(5);
@@ -46,48 +46,48 @@ export function testGrowing(): void {
       expect(askSize(none, undefined, set('old', 10)), 'Rule 4: 10 of 10').toBe(0);
     });
 
-    it('it is never larger than what is wanted', () => {
+    it('never exceeds the desired count', () => {
       const room = { replicas: 6, surge: 10 };
       expect(askSize(room, set('young', 2), set('old', 5)), 'Rule 5').toBe(6);
     });
 
-    it('one that is larger shrinks to what is wanted, whatever the others are', () => {
+    it('shrinks an oversized ReplicaSet to the desired count, whatever the other sizes', () => {
       const smaller = { replicas: 10, surge: 2 };
       expect(askSize(smaller, set('young', 11), set('old', 2)), 'Rule 5').toBe(10);
-      expect(askSize({ replicas: 0 }, set('young', 3)), 'Rule 5: 0 are wanted').toBe(0);
+      expect(askSize({ replicas: 0 }, set('young', 3)), 'Rule 5: the desired count is 0').toBe(0);
     });
 
-    it('sizes count, not the Pods that run', () => {
+    it('counts sizes, not running Pods', () => {
       const leaving = set('old', 2, { running: 9, available: 9 });
       const one = { replicas: 10, surge: 1 };
       expect(askSize(one, set('young', 4), leaving), 'Rule 4: 4, and 11 - 6 more').toBe(9);
     });
 
-    it('an old ReplicaSet that is being deleted counts, too', () => {
+    it('counts an old ReplicaSet that is being deleted', () => {
       const { metadata, ...rest } = set('old', 10);
       const leaving = { ...rest, metadata: { ...metadata, deletionTimestamp: time(0) } };
       expect(askSize(ten, set('young', 0), leaving), 'Rule 4: 13 - 10').toBe(3);
     });
 
-    it('the status of the Deployment and of the new one do not count', () => {
+    it('ignores the status of the Deployment and of the new ReplicaSet', () => {
       const status = { replicas: 20, updatedReplicas: 1, availableReplicas: 1 };
       const young = set('young', 2, { available: 0, running: 5 });
       const size = newReplicaSetSize({ ...web(ten), status }, young, [set('old', 8)]);
       expect(size, 'Rule 4: 2, and 13 - 10 more').toBe(5);
     });
 
-    it('a percentage is one of the wanted number, and each old one counts', () => {
+    it('bases a percentage on the desired count, and counts every old ReplicaSet', () => {
       const olds = Array.from({ length: 12 }, (_, i) => set(`old-${i}`, 1));
       const wish = { replicas: 11, surge: '30%', unavailable: 5 };
       expect(askSize(wish, set('young', 1), ...olds), 'Rule 4: 1, and 15 - 13 more').toBe(3);
     });
 
-    it('a size that is absent is 1', () => {
+    it('defaults a missing size to 1', () => {
       expect(newReplicaSetSize(web(), undefined, [{}]), 'Rule 4: 2 - 1').toBe(1);
       expect(newReplicaSetSize(web({ replicas: 3, surge: 0 }), {}, [{}]), 'Rule 4: 3 - 1').toBe(2);
     });
 
-    it('whatever the sizes', () => {
+    it('returns the right size for random inputs', () => {
       const property = fc.property(casesOf(anyMoment, 60), (moments) => {
         const questions = moments.map((moment) => [deploymentOf(moment), ...setsOf(moment)]);
         for (const [i, size] of askEach(newReplicaSetSize, questions).entries()) {

@@ -21,57 +21,57 @@ const created = ['the new one is created with size 3'];
 /** Recreate. */
 export function testRecreate(): void {
   describe('Recreate', () => {
-    it('first all old ones go, and the new one is not even created', () => {
+    it('scales all old ReplicaSets to 0 before creating the new one', () => {
       const world = new World(three, [old(2), set('older', 1, annotated)]);
       expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
-    it('writing sizes is a step of its own, even if no Pod has to be waited for', () => {
+    it('stops after scaling, even if there are no Pods to wait for', () => {
       const world = new World(three, [old(2, { running: 0, available: 0 })]);
-      expect(world.step(), 'Rule 13: only this').toEqual(['old gets size 0']);
-      expect(world.step(), 'Rule 13: the next sync goes on').toEqual(created);
+      expect(world.step(), 'Rule 13: nothing else in this sync').toEqual(['old gets size 0']);
+      expect(world.step(), 'Rule 13: the next sync continues').toEqual(created);
     });
 
-    it('it waits for those that an old ReplicaSet still counts', () => {
+    it("waits while an old ReplicaSet's status still counts Pods", () => {
       const world = new World(three, [old(0, { running: 1 }), set('older', 0, annotated)]);
       expect(world.step(), 'Rule 14').toEqual([]);
       world.report();
-      expect(world.step(), 'Rule 14: none is left').toEqual(created);
+      expect(world.step(), 'Rule 14: no Pods are left').toEqual(created);
     });
 
-    it('it waits for whichever of them still counts one', () => {
+    it('checks the status of every old ReplicaSet', () => {
       const world = new World(three, [old(0), set('older', 0, { ...annotated, running: 1 })]);
       expect(world.step(), 'Rule 14: `older` has a status.replicas of 1').toEqual([]);
     });
 
-    it('it waits for the Pods of each old ReplicaSet', () => {
+    it('waits for the Pods of every old ReplicaSet', () => {
       const world = new World(three, [old(0), set('older', 0, annotated)]);
       world.cluster.server.place('pods', podOf('leaving', 'older', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `older` still runs').toEqual([]);
+      expect(world.step(), 'Rule 15: a Pod of `older` is still running').toEqual([]);
     });
 
-    it('it waits for the twelfth of them, too', () => {
+    it('waits for the twelfth old ReplicaSet too', () => {
       const olds = Array.from({ length: 12 }, (_, i) => set(`old-${i}`, 0, annotated));
       const world = new World(three, olds);
       world.cluster.server.place('pods', podOf('leaving', 'old-11', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `old-11` still runs').toEqual([]);
+      expect(world.step(), 'Rule 15: a Pod of `old-11` is still running').toEqual([]);
       const counting = set('old-11', 0, { ...annotated, running: 1 });
       const other = new World(three, [...olds.slice(0, 11), counting]);
       expect(other.step(), 'Rule 14: `old-11` has a status.replicas of 1').toEqual([]);
     });
 
-    it('it waits for Pods that are only being shut down', () => {
+    it('waits for terminating Pods', () => {
       const world = new World(three, [old(0), set('older', 0, annotated)]);
       const { server } = world.cluster;
       const { metadata, ...rest } = podOf('leaving', 'old', 'Running');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
-      expect(world.step(), 'Rule 15: it still runs').toEqual([]);
+      expect(world.step(), 'Rule 15: the Pod is still running').toEqual([]);
       server.delete('pods', 'default', 'leaving', { gracePeriodSeconds: 0 });
-      expect(world.step(), 'Rule 15: it is gone').toEqual(created);
+      expect(world.step(), 'Rule 15: the Pod is gone').toEqual(created);
     });
 
-    it('it waits however long a Pod needs to end', () => {
+    it('waits however long a Pod takes to terminate', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
       const world = new World(three, [old(0)], { status });
       const { metadata } = podOf('stuck', 'old');
@@ -79,24 +79,25 @@ export function testRecreate(): void {
         metadata: { ...metadata, deletionTimestamp: time(-3600) },
         status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] },
       });
-      const why = 'Rule 15: it is not ready, and all deadlines have passed, but it still runs';
+      const why =
+        "Rule 15: the Pod isn't ready, and all deadlines have passed, but it's still running";
       expect(world.step(), why).toEqual([]);
     });
 
-    it('it also waits if the new ReplicaSet exists, as after a rollback', () => {
+    it('waits even if the new ReplicaSet already exists, as after a rollback', () => {
       const world = new World(three, [old(0), young(0)]);
       world.cluster.server.place('pods', podOf('leaving', 'old', 'Running'));
-      expect(world.step(), 'Rule 15: a Pod of `old` still runs').toEqual([]);
+      expect(world.step(), 'Rule 15: a Pod of `old` is still running').toEqual([]);
     });
 
-    it('it does not wait for Pods that have ended', () => {
+    it("doesn't wait for finished Pods", () => {
       const world = new World(three, [old(0)]);
       for (const phase of ['Failed', 'Succeeded'])
         world.cluster.server.place('pods', podOf(phase.toLowerCase(), 'old', phase));
       expect(world.step(), 'Rule 15').toEqual(created);
     });
 
-    it('a Pod that has ended does not run, though it is being deleted', () => {
+    it("doesn't wait for a finished Pod that is being deleted", () => {
       const world = new World(three, [old(0)]);
       const { metadata, ...rest } = podOf('ended', 'old', 'Failed');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
@@ -104,7 +105,7 @@ export function testRecreate(): void {
       expect(world.step(), 'Rule 15').toEqual(created);
     });
 
-    it('any other phase still runs, also none at all', () => {
+    it('waits for a Pod in any other phase, or with no phase', () => {
       for (const phase of ['Running', 'Pending', 'Unknown', undefined]) {
         const world = new World(three, [old(0)]);
         world.cluster.server.place('pods', podOf('a', 'old', phase));
@@ -112,7 +113,7 @@ export function testRecreate(): void {
       }
     });
 
-    it('Pods of the new one, of others and of nobody are not waited for', () => {
+    it("doesn't wait for Pods of the new ReplicaSet, of other controllers, or with no controller", () => {
       const world = new World(three, [old(0), young(1)]);
       const { server } = world.cluster;
       for (const owner of ['young', 'other'])
@@ -124,21 +125,21 @@ export function testRecreate(): void {
       expect(world.step(), 'Rule 15, then rule 9').toEqual(['young gets size 3']);
     });
 
-    it('of several owners only the controller counts', () => {
+    it("considers only the controller among a Pod's owners", () => {
       const world = new World(three, [old(0)]);
       const { server } = world.cluster;
       const other = podOf('other', 'other', 'Running');
       other.metadata!.ownerReferences!.unshift(ownerOf('old'));
       server.place('pods', other);
-      expect(world.step(), 'Rule 15: `old` owns it, but does not control it').toEqual(created);
+      expect(world.step(), 'Rule 15: `old` owns the Pod, but does not control it').toEqual(created);
       const second = new World(three, [old(0)]);
       const own = podOf('own', 'old', 'Running');
       own.metadata!.ownerReferences!.unshift(ownerOf('other'));
       second.cluster.server.place('pods', own);
-      expect(second.step(), 'Rule 15: `old` controls it').toEqual([]);
+      expect(second.step(), 'Rule 15: `old` controls the Pod').toEqual([]);
     });
 
-    it('what the client refuses comes out', () => {
+    it('lets client errors propagate', () => {
       for (const [code, reason] of refusals) {
         const world = new World(three, [old(2)]);
         const error = new ApiError({ code, reason, message: 'not today' });
@@ -148,32 +149,34 @@ export function testRecreate(): void {
       }
     });
 
-    it('it waits in each rollout again', () => {
+    it('waits again on every rollout', () => {
       const world = new World(three, [old(0)]);
-      expect(world.step(), 'nobody has to be waited for').toEqual(created);
+      expect(world.step(), 'there are no Pods to wait for').toEqual(created);
       const [made] = world.sets().filter((each) => imageOf(each) === 'v2');
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
-      expect(world.step(), 'Rule 13: the next version comes').toEqual(['the new one gets size 0']);
+      expect(world.step(), 'Rule 13: the next version is released').toEqual([
+        'the new one gets size 0',
+      ]);
       const pod = podOf('slow', made!.metadata.name, 'Running');
       pod.metadata!.ownerReferences![0]!.uid = made!.metadata.uid;
       world.cluster.server.place('pods', pod);
-      expect(world.step(), 'Rule 15: a Pod of v2 still runs').toEqual([]);
+      expect(world.step(), 'Rule 15: a Pod of v2 is still running').toEqual([]);
     });
 
-    it('it waits in any namespace, also behind many Pods that have ended', () => {
+    it('waits in any namespace, even for a Pod listed after many finished ones', () => {
       const wait = { namespace: 'dev', name: 'web', olds: 2, ended: 12 };
       const steps = takeSteps([
         { ...wait, last: { phase: 'Running', of: 1 } },
         { ...wait, last: { phase: 'Running', of: 2 } },
       ]);
       const why =
-        'Rule 15: first an old Pod of dev/web runs. Then dev/web is made again, and has none';
+        'Rule 15: at first, an old Pod of dev/web is running. Then dev/web is recreated and has none';
       expect(steps, why).toEqual(['waits', 'creates the new one']);
     });
 
-    it('whatever the namespace, the names and the number of Pods', () => {
+    it('handles random namespaces, names and numbers of Pods', () => {
       const property = fc.property(casesOf(anyWaits, 8), (cases) => {
         for (const waits of cases)
           for (const [i, step] of takeSteps(waits).entries()) {
@@ -184,14 +187,14 @@ export function testRecreate(): void {
       fc.assert(property, { numRuns: 1 });
     });
 
-    it('there are never two versions at once', () => {
+    it('never runs two versions at once', () => {
       const world = new World({ replicas: 4, recreate: true }, [
         set('first', 4, { image: 'v1', revision: 1, desired: 4, max: 4 }),
       ]);
       const { server } = world.cluster;
       server.place('pods', podOf('slow', 'first', 'Running'));
       world.roll();
-      expect(world.sizes(), 'a Pod of v1 is still there').toEqual({ v1: 0 });
+      expect(world.sizes(), 'a Pod of v1 still exists').toEqual({ v1: 0 });
       server.delete('pods', 'default', 'slow', { gracePeriodSeconds: 0 });
       world.roll();
       expect(world.sizes(), 'v1 is gone').toEqual({ v1: 0, v2: 4 });

@@ -18,27 +18,27 @@ const first = (size: number) =>
 
 /** Rolling. */
 export function testRolling(): void {
-  describe('Rolling', () => {
-    it('up before down, one step a sync', () => {
+  describe('Rolling update', () => {
+    it('scales up before scaling down, one step per sync', () => {
       const world = new World(ten, [old(8), young(3)]);
-      expect(world.step(), 'Rule 9: first the new one').toEqual(['young gets size 5']);
+      expect(world.step(), 'Rule 9: the new ReplicaSet comes first').toEqual(['young gets size 5']);
       expect(world.step(), 'Rule 10: then the old one, 8 + 3 available - 8').toEqual([
         'old gets size 5',
       ]);
     });
 
-    it('several old ones can shrink in one step', () => {
+    it('can scale down several old ReplicaSets in one step', () => {
       const older = set('older', 2, { ...annotated, at: 1 });
       const world = new World(ten, [old(3), older, young(8)]);
       expect(world.step().sort(), 'Rule 10').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
-    it('without old ones, the new one still gets its size', () => {
+    it('scales the new ReplicaSet even if there are no old ones', () => {
       const world = new World(ten, [young(7)]);
       expect(world.step(), 'Rule 9').toEqual(['young gets size 10']);
     });
 
-    it('a rollout goes on after its deadline', () => {
+    it('continues a rollout after its progress deadline', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
       const world = new World(ten, [old(8), young(3)], { status });
       expect(world.step(), 'Rule 9: the status says ProgressDeadlineExceeded').toEqual([
@@ -46,33 +46,33 @@ export function testRolling(): void {
       ]);
     });
 
-    it('if all sizes are right, nothing is written', () => {
+    it('writes nothing if all sizes are correct', () => {
       const world = new World(ten, [old(8), young(5, { available: 0 })]);
       expect(world.step(), 'Rules 9 and 10: the new Pods do not come up').toEqual([]);
     });
 
-    it('a sync that has written a size takes no further step', () => {
+    it('takes no further step in a sync that changed a size', () => {
       const wish = { ...ten, revisionHistoryLimit: 0 };
       const unused = set('unused', 0, { revision: 0 });
       const shrinking = new World(wish, [unused, old(2, { running: 0, available: 0 }), young(10)]);
-      expect(shrinking.step(), 'Rule 11: true, or else `unused` is deleted').toEqual([
+      expect(shrinking.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
         'old gets size 0',
       ]);
       const growing = new World(wish, [unused, young(9, { running: 10, available: 10 })]);
-      expect(growing.step(), 'Rule 11: true, or else `unused` is deleted').toEqual([
+      expect(growing.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
         'young gets size 10',
       ]);
     });
 
-    it('if all sizes are right, the sync can go on to its last step', () => {
+    it('lets sync continue to its last step if all sizes are correct', () => {
       const unused = set('unused', 0, { revision: 0 });
       const world = new World({ ...ten, revisionHistoryLimit: 0 }, [unused, young(10)]);
-      expect(world.step(), 'Rule 11: false, so that `unused` is deleted').toEqual([
+      expect(world.step(), 'Rule 11: return false, so that `unused` is deleted').toEqual([
         'unused is deleted',
       ]);
     });
 
-    it('what the client refuses comes out, and nothing more is done', () => {
+    it('lets a client error propagate, and does nothing more', () => {
       const world = new World(ten, [old(8), young(3)]);
       const error = new ApiError({ code: 500, reason: 'InternalError', message: 'not today' });
       world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
@@ -83,7 +83,7 @@ export function testRolling(): void {
       expect(world.takeSteps(), 'Rule 12').toEqual(['young gets size 5, refused with 500']);
     });
 
-    it('a conflict comes out, too: the next sync reads again', () => {
+    it('lets a conflict propagate too, so that the next sync rereads', () => {
       for (const [code, reason] of [
         [409, 'Conflict'],
         [404, 'NotFound'],
@@ -96,20 +96,20 @@ export function testRolling(): void {
       }
     });
 
-    it('a new version comes, Pod by Pod, and the one before it can come back', () => {
+    it('scenario: rolls out a new version Pod by Pod, then rolls back', () => {
       const world = new World({ replicas: 2, surge: 1, unavailable: 0 }, [first(2)]);
       const { broken, watch } = watchLimits(world, 3, 2);
       world.roll(undefined, watch);
-      expect(world.sizes(), 'v2 is there').toEqual({ v1: 0, v2: 2 });
+      expect(world.sizes(), 'v2 is rolled out').toEqual({ v1: 0, v2: 2 });
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v1';
       });
       world.roll(undefined, watch);
       expect(world.sizes(), 'v1 is back').toEqual({ v1: 2, v2: 0 });
-      expect(broken, 'moments with more than 3 Pods, or fewer than 2 available').toEqual([]);
+      expect(broken, 'steps with more than 3 Pods, or fewer than 2 available').toEqual([]);
     });
 
-    it('a version that never comes up stops half way, and a better one takes over', () => {
+    it('scenario: a version that never comes up stalls halfway, and a fixed one takes over', () => {
       const world = new World({ replicas: 4, surge: 1, unavailable: 1 }, [first(4)]);
       const { broken, watch } = watchLimits(world, 5, 3);
       const isBroken = (each: Parameters<typeof imageOf>[0]) => imageOf(each) === 'v2';
@@ -119,11 +119,11 @@ export function testRolling(): void {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
       world.roll(isBroken, watch);
-      expect(world.sizes(), 'v3 is good').toEqual({ v1: 0, v2: 0, v3: 4 });
-      expect(broken, 'moments with more than 5 Pods, or fewer than 3 available').toEqual([]);
+      expect(world.sizes(), 'v3 works').toEqual({ v1: 0, v2: 0, v3: 4 });
+      expect(broken, 'steps with more than 5 Pods, or fewer than 3 available').toEqual([]);
     });
 
-    it('any rollout ends, and stays between its limits all the way', () => {
+    it('completes random rollouts without ever exceeding the limits', () => {
       const property = fc.property(casesOf(anyRun, 10), (runs) => {
         const rollouts = runs.map((run) => new Rollout(run));
         attachCalls(() => rollouts.map((rollout) => rollout.story()));

@@ -22,7 +22,7 @@ export function expectAnswers(
     if (Object.is(answers[at], wanted)) continue;
     const after = at > 0 ? ` after ${asCode(calls[at - 1]!)}` : '';
     const which = `the last call below, ${asCode(calls[at]!)}${after}`;
-    expect(answers[at], `${why}: ${which}, gave the wrong answer`).toEqual(wanted);
+    expect(answers[at], `${why}: ${which}, returned the wrong value`).toEqual(wanted);
   }
 }
 

@@ -18,16 +18,16 @@ const changes = fc.array(change, { maxLength: 4 });
 const history = fc.record({ before: changes, missed: changes, after: changes });
 
 export function checkAnyHistory(): void {
-  it('whatever was missed, the cache ends as the server, and the handler has heard of it', () => {
+  it('the cache and the handler converge on the server state, whichever events were missed', () => {
     const property = fc.property(casesOf(history, 60), (cases) => {
       const plans = cases.map(planTurns);
       attachCalls(() => (cases.length === 1 ? tellHistory(cases[0]!) : []));
       const endings = playHistories(plans.map(({ turns }) => turns));
       for (const [i, { told, objects }] of plans.entries()) {
         const { cache, heard } = endings[i]!;
-        attachCalls(() => [...told, ['The handler heard:', ...heard].join('\n  ')]);
-        expect(cache, 'The cache in the end, rules 1 to 8').toEqual(objects);
-        const why = 'What the handler knows in the end, rules 1 to 8';
+        attachCalls(() => [...told, ['The handler received:', ...heard].join('\n  ')]);
+        expect(cache, 'The final cache, rules 1 to 8').toEqual(objects);
+        const why = 'The final state according to the handler, rules 1 to 8';
         expect(replayLines(heard), why).toEqual(objects);
       }
     });
@@ -55,9 +55,9 @@ function planTurns(history: History) {
 function tellHistory({ before, missed, after }: History): string[] {
   return [
     'informer.poll(), with an empty list',
-    `informer.poll(), and the watch tells: ${describeChanges(before)}`,
-    `informer.poll(), with a new list. The watch has missed: ${describeChanges(missed)}`,
-    `informer.poll(), and the watch tells: ${describeChanges(after)}`,
+    `informer.poll(), and the watch delivers: ${describeChanges(before)}`,
+    `informer.poll(), with a new list. The watch missed: ${describeChanges(missed)}`,
+    `informer.poll(), and the watch delivers: ${describeChanges(after)}`,
   ];
 }
 
@@ -71,7 +71,10 @@ function replayLines(lines: readonly string[]): string[] {
   for (const line of lines) {
     const [, about = '', revision = ''] = /([\w/]+) version (\d+)\D*$/.exec(line) ?? [];
     const wrong = line.startsWith('onAdd') === known.has(about);
-    if (wrong) return [`"${line}", when ${known.has(about) ? 'it was known' : 'nobody knew it'}`];
+    if (wrong)
+      return [
+        `"${line}", when ${known.has(about) ? 'the object was already known' : 'the object was unknown'}`,
+      ];
     if (!line.startsWith('onDelete')) known.set(about, revision);
     else known.delete(about);
   }

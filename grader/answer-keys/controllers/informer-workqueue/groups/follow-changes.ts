@@ -7,16 +7,16 @@ import { describePods, makePod, Server } from '../server.ts';
 import { makeInformer, makeSyncedInformer } from './make-parts.ts';
 
 export function checkFirstList(): void {
-  it('the handler hears an add of each object, as part of the initial list', () => {
+  it('calls onAdd for every object, marked as part of the initial list', () => {
     const { informer, heard } = makeInformer('d/a', 'd/b');
     informer.poll();
-    expect(heard.sort(), 'What the handler heard, rule 1').toEqual([
+    expect(heard.sort(), 'Calls to the handler, rule 1').toEqual([
       'onAdd(d/a version 1, true)',
       'onAdd(d/b version 2, true)',
     ]);
   });
 
-  it('the objects are in the cache, as they came', () => {
+  it('stores the objects in the cache unchanged', () => {
     const { informer } = makeInformer('d/a', 'd/b', 'n1');
     informer.poll();
     expect(describePods(informer.list()), 'list(), rule 1').toEqual([
@@ -28,29 +28,29 @@ export function checkFirstList(): void {
     expect(informer.get('', 'n1'), "get('', 'n1'), rule 1").toEqual(makePod('n1', 3));
   });
 
-  it('an object is in the cache before the handler hears of it', () => {
+  it('stores an object in the cache before calling the handler', () => {
     const { informer } = makeInformer('d/a', 'd/b');
     const found: unknown[] = [];
     const look = (object: Stored<Pod>) => informer.get('d', object.metadata.name ?? '');
     informer.addEventHandler({ onAdd: (object) => void found.push(look(object) !== undefined) });
     informer.poll();
-    expect(found.length, 'Rule 1: how often onAdd was called for two objects').toBe(2);
+    expect(found.length, 'Rule 1: how many times onAdd was called for two objects').toBe(2);
     const why = 'Rule 2: the handler calls informer.get in onAdd. Does it find the new object?';
     expect(found.every(Boolean), why).toBe(true);
   });
 
-  it('a handler that comes later hears at once of everything in the cache', () => {
+  it('immediately notifies a late handler of everything in the cache', () => {
     const { informer, heard } = makeSyncedInformer('d/a', 'd/b');
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
-    expect(late.sort(), 'What the late handler heard, rule 3').toEqual([
+    expect(late.sort(), 'Calls to the late handler, rule 3').toEqual([
       'onAdd(d/a version 1, true)',
       'onAdd(d/b version 2, true)',
     ]);
-    expect(heard, 'The first handler hears nothing again, rule 3').toEqual([]);
+    expect(heard, 'The first handler must not be called again, rule 3').toEqual([]);
   });
 
-  it('a handler can use `this`', () => {
+  it('lets a handler use `this`', () => {
     const { informer } = makeInformer('d/a', 'd/b');
     const counter = runBeside(informer, () => ({
       heard: 0,
@@ -64,17 +64,17 @@ export function checkFirstList(): void {
     attachCalls(() => ['informer.addEventHandler(handler)', 'informer.poll()']);
     informer.addEventHandler(counter);
     informer.poll();
-    expect(counter.count(), 'How often its onAdd was called as `handler.onAdd(...)`').toBe(2);
+    expect(counter.count(), 'How many times onAdd was called as `handler.onAdd(...)`').toBe(2);
   });
 
-  it('several handlers hear the list, and one without onAdd does no harm', () => {
+  it('notifies every handler of the list, and skips one without onAdd', () => {
     const { informer, heard } = makeInformer('d/a');
     const second: string[] = [];
     informer.addEventHandler({});
     informer.addEventHandler(recordCalls(second));
     informer.poll();
     informer.addEventHandler({});
-    expect({ heard, second }, 'What both handlers heard, rules 1 and 4').toEqual({
+    expect({ heard, second }, 'Calls to both handlers, rules 1 and 4').toEqual({
       heard: ['onAdd(d/a version 1, true)'],
       second: ['onAdd(d/a version 1, true)'],
     });
@@ -82,13 +82,13 @@ export function checkFirstList(): void {
 }
 
 export function checkWatch(): void {
-  it('the cache follows the events, and the handler hears of them', () => {
+  it('applies events to the cache and notifies the handler', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     server.put('d/c');
     server.put('d/a');
     server.remove('d/b');
     informer.poll();
-    expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
+    expect(heard, 'Calls to the handler, rules 5 and 6').toEqual([
       'onAdd(d/c version 3, false)',
       'onUpdate(d/a version 1, d/a version 4)',
       'onDelete(d/b version 5)',
@@ -99,33 +99,33 @@ export function checkWatch(): void {
     ]);
   });
 
-  it('ADDED of an object that is in the cache is an update', () => {
+  it('treats ADDED as an update if the object is already cached', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     server.tell({ type: 'ADDED', object: makePod('d/a', 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual([
+    expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
     ]);
   });
 
-  it('an object that comes back after its deletion is an add', () => {
+  it('treats an object that comes back after its deletion as an add', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     server.remove('d/a');
     server.put('d/a');
     informer.poll();
-    expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
+    expect(heard, 'Calls to the handler, rules 5 and 6').toEqual([
       'onDelete(d/a version 2)',
       'onAdd(d/a version 3, false)',
     ]);
   });
 
-  it('an event is only about the object with this whole key', () => {
+  it('applies an event only to the object with that exact key', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/a2');
     server.put('d2/a');
     server.put('constructor');
     server.remove('d/a');
     informer.poll();
-    expect(heard, 'What the handler heard, rules 5 and 6').toEqual([
+    expect(heard, 'Calls to the handler, rules 5 and 6').toEqual([
       'onAdd(d2/a version 3, false)',
       'onAdd(constructor version 4, false)',
       'onDelete(d/a version 5)',
@@ -137,57 +137,57 @@ export function checkWatch(): void {
     ]);
   });
 
-  it('MODIFIED of an object that is not in the cache is an add', () => {
+  it("treats MODIFIED as an add if the object isn't cached", () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.tell({ type: 'MODIFIED', object: makePod('d/x', 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual(['onAdd(d/x version 4, false)']);
+    expect(heard, 'Calls to the handler, rule 5').toEqual(['onAdd(d/x version 4, false)']);
     expect(describePods(informer.list()), 'The cache, rule 5').toEqual(['d/x version 4']);
   });
 
-  it('an event that comes twice is an update to the same state', () => {
+  it('treats a duplicate event as an update to the same state', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     const event = { type: 'MODIFIED', object: makePod('d/a', 4) } as const;
     server.tell(event, event);
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual([
+    expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
       'onUpdate(d/a version 4, d/a version 4)',
     ]);
   });
 
-  it('a deletion that comes twice, or of an unknown object, is told once or not at all', () => {
+  it('ignores a duplicate deletion, and the deletion of an unknown object', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     for (const key of ['d/a', 'd/a', 'd/x'])
       server.tell({ type: 'DELETED', object: makePod(key, 4) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 6').toEqual(['onDelete(d/a version 4)']);
+    expect(heard, 'Calls to the handler, rule 6').toEqual(['onDelete(d/a version 4)']);
   });
 
-  it('another uid under the same key is an update, if no deletion was seen', () => {
+  it('treats a new uid under the same key as an update if no deletion was seen', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.put('d/a', 'u1');
     server.tell({ type: 'ADDED', object: makePod('d/a', 4, 'u2') });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual([
+    expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onAdd(d/a version 1, false)',
       'onUpdate(d/a version 1, d/a version 4), uid u1 to u2',
     ]);
   });
 
-  it('a deletion counts, even if the creation of this uid was not seen', () => {
+  it('applies a deletion even if it never saw that uid created', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.put('d/a', 'u1');
     server.tell({ type: 'DELETED', object: makePod('d/a', 4, 'u2') });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 6').toEqual([
+    expect(heard, 'Calls to the handler, rule 6').toEqual([
       'onAdd(d/a version 1, false)',
       'onDelete(d/a version 4)',
     ]);
     expect(informer.list(), 'The cache, rule 6').toEqual([]);
   });
 
-  it('an object that has not changed is told again, as at each resync', () => {
+  it('reports an unchanged object again, as on every resync', () => {
     const clock = manualClock(0);
     const server = new Server();
     server.put('d/a');
@@ -197,13 +197,13 @@ export function checkWatch(): void {
     informer.poll();
     clock.advance(1000);
     informer.poll();
-    expect(heard, 'A list, and a resync after 1000 ms: rule 5').toEqual([
+    expect(heard, 'A list, then a resync after 1000 ms: rule 5').toEqual([
       'onAdd(d/a version 1, true)',
       'onUpdate(d/a version 1, d/a version 1)',
     ]);
   });
 
-  it('when a handler is called, the cache is as it hears', () => {
+  it('updates the cache before calling a handler', () => {
     const { informer, server } = makeSyncedInformer('d/a');
     const found: string[] = [];
     const look = () => void found.push(informer.get('d', 'a')?.metadata.resourceVersion ?? 'gone');
@@ -215,7 +215,7 @@ export function checkWatch(): void {
     expect(found, 'Revision of d/a in the cache at each call, rule 2').toEqual(['2', '3', 'gone']);
   });
 
-  it('each handler hears of what it has a method for', () => {
+  it('calls only the methods that a handler has', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     const gone: string[] = [];
     informer.addEventHandler({ onDelete: (object) => void gone.push(describeDeleted(object)) });
@@ -224,7 +224,7 @@ export function checkWatch(): void {
     server.put('d/b');
     server.remove('d/a');
     informer.poll();
-    expect(gone, 'A handler with onDelete alone, rule 4').toEqual(['d/a']);
+    expect(gone, 'A handler with only onDelete, rule 4').toEqual(['d/a']);
     expect(heard, 'A handler with all methods').toEqual([
       'onUpdate(d/a version 1, d/a version 2)',
       'onAdd(d/b version 3, false)',

@@ -7,29 +7,29 @@ import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 import { makeInformer, makeSyncedInformer, pollAfterBreak } from './make-parts.ts';
 
 export function checkWholeList(): void {
-  it('an object that is being deleted is like any other, and keeps all of its fields', () => {
+  it('treats an object that is being deleted like any other, and keeps all its fields', () => {
     const { informer, server, heard } = makeInformer();
     const pod = makeEndingPod('d/a', 1);
     attachCalls(() => ['informer.poll(), with a list of d/a, which has a deletionTimestamp']);
     server.putObject(pod);
     informer.poll();
-    expect(heard, 'What the handler heard, rule 1').toEqual(['onAdd(d/a version 1, true)']);
+    expect(heard, 'Calls to the handler, rule 1').toEqual(['onAdd(d/a version 1, true)']);
     expect(informer.get('d', 'a'), "get('d', 'a'), rule 1").toEqual(pod);
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
-    expect(late, 'What a handler heard that came after the list, rule 3').toEqual([
+    expect(late, 'Calls to a handler added after the list, rule 3').toEqual([
       'onAdd(d/a version 1, true)',
     ]);
   });
 }
 
 export function checkWholeEvents(): void {
-  it('an object that is being deleted stays until the event DELETED', () => {
+  it('keeps an object that is being deleted until the DELETED event', () => {
     const { informer, server, heard } = makeSyncedInformer();
     attachCalls(() => [
-      'the watch tells ADDED of d/a version 1',
-      'the watch tells MODIFIED of d/a version 2, with a deletionTimestamp and a finalizer',
-      'the watch tells DELETED of d/a version 3, with a deletionTimestamp and a finalizer',
+      'the watch delivers ADDED for d/a version 1',
+      'the watch delivers MODIFIED for d/a version 2, with a deletionTimestamp and a finalizer',
+      'the watch delivers DELETED for d/a version 3, with a deletionTimestamp and a finalizer',
       'informer.poll()',
     ]);
     server.tell(
@@ -38,7 +38,7 @@ export function checkWholeEvents(): void {
       { type: 'DELETED', object: makeEndingPod('d/a', 3) },
     );
     informer.poll();
-    const why = 'What the handler heard, rules 5 and 6';
+    const why = 'Calls to the handler, rules 5 and 6';
     expect(heard, why).toEqual([
       'onAdd(d/a version 1, false)',
       'onUpdate(d/a version 1, d/a version 2)',
@@ -46,12 +46,12 @@ export function checkWholeEvents(): void {
     ]);
   });
 
-  it('a field that the object has lost is gone from the cache, too', () => {
+  it('drops a field from the cache when the object no longer has it', () => {
     const { informer, server } = makeSyncedInformer();
     const bare = makePod('d/a', 2, 'u1');
     attachCalls(() => [
-      'the watch tells ADDED of d/a version 1, with labels, a spec and a status',
-      'the watch tells MODIFIED of d/a version 2, without them',
+      'the watch delivers ADDED for d/a version 1, with labels, a spec and a status',
+      'the watch delivers MODIFIED for d/a version 2, without them',
       'informer.poll()',
     ]);
     server.putObject(makeRunningPod('d/a', 1));
@@ -60,12 +60,12 @@ export function checkWholeEvents(): void {
     expect(informer.get('d', 'a'), "get('d', 'a'), rule 5").toEqual(bare);
   });
 
-  it('the last event counts, whatever its resourceVersion is', () => {
+  it('applies the last event, whatever its resourceVersion', () => {
     const { informer, server, heard } = makeSyncedInformer();
     for (const revision of [9, 10, 4])
       server.tell({ type: 'MODIFIED', object: makePod('d/a', revision) });
     informer.poll();
-    expect(heard, 'What the handler heard, rule 5').toEqual([
+    expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onAdd(d/a version 9, false)',
       'onUpdate(d/a version 9, d/a version 10)',
       'onUpdate(d/a version 10, d/a version 4)',
@@ -74,14 +74,14 @@ export function checkWholeEvents(): void {
 }
 
 export function checkWholeTombstones(): void {
-  it('an object that was being deleted gets a Tombstone, too, with all of its fields', () => {
+  it('sends a Tombstone with all its fields for an object that was being deleted', () => {
     const { informer, server } = makeInformer();
     const lastKnown = makeEndingPod('d/a', 1);
     const told: unknown[] = [];
     informer.addEventHandler({ onDelete: (object) => void told.push(object) });
     attachCalls(() => [
       'informer.poll(), with a list of d/a, which has a deletionTimestamp',
-      'informer.poll(), with a new list that is empty',
+      'informer.poll(), with a new, empty list',
     ]);
     server.putObject(lastKnown);
     informer.poll();
@@ -89,6 +89,6 @@ export function checkWholeTombstones(): void {
     server.remove('d/a');
     server.reconnect();
     pollAfterBreak(informer);
-    expect(told, 'What onDelete was given, rule 8').toEqual([{ key: 'd/a', lastKnown }]);
+    expect(told, 'The argument passed to onDelete, rule 8').toEqual([{ key: 'd/a', lastKnown }]);
   });
 }

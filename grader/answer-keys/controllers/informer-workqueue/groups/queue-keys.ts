@@ -19,7 +19,7 @@ function adviseOnKeysThatStay(): void {
   const calls = keys.flatMap((key) => [add(key), get, done(key)]);
   if (countLeft(makeQuickQueue(), calls, 1) < keys.length) return;
   advise(
-    `After ${keys.length} keys are done, your queue still has an entry for each. In a real cluster, it grows until the memory is full. Keep nothing of a key that is done (rule 12).`,
+    `After ${keys.length} keys are done, your queue still has an entry for each one. In a real cluster, it would grow until it ran out of memory. Retain nothing about a key that is done (rule 12).`,
   );
 }
 
@@ -29,42 +29,42 @@ export function checkQueue(): void {
     queue = makeQueue();
   });
 
-  it('keys come in the order in which they were added', () => {
+  it('returns keys in the order they were added', () => {
     call(queue, add('b'), add('c'), add('a'));
     expectAnswers(queue, [get, get, get, get], ['b', 'c', 'a', nothing], 'Rule 9');
   });
 
-  it('an empty queue gives nothing', () => {
+  it('returns undefined when the queue is empty', () => {
     expectAnswers(queue, [length, get], [0, nothing], 'Rule 9');
   });
 
-  it('a key that waits is not added again and keeps its place', () => {
+  it("doesn't add a waiting key again or change its position", () => {
     call(queue, add('a'), add('b'), add('a'));
     expectAnswers(queue, [length], [2], 'Rules 9 and 10');
     expectAnswers(queue, [get, get, get], ['a', 'b', nothing], 'Rule 10');
   });
 
-  it('several keys can be worked on at once, and length counts only those that wait', () => {
+  it('hands out several keys at once, and counts only waiting keys in length', () => {
     call(queue, add('a'), add('b'));
     expectAnswers(queue, [get, length, get, length], ['a', 1, 'b', 0], 'Rule 9');
   });
 
-  it('a key that is added while somebody works on it is not given to a second worker', () => {
+  it("doesn't hand a key to a second worker if it's added while being processed", () => {
     call(queue, add('a'), get, add('a'));
     expectAnswers(queue, [get, length], [nothing, 0], 'Rule 11');
   });
 
-  it('at done it comes back, once', () => {
+  it("requeues a re-added key once when it's done", () => {
     call(queue, add('a'), get, add('a'), add('a'), done('a'));
     expectAnswers(queue, [length, get, done('a'), get], [1, 'a', nothing, nothing], 'Rule 11');
   });
 
-  it('at done it joins the end', () => {
+  it("puts a re-added key at the back of the queue when it's done", () => {
     call(queue, add('a'), get, add('a'), add('b'), done('a'));
     expectAnswers(queue, [get, get, get], ['b', 'a', nothing], 'Rule 11');
   });
 
-  it('a key that has come back is like any other', () => {
+  it('treats a requeued key like any other', () => {
     const comeBack = [add('a'), get, add('a'), done('a')];
     const ask = (calls: QueueCall[], expected: unknown[], why: string) =>
       expectAnswers(makeQueue(), [...comeBack, ...calls], expected, why);
@@ -74,54 +74,54 @@ export function checkQueue(): void {
     ask([get, add('a'), done('a'), get], ['a'], 'Rule 11');
   });
 
-  it('a key that a worker has does not hold up the others', () => {
+  it("doesn't let a key that a worker holds block the others", () => {
     call(queue, add('a'), get, add('a'), add('a2'), add('b'));
     expectAnswers(queue, [length, get, get, get], [2, 'a2', 'b', nothing], 'Rules 9 and 11');
   });
 
-  it('done of a key that waits leaves it in its place', () => {
+  it('leaves a waiting key in its place when done is called for it', () => {
     call(queue, get, add('a'), add('b'), done('a'), add('a'));
     expectAnswers(queue, [get, get, get], ['a', 'b', nothing], 'Rules 10 and 12');
   });
 
-  it('done of one key leaves the others with their workers', () => {
+  it('leaves other keys with their workers when one key is done', () => {
     call(queue, add('a'), add('b'), get, get, add('a'), add('b'), done('b'));
     expectAnswers(queue, [get, get], ['b', nothing], 'Rule 11');
     expectAnswers(queue, [done('a'), get], [nothing, 'a'], 'Rule 11');
   });
 
-  it('a key that was not added during the work does not come back', () => {
+  it("doesn't requeue a key that wasn't added while being processed", () => {
     call(queue, add('a'), get, done('a'));
     expectAnswers(queue, [length, get], [0, nothing], 'Rule 12');
   });
 
-  it('after done a key can be added like any other', () => {
+  it("accepts a key again after it's done", () => {
     call(queue, add('a'), get, done('a'), add('a'));
     expectAnswers(queue, [get, get], ['a', nothing], 'Rules 9 and 12');
   });
 
-  it('done of a key that waits, or is not there, does nothing', () => {
+  it('ignores done for a waiting or unknown key', () => {
     call(queue, add('a'), done('a'), done('x'));
     expectAnswers(queue, [length], [1], 'Rule 12');
     expectAnswers(queue, [get, get], ['a', nothing], 'Rule 12');
   });
 
-  it('a second done does nothing', () => {
+  it('ignores a second call to done', () => {
     call(queue, add('a'), get, add('a'), done('a'), done('a'));
     expectAnswers(queue, [get, get], ['a', nothing], 'Rule 12');
   });
 
-  it('many workers can have a key each', () => {
+  it('lets many workers hold one key each', () => {
     const queue = makeQuickQueue();
     const keys = Array.from({ length: 120 }, (_, i) => `d/a${i}`);
     const take = keys.map(() => get);
     expectAnswers(queue, [...keys.map(add), ...take], keys, 'Rule 9');
     call(queue, ...keys.map(add));
-    const why = 'Each of 120 workers has a key, and each of these keys is added again. Rule 11';
+    const why = 'Each of 120 workers holds a key, and all of those keys are added again. Rule 11';
     expectAnswers(queue, [get, length], [nothing, 0], why);
   });
 
-  it('the queue does not grow with each time that a key comes back', () => {
+  it("doesn't grow each time the same key comes back", () => {
     const times = 1100;
     const left = countLeft(makeQuickQueue(), [add('d/a'), get, done('d/a')], times);
     attachCalls(() => [
@@ -131,12 +131,12 @@ export function checkQueue(): void {
   queue.done('d/a');
 }`,
     ]);
-    const kept = left < times ? 'little' : `a map, a set or an array of ${left}`;
-    expect(kept, 'What the queue still has, rule 12').toBe('little');
+    const kept = left < times ? 'almost nothing' : `a map, set or array of size ${left}`;
+    expect(kept, 'What the queue retains, rule 12').toBe('almost nothing');
     adviseOnKeysThatStay();
   });
 
-  it('a key can have any name', () => {
+  it('accepts any string as a key', () => {
     call(queue, add('constructor'), add('__proto__'), add('constructor'));
     expectAnswers(queue, [get, get, get], ['constructor', '__proto__', nothing], 'Rules 9 and 10');
   });
@@ -151,7 +151,7 @@ export function checkAnyCalls(): void {
     { weight: 1, arbitrary: fc.constant(length) },
   );
 
-  it('random calls give what a simple list would give', () => {
+  it('matches a simple model on random calls', () => {
     const anyCalls = fc.array(anyCall, { maxLength: 16, size: 'max' });
     const property = fc.property(casesOf(anyCalls, 60), (cases) => {
       // A single case is what a failure shows, so it gets a queue like those of the other tests.

@@ -10,7 +10,7 @@ function changeUnseen(server: Server, ...changes: (() => void)[]): void {
 }
 
 export function checkNewList(): void {
-  it('an object that is no longer in the list is told as a Tombstone, with the last known state', () => {
+  it('reports an object missing from the list as a Tombstone with its last known state', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     changeUnseen(
       server,
@@ -20,7 +20,7 @@ export function checkNewList(): void {
     pollAfterBreak(informer);
     expect(
       heard.sort(),
-      'The cache has d/a and d/b, and the new list has only d/b. So d/b is an update (rule 7), and d/a a Tombstone (rule 8)',
+      'The cache has d/a and d/b, and the new list has only d/b. That makes d/b an update (rule 7) and d/a a Tombstone (rule 8)',
     ).toEqual([
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onUpdate(d/b version 2, d/b version 2)',
@@ -28,7 +28,7 @@ export function checkNewList(): void {
     expect(describePods(informer.list()), 'The cache, rule 8').toEqual(['d/b version 2']);
   });
 
-  it('a known object is an update, changed or not; a new one is an add, not of the initial list', () => {
+  it('reports known objects as updates, changed or not, and new ones as non-initial adds', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     changeUnseen(
       server,
@@ -36,7 +36,10 @@ export function checkNewList(): void {
       () => server.put('d/c'),
     );
     pollAfterBreak(informer);
-    expect(heard.sort(), 'd/b was changed and d/c created, unseen. Rule 7').toEqual([
+    expect(
+      heard.sort(),
+      'The watch missed a change to d/b and the creation of d/c. Rule 7',
+    ).toEqual([
       'onAdd(d/c version 4, false)',
       'onUpdate(d/a version 1, d/a version 1)',
       'onUpdate(d/b version 2, d/b version 3)',
@@ -48,7 +51,7 @@ export function checkNewList(): void {
     ]);
   });
 
-  it('an empty list is a Tombstone for each object', () => {
+  it('sends a Tombstone for every object if the new list is empty', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     changeUnseen(
       server,
@@ -56,21 +59,21 @@ export function checkNewList(): void {
       () => server.remove('d/b'),
     );
     pollAfterBreak(informer);
-    expect(heard.sort(), 'What the handler heard, rule 8').toEqual([
+    expect(heard.sort(), 'Calls to the handler, rule 8').toEqual([
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onDelete({ key: d/b, lastKnown: d/b version 2 })',
     ]);
     expect(informer.list(), 'The cache, rule 8').toEqual([]);
   });
 
-  it('a new list is not the first one, even if the cache is empty', () => {
+  it("doesn't treat a relist as the initial list, even if the cache is empty", () => {
     const { informer, server, heard } = makeSyncedInformer();
     changeUnseen(server, () => server.put('d/a'));
     pollAfterBreak(informer);
-    expect(heard, 'What the handler heard, rule 7').toEqual(['onAdd(d/a version 1, false)']);
+    expect(heard, 'Calls to the handler, rule 7').toEqual(['onAdd(d/a version 1, false)']);
   });
 
-  it('a list that is as long as the cache can have other objects, with any names', () => {
+  it('detects different objects, with any names, in a list the same size as the cache', () => {
     const { informer, server, heard } = makeSyncedInformer('constructor');
     changeUnseen(
       server,
@@ -78,13 +81,13 @@ export function checkNewList(): void {
       () => server.put('toString'),
     );
     pollAfterBreak(informer);
-    expect(heard.sort(), 'What the handler heard, rules 7 and 8').toEqual([
+    expect(heard.sort(), 'Calls to the handler, rules 7 and 8').toEqual([
       'onAdd(toString version 3, false)',
       'onDelete({ key: constructor, lastKnown: constructor version 1 })',
     ]);
   });
 
-  it('the new list is compared with all that the watch has told', () => {
+  it('compares the new list with everything the watch has delivered', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     server.remove('d/a');
     server.put('d/b');
@@ -97,13 +100,13 @@ export function checkNewList(): void {
       () => server.remove('d/c'),
     );
     pollAfterBreak(informer);
-    expect(heard.sort(), 'What the handler heard of the new list, rule 8').toEqual([
+    expect(heard.sort(), 'Calls to the handler for the new list, rule 8').toEqual([
       'onDelete({ key: d/b, lastKnown: d/b version 4 })',
       'onDelete({ key: d/c, lastKnown: d/c version 5 })',
     ]);
   });
 
-  it('another object of the same name, not seen to go and come, is an update', () => {
+  it('reports an object that was recreated during the outage as an update', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.put('d/a', 'u1');
     informer.poll();
@@ -114,22 +117,22 @@ export function checkNewList(): void {
       () => server.put('d/a', 'u2'),
     );
     pollAfterBreak(informer);
-    expect(heard, 'What the handler heard, rule 7').toEqual([
+    expect(heard, 'Calls to the handler, rule 7').toEqual([
       'onUpdate(d/a version 1, d/a version 3), uid u1 to u2',
     ]);
   });
 
-  it('an object of the same name in another namespace is another object', () => {
+  it('distinguishes objects with the same name in different namespaces', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'e/a');
     changeUnseen(server, () => server.remove('d/a'));
     pollAfterBreak(informer);
-    expect(heard.sort(), 'd/a was deleted, unseen, and e/a is there. Rule 8').toEqual([
+    expect(heard.sort(), 'The watch missed the deletion of d/a, and e/a exists. Rule 8').toEqual([
       'onDelete({ key: d/a, lastKnown: d/a version 1 })',
       'onUpdate(e/a version 2, e/a version 2)',
     ]);
   });
 
-  it('an object whose name only begins like another one is another object', () => {
+  it('distinguishes objects whose names share a prefix', () => {
     const { informer, server } = makeSyncedInformer('d/a', 'd/a2', 'd/a22');
     changeUnseen(
       server,
@@ -137,11 +140,11 @@ export function checkNewList(): void {
       () => server.remove('d/a22'),
     );
     pollAfterBreak(informer);
-    const why = 'd/a and d/a22 were deleted, unseen. The cache, rule 8';
+    const why = 'The watch missed the deletion of d/a and d/a22. The cache, rule 8';
     expect(describePods(informer.list()), why).toEqual(['d/a2 version 2']);
   });
 
-  it('when a handler is called, the cache is as it hears', () => {
+  it('updates the cache before calling a handler', () => {
     const { informer, server } = makeSyncedInformer('d/a', 'd/b');
     const found: string[] = [];
     const look = (name: string) =>
@@ -156,7 +159,7 @@ export function checkNewList(): void {
     expect(found.sort(), 'Revisions in the cache at each call, rule 2').toEqual(['a gone', 'b 4']);
   });
 
-  it('each handler hears of what it has a method for', () => {
+  it('calls only the methods that a handler has', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     informer.addEventHandler({});
     changeUnseen(
@@ -172,7 +175,7 @@ export function checkNewList(): void {
     ]);
   });
 
-  it('the next events are compared with the new list', () => {
+  it('compares later events with the new list', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     changeUnseen(
       server,
@@ -184,20 +187,20 @@ export function checkNewList(): void {
     server.put('d/a');
     server.remove('d/b');
     informer.poll();
-    expect(heard, 'd/b came with the list, d/a went with it. Rules 5 and 6').toEqual([
+    expect(heard, 'The new list added d/b and removed d/a. Rules 5 and 6').toEqual([
       'onAdd(d/a version 4, false)',
       'onDelete(d/b version 5)',
     ]);
   });
 
-  it('the list after that tells no deletion again', () => {
+  it("doesn't report a deletion again on the next relist", () => {
     const { informer, server, heard } = makeSyncedInformer('d/a', 'd/b');
     changeUnseen(server, () => server.remove('d/a'));
     pollAfterBreak(informer);
     heard.length = 0;
     changeUnseen(server, () => server.remove('d/b'));
     pollAfterBreak(informer);
-    expect(heard, 'What the handler heard of the second list, rule 8').toEqual([
+    expect(heard, 'Calls to the handler for the second list, rule 8').toEqual([
       'onDelete({ key: d/b, lastKnown: d/b version 2 })',
     ]);
   });

@@ -7,7 +7,7 @@ import { makeSyncedInformer } from './make-parts.ts';
 import { playHistories } from './play-beside.ts';
 
 export function checkSharedObjects(): void {
-  it('a handler can use `this` in onUpdate and onDelete, and can keep the objects', () => {
+  it('lets a handler use `this` in onUpdate and onDelete, and keep the objects', () => {
     const { informer, server } = makeSyncedInformer('d/a');
     const keeper = runBeside(informer, makeKeeper);
     attachCalls(() => [
@@ -19,18 +19,18 @@ export function checkSharedObjects(): void {
     server.put('d/a');
     server.remove('d/a');
     informer.poll();
-    const why = 'Rules 5 and 6: the revisions of the objects that the handler has kept';
+    const why = 'Rules 5 and 6: the revisions of the objects that the handler kept';
     expect(keeper.listRevisions(), why).toEqual(['1', '2', '3']);
   });
 }
 
 export function checkLongList(): void {
-  it('each of 600 objects that are gone gets its Tombstone', () => {
+  it('sends a Tombstone for each of 600 deleted objects', () => {
     const items = Array.from({ length: 600 }, (_, i) => makePod(`n${i}`, 1));
     const expired = { type: 'ERROR', object: makeError(410).status } as const;
     attachCalls(() => [
       'informer.poll(), with a list of the Nodes n0 to n599, which have no namespace',
-      'informer.poll(), with a new list that is empty',
+      'informer.poll(), with a new, empty list',
     ]);
     const [ending] = playHistories([
       [
@@ -39,8 +39,8 @@ export function checkLongList(): void {
       ],
     ]);
     const told = ending!.heard.filter((line) => line.includes('lastKnown')).sort();
-    expect(told.length, 'How many Tombstones the handler got, rule 8').toBe(600);
-    expect(told[0], 'The Tombstone of n0, rule 8').toBe(
+    expect(told.length, 'How many Tombstones the handler received, rule 8').toBe(600);
+    expect(told[0], 'The Tombstone for n0, rule 8').toBe(
       'onDelete({ key: n0, lastKnown: n0 version 1 })',
     );
   });

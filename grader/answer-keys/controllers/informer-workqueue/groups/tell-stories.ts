@@ -39,7 +39,7 @@ function makeController() {
 }
 
 export function checkStories(): void {
-  it('story: a missed event does no harm, because sync looks at the state', () => {
+  it('scenario: a missed event does no harm, because sync reads the current state', () => {
     const { informer, server, work } = makeController();
     expect(work(), 'Before the first list, rule 14').toEqual([]);
     informer.poll();
@@ -50,22 +50,22 @@ export function checkStories(): void {
     server.remove('d/a');
     server.reconnect();
     pollAfterBreak(informer);
-    expect(work(), 'After the new list: one look at each, as it is now').toEqual([
+    expect(work(), 'After the new list: one sync per object, in its current state').toEqual([
       'd/a is gone',
       'd/b at 4',
     ]);
   });
 
-  it('story: many events of an object are one look at its newest state', () => {
+  it('scenario: many events for one object lead to a single sync of its latest state', () => {
     const { informer, server, work } = makeController();
     informer.poll();
     work();
     for (let i = 0; i < 20; i++) server.put('d/a');
     informer.poll();
-    expect(work(), 'What sync found after 20 changes of d/a').toEqual(['d/a at 22']);
+    expect(work(), 'What sync found after 20 changes to d/a').toEqual(['d/a at 22']);
   });
 
-  it('story: a controller that comes later gets the keys of all 1,200 objects', () => {
+  it('scenario: a controller that starts late gets the keys of all 1,200 objects', () => {
     const server = new Server();
     for (let i = 0; i < 1200; i++) server.put(`d/a${i}`);
     const informer = new SharedInformer<Pod>(server, { clock: quiet(manualClock(0)) });
@@ -73,10 +73,10 @@ export function checkStories(): void {
     const queue = makeQuickQueue();
     attachCalls(() => ['informer.poll()', 'informer.addEventHandler(enqueueKeys(queue))']);
     informer.addEventHandler(enqueueKeys(queue));
-    expect(queue.length(), 'length of its queue, rules 3 and 13').toBe(1200);
+    expect(queue.length(), 'The length of its queue, rules 3 and 13').toBe(1200);
   });
 
-  it('story: while a server fails, a key is tried after 5, 10 and 20 ms, and others are not held up', () => {
+  it('scenario: while a server is failing, a key is retried after 5, 10 and 20 ms without blocking others', () => {
     const time = quiet(manualClock(0));
     const queue = new RateLimitingQueue(time);
     const clock = shown(time, 'clock', queue);

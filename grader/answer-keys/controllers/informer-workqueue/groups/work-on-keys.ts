@@ -45,7 +45,7 @@ function resyncPod(handler: ResourceEventHandler, pod: Stored<Pod>): void {
 }
 
 export function checkEnqueueKeys(): void {
-  it('a handler puts the key into the queue, whatever happened', () => {
+  it('enqueues the key for every kind of event', () => {
     const { queue } = makeOwnQueue();
     const handler = enqueueKeys(queue);
     handler.onAdd?.(makePod('d/a', 1), false);
@@ -55,21 +55,21 @@ export function checkEnqueueKeys(): void {
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a', 'd/b', 'd/c', 'n1']);
   });
 
-  it('also the key of an object in which nothing has changed', () => {
+  it('enqueues the key of an unchanged object', () => {
     const { queue } = makeOwnQueue();
-    attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as at a resync']);
+    attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as on a resync']);
     runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), makePod('d/a', 1));
     expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
   });
 
-  it('also the key of an object that has an owner, is being deleted or has no namespace', () => {
+  it('enqueues the key of an object that has an owner, is being deleted or has no namespace', () => {
     const { queue } = makeOwnQueue();
     const handler = enqueueKeys(queue);
     attachCalls(() => [
-      'handler.onAdd of d/a, which has an owner and a deletionTimestamp',
-      'handler.onUpdate of d/b, which gets a deletionTimestamp and keeps its generation',
-      'handler.onDelete of d/c, which has an owner and a deletionTimestamp',
-      'handler.onUpdate of n1 and handler.onDelete of n2, which have no namespace',
+      'handler.onAdd for d/a, which has an owner and a deletionTimestamp',
+      'handler.onUpdate for d/b, which gets a deletionTimestamp and keeps its generation',
+      'handler.onDelete for d/c, which has an owner and a deletionTimestamp',
+      'handler.onUpdate for n1 and handler.onDelete for n2, which have no namespace',
     ]);
     handler.onAdd?.(makeEndingPod('d/a', 1), true);
     handler.onUpdate?.(makeRunningPod('d/b', 2), makeEndingPod('d/b', 3));
@@ -80,7 +80,7 @@ export function checkEnqueueKeys(): void {
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(keys);
   });
 
-  it('also the key of an object whose deletion was missed', () => {
+  it('enqueues the key of an object whose deletion was missed', () => {
     const { queue } = makeOwnQueue();
     enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: makePod('d/a', 1) });
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a']);
@@ -88,25 +88,26 @@ export function checkEnqueueKeys(): void {
 }
 
 export function checkWorkItem(): void {
-  it('one key is taken, given to sync, and done', () => {
+  it('takes one key, passes it to sync and marks it done', () => {
     const { controller, keys } = makeController(() => undefined);
     const { queue } = makeOwnQueue('d/a', 'd/b');
     const result = processNextWorkItem(queue, controller, [synced, synced]);
     expect(result, 'rule 15').toEqual({ key: 'd/a' });
     expect(keys, 'Keys that sync was called with, rule 15').toEqual(['d/a']);
     queue.add('d/a');
-    const why = 'Rule 17: d/a must be done, and the test adds it again. The keys in the queue';
+    const why =
+      'Rule 17: the test adds d/a again, which must be done by now. The keys in the queue';
     expect(takeKeys(queue), why).toEqual(['d/b', 'd/a']);
   });
 
-  it('an empty queue is no work', () => {
+  it('does nothing when the queue is empty', () => {
     const { controller, keys } = makeController(() => undefined);
     const { queue } = makeOwnQueue();
     expect(processNextWorkItem(queue, controller, [synced]), 'rule 14').toBeUndefined();
     expect(keys, 'Keys that sync was called with, rule 14').toEqual([]);
   });
 
-  it('nothing is taken while a cache is still empty', () => {
+  it('takes no key until every informer has synced', () => {
     const { controller, keys } = makeController(() => undefined);
     const { queue } = makeOwnQueue('d/a');
     for (const informers of [
@@ -114,13 +115,13 @@ export function checkWorkItem(): void {
       [unsynced, synced],
     ])
       expect(processNextWorkItem(queue, controller, informers), 'rule 14').toBeUndefined();
-    expect({ keys, length: queue.length() }, 'The key still waits, rule 14').toEqual({
+    expect({ keys, length: queue.length() }, 'The key must still be waiting, rule 14').toEqual({
       keys: [],
       length: 1,
     });
   });
 
-  it('a key that is added during sync comes back after it', () => {
+  it('requeues a key that is added during sync once sync finishes', () => {
     const { queue } = makeOwnQueue('d/a');
     const { controller } = makeController(() => {
       queue.add('d/a');
@@ -130,7 +131,7 @@ export function checkWorkItem(): void {
     expect(takeKeys(queue), 'Rule 17: the keys in the queue after sync').toEqual(['d/a']);
   });
 
-  it('sync can ask to be called again later', () => {
+  it('requeues the key after the delay that sync asks for', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const { controller } = makeController(() => ({ requeueAfterMs: 500 }));
     const result = processNextWorkItem(queue, controller, [synced]);
@@ -139,21 +140,21 @@ export function checkWorkItem(): void {
     expect(queue.length(), 'length after 499 of 500 ms, rule 15').toBe(0);
     clock.advance(1);
     expect(queue.length(), 'length after 500 ms, rule 15').toBe(1);
-    expect(queue.numRequeues('d/a'), 'It is no failure, rule 15').toBe(0);
+    expect(queue.numRequeues('d/a'), 'This does not count as a failure, rule 15').toBe(0);
   });
 
-  it('sync can ask to be called again in a month', () => {
+  it('requeues the key when sync asks for a delay of a month', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const month = 30 * 24 * 3_600_000;
     const { controller } = makeController(() => ({ requeueAfterMs: month }));
     processNextWorkItem(queue, controller, [synced]);
     clock.advance(month - 1);
-    expect(queue.length(), 'length after 30 days less a millisecond, rule 15').toBe(0);
+    expect(queue.length(), 'length after 30 days minus a millisecond, rule 15').toBe(0);
     clock.advance(1);
     expect(queue.length(), 'length after 30 days, rule 15').toBe(1);
   });
 
-  it('sync is a method, and can use `this`', () => {
+  it('calls sync as a method, so that it can use `this`', () => {
     const { queue } = makeOwnQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       keys: [] as string[],
@@ -163,10 +164,10 @@ export function checkWorkItem(): void {
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'The sync of this controller uses this.keys, rule 15').toEqual({ key: 'd/a' });
+    expect(result, "This controller's sync uses this.keys, rule 15").toEqual({ key: 'd/a' });
   });
 
-  it('whatever sync throws, the key comes back after the back-off', () => {
+  it('requeues the key with back-off, whatever sync throws', () => {
     const thrown = [makeError(409), makeError(404), makeError(500)];
     for (const error of thrown) {
       const { queue } = makeOwnQueue('d/a');
@@ -187,10 +188,10 @@ export function checkWorkItem(): void {
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'sync throws a text, rule 16').toEqual({ key: 'd/a', error: 'a text' });
+    expect(result, 'sync throws a string, rule 16').toEqual({ key: 'd/a', error: 'a text' });
   });
 
-  it('also a bug in sync only brings the key back', () => {
+  it('requeues the key even when sync throws because of a bug', () => {
     const { queue } = makeOwnQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       sync() {
@@ -202,7 +203,7 @@ export function checkWorkItem(): void {
     expect(queue.numRequeues('d/a'), 'numRequeues after a TypeError, rule 16').toBe(1);
   });
 
-  it('however often sync throws, the key comes back', () => {
+  it('keeps requeuing the key, however often sync throws', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const { controller, keys } = makeController(() => {
       throw new Error('not yet');
@@ -213,18 +214,18 @@ export function checkWorkItem(): void {
     }
     expect(
       keys.length,
-      'How often sync was called. The key comes back only after addRateLimited (rule 16) and done (rule 17)',
+      'How many times sync was called. The key only comes back after addRateLimited (rule 16) and done (rule 17)',
     ).toBe(20);
   });
 
-  it('sync can ask to be called again at once', () => {
+  it('requeues the key immediately when sync asks for a delay of 0', () => {
     const { queue } = makeOwnQueue('d/a');
     const { controller } = makeController(() => ({ requeueAfterMs: 0 }));
     processNextWorkItem(queue, controller, [synced]);
     expect(queue.length(), 'length after requeueAfterMs 0, rule 15').toBe(1);
   });
 
-  it('if sync throws, the key comes back after the back-off, and the error is in the result', () => {
+  it('returns the error and requeues the key with back-off when sync throws', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const { controller } = makeController(() => {
       throw new RangeError('no');
@@ -233,7 +234,9 @@ export function checkWorkItem(): void {
     expect(result?.key, 'rule 16').toBe('d/a');
     expect(String(result?.error), 'The error in the result, rule 16').toBe('RangeError: no');
     const error = result?.error as Error | undefined;
-    expect(error?.message, 'Its message: it is what sync threw, not a text. Rule 16').toBe('no');
+    expect(error?.message, 'Its message (return the error itself, not a string). Rule 16').toBe(
+      'no',
+    );
     expect(queue.numRequeues('d/a'), 'Requeues, rule 16').toBe(1);
     clock.advance(4);
     expect(queue.length(), 'length after 4 of 5 ms, rule 16').toBe(0);
@@ -241,7 +244,7 @@ export function checkWorkItem(): void {
     expect(queue.get(), 'After 5 ms, rules 16 and 17').toBe('d/a');
   });
 
-  it('failures in a row are counted, and a success ends the count', () => {
+  it('counts consecutive failures, and resets the count on success', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const successes = [false, false, true];
     const { controller } = makeController(() => {
@@ -258,7 +261,7 @@ export function checkWorkItem(): void {
     expect(queue.length(), 'length after the success, rule 15').toBe(0);
   });
 
-  it('a success that asks to be called again ends the count, too', () => {
+  it('also resets the count on a success that asks to be requeued', () => {
     const { queue, clock } = makeOwnQueue('d/a');
     const successes = [false, true];
     const { controller } = makeController(() => {

@@ -31,110 +31,111 @@ function tellLook([seconds, { status }, renewed]: Look, hasSeen: boolean): strin
 
 /** What the numbers in a failure are. */
 const inSeconds = (rule: string) =>
-  `${rule}; \`at\` after each look, in seconds since the node was created`;
+  `${rule}; \`at\` after each observation, in seconds since the node was created`;
 
 const told = (heartbeat: number, ready = 'True') => node('n1', { ready, heartbeat });
 const mute = node('n1');
 
 /** What `observe` takes for a heartbeat (rules 1 to 3). */
 export function heartbeats(): void {
-  it('another stamp is a heartbeat, noticed now; the same stamp is none', () => {
+  it('records a changed timestamp as a heartbeat now, and ignores an unchanged one', () => {
     const at = noticed([10, told(1)], [20, told(1)], [30, told(2)], [40, told(2)]);
-    expect(at, inSeconds('rule 1')).toEqual([10, 10, 30, 30]);
+    expect(at, inSeconds('Rule 1')).toEqual([10, 10, 30, 30]);
   });
 
-  it('stamps of a clock that is years ahead or behind change nothing', () => {
+  it('works with a node clock that is years ahead or behind', () => {
     const far = 10_000_000;
     const ahead = noticed([10, told(far)], [20, told(far)], [30, told(far + 1)]);
     const behind = noticed([10, told(-far)], [20, told(-far)], [30, told(-far + 1)]);
-    expect([ahead, behind], inSeconds('rules 1 and 2')).toEqual([
+    expect([ahead, behind], inSeconds('Rules 1 and 2')).toEqual([
       [10, 10, 30],
       [10, 10, 30],
     ]);
   });
 
-  it('the first look at a node that has told of itself is a heartbeat, whatever its stamps say', () => {
+  it('counts the first observation of a node that has reported as a heartbeat, whatever its timestamps', () => {
     const looks = [told(0), told(7200), told(0, 'Unknown')].map((each) => noticed([100, each]));
-    expect(looks, inSeconds('rule 2')).toEqual([[100], [100], [100]]);
+    expect(looks, inSeconds('Rule 2')).toEqual([[100], [100], [100]]);
   });
 
-  it('a node without condition Ready was last heard of when it was created', () => {
-    expect(noticed([100, mute], [200, mute]), inSeconds('rule 2')).toEqual([0, 0]);
+  it('falls back to the creation time for a node with no Ready condition', () => {
+    expect(noticed([100, mute], [200, mute]), inSeconds('Rule 2')).toEqual([0, 0]);
   });
 
-  it('a stamp that went back is a heartbeat too', () => {
-    expect(noticed([10, told(100)], [20, told(50)]), inSeconds('rule 1')).toEqual([10, 20]);
+  it('counts a timestamp that moved backward as a heartbeat', () => {
+    expect(noticed([10, told(100)], [20, told(50)]), inSeconds('Rule 1')).toEqual([10, 20]);
   });
 
-  it('another status with the same stamp is not from the kubelet: no heartbeat', () => {
-    expect(noticed([10, told(1)], [20, told(1, 'Unknown')]), inSeconds('rule 1')).toEqual([10, 10]);
+  it("ignores a new status with the same timestamp, since the kubelet didn't write it", () => {
+    expect(noticed([10, told(1)], [20, told(1, 'Unknown')]), inSeconds('Rule 1')).toEqual([10, 10]);
     const since = (seconds: number, status: string) => {
       const ready = { ...condition('Ready', status, 1), lastTransitionTime: stamp(seconds) };
       return node('n1', { conditions: [ready] });
     };
     const at = noticed([10, since(0, 'True')], [20, since(15, 'Unknown')]);
-    expect(at, inSeconds('rule 1, with a new lastTransitionTime')).toEqual([10, 10]);
+    expect(at, inSeconds('Rule 1, with a new lastTransitionTime')).toEqual([10, 10]);
   });
 
-  it('only the condition Ready counts, wherever it is in the list', () => {
+  it('looks only at the Ready condition, wherever it is in the array', () => {
     const other = (type: string, heartbeat: number) => condition(type, 'False', heartbeat);
     const among = (ready: number, others: number) => {
       const [first, last] = [other('DiskPressure', others), other('KernelDeadlock', others)];
       return node('n1', { conditions: [first, condition('Ready', 'True', ready), last] });
     };
     const at = noticed([10, among(1, 1)], [20, among(1, 2)], [30, among(2, 2)]);
-    const why = 'rule 1, the other conditions have new stamps at 20 s, and Ready at 30 s';
+    const why = 'Rule 1, the other conditions have new timestamps at 20 s, and Ready at 30 s';
     expect(at, inSeconds(why)).toEqual([10, 10, 30]);
     const unready = node('n1', { conditions: [other('NetworkUnavailable', 1)] });
-    expect(noticed([100, unready]), inSeconds('rule 2, it has no Ready')).toEqual([0]);
+    expect(noticed([100, unready]), inSeconds('Rule 2, the node has no Ready')).toEqual([0]);
   });
 
-  it('Ready that comes or goes is a heartbeat', () => {
-    expect(noticed([10, mute], [20, told(0)], [30, mute], [40, mute]), inSeconds('rule 1')).toEqual(
+  it('counts Ready appearing or disappearing as a heartbeat', () => {
+    expect(noticed([10, mute], [20, told(0)], [30, mute], [40, mute]), inSeconds('Rule 1')).toEqual(
       [0, 20, 30, 30],
     );
   });
 
-  it('a Lease that is renewed is a heartbeat, the same Lease again is none', () => {
+  it('counts a renewed Lease as a heartbeat, but not an unchanged one', () => {
     const at = noticed([10, told(1), 5], [20, told(1), 5], [30, told(1), 6]);
-    expect(at, inSeconds('rule 1')).toEqual([10, 10, 30]);
+    expect(at, inSeconds('Rule 1')).toEqual([10, 10, 30]);
   });
 
-  it('the first Lease is a heartbeat, even of a node without Ready', () => {
-    expect(noticed([10, mute, 5], [20, mute, 5]), inSeconds('rules 1 and 2, first look')).toEqual([
-      10, 10,
-    ]);
-    expect(noticed([10, mute], [20, mute, 5]), inSeconds('rule 1, Lease seen later')).toEqual([
+  it('counts the first Lease as a heartbeat, even for a node without Ready', () => {
+    expect(
+      noticed([10, mute, 5], [20, mute, 5]),
+      inSeconds('Rules 1 and 2, first observation'),
+    ).toEqual([10, 10]);
+    expect(noticed([10, mute], [20, mute, 5]), inSeconds('Rule 1, Lease seen later')).toEqual([
       0, 20,
     ]);
   });
 
-  it('only a Lease that is later than all before it counts', () => {
+  it('counts a Lease only if its renewTime is later than all previous ones', () => {
     const at = noticed([10, told(1), 50], [20, told(1), 40], [30, told(1), 50], [40, told(1), 51]);
-    expect(at, inSeconds('rule 1')).toEqual([10, 10, 10, 40]);
+    expect(at, inSeconds('Rule 1')).toEqual([10, 10, 10, 40]);
   });
 
-  it('no Lease for a while: nothing is forgotten', () => {
+  it('remembers the renewTime while the Lease is missing', () => {
     const at = noticed([10, told(1), 50], [20, told(1)], [30, told(1), 50]);
-    expect(at, inSeconds('rule 3')).toEqual([10, 10, 10]);
+    expect(at, inSeconds('Rule 3')).toEqual([10, 10, 10]);
   });
 
-  it('a Lease without renewTime says nothing', () => {
+  it('ignores a Lease without a renewTime', () => {
     const first = observe(undefined, mute, lease('n1'), ms(10));
     const second = observe(first, mute, { metadata: { name: 'n1' } }, ms(20));
-    expect([first.at, second.at], 'rule 1').toEqual([ms(0), ms(0)]);
+    expect([first.at, second.at], 'Rule 1').toEqual([ms(0), ms(0)]);
   });
 
-  it('one kind of heartbeat is enough', () => {
+  it('accepts either kind of heartbeat on its own', () => {
     const status = noticed([10, told(1), 5], [20, told(2), 5]);
     const renewed = noticed([10, told(1), 5], [20, told(1), 6]);
-    expect([status, renewed], inSeconds('rule 1')).toEqual([
+    expect([status, renewed], inSeconds('Rule 1')).toEqual([
       [10, 20],
       [10, 20],
     ]);
   });
 
-  it('nothing that it is given is changed', () => {
+  it("doesn't modify its arguments", () => {
     const seen = observe(undefined, told(1), lease('n1', 5), ms(10));
     const args = [seen, told(2), lease('n1', 6), ms(20)];
     expect(copyBack(observe, ...args).args).toEqual(args);

@@ -20,9 +20,9 @@ export function rate(): void {
     return values.filter((_, i) => calls[i]?.[0] === 'next');
   }
 
-  it('the first goes at once, the second 10 seconds later', () => {
+  it('releases the first name immediately and the second 10 seconds later', () => {
     const calls = [...add('a', 'b'), next(0), next(0), next(9.999), next(10)];
-    expect(listNext(...calls), 'rules 9 and 10; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
@@ -30,22 +30,27 @@ export function rate(): void {
     ]);
   });
 
-  it('they go in the order in which they came, each once', () => {
+  it('releases names in the order they were added, once each', () => {
     const calls = [...add('c', 'a', 'b', 'c'), next(0), next(10), next(20), next(30)];
-    expect(listNext(...calls), 'rule 8; what each next gave').toEqual(['c', 'a', 'b', undefined]);
+    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual([
+      'c',
+      'a',
+      'b',
+      undefined,
+    ]);
   });
 
-  it('who was given may wait again, at the end', () => {
+  it('lets a released name rejoin at the back', () => {
     const calls = [...add('a', 'b'), next(0), ...add('a'), next(10), next(20)];
-    expect(listNext(...calls), 'rule 8; what each next gave').toEqual(['a', 'b', 'a']);
+    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(['a', 'b', 'a']);
   });
 
-  it('who is removed does not come, and uses no turn', () => {
+  it("doesn't release a removed name or spend a turn on it", () => {
     const calls = [...add('a', 'b'), ['remove', 'a'], ['remove', 'x'], next(0), next(10)] as Call[];
-    expect(listNext(...calls), 'rule 8; what each next gave').toEqual(['b', undefined]);
+    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(['b', undefined]);
   });
 
-  it('remove takes out only this name, which can then wait again at the end', () => {
+  it('removes only the given name, which can then rejoin at the back', () => {
     const calls: Call[] = [
       ...add('n10', 'n1', 'n2'),
       ['remove', 'n1'],
@@ -55,7 +60,7 @@ export function rate(): void {
       next(20),
       next(30),
     ];
-    expect(listNext(...calls), 'rule 8; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual([
       'n10',
       'n2',
       'n1',
@@ -63,7 +68,7 @@ export function rate(): void {
     ]);
   });
 
-  it('a queue that was empty for a moment still waits for its turn', () => {
+  it('still waits for the next turn after being briefly empty', () => {
     const calls: Call[] = [
       ...add('a'),
       next(0),
@@ -74,7 +79,7 @@ export function rate(): void {
       next(9),
       next(10),
     ];
-    expect(listNext(...calls), 'rule 9; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
@@ -82,9 +87,9 @@ export function rate(): void {
     ]);
   });
 
-  it('while nobody waits no turn is used up', () => {
+  it("doesn't use up a turn while no name is waiting", () => {
     const calls = [next(0), next(1), ...add('a'), next(1), ...add('b'), next(10.999), next(11)];
-    expect(listNext(...calls), 'rule 9; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
       undefined,
       undefined,
       'a',
@@ -93,9 +98,9 @@ export function rate(): void {
     ]);
   });
 
-  it('turns that were not used do not add up', () => {
+  it("doesn't accumulate unused turns", () => {
     const calls = [...add('a', 'b', 'c'), next(0), next(500), next(500), next(509), next(510)];
-    expect(listNext(...calls), 'rule 9; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
       'a',
       'b',
       undefined,
@@ -104,46 +109,50 @@ export function rate(): void {
     ]);
   });
 
-  it('at rate 0 nobody goes', () => {
+  it('releases nothing at rate 0', () => {
     const calls = [...add('a'), rate(0, 0), next(0), next(100_000)];
-    expect(listNext(...calls), 'rules 9 and 10; what each next gave').toEqual([
+    expect(listNext(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
       undefined,
       undefined,
     ]);
   });
 
-  it('the same rate again changes nothing', () => {
+  it('ignores setRate with the same rate', () => {
     const calls = [...add('a', 'b'), rate(0.1, 0), next(0), rate(0.1, 9), next(10)];
-    expect(listNext(...calls), 'rule 11; what each next gave').toEqual(['a', 'b']);
+    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
   });
 
-  it('another rate while a turn is there: it is still there', () => {
+  it('keeps an available turn when the rate changes', () => {
     const calls = [...add('a', 'b'), rate(0.01, 5), next(5), next(104.999), next(105)];
-    expect(listNext(...calls), 'rule 11; what each next gave').toEqual(['a', undefined, 'b']);
+    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual([
+      'a',
+      undefined,
+      'b',
+    ]);
   });
 
-  it('another rate at the very moment at which the turn is there: it is still there', () => {
+  it('keeps a turn that starts at the exact moment the rate changes', () => {
     const calls = [...add('a', 'b'), next(0), rate(0.01, 10), next(10)];
-    expect(listNext(...calls), 'rule 11; what each next gave').toEqual(['a', 'b']);
+    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
   });
 
-  it('another rate while waiting: a full wait begins, by the new rate', () => {
+  it('restarts the wait at the new rate when the rate changes between turns', () => {
     const slower = [...add('a', 'b'), next(0), rate(0.01, 9), next(10), next(108.999), next(109)];
-    expect(listNext(...slower), 'rule 11, slower; what each next gave').toEqual([
+    expect(listNext(...slower), 'Rule 11, slower; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
       'b',
     ]);
     const faster = [...add('a', 'b'), rate(0.01, 0), next(0), rate(0.1, 95), next(104), next(105)];
-    expect(listNext(...faster), 'rule 11, faster; what each next gave').toEqual([
+    expect(listNext(...faster), 'Rule 11, faster; what each call to next returned').toEqual([
       'a',
       undefined,
       'b',
     ]);
   });
 
-  it('after rate 0 there is a full wait, also when a turn was there before', () => {
+  it('requires a full wait after rate 0, even if a turn was available before', () => {
     const calls = [
       ...add('a'),
       rate(0, 0),
@@ -152,11 +161,15 @@ export function rate(): void {
       next(1009.999),
       next(1010),
     ];
-    expect(listNext(...calls), 'rule 11; what each next gave').toEqual([undefined, undefined, 'a']);
+    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual([
+      undefined,
+      undefined,
+      'a',
+    ]);
   });
 
-  it('each change of the rate counts, also while no name waits', () => {
-    const why = 'rule 11; what each next gave';
+  it('applies every rate change, even while no name is waiting', () => {
+    const why = 'Rule 11; what each call to next returned';
     const begun = [rate(0.01, 0), rate(0.1, 1), ...add('a'), next(1)];
     expect(listNext(...begun), why).toEqual(['a']);
     const twice = [
@@ -183,18 +196,22 @@ export function rate(): void {
     expect(listNext(...later), why).toEqual(['a', 'b']);
   });
 
-  it('a turn comes neither earlier nor later', () => {
+  it('starts a turn exactly on time', () => {
     const calls = [...add('a', 'b'), rate(0.01, 0), next(0), next(99.999), next(100)];
-    expect(listNext(...calls), 'rule 9; what each next gave').toEqual(['a', undefined, 'b']);
+    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
+      'a',
+      undefined,
+      'b',
+    ]);
   });
 
-  it('names that are numbers, names of functions or begin alike keep their order, too', () => {
+  it('preserves the order of names that are numbers or function names, or share a prefix', () => {
     const names = ['20', 'constructor', '3', 'n10', 'n1'];
     const calls = [...add(...names), next(0), next(10), next(20), next(30), next(40)];
-    expect(listNext(...calls), 'rule 8; what each next gave').toEqual(names);
+    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(names);
   });
 
-  it('any calls', () => {
+  it('matches a simple model on random calls', () => {
     const history = fc.array(fc.tuple(fc.constantFrom(0, 1, 5, 10, 95), anyCall), {
       maxLength: 40,
       size: 'max',
@@ -205,7 +222,7 @@ export function rate(): void {
           const expected = runModel(histories[i]!);
           const wrong = got.findIndex((each, call) => each !== expected[call]);
           attachCalls(() => tellHistory(histories[i]!.slice(0, wrong + 1)));
-          expect(got[wrong], 'rules 8 to 11: what the last call gave').toBe(expected[wrong]);
+          expect(got[wrong], 'Rules 8 to 11: what the last call returned').toBe(expected[wrong]);
         }
       }),
       { seed: seed(), numRuns: 1 },

@@ -23,7 +23,7 @@ export function findWaiting(world: World): string {
   const tainted = world.tainted('n1', 'n2');
   expect(
     tainted,
-    'rules 13 and 16: n1 and n2 are not ready, and there was one turn; who has a taint',
+    'Rules 13 and 16: n1 and n2 are not ready, and there was one turn. The tainted nodes',
   ).toHaveLength(1);
   return tainted[0] === 'n1' ? 'n2' : 'n1';
 }

@@ -25,7 +25,7 @@ export function stories(): void {
     return world;
   }
 
-  it('a node falls silent; five minutes after its taint the Pod that can go has to', () => {
+  it('scenario: a node goes silent, and its evictable Pod is deleted five minutes after the taint', () => {
     const world = cluster();
     pass(world, ['n2'], 30, 55, 60);
     expect(world.taints('n1'), 'at 60 s').toEqual([
@@ -43,7 +43,7 @@ export function stories(): void {
     expect(world.pods(), 'at 360 s').toEqual(['agent']);
   });
 
-  it('the node comes back in time: nothing was lost but traffic', () => {
+  it('scenario: a node recovers in time and loses nothing but traffic', () => {
     const world = cluster();
     pass(world, ['n2'], 30, 60, 100, 150, 200, 250, 300, 350);
     world.beat('True', 'n1');
@@ -56,7 +56,7 @@ export function stories(): void {
     expect(world.pods(), 'at 365 s').toEqual(['agent', 'web']);
   });
 
-  it('no node reaches the apiserver: the controller does not clear the cluster', () => {
+  it('scenario: no node can reach the apiserver, and no Pods are evicted', () => {
     const world = cluster();
     pass(world, [], 60, 100, 200, 400);
     expect({ readyOfN1: world.ready('n1'), readyOfN2: world.ready('n2') }, 'at 400 s').toEqual({

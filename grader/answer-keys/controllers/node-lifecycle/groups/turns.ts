@@ -5,7 +5,7 @@ import { newWorld, three } from './set-up.ts';
 
 /** When a node gets its eviction taint (rules 12 and 16). */
 export function turns(): void {
-  it('who has waited longest goes first', () => {
+  it('taints the node that has waited longest first', () => {
     const world = newWorld();
     world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7');
     world.monitor(0);
@@ -20,25 +20,25 @@ export function turns(): void {
     world.monitor(15);
     expect(
       world.tainted('n1', 'n2', 'n3'),
-      'rules 8 and 12: n2, n3, n1 were not ready from 5, 6, 7 s; tainted at 15 s',
+      'Rules 8 and 12: n2, n3 and n1 stopped being ready at 5, 6 and 7 s. The tainted nodes at 15 s',
     ).toEqual(['n2', 'n3']);
   });
 
-  it('a node that has other taints, or is cordoned, waits for its turn like all others', () => {
+  it('makes a node that is cordoned or has other taints wait its turn like any other', () => {
     const world = newWorld();
     const taints = [taint('gpu'), taint(notReady, 'NoSchedule')];
     world.join({ ready: 'False', taints, unschedulable: true }, 'n1', 'n2');
     world.join({ ready: 'True' }, 'n3');
     const findEvicted = () =>
       ['n1', 'n2'].filter((name) => world.taints(name).includes('not-ready:NoExecute'));
-    const why = 'rules 13 and 16: n1 and n2 are cordoned. Who has an eviction taint';
+    const why = 'Rules 13 and 16: n1 and n2 are cordoned. The nodes with an eviction taint';
     world.monitor(0);
     expect(findEvicted(), `${why} at 0 s`).toHaveLength(1);
     world.monitor(10);
     expect(findEvicted(), `${why} at 10 s`).toHaveLength(2);
   });
 
-  it('names of nodes can begin or end alike', () => {
+  it('distinguishes node names that share a prefix or suffix', () => {
     const world = newWorld();
     const names = ['n', 'n10', 'my-n1', 'n1'];
     world.join({ ready: 'True' }, ...names, 'm1', 'm2', 'm3', 'm4');
@@ -50,41 +50,42 @@ export function turns(): void {
       world.beat('False', name);
       world.monitor(seconds);
       const expected = seconds === 5 ? ['n1'] : ['n10', 'n1'];
-      expect(world.tainted(...names), `rule 16: ${name} is not ready at ${seconds} s`).toEqual(
+      expect(world.tainted(...names), `Rule 16: ${name} is not ready at ${seconds} s`).toEqual(
         expected,
       );
     }
   });
 
-  it('each zone has its own turns', () => {
+  it('gives each zone its own turns', () => {
     const world = newWorld();
     world.join({ ready: 'True', zone: 'a' }, 'a1', 'a2');
     world.join({ ready: 'True', zone: 'b' }, 'b1', 'b2');
     world.monitor(0);
     world.beat('False', 'a1', 'b1');
     world.monitor(5);
-    expect(world.tainted('a1', 'b1'), 'rule 12: a1 and b1 are not ready').toEqual(['a1', 'b1']);
+    expect(world.tainted('a1', 'b1'), 'Rule 12: a1 and b1 are not ready').toEqual(['a1', 'b1']);
   });
 
-  it('more than half of a small zone is not ready: nobody gets a taint', () => {
+  it("taints no nodes when more than half of a small zone isn't ready", () => {
     const world = newWorld();
     world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
     world.monitor(0);
     world.beat('False', 'n1', 'n2', 'n3');
     world.monitor(5);
     world.monitor(45);
-    expect(world.tainted('n1', 'n2', 'n3'), 'rule 12: three of four are not ready, rate 0').toEqual(
-      [],
-    );
+    expect(
+      world.tainted('n1', 'n2', 'n3'),
+      'Rule 12: three of four are not ready, so the rate is 0',
+    ).toEqual([]);
     world.beat('True', 'n1', 'n4');
     world.monitor(46);
     world.monitor(55);
-    expect(world.tainted('n2', 'n3'), 'rules 11 and 12: a full wait').toEqual([]);
+    expect(world.tainted('n2', 'n3'), 'Rules 11 and 12: the wait starts over').toEqual([]);
     world.monitor(56);
-    expect(world.tainted('n2', 'n3'), 'rule 12: two of four is normal').toHaveLength(1);
+    expect(world.tainted('n2', 'n3'), 'Rule 12: two of four is normal').toHaveLength(1);
   });
 
-  it('each zone has its own rate', () => {
+  it('gives each zone its own rate', () => {
     const world = newWorld();
     const zones = { a: ['a1', 'a2', 'a3', 'a4'], b: ['b1', 'b2'], c: ['c1', 'c2', 'c3', 'c4'] };
     for (const [zone, names] of Object.entries(zones))
@@ -95,11 +96,11 @@ export function turns(): void {
     world.monitor(5);
     expect(
       world.tainted(...broken),
-      'rule 12: three of four are not ready in the zones a and c, rate 0, and one of two in b',
+      'Rule 12: three of four are not ready in zones a and c (rate 0), and one of two in zone b',
     ).toEqual(['b1']);
   });
 
-  it('taints that are there stay when a zone slows down', () => {
+  it("keeps existing taints when a zone's rate drops", () => {
     const world = newWorld();
     world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
     world.monitor(0);
@@ -109,31 +110,31 @@ export function turns(): void {
     world.monitor(10);
     expect(
       world.tainted('n1', 'n2', 'n3'),
-      'rules 12 and 13: n1 has its taint at 5 s, n2 and n3 are not ready either at 10 s; n4 is',
+      'Rules 12 and 13: n1 is tainted at 5 s. At 10 s, n2 and n3 are not ready either, but n4 is',
     ).toEqual(['n1']);
   });
 
-  it('a zone that is wholly down is evicted, when another zone is there', () => {
+  it('evicts a zone that is completely down if another zone is up', () => {
     const world = newWorld();
     world.join({ ready: 'True', zone: 'a' }, 'a1', 'a2', 'a3');
     world.join({ ready: 'True', zone: 'b' }, 'b1');
     world.monitor(0);
     world.beat('False', 'a1', 'a2', 'a3');
     world.monitor(5);
-    expect(world.tainted('a1', 'a2', 'a3'), 'rule 12: zone a is down, b1 is ready').toHaveLength(1);
+    expect(world.tainted('a1', 'a2', 'a3'), 'Rule 12: zone a is down, b1 is ready').toHaveLength(1);
   });
 
-  it('a refused taint is made good at the next turn', () => {
+  it('retries a rejected taint on the next turn', () => {
     const world = three();
     world.beat('False', 'n1');
     for (const verb of ['update', 'patch'] as const)
       world.cluster.fail({ verb, resource: 'nodes', error: serverError });
     expect(
       thrown(() => world.monitor(5)),
-      'rule 16',
+      'Rule 16',
     ).toBeUndefined();
     world.cluster.heal();
     world.monitor(15);
-    expect(world.tainted('n1'), 'rule 16').toEqual(['n1']);
+    expect(world.tainted('n1'), 'Rule 16').toEqual(['n1']);
   });
 }

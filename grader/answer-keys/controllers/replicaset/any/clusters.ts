@@ -90,7 +90,7 @@ export function syncAll(world: World): string[] {
     const key = `${namespace}/${name}`;
     return [1, 2].map((turn) => {
       world.sync(key);
-      const waits = world.expectations.satisfied(key) ? 'can go on' : 'waits';
+      const waits = world.expectations.satisfied(key) ? 'can proceed' : 'waits';
       const { status } = world.server.get('replicasets', namespace, name);
       const has = `status.replicas ${status?.replicas}`;
       return `${key}, sync ${turn}: ${countWrites(world.writes())}; ${has}; ${waits}`;
@@ -103,7 +103,7 @@ function countWrites(writes: readonly string[]): string {
   const patches = writes.filter((each) => each.startsWith('change')).sort();
   const counts = ['create', 'delete'].map((verb) => {
     const count = writes.filter((each) => each.startsWith(verb)).length;
-    return `${count} times ${verb}`;
+    return `${verb} x${count}`;
   });
   return [...patches, ...counts].join(', ');
 }

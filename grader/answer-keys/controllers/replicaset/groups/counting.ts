@@ -7,20 +7,20 @@ import { claimingWorld as world } from './graded-world.ts';
 
 /** Which Pods count, and to whom they belong. */
 export function testCounting(): void {
-  describe('Which Pods count', () => {
+  describe('Active Pods', () => {
     function expectActive(pods: readonly Pod[], expected: readonly boolean[]): void {
       const answers = callAll(pods.map((each) => ({ on: isActive, args: [each] })));
       for (const [i, wanted] of expected.entries())
-        expect(answers[i], 'Rule 1: the last call of isActive below').toEqual(wanted);
+        expect(answers[i], 'Rule 1: the last call to isActive below').toEqual(wanted);
     }
 
-    it('those that have ended do not, all others do (rule 1)', () => {
+    it('treats finished Pods as inactive and all others as active (rule 1)', () => {
       const phases = ['Succeeded', 'Failed', 'Pending', 'Running', 'Unknown', ''];
       const pods = [...phases.map((phase) => pod('a', { phase })), {}];
       expectActive(pods, [false, false, true, true, true, true, true]);
     });
 
-    it('one that is being deleted does not, whatever its phase (rule 1)', () => {
+    it('treats a Pod that is being deleted as inactive, whatever its phase (rule 1)', () => {
       const deleted = secondsAgo(-30);
       const pods = ['Running', 'Pending', 'Failed'].map((phase) => pod('a', { deleted, phase }));
       expectActive(pods, [false, false, false]);
@@ -30,30 +30,30 @@ export function testCounting(): void {
   describe('Claiming', () => {
     const { controller: _, ...plain } = owner('u-plain', 'plain', 'Else');
 
-    it('its own Pods that its selector matches count (rule 3)', () => {
+    it('counts its own Pods that match the selector (rule 3)', () => {
       const stranger = pod('c', { labels: { app: 'x' } });
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b'), stranger] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([]);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(2);
     });
 
-    it('its own Pods count also while it is being deleted (rule 3)', () => {
+    it('counts its own Pods even while the ReplicaSet is being deleted (rule 3)', () => {
       const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
       const w = world({ replicaSets: [web(1, { metadata })], pods: [own('a')] });
       w.sync();
       w.expectCounted(1);
     });
 
-    it('the selector decides, not the labels of the template (rule 3)', () => {
+    it("matches Pods by the selector, not by the template's labels (rule 3)", () => {
       const template = { metadata: { labels: { app: 'web', tier: 'new' } } };
       const w = world({ replicaSets: [web(1, { spec: { template } })], pods: [own('a')] });
       w.sync();
-      w.expect(w.writes(), 'The template has the label tier=new, too').toEqual([]);
+      w.expect(w.writes(), 'The template also has the label tier=new').toEqual([]);
       w.expectCounted(1);
     });
 
-    it('all of the selector decides, also matchExpressions (rules 3 and 4)', () => {
+    it('applies the whole selector, including matchExpressions (rules 3 and 4)', () => {
       const matchExpressions = [{ key: 'app', operator: 'In', values: ['web', 'shop'] }];
       const stranger = pod('b', { labels: { app: 'x' } });
       const set = web(1, { spec: { selector: { matchExpressions } } });
@@ -62,26 +62,30 @@ export function testCounting(): void {
       w.expect(w.writes(), 'web selects Pods with app=web or app=shop').toEqual([]);
     });
 
-    it('a Pod of its own that no longer matches is let go and does not count (rule 3)', () => {
+    it('releases and stops counting its own Pod when it no longer matches (rule 3)', () => {
       const strays = own('b', { labels: { app: 'x' } });
       const w = world({ replicaSets: [web(1)], pods: [own('a'), strays] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+        'change the owner of default/b',
+      ]);
       w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
       w.expectCounted(1);
     });
 
-    it('an orphan that matches is adopted and counts at once (rule 4)', () => {
+    it('adopts a matching orphan and counts it immediately (rule 4)', () => {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
       const w = world({ replicaSets: [web(2)], pods: [own('a'), orphan] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/b']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+        'change the owner of default/b',
+      ]);
       const [, b] = w.pods();
       expect(b?.metadata.ownerReferences).toEqual([mine]);
       w.expectCounted(2);
     });
 
-    it('a Pod that has not started is claimed like any other (rules 3 and 4)', () => {
+    it("claims a Pod that hasn't started like any other (rules 3 and 4)", () => {
       const waits = { phase: 'Pending', node: '' };
       const pods = [
         own('a', waits),
@@ -98,23 +102,23 @@ export function testCounting(): void {
       w.expectCounted(2);
     });
 
-    it('a Pod that another one controls is left alone, matching or not (rule 2)', () => {
+    it('leaves a Pod with another controller alone, whether or not it matches (rule 2)', () => {
       const theirs = [own('b', { owner: other }), own('c', { owner: other, labels: { app: 'x' } })];
       const w = world({ replicaSets: [web(1)], pods: [own('a'), ...theirs] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([]);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(1);
     });
 
-    it('the uid says who controls it, not the name (rule 2)', () => {
+    it('identifies the controller by uid, not by name (rule 2)', () => {
       const former = own('b', { owner: owner('u-former') });
       const w = world({ replicaSets: [web(1)], pods: [own('a'), former] });
       w.sync();
-      w.expect(w.writes(), 'b belongs to a former ReplicaSet of the same name').toEqual([]);
+      w.expect(w.writes(), 'b belongs to an earlier ReplicaSet with the same name').toEqual([]);
       w.expectCounted(1);
     });
 
-    it('the first of several owners need not be the controller (rules 2 and 4)', () => {
+    it("doesn't assume that the first of several owners is the controller (rules 2 and 4)", () => {
       const [a, b] = [own('a'), pod('b', { labels: { app: 'web' } })];
       a.metadata = { ...a.metadata, ownerReferences: [plain, mine] };
       b.metadata = { ...b.metadata, ownerReferences: [plain] };
@@ -126,7 +130,7 @@ export function testCounting(): void {
       w.expectCounted(2);
     });
 
-    it('only the uid of the controller says whose it is (rule 2)', () => {
+    it("determines ownership only by the controller's uid (rule 2)", () => {
       const [a, b] = [own('a'), own('b', { owner: owner('u-web2', 'web2') })];
       const { controller: _no, ...formerly } = mine;
       a.metadata = { ...a.metadata, ownerReferences: [formerly, other] };
@@ -143,7 +147,7 @@ export function testCounting(): void {
       ).toEqual([]);
     });
 
-    it('a Pod that is not active is left alone (rule 2)', () => {
+    it('leaves an inactive Pod alone (rule 2)', () => {
       const labels = { app: 'web' };
       const deleted = secondsAgo(-9);
       const pods = [
@@ -156,7 +160,7 @@ export function testCounting(): void {
       ];
       const w = world({ replicaSets: [web(1)], pods });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([]);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(1);
     });
   });

@@ -6,59 +6,59 @@ import { world } from './graded-world.ts';
 /** Creating the missing Pods, and each only once. */
 export function testCreating(): void {
   describe('Creating', () => {
-    it('creates what is missing (rule 5)', () => {
+    it('creates the missing Pods (rule 5)', () => {
       const w = world({ replicaSets: [web(3)], pods: [own('a')] });
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web',
       ]);
     });
 
-    it('creates nothing when enough Pods count (rule 5)', () => {
+    it('creates nothing when there are enough Pods (rule 5)', () => {
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b')] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([]);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
     });
 
-    it('a Pod that has not started yet is not missing (rule 5)', () => {
+    it("doesn't replace a Pod that hasn't started yet (rule 5)", () => {
       const pods = [own('a', { phase: 'Pending', node: '' }), own('b', { phase: 'Pending' })];
       const w = world({ replicaSets: [web(3)], pods });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create a Pod of web']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual(['create a Pod of web']);
     });
 
-    it('only Pods that count are there, whatever the old status says (rule 5)', () => {
+    it('counts the actual Pods, whatever the stale status says (rule 5)', () => {
       const pods = [own('a'), own('b', { phase: 'Failed' }), own('c', { owner: other })];
       const w = world({ replicaSets: [web(2, { status: { replicas: 2 } })], pods });
       w.sync();
-      w.expect(w.writes(), 'The old status says 2 replicas').toEqual(['create a Pod of web']);
+      w.expect(w.writes(), 'The stale status says 2 replicas').toEqual(['create a Pod of web']);
     });
 
-    it('without replicas it wants 1, with 0 none (rule 5)', () => {
+    it("defaults replicas to 1, and creates nothing when it's 0 (rule 5)", () => {
       const w = world({ replicaSets: [web(undefined)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['create a Pod of web']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual(['create a Pod of web']);
       const none = world({ replicaSets: [web(0)] });
       none.sync();
-      none.expect(none.writes(), 'The requests of sync').toEqual([]);
+      none.expect(none.writes(), 'The requests that sync sent').toEqual([]);
     });
 
-    it('at most burstReplicas in one sync (rule 6)', () => {
+    it('creates at most burstReplicas Pods per sync (rule 6)', () => {
       const w = world({ replicaSets: [web(9)], burstReplicas: 3 });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web',
         'create a Pod of web',
       ]);
     });
 
-    it('a refusal goes into the status, and sync throws it (rule 7)', () => {
+    it('reports a rejected request in the status, and sync throws the error (rule 7)', () => {
       const w = world({ replicaSets: [web(9)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.expectSyncToThrow(failed);
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web, refused with 500',
         'create a Pod of web',
@@ -68,7 +68,7 @@ export function testCreating(): void {
       ]);
     });
 
-    it('sync throws every refusal, also that of a quota (rule 7)', () => {
+    it('makes sync throw on every rejection, including an exceeded quota (rule 7)', () => {
       for (const [code, reason] of [
         [403, 'Forbidden'],
         [409, 'Conflict'],
@@ -81,39 +81,39 @@ export function testCreating(): void {
     });
   });
 
-  describe('Creating once', () => {
-    it('does not create again what the cache has not yet seen (rules 8 to 10)', () => {
+  describe('Expectations', () => {
+    it("doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)", () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web',
       ]);
       w.sync();
       w.expect(
         w.writes(),
-        'A second sync. Both Pods were created, and the cache has seen neither. So both must still be expected',
+        'A second sync. Both Pods were created, but neither has reached the cache, so both must still be expected',
       ).toEqual([]);
       w.expectations.creationObserved('default/web');
       w.sync();
       w.expect(w.writes(), 'A third sync; one creation was observed').toEqual([]);
     });
 
-    it('a ReplicaSet does not wait for one of the same name in another namespace (rules 8 and 9)', () => {
+    it("doesn't wait for a ReplicaSet with the same name in another namespace (rules 8 and 9)", () => {
       const w = world({
         replicaSets: [web(1), web(1, { metadata: { namespace: 'dev', uid: 'u-dev' } })],
       });
       w.sync('dev/web');
       w.expect(w.writes(), 'The requests for dev/web').toEqual(['create a Pod of web']);
-      w.expectSatisfied(false, 'Its Pod was not observed', 'dev/web');
+      w.expectSatisfied(false, 'Its Pod has not been observed', 'dev/web');
       w.sync();
       w.expect(w.writes(), 'The requests for default/web').toEqual(['create a Pod of web']);
     });
 
-    it('goes on when all was seen (rules 8 and 9)', () => {
+    it('resumes once all expected Pods have been observed (rules 8 and 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web',
       ]);
@@ -126,10 +126,10 @@ export function testCreating(): void {
       ]);
     });
 
-    it('expects only those that it creates in this sync (rules 6 and 9)', () => {
+    it('expects only the Pods that it creates in this sync (rules 6 and 9)', () => {
       const w = world({ replicaSets: [web(9)], burstReplicas: 2 });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual([
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
         'create a Pod of web',
       ]);
@@ -139,15 +139,15 @@ export function testCreating(): void {
       w.expectSatisfied(true, 'Both new Pods were observed');
     });
 
-    it('expects before it creates: the watch may be faster than the answer (rule 9)', () => {
+    it('sets the expectation before creating, since the watch may beat the response (rule 9)', () => {
       const w = world({ replicaSets: [web(2)] });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
-      w.expectSatisfied(true, 'Each Pod is observed before its create is answered');
+      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
+      w.expectSatisfied(true, 'Each Pod is observed before the response to its create request');
     });
 
-    it('asks before it lists: what arrives while it claims is not in its list (rule 8)', () => {
+    it("checks expectations before listing, since a Pod that arrives during claiming isn't listed (rule 8)", () => {
       const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
       w.expectations.expectCreations('default/web', 1);
       w.server.place('pods', own('b'));
@@ -156,39 +156,41 @@ export function testCreating(): void {
         w.expectations.creationObserved('default/web');
       };
       w.sync();
-      w.expect(w.writes(), 'b is expected; it is observed while a is adopted').toEqual([
+      w.expect(w.writes(), 'b is expected, and is observed while a is being adopted').toEqual([
         'change the owner of default/a',
       ]);
     });
 
-    it('while it waits it still claims Pods and writes the status (rule 8)', () => {
+    it('still claims Pods and writes the status while waiting (rule 8)', () => {
       const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
       w.expectations.expectCreations('default/web', 1);
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['change the owner of default/a']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+        'change the owner of default/a',
+      ]);
       w.expect(w.status()?.replicas, 'The number of Pods in its status').toBe(1);
     });
 
-    it('what was refused or never tried is not waited for (rule 10)', () => {
+    it('stops expecting Pods that were rejected or never requested (rule 10)', () => {
       const w = world({ replicaSets: [web(5)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toHaveLength(3);
-      w.expectSatisfied(false, 'Two were created and not observed');
+      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(3);
+      w.expectSatisfied(false, 'Two Pods were created, and neither has been observed');
       w.expectations.creationObserved('default/web');
       w.expectSatisfied(false, 'One of the two was observed');
       w.expectations.creationObserved('default/web');
       w.expectSatisfied(true, 'Both new Pods were observed');
     });
 
-    it('what was observed before its answer is not waited for after a refusal (rules 9 and 10)', () => {
+    it("doesn't wait, after a rejection, for Pods that were observed before the response (rules 9 and 10)", () => {
       const w = world({ replicaSets: [web(5)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();
       w.expectSatisfied(
         true,
-        'Two Pods were created, and the cache showed both before the apiserver answered',
+        'Two Pods were created, and both reached the cache before the apiserver responded',
       );
     });
   });

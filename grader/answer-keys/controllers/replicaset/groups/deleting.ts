@@ -6,50 +6,50 @@ import { world } from './graded-world.ts';
 /** Deleting. */
 export function testDeleting(): void {
   describe('Deleting', () => {
-    it('deletes what is too much, in the order of podsToDelete (rule 13)', () => {
+    it('deletes the surplus Pods, in the order of podsToDelete (rule 13)', () => {
       const pods = [own('a', { ready: hoursAgo(1) }), own('b'), own('c', { phase: 'Pending' })];
       const w = world({ replicaSets: [web(1)], pods });
       w.expectSync();
-      w.expect(w.writes().sort(), 'The requests of sync').toEqual([
+      w.expect(w.writes().sort(), 'The requests that sync sent').toEqual([
         'delete default/b',
         'delete default/c',
       ]);
     });
 
-    it('deletes no more than what is too much, though others have not started either (rule 13)', () => {
+    it("deletes only the surplus, even if other Pods haven't started either (rule 13)", () => {
       const pods = ['a', 'b', 'c'].map((name) => own(name, { phase: 'Pending', node: '' }));
       const w = world({ replicaSets: [web(2)], pods });
       w.sync();
       w.expect(w.writes(), 'No Pod has a node').toHaveLength(1);
     });
 
-    it('without replicas, one Pod stays (rules 5 and 13)', () => {
+    it('keeps one Pod when replicas is missing (rules 5 and 13)', () => {
       const w = world({
         replicaSets: [web(undefined)],
         pods: [own('a'), own('b', { phase: 'Pending' })],
       });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/b']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual(['delete default/b']);
     });
 
-    it('deletes only Pods that count (rules 2 and 13)', () => {
+    it('deletes only Pods that it counts (rules 2 and 13)', () => {
       const others = [
         own('b', { phase: 'Failed' }),
         own('c', { phase: 'Pending', owner: owner('u-other', 'other') }),
       ];
       const w = world({ replicaSets: [web(0)], pods: [own('a'), ...others] });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a']);
+      w.expect(w.writes(), 'The requests that sync sent').toEqual(['delete default/a']);
     });
 
-    it('at most burstReplicas in one sync (rule 6)', () => {
+    it('deletes at most burstReplicas Pods per sync (rule 6)', () => {
       const pods = ['a', 'b', 'c', 'd'].map((name) => own(name));
       const w = world({ replicaSets: [web(0)], pods, burstReplicas: 2 });
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
+      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
     });
 
-    it('Pods of the same Deployment crowd a node, too (rule 13)', () => {
+    it("includes the same Deployment's other Pods when judging how crowded a node is (rule 13)", () => {
       const deployment: OwnerReference[] = [owner('u-deploy', 'web', 'Deployment')];
       const old: ReplicaSet = {
         metadata: { name: 'old', uid: 'u-old', ownerReferences: deployment },
@@ -67,11 +67,11 @@ export function testDeleting(): void {
       w.sync();
       w.expect(
         w.writes(),
-        'old belongs to the same Deployment as web, and its Pods are on the node of b',
+        'old belongs to the same Deployment as web, and its Pods are on the same node as b',
       ).toEqual(['delete default/b']);
     });
 
-    it('how long a Pod has been ready is counted by the clock (rule 13)', () => {
+    it('uses the clock to tell how long a Pod has been ready (rule 13)', () => {
       const pods = [
         own('old', { uid: 'u1', ready: hoursAgo(-10), created: hoursAgo(-9) }),
         own('young', { uid: 'u2', ready: hoursAgo(-59), created: hoursAgo(-9) }),
@@ -81,16 +81,16 @@ export function testDeleting(): void {
       w.sync();
       w.expect(
         w.writes(),
-        'The controller runs for 60 hours. old is ready for 50 hours, young for 1 hour',
+        'The controller has run for 60 hours. old has been ready for 50 hours, and young for 1 hour',
       ).toEqual(['delete default/young']);
     });
 
-    it('does not delete others while the first deletions are on their way (rules 8 and 14)', () => {
+    it("doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)", () => {
       const pods = ['a', 'b', 'c'].map((name) => own(name, { created: hoursAgo(1) }));
       const w = world({ replicaSets: [web(2)], pods });
       w.sync();
       const [first = ''] = w.writes();
-      w.expect(first, 'The first request of sync').toMatch(/^delete/);
+      w.expect(first, 'The first request that sync sent').toMatch(/^delete/);
       w.sync();
       w.expect(w.writes(), 'A second sync; the cache has not seen the deletion').toEqual([]);
       w.expectations.deletionObserved('default/web', first.replace('delete ', ''));
@@ -100,40 +100,40 @@ export function testDeleting(): void {
       w.expect(w.writes(), 'A third sync').toEqual([]);
     });
 
-    it('expects before it deletes: the watch may be faster than the answer (rule 14)', () => {
+    it('sets the expectation before deleting, since the watch may beat the response (rule 14)', () => {
       const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
       w.afterWrite = (key) => w.expectations.deletionObserved('default/web', key);
       w.sync();
-      w.expect(w.writes(), 'The requests of sync').toHaveLength(2);
-      w.expectSatisfied(true, 'Each is observed before its delete is answered');
+      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
+      w.expectSatisfied(true, 'Each deletion is observed before the response to its request');
     });
 
-    it('a refusal is thrown, and its Pod is not waited for (rules 7 and 14)', () => {
+    it('throws when a deletion is rejected, and stops expecting that Pod (rules 7 and 14)', () => {
       const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
       w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
       w.expectSyncToThrow(failed);
       const [refused, done = ''] = w.writes();
-      w.expect(refused ?? '', 'The first request of sync').toMatch(/refused with 500$/);
-      w.expect(done, 'The second request of sync').toMatch(/^delete default/);
+      w.expect(refused ?? '', 'The first request that sync sent').toMatch(/refused with 500$/);
+      w.expect(done, 'The second request that sync sent').toMatch(/^delete default/);
       w.expect(w.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
-      w.expectSatisfied(false, 'The other one was not observed yet');
+      w.expectSatisfied(false, 'The other deletion has not been observed yet');
       w.expectations.deletionObserved('default/web', done.replace('delete ', ''));
-      w.expectSatisfied(true, 'The other one was observed');
+      w.expectSatisfied(true, 'The other deletion was observed');
     });
 
-    it('none that is refused is waited for, in any namespace (rule 14)', () => {
+    it('stops expecting every rejected deletion, in any namespace (rule 14)', () => {
       const namespace = 'dev';
       const pods = ['a', 'b', 'c'].map((name) => own(name, { namespace }));
       const w = world({ replicaSets: [web(0, { metadata: { namespace } })], pods });
       for (const nth of [1, 2]) w.fail({ verb: 'delete', resource: 'pods', nth, error: failed });
       w.sync('dev/web');
       const [, , done = ''] = w.writes();
-      w.expectSatisfied(false, 'The third was not observed', 'dev/web');
+      w.expectSatisfied(false, 'The third deletion has not been observed', 'dev/web');
       w.expectations.deletionObserved('dev/web', done.replace('delete ', ''));
-      w.expectSatisfied(true, 'The third was observed', 'dev/web');
+      w.expectSatisfied(true, 'The third deletion was observed', 'dev/web');
     });
 
-    it('waits only for what it deletes now, though the watch may be faster (rules 6 and 14)', () => {
+    it("expects only this sync's deletions, even if the watch beats the response (rules 6 and 14)", () => {
       const pods = ['a', 'b', 'c', 'd'].map((name) => own(name));
       const w = world({ replicaSets: [web(0)], pods, burstReplicas: 2 });
       w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
@@ -141,16 +141,18 @@ export function testDeleting(): void {
       w.sync();
       w.expectSatisfied(
         true,
-        'It deletes two Pods. One is refused, and the cache shows the other one before the apiserver answers',
+        'It deletes two Pods. One deletion is rejected, and the other reaches the cache before the apiserver responds',
       );
     });
 
-    it('a Pod that is gone already is not waited for, and is no error (rule 14)', () => {
+    it("doesn't wait or fail when a Pod is already gone (rule 14)", () => {
       const w = world({ replicaSets: [web(0)], pods: [own('a')] });
       w.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
       w.expectSync();
-      w.expect(w.writes(), 'The requests of sync').toEqual(['delete default/a, refused with 404']);
-      w.expectSatisfied(true, 'The delete finds no Pod');
+      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+        'delete default/a, refused with 404',
+      ]);
+      w.expectSatisfied(true, 'The delete request finds no Pod');
     });
   });
 }

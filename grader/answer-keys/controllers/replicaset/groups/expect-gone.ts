@@ -42,7 +42,7 @@ function tellCall({ pods, related, count }: Asked, answer: readonly Pod[]): stri
 function tellPod(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
   const facts = [
-    nodeName ? `on ${nodeName}` : `nodeName ${nodeName === '' ? 'empty' : 'absent'}`,
+    nodeName ? `on ${nodeName}` : `nodeName ${nodeName === '' ? 'empty' : 'missing'}`,
     pod.status?.phase ?? 'no phase',
     isPodReady(pod) ? 'ready' : 'not ready',
     ...(pod.metadata?.deletionTimestamp ? ['being deleted'] : []),

@@ -8,8 +8,8 @@ import { world } from './graded-world.ts';
 
 /** What the cache shows is seen; then whole stories. */
 export function testWakingUp(): void {
-  describe('Waking up', () => {
-    it('a new Pod: one less is expected, and a sync is due (rule 15)', () => {
+  describe('Event handlers', () => {
+    it('fulfills one expected creation and queues a sync when a Pod appears (rule 15)', () => {
       const w = world({ replicaSets: [web(1)], hears: true });
       w.takeKeys();
       w.expectations.expectCreations('default/web', 2);
@@ -19,23 +19,25 @@ export function testWakingUp(): void {
       ] as const) {
         w.server.place('pods', own(name));
         w.expect(w.takeKeys(), 'The keys in the queue').toEqual(['default/web']);
-        w.expectSatisfied(isLast, `Two were expected, the cache shows ${name}`);
+        w.expectSatisfied(isLast, `Two Pods were expected, and the cache shows ${name}`);
       }
     });
 
-    it('a deleted Pod: it is no longer expected, and a sync is due (rule 16)', () => {
+    it('fulfills the expected deletion and queues a sync when a Pod is deleted (rule 16)', () => {
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b')], hears: true });
       w.takeKeys();
       w.expectations.expectDeletions('default/web', ['default/a', 'default/b']);
       w.server.delete('pods', 'default', 'a');
-      w.expect(w.takeKeys(), 'a shuts down. The keys in the queue').toEqual(['default/web']);
-      w.expectSatisfied(false, 'a and b were expected, a was seen');
+      w.expect(w.takeKeys(), 'a is terminating. The keys in the queue').toEqual(['default/web']);
+      w.expectSatisfied(false, 'The deletions of a and b were expected, and only a was observed');
       w.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
-      w.expect(w.takeKeys(), 'b is gone at once. The keys in the queue').toEqual(['default/web']);
-      w.expectSatisfied(true, 'Both were seen');
+      w.expect(w.takeKeys(), 'b disappears immediately. The keys in the queue').toEqual([
+        'default/web',
+      ]);
+      w.expectSatisfied(true, 'Both deletions were observed');
     });
 
-    it('a ReplicaSet is born, grows, loses a Pod, shrinks, whatever the cache has seen', () => {
+    it('scenario: a ReplicaSet is created, scales up, loses a Pod and scales down, however stale the cache', () => {
       const w = world({ replicaSets: [web(3)], hears: true });
       w.cluster.settle(w.worker);
       w.expect(w.pods().length, 'The number of Pods').toBe(3);
@@ -44,7 +46,7 @@ export function testWakingUp(): void {
       w.expect(w.status()).toMatchObject({ replicas: 3, readyReplicas: 3, availableReplicas: 3 });
       w.server.delete('pods', 'default', nameOf(w.pods()[0]!));
       w.cluster.settle(w.worker);
-      w.expect(w.pods(), 'One terminates, its successor is there').toHaveLength(4);
+      w.expect(w.pods(), 'One Pod is terminating, and its replacement exists').toHaveLength(4);
       w.cluster.runPods();
       w.server.update('replicasets', web(1));
       w.cluster.settle(w.worker);
@@ -54,7 +56,7 @@ export function testWakingUp(): void {
       w.expect(w.status()).toMatchObject({ replicas: 1, readyReplicas: 1 });
     });
 
-    it('a Pod is taken out for a look inside: relabelled it is replaced, labelled back it is one too many', () => {
+    it('scenario: a relabeled Pod is replaced, and restoring its label leaves one Pod too many', () => {
       const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b')], hears: true });
       const label = (app: string) => {
         const patch = { metadata: { labels: { app } } };
@@ -71,7 +73,7 @@ export function testWakingUp(): void {
       ).toBe(2);
     });
 
-    it('a new ReplicaSet of the same name gets what it wants itself', () => {
+    it('scenario: a new ReplicaSet with a reused name gets its own Pods', () => {
       const w = world({ replicaSets: [web(2)], hears: true });
       w.cluster.settle(w.worker);
       w.server.delete('replicasets', 'default', 'web');
@@ -79,10 +81,10 @@ export function testWakingUp(): void {
       w.server.place('replicasets', web(3, { metadata: { uid: 'u-web2' } }));
       w.cluster.settle(w.worker);
       const own = Object.values(w.controllers()).filter((uid) => uid === 'u-web2');
-      w.expect(own, 'Pods of the new one').toHaveLength(3);
+      w.expect(own, "The new ReplicaSet's Pods").toHaveLength(3);
     });
 
-    it('whatever is in the cluster', () => {
+    it('reconciles randomly generated clusters', () => {
       const property = fc.property(anyBeginnings, (beginnings) => {
         for (const beginning of beginnings) {
           const right = syncAll(new World(reference.ReplicaSetController, beginning));
@@ -92,7 +94,7 @@ export function testWakingUp(): void {
       fc.assert(property, { numRuns: 1 });
     });
 
-    it('a quota lets four Pods through; when it is raised, the rest follows', () => {
+    it("scenario: a quota allows four Pods, and the rest follow when it's raised", () => {
       const w = world({ replicaSets: [web(6)], hears: true });
       for (const nth of [5, 6, 7, 8, 9, 10, 11, 12])
         w.fail({ verb: 'create', resource: 'pods', nth, error: failed });

@@ -8,12 +8,12 @@ import { alike, inOrder, type RandomPod, randomPod } from '../model.ts';
 import { hoursAgo, nameOf, pod, secondsAgo, start, values } from '../objects.ts';
 import { expectGone } from './expect-gone.ts';
 
-/** Who goes first. */
+/** Deletion order. */
 export function testWhoGoesFirst(): void {
-  describe('Who goes first', () => {
+  describe('Deletion order', () => {
     /** Asks with both in either order, so that a list left as it is does not pass. */
     function expectFirst(first: Pod, second: Pod, related: readonly Pod[] = []): void {
-      const why = `Rule 11: the Pod "${nameOf(first)}" must go before the Pod "${nameOf(second)}"`;
+      const why = `Rule 11: Pod "${nameOf(first)}" must be deleted before Pod "${nameOf(second)}"`;
       const orders = [
         [first, second],
         [second, first],
@@ -29,7 +29,7 @@ export function testWhoGoesFirst(): void {
     const ready = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
       running(name, { ready: hoursAgo(5), created: hoursAgo(9), ...facts });
 
-    it('one without a node before one with a node, though it is ready (rule 11)', () => {
+    it("deletes a Pod without a node before one with a node, even if it's ready (rule 11)", () => {
       expectFirst(pod('no-node', { phase: 'Running', ready: hoursAgo(9) }), running('placed'));
       expectFirst(
         pod('empty-node', { phase: 'Running', node: '' }),
@@ -37,12 +37,12 @@ export function testWhoGoesFirst(): void {
       );
     });
 
-    it('two on different nodes are not told apart by that (rule 11)', () => {
+    it("doesn't rank Pods by which node they're on (rule 11)", () => {
       expectFirst(running('pending', { phase: 'Pending', node: 'n9' }), running('placed'));
       expectFirst(running('pending', { phase: 'Pending' }), running('placed', { node: 'n9' }));
     });
 
-    it('Pending, or no phase, before Unknown before Running (rule 11)', () => {
+    it('deletes Pending (or no phase) first, then Unknown, then Running (rule 11)', () => {
       const [pending, unknown] = ['Pending', 'Unknown'].map((phase) =>
         pod(phase, { phase, node: 'n1' }),
       );
@@ -52,28 +52,28 @@ export function testWhoGoesFirst(): void {
       expectFirst(pod('none', { node: 'n1' }), unknown!);
     });
 
-    it('the phase counts before readiness (rule 11)', () => {
+    it('compares the phase before readiness (rule 11)', () => {
       expectFirst(
         pod('Unknown', { phase: 'Unknown', node: 'n1', ready: hoursAgo(1) }),
         running('Running'),
       );
     });
 
-    it('not ready before ready (rule 11)', () => {
+    it("deletes a Pod that isn't ready before one that is (rule 11)", () => {
       expectFirst(
         running('unready', { created: hoursAgo(9) }),
         ready('ready', { created: hoursAgo(1) }),
       );
     });
 
-    it('readiness counts before what comparePodWorth says (rule 11)', () => {
+    it('compares readiness before calling comparePodWorth (rule 11)', () => {
       expectFirst(
         running('unready', { cost: '100', ready: false }),
         ready('ready', { cost: '-100' }),
       );
     });
 
-    it('between equals comparePodWorth decides: by the cost, the crowd on the node, the age (rule 11)', () => {
+    it('breaks ties with comparePodWorth: deletion cost, node crowding and age (rule 11)', () => {
       expectFirst(ready('cheap'), ready('costs-1', { cost: '1' }));
       const related = [ready('r1', { node: 'n2' }), ready('r2', { node: 'n2' }), ready('r3')];
       expectFirst(
@@ -84,7 +84,7 @@ export function testWhoGoesFirst(): void {
       expectFirst(ready('2-hours', { ready: hoursAgo(2) }), ready('5-hours'));
     });
 
-    it('if both have the same answer, the next question decides, whatever this answer is (rule 11)', () => {
+    it('moves on to the next criterion on a tie, whatever the tied value (rule 11)', () => {
       const [cheap, dear] = [{ cost: '-1' }, { cost: '1' }];
       expectFirst(
         pod('Pending', { phase: 'Pending', ...dear }),
@@ -100,21 +100,21 @@ export function testWhoGoesFirst(): void {
       }
     });
 
-    it('an empty node is like none, and no phase is like Pending (rule 11)', () => {
+    it('treats an empty nodeName as no node, and no phase as Pending (rule 11)', () => {
       for (const facts of [{ node: '' }, { phase: 'Pending' }]) {
         expectFirst(pod('cheap', facts), pod('costs-1', { cost: '1' }));
         expectFirst(pod('cheap'), pod('costs-1', { ...facts, cost: '1' }));
       }
     });
 
-    it('only active Pods crowd a node (rule 11)', () => {
+    it("counts only active Pods toward a node's crowding (rule 11)", () => {
       const ended = ['Failed', 'Succeeded'].map((phase) => running(phase, { phase, node: 'n2' }));
       const leaving = running('leaving', { deleted: secondsAgo(1), node: 'n2' });
       const related = [...ended, leaving, pod('starts', { phase: 'Pending', node: 'n1' })];
       expectFirst(ready('crowded'), ready('alone', { node: 'n2' }), related);
     });
 
-    it('all that comparePodWorth knows counts: a negative cost, restarts, the time of creation (rule 11)', () => {
+    it('honors all of comparePodWorth: negative costs, restarts and creation time (rule 11)', () => {
       expectFirst(
         ready('costs-minus-1', { cost: '-1' }),
         ready('costs-nothing', { ready: hoursAgo(1) }),
@@ -129,34 +129,35 @@ export function testWhoGoesFirst(): void {
       );
     });
 
-    it('gives as many as asked for, in order, or all there are (rule 12)', () => {
+    it('returns the requested number of Pods in order, or all of them if there are fewer (rule 12)', () => {
       const pods = [ready('d'), running('c'), pod('b', { phase: 'Pending', node: 'n1' }), pod('a')];
       const asked = [0, 2, 4, 9].map((count) => {
         return { pods, related: [], count, gone: ['a', 'b', 'c', 'd'].slice(0, count) };
       });
-      expectGone(asked, 'Rule 12: the Pods that podsToDelete gave');
+      expectGone(asked, 'Rule 12: the Pods that podsToDelete returned');
     });
 
-    it('looks at all Pods, however many there are (rule 12)', () => {
+    it('considers every Pod, however many there are (rule 12)', () => {
       const pods = [...Array.from({ length: 11 }, (_, i) => ready(`r${i}`)), pod('last')];
       attachCalls(() => ['podsToDelete([r0, ..., r10, last], [], 1, now)']);
-      expect(podsToDelete(pods, [], 1, start).map(nameOf), 'Only last has no node').toEqual([
-        'last',
-      ]);
+      expect(
+        podsToDelete(pods, [], 1, start).map(nameOf),
+        'Only the Pod named last has no node',
+      ).toEqual(['last']);
     });
 
-    it('changes nothing that it is given (rule 12)', () => {
+    it("doesn't modify its arguments (rule 12)", () => {
       const pods = [ready('b'), pod('a')];
       const { args } = copyBack(podsToDelete, pods, pods, 1, start);
-      expect(args[0], 'Rule 12: the list pods after the call').toEqual(pods);
-      expect(args[1], 'Rule 12: the list related after the call').toEqual(pods);
+      expect(args[0], 'Rule 12: the pods array after the call').toEqual(pods);
+      expect(args[1], 'Rule 12: the related array after the call').toEqual(pods);
     });
 
-    it('a Pod may have no parts at all (rule 11)', () => {
+    it('handles a Pod with no fields at all (rule 11)', () => {
       expect(podsToDelete([{}, {}], [{}], 1, start)).toHaveLength(1);
     });
 
-    it('random Pods go in this order, too (rule 11)', () => {
+    it('orders random Pods correctly (rule 11)', () => {
       const pods = fc.oneof(
         { weight: 5, arbitrary: fc.array(randomPod, { minLength: 2, maxLength: 6 }) },
         fc.array(randomPod, { minLength: 11, maxLength: 14 }),
