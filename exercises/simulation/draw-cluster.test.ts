@@ -52,7 +52,7 @@ it('draws parts, nodes, what waits, the call and a legend of the signs in use', 
       "    node-2       ██░░░░░░░░ 1/4 CPUs                     not ready",
       "    waiting      ○ big (8 CPUs)",
       "",
-      "    ■ Pod runs   ◐ starts   ○ waits   + new   [ ] your code",
+      "    ■ Pod running   ◐ starting   ○ waiting   + new   [ ] your code",
     ]
   `);
 });
@@ -62,9 +62,9 @@ it('tells the same in sentences', () => {
     [
       "etcd: has a, b (new) and c (missing).",
       "scheduler is your code.",
-      "node-1 (5 of 4 CPUs, overloaded) has 2 Pods: db runs and web starts (by your code).",
+      "node-1 (5 of 4 CPUs, overloaded) has 2 Pods: db is running and web is starting (by your code).",
       "node-2 (not ready, 1 of 4 CPUs) has no Pods.",
-      "1 Pod has no node: big waits (8 CPUs).",
+      "1 Pod has no node: big is waiting (8 CPUs).",
       "From scheduler to web: bind web.",
     ]
   `);
@@ -99,7 +99,7 @@ it('shows an unfair share of requests as bars', () => {
       "│   node-2   ■ web-7d4b9c-0 0",
       "│",
       "╰── you → node-0  “GET /”",
-      "    ■ Pod runs   ━ requests",
+      "    ■ Pod running   ━ requests",
     ]
   `);
 });
@@ -164,8 +164,8 @@ it('describes real objects, with what sidecars and overhead request', () => {
     tellCluster(describeCluster([node], all, { showsCpu: true, isMine })),
   ).toMatchInlineSnapshot(`
     [
-      "n (2.5 of 2 CPUs, overloaded) has 3 Pods: a runs (2 CPUs), b fails (0.5 CPUs, 3 restarts) and c ends (0.5 CPUs).",
-      "1 Pod has no node: d waits (0.5 CPUs, by your code).",
+      "n (2.5 of 2 CPUs, overloaded) has 3 Pods: a is running (2 CPUs), b is failing (0.5 CPUs, 3 restarts) and c is stopping (0.5 CPUs).",
+      "1 Pod has no node: d is waiting (0.5 CPUs, by your code).",
     ]
   `);
 });

@@ -76,7 +76,7 @@ async function listAgain(stage: Stage, way: Pipeline): Promise<void> {
 
 async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
   await stage.step(
-    'The scene deletes web-4 and adds its key twice. It must be replaced only once.',
+    'The scene deletes web-4 and adds its key twice. A worker must replace it once.',
     'kubectl delete pod web-4',
   );
   await way.delete('web-4');

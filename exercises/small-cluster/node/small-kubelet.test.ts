@@ -77,15 +77,15 @@ describe('a Pod on its node', () => {
       { init: { endsAfterMs: 2000 } },
     );
     expect(node.pass(1)).toEqual([
-      'Sandbox 0 is made, with the address 10.244.1.1.',
-      'init is started.',
+      'Sandbox 0 is created with IP address 10.244.1.1.',
+      'init starts.',
     ]);
     expect(node.state).toBe('Pending False');
     expect(node.pass(10)).toEqual([
-      'init has ended with exit code 0.',
-      'proxy is started.',
-      'app is started.',
-      'log is started.',
+      'init has exited with code 0.',
+      'proxy starts.',
+      'app starts.',
+      'log starts.',
     ]);
     expect(node.state).toBe('Running True');
     expect(node.pod.status).toMatchObject({ podIP: '10.244.1.1' });
@@ -126,12 +126,12 @@ describe('a Pod on its node', () => {
     );
     node.pass(3);
     node.failing.add('liveness');
-    expect(node.pass(3).at(-1)).toBe('The kubelet stops app: its liveness probe has failed.');
+    expect(node.pass(3).at(-1)).toBe('The kubelet stops app: its liveness probe failed.');
     node.failing.clear();
     expect(node.runs).toEqual(['app 0']);
     expect(node.pass(3)).toEqual([
-      'app has ended with exit code 143.',
-      'app is started again (restart 1).',
+      'app has exited with code 143.',
+      'app starts again (restart 1).',
     ]);
   });
 
@@ -139,8 +139,8 @@ describe('a Pod on its node', () => {
     const node = new Node({}, { app: { endsAfterMs: 1000, exitCode: 1 } });
     const told = node.pass(30);
     expect(told.filter((line) => line.includes('waits'))).toEqual([
-      'app keeps ending: the kubelet waits for 10 s before it starts it again.',
-      'app keeps ending: the kubelet waits for 20 s before it starts it again.',
+      'app keeps exiting, so the kubelet waits 10 s before restarting it.',
+      'app keeps exiting, so the kubelet waits 20 s before restarting it.',
     ]);
     const [app] = node.pod.status!.containerStatuses!;
     expect(app).toMatchObject({
@@ -157,11 +157,11 @@ describe('a Pod on its node', () => {
     node.runtime.reboot();
     node.start();
     expect(node.pass(5)).toEqual([
-      'The sandbox is of no use any more: everything in it is stopped and begins anew.',
-      'Sandbox 1 is made, with the address 10.244.1.2.',
-      'init is started.',
-      'init has ended with exit code 0.',
-      'app is started again (restart 1).',
+      'The sandbox is no longer usable, so everything in it is stopped and restarted.',
+      'Sandbox 1 is created with IP address 10.244.1.2.',
+      'init starts.',
+      'init has exited with code 0.',
+      'app starts again (restart 1).',
     ]);
   });
 
@@ -186,12 +186,12 @@ describe('a Pod on its node', () => {
     node.pass(3);
     node.cluster.server.delete('pods', 'default', 'web');
     expect(node.pass(1)).toEqual([
-      'The kubelet stops all that still runs: the Pod is being deleted.',
+      'The kubelet stops everything still running: the Pod is being deleted.',
     ]);
-    expect(node.pass(4)).toEqual(['app has ended with exit code 143.']);
+    expect(node.pass(4)).toEqual(['app has exited with code 143.']);
     expect(node.pass(1)).toEqual([
-      'stubborn has ended with exit code 137.',
-      'proxy has ended with exit code 143.',
+      'stubborn has exited with code 137.',
+      'proxy has exited with code 143.',
     ]);
     expect(node.cluster.server.list('pods').items).toEqual([]);
     node.pass(1);
@@ -203,10 +203,7 @@ it('a container that ends by itself is started again at once, the first time', (
   const node = new Node({});
   node.pass(3);
   node.runtime.exit(node.pod.metadata.uid, 'app', 1);
-  expect(node.pass(1)).toEqual([
-    'app has ended with exit code 1.',
-    'app is started again (restart 1).',
-  ]);
+  expect(node.pass(1)).toEqual(['app has exited with code 1.', 'app starts again (restart 1).']);
 });
 
 it('a Pod that is never restarted goes on when its image changes', () => {

@@ -21,9 +21,7 @@ export interface RolloutView {
 export function readerChoices(view: RolloutView): Choice[] {
   const { deployment, nextVersion, someAvailable } = view;
   const full =
-    view.sets.length >= mostSets
-      ? `There are ${mostSets} ReplicaSets, which is all that fits.`
-      : '';
+    view.sets.length >= mostSets ? `There are ${mostSets} ReplicaSets, the most that fit.` : '';
   const { maxSurge, maxUnavailable } = nextStrategies(deployment);
   return [
     offer('release', `release ${nextVersion}`, full),

@@ -60,7 +60,7 @@ export class NodeWorld implements SimulationRun {
     const told =
       waits.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
         ? [
-            `There has been no heartbeat ${waits.map(([time, names]) => `${time} from ${listNames(names)}`).join(', ')}.`,
+            `There has been no heartbeat ${waits.map(([time, names]) => `from ${listNames(names)} ${time}`).join(', ')}.`,
           ]
         : [];
     this.said = [...chance, ...told, ...news];

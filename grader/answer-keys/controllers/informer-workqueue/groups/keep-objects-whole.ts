@@ -10,7 +10,9 @@ export function checkWholeList(): void {
   it('treats an object that is being deleted like any other, and keeps all its fields', () => {
     const { informer, server, heard } = makeInformer();
     const pod = makeEndingPod('d/a', 1);
-    attachCalls(() => ['informer.poll(), with a list of d/a, which has a deletionTimestamp']);
+    attachCalls(() => [
+      'informer.poll(), with a list containing d/a, which has a deletionTimestamp',
+    ]);
     server.putObject(pod);
     informer.poll();
     expect(heard, 'Calls to the handler, rule 1').toEqual(['onAdd(d/a version 1, true)']);
@@ -80,7 +82,7 @@ export function checkWholeTombstones(): void {
     const told: unknown[] = [];
     informer.addEventHandler({ onDelete: (object) => void told.push(object) });
     attachCalls(() => [
-      'informer.poll(), with a list of d/a, which has a deletionTimestamp',
+      'informer.poll(), with a list containing d/a, which has a deletionTimestamp',
       'informer.poll(), with a new, empty list',
     ]);
     server.putObject(lastKnown);

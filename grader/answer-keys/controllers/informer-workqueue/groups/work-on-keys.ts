@@ -96,7 +96,7 @@ export function checkWorkItem(): void {
     expect(keys, 'Keys that sync was called with, rule 15').toEqual(['d/a']);
     queue.add('d/a');
     const why =
-      'Rule 17: the test adds d/a again, which must be done by now. The keys in the queue';
+      'Rule 17: d/a should be done by now, and the test adds it again. The keys in the queue';
     expect(takeKeys(queue), why).toEqual(['d/b', 'd/a']);
   });
 
@@ -183,12 +183,12 @@ export function checkWorkItem(): void {
     const { queue } = makeOwnQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       sync() {
-        throw 'a text';
+        throw 'a string';
       },
     }));
     attachCalls(() => ['processNextWorkItem(queue, controller, [informer])']);
     const result = processNextWorkItem(queue, controller, [synced]);
-    expect(result, 'sync throws a string, rule 16').toEqual({ key: 'd/a', error: 'a text' });
+    expect(result, 'sync throws a string, rule 16').toEqual({ key: 'd/a', error: 'a string' });
   });
 
   it('requeues the key even when sync throws because of a bug', () => {

@@ -105,7 +105,10 @@ export function zones(): void {
     expect(evictionRates([...zone('a', 0, 2), excluded]), 'Rule 7').toEqual({ '/a': 0 });
     expect(evictionRates([...zone('a', 20, 30), excluded]), 'Rule 6: size').toEqual({ '/a': 0 });
     const alone = node('m', { zone: 'c', ready: 'True', excluded: true });
-    expect(evictionRates([...zone('a', 0, 2), alone]), 'Rule 7: its zone').toEqual({ '/a': 0 });
+    expect(
+      evictionRates([...zone('a', 0, 2), alone]),
+      'Rule 7: the excluded node is alone in its zone',
+    ).toEqual({ '/a': 0 });
   });
 
   it("doesn't modify the input array", () => {
