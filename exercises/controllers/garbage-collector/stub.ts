@@ -9,11 +9,11 @@ import {
   type WorkQueue,
 } from 'course/kit';
 
-/** What an owner is to an object that refers to it. */
+/** The state of an owner, as seen by an object that refers to it. */
 export type OwnerState = 'solid' | 'waiting' | 'absent';
 
 /**
- * Is this object being deleted in the foreground? Then it waits until its dependents are gone.
+ * Whether the object is being deleted in the foreground, and so is waiting for its dependents to go.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph_builder.go
@@ -24,7 +24,7 @@ export function isWaiting(object: KubernetesObject): boolean {
 }
 
 /**
- * What has become of the owner in this reference. `found` is the object that has its kind and name now, if there is one.
+ * The state of the owner in this reference. `found` is the object that now has its kind and name, if any.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/garbagecollector.go
@@ -38,16 +38,16 @@ export function ownerState(
 }
 
 /**
- * Who owns whom, by uid. An owner can be in it before anybody has seen the owner.
+ * Who owns what, by uid. An owner can be in the graph before it has been seen.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/graph_builder.go
  */
 export class OwnershipGraph {
-  // TODO step 2: What must the graph remember?
+  // TODO step 2: What does the graph need to store?
 
-  /** From now on, the object has these owners and no others. */
+  /** Replaces the object's owners. */
   setOwners(uid: string, owners: readonly string[]): void {
     // TODO step 2, The graph (rule 4).
     throw new NotImplemented('step 2: setOwners');
@@ -71,7 +71,7 @@ export class OwnershipGraph {
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/garbagecollector/garbagecollector.go
  */
 export class GarbageCollector implements Controller {
-  /** Uids of objects to look at. */
+  /** The uids of objects to check. */
   readonly #queue: WorkQueue;
   /** Given: all objects, by uid. */
   readonly #objects: ClusterObjects;
@@ -82,7 +82,7 @@ export class GarbageCollector implements Controller {
     this.#objects = new ClusterObjects(parts);
   }
 
-  /** Given: brings the graph up to date, then decides about the object with this uid. */
+  /** Provided: updates the graph, then reconciles the object with this uid. */
   sync(uid: string): undefined {
     for (const change of this.#objects.takeChanges()) this.#change(change.uid, change.owners);
     const object = this.#objects.get(uid);
@@ -93,38 +93,38 @@ export class GarbageCollector implements Controller {
     else if (isWaiting(object)) this.#awaitDependents(object);
   }
 
-  /** An object has changed. `owners` are the uids of its owners now; there are none if the object is gone. */
+  /** Handles a changed object. `owners` holds the uids of its current owners, and is empty if the object is gone. */
   #change(uid: string, owners: readonly string[]): void {
-    // TODO step 3, Neighbours (rule 6).
+    // TODO step 3, Neighbors (rule 6).
     throw new NotImplemented('step 3: #change');
   }
 
-  /** Decides whether an object stays that nobody has deleted. */
+  /** Decides whether to keep an object that nobody has deleted. */
   #judge(object: Stored): void {
     // TODO step 4, Absent owners (rules 7 to 9).
-    // TODO step 5, Foreground (rules 11 and 12): there can also be owners that wait.
+    // TODO step 5, Foreground (rules 11 and 12): owners may also be waiting.
     throw new NotImplemented('step 4: #judge');
   }
 
-  /** The owner is being deleted in the foreground. Lets it go when no dependent blocks it any more. */
+  /** Releases an owner that's being deleted in the foreground, once no dependent blocks it. */
   #awaitDependents(owner: Stored): void {
     // TODO step 5, Foreground (rule 10).
     throw new NotImplemented('step 5: #awaitDependents');
   }
 
-  /** The owner is being deleted, and its dependents stay. */
+  /** Handles an owner that's being deleted while its dependents are kept. */
   #leaveOrphans(owner: Stored): void {
     // TODO step 6, Orphans (rules 13 and 14).
     throw new NotImplemented('step 6: #leaveOrphans');
   }
 
-  /** Given: the dependents of an object, as the graph and the cache know them. */
+  /** Provided: an object's dependents, according to the graph and the cache. */
   #dependentsOf({ metadata }: Stored): Stored[] {
     return this.#graph.dependentsOf(metadata.uid).flatMap((uid) => this.#objects.get(uid) ?? []);
   }
 }
 
-/** Given: the references of an object to its owners. */
+/** Provided: an object's owner references. */
 function referencesOf({ metadata }: Stored): OwnerReference[] {
   return metadata.ownerReferences ?? [];
 }

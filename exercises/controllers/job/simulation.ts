@@ -6,6 +6,6 @@ import { JobWorld } from './simulation/job-world.ts';
 export const simulation: Simulation<JobPart> = {
   title: 'A Job that counts its Pods',
   about:
-    'In each step, 2 seconds pass, and the controller writes at most one thing. Some Pods succeed, and some fail. Delete the Pods that have ended, or let the controller crash, at the worst moment that you can find. Is each Pod counted once?',
+    'In each step, 2 seconds pass and the controller makes at most one write. Some Pods succeed and some fail. Delete the finished Pods or crash the controller at the worst moment you can find. Is each Pod still counted once?',
   begin: (part, seed) => new JobWorld(part, seed),
 };

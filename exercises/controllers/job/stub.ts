@@ -23,18 +23,18 @@ import {
 
 /** What a Job asks for. */
 export interface JobSettings {
-  /** So many Pods must succeed. Absent: see rules 2 and 8. */
+  /** How many Pods must succeed. If not set, see rules 2 and 8. */
   readonly completions?: number | undefined;
-  /** At most so many Pods work at the same time. */
+  /** The most Pods that may run at the same time. */
   readonly parallelism: number;
-  /** So many Pods can fail before the Job gives up. */
+  /** How many Pods may fail before the Job gives up. */
   readonly backoffLimit: number;
-  /** So long the Job can take. Absent: as long as it needs. */
+  /** How long the Job may take. If not set, there's no limit. */
   readonly activeDeadlineSeconds?: number | undefined;
   readonly suspend: boolean;
 }
 
-/** How far a Job is. All Pods that have ended are in `succeeded` or `failed`. */
+/** A Job's progress. Every finished Pod is included in `succeeded` or `failed`. */
 export interface JobProgress {
   readonly active: number;
   readonly succeeded: number;
@@ -43,7 +43,7 @@ export interface JobProgress {
   readonly startedAt: number;
 }
 
-/** The end of a Pod. */
+/** How and when a Pod finished. */
 export interface PodEnd {
   /** `succeeded` or `failed`. */
   readonly outcome: PodOutcome;
@@ -55,7 +55,7 @@ export interface PodEnd {
 export interface PodCounts {
   readonly succeeded: number;
   readonly failed: number;
-  /** The uids of Pods that have ended, but are not in the two numbers yet. */
+  /** The uids of Pods that have finished but aren't included in the two counters yet. */
   readonly uncountedTerminatedPods: {
     readonly succeeded: readonly string[];
     readonly failed: readonly string[];
@@ -63,7 +63,7 @@ export interface PodCounts {
 }
 
 /**
- * How many Pods of the Job should be active now.
+ * How many of the Job's Pods should be active now.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, manageJob.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/job/job_controller.go
@@ -74,18 +74,18 @@ export function wantedPods(settings: JobSettings, progress: JobProgress): number
 }
 
 /**
- * From when on a new Pod can be created, in milliseconds. 0 if there is nothing to wait for. `ends` are in no order.
+ * The earliest time to create a new Pod, in milliseconds, or 0 if there's no need to wait. `ends` is in no particular order.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils.go, newBackoffRecord and getRemainingTime.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/job/backoff_utils.go
  */
 export function retryAt(ends: readonly PodEnd[]): number {
-  // TODO step 2, Waiting (rules 4 and 5).
+  // TODO step 2, Back-off (rules 4 and 5).
   throw new NotImplemented('step 2: retryAt');
 }
 
 /**
- * Why the Job ends now, undefined if it goes on.
+ * The reason the Job is over, or undefined if it continues.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastActiveDeadline.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/job/job_controller.go
@@ -95,12 +95,12 @@ export function endOf(
   progress: JobProgress,
   now: number,
 ): JobEnd | undefined {
-  // TODO step 3, The end (rules 6 to 9).
+  // TODO step 3, Completion and failure (rules 6 to 9).
   throw new NotImplemented('step 3: endOf');
 }
 
 /**
- * The counts after a look at the Pods of the Job.
+ * The updated counts, given the Job's Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/job/job_controller.go
@@ -118,29 +118,29 @@ export interface JobControllerParts {
 
 /** Runs Pods until enough of them have succeeded, or too many have failed. */
 export class JobController implements Controller {
-  /** Sends the requests to the apiserver, and decides nothing. */
+  /** Sends requests to the apiserver. It makes no decisions. */
   readonly #control: JobControl;
   readonly #clock: Clock;
 
   /**
-   * Writes the new status of the Job, and lets those of its Pods go that are in the lists of this status.
+   * Writes the Job's new status, and releases the Pods listed in it.
    *
    * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, flushUncountedAndRemoveFinalizers.
    * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/job/job_controller.go
    */
   #record(job: Stored<Job>, status: JobStatus, pods: readonly Stored<Pod>[]): void {
-    // TODO step 5, Notes first (rules 13 and 14).
+    // TODO step 5, Write order (rules 13 and 14).
     throw new NotImplemented('step 5: record');
   }
 
-  // Given: the rest of the file.
+  // The rest of the file is provided.
 
   constructor(parts: JobControllerParts) {
     this.#control = new JobControl(parts);
     this.#clock = parts.clock;
   }
 
-  /** Is called when the Job with this key (`default/sum`) or one of its Pods has changed. */
+  /** Called when the Job with this key (`default/sum`) or one of its Pods changes. */
   sync(key: string): SyncResult {
     const job = this.#control.find(key);
     if (!job) return undefined;

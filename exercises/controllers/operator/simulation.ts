@@ -5,6 +5,6 @@ import { type OperatorPart, WebsiteWorld } from './simulation/website-world.ts';
 export const simulation: Simulation<OperatorPart> = {
   title: 'A Website and its operator',
   about:
-    'A user has created the Website blog. Watch the operator bring it up. Then delete its Service, or stop the operator and delete the Website. Who removes the entry in the directory?',
+    'A user has created the Website blog. Watch the operator bring it up. Then delete its Service, or stop the operator and delete the Website. Who removes its entry from the directory?',
   begin: (part) => new WebsiteWorld(part),
 };

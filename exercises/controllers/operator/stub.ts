@@ -12,29 +12,29 @@ import {
   type WorkQueue,
 } from 'course/kit';
 
-/** What the operator is given. After a restart, all of it is new. */
+/** The operator's dependencies. A restart replaces all of them. */
 export interface OperatorDependencies {
-  /** Asks the apiserver itself. */
+  /** Sends requests directly to the apiserver. */
   readonly client: OperatorClient;
-  /** Caches of all namespaces. They are filled before the first `sync`, but each can lag behind. */
+  /** Caches covering all namespaces. They're filled before the first `sync`, but any of them may lag. */
   readonly informers: {
     readonly websites: Informer<Website>;
     readonly configmaps: Informer<ConfigMap>;
     readonly deployments: Informer<Deployment>;
     readonly services: Informer<Service>;
   };
-  /** `sync` is called for each key that you add. You choose what a key means. */
+  /** `sync` is called for each key you add. You decide what a key means. */
   readonly queue: WorkQueue;
   readonly clock: Clock;
 }
 
-/** Makes the cluster match its Websites. The design is yours. */
+/** Makes the cluster match its Websites. The design is up to you. */
 export class WebsiteOperator implements Controller {
   constructor(given: OperatorDependencies) {
     throw new NotImplemented('WebsiteOperator');
   }
 
-  /** If it throws an ApiError, it is called again later with the same key. */
+  /** If this throws an ApiError, it's retried later with the same key. */
   sync(key: string): SyncResult {
     throw new NotImplemented('sync');
   }

@@ -6,6 +6,6 @@ import { VolumeWorld } from './simulation/volume-world.ts';
 export const simulation: Simulation<VolumePart> = {
   title: 'The controller that always crashes',
   about:
-    'In each step, the controller makes one write. Then it crashes, and a new one starts, which remembers nothing. Create and delete claims in the worst moments. Does a claim ever lose its volume, or do two claims get the same one? In the picture, an arrow with one end is a binding that is only half written.',
+    'In each step, the controller makes one write and crashes. A new one then starts, remembering nothing. Create and delete claims at the worst moments you can find. Does a claim ever lose its volume, or do two claims get the same one? In the picture, a one-way arrow is a half-written binding.',
   begin: (part, seed) => new VolumeWorld(part, seed),
 };

@@ -13,40 +13,40 @@ import {
   VolumeControl,
 } from 'course/kit';
 
-/** What the controller is given. */
+/** The controller's dependencies. */
 export interface VolumeBinderDependencies {
   readonly client: Client;
   readonly events: EventRecorder;
 }
 
-/** Given: the size of a volume, such as `5Gi`. */
+/** Provided: a volume's size, such as `5Gi`. */
 function capacityOf({ spec }: PersistentVolume): string {
   return spec?.capacity?.storage ?? '0';
 }
 
-/** Given: the size that a claim asks for, such as `3Gi`. */
+/** Provided: the size that a claim requests, such as `3Gi`. */
 function requestOf({ spec }: PersistentVolumeClaim): string {
   return spec?.resources?.requests?.storage ?? '0';
 }
 
-/** Given: the access modes that a volume has, or that a claim wants, such as `ReadWriteOnce`. */
+/** Provided: the access modes that a volume supports or a claim requests, such as `ReadWriteOnce`. */
 function modesOf({ spec }: PersistentVolume | PersistentVolumeClaim): readonly string[] {
   return spec?.accessModes ?? [];
 }
 
 /**
- * Whether a volume can do what a claim asks for. It does not matter here if the volume is free.
+ * Whether a volume meets a claim's requirements, regardless of whether it's free.
  *
  * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/volume/persistentvolume/pv_controller.go
  */
 export function canServe(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
-  // TODO step 1, Large enough (rules 1 to 3).
+  // TODO step 1, Claim requirements (rules 1 to 3).
   throw new NotImplemented('step 1: canServe');
 }
 
 /**
- * Whether a volume belongs to this claim, or waits for it.
+ * Whether a volume is bound to this claim or reserved for it.
  *
  * Upstream: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, IsVolumeBoundToClaim.
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/storage/volume/pv_helpers.go
@@ -60,8 +60,8 @@ export function isReservedFor(
 }
 
 /**
- * The volume that a claim gets; undefined if there is none for it. `waits` is true if no Pod uses the claim yet, and its
- * StorageClass wants to wait for one.
+ * The volume for a claim, or undefined if there is none. `waits` is true if no Pod uses the claim yet and its
+ * StorageClass waits for one.
  *
  * Upstream: kubernetes v1.32, component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume;
  * pkg/controller/volume/persistentvolume/index.go, findByClaim.
@@ -79,7 +79,7 @@ export function findVolume(
 }
 
 /**
- * Gives each claim a volume.
+ * Binds a volume to each claim.
  *
  * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim, bind and
  * syncVolume.
@@ -87,7 +87,7 @@ export function findVolume(
  */
 export class VolumeBinder implements Controller {
   readonly #given: VolumeBinderDependencies;
-  /** Given: goes through all objects, writes their status, and creates new volumes. */
+  /** Provided: loops over all objects, writes their status and provisions new volumes. */
   readonly #control: VolumeControl;
 
   constructor(given: VolumeBinderDependencies) {
@@ -95,7 +95,7 @@ export class VolumeBinder implements Controller {
     this.#control = new VolumeControl(given);
   }
 
-  /** Given: calls `#settle` for each volume, then `findVolume` and `#bind` for each claim that is not Bound. */
+  /** Provided: calls `#settle` for each volume, then `findVolume` and `#bind` for each claim that isn't Bound. */
   sync(): SyncResult {
     return this.#control.lookAtAll({
       settle: (volume, claims) => this.#settle(volume, claims),
@@ -106,11 +106,11 @@ export class VolumeBinder implements Controller {
 
   /** Binds the claim and the volume to each other. */
   #bind(claim: Stored<PersistentVolumeClaim>, volume: Stored<PersistentVolume>): void {
-    // TODO step 4, Two writes (rules 11 to 13).
+    // TODO step 4, Binding (rules 11 to 13).
     throw new NotImplemented('step 4: #bind');
   }
 
-  /** Says what has become of a volume. `claims` are all claims that exist. */
+  /** Updates a volume's phase, or deletes the volume. `claims` holds all existing claims. */
   #settle(
     volume: Stored<PersistentVolume>,
     claims: readonly Stored<PersistentVolumeClaim>[],

@@ -8,10 +8,11 @@ export function tellWrite({ verb, before = {}, after }: Write): string {
   if (verb === 'delete') return tellDeletion(name, after);
   const [old, now] = [before, after ?? {}].map(finalizersOf);
   if (old!.length > now!.length)
-    return `removes the finalizer ${old!.find((each) => !now!.includes(each))} from ${name}, so ${name} is gone`;
+    return `removes the ${old!.find((each) => !now!.includes(each))} finalizer from ${name}, so ${name} is gone`;
   const left = ownersOf(after);
   const lost = ownersOf(before).filter((owner) => !left.includes(owner));
-  if (lost.length === 0) return `changes the references of ${name}, which blocks no owner any more`;
+  if (lost.length === 0)
+    return `updates the references of ${name} so that it no longer blocks any owner`;
   return `removes the reference to ${listNames(lost)} from ${name}`;
 }
 
@@ -19,7 +20,7 @@ function tellDeletion(name: string, after: KubernetesObject | undefined): string
   if (!after) return `deletes ${name}`;
   return finalizersOf(after).includes('foregroundDeletion')
     ? `deletes ${name} in the foreground, so ${name} waits for its own dependents`
-    : `deletes ${name}, which needs some time to stop`;
+    : `deletes ${name}, which takes a while to stop`;
 }
 
 function finalizersOf({ metadata }: KubernetesObject): readonly string[] {

@@ -18,12 +18,12 @@ const ways = {
   foreground: {
     policy: 'Foreground',
     label: 'delete shop in the foreground',
-    text: 'You delete shop in the foreground, so it must wait for its dependents.',
+    text: 'You delete shop in the foreground, so it has to wait for its dependents.',
   },
   orphan: {
     policy: 'Orphan',
     label: 'delete shop and leave orphans',
-    text: 'You delete shop, but what it owns must stay.',
+    text: 'You delete shop but keep what it owns.',
   },
 } as const;
 type Way = keyof typeof ways;
@@ -76,7 +76,7 @@ export class GarbageWorld implements SimulationRun {
     const gone = (name: string) => ({ why: `${name} is gone.` });
     return [
       ...Object.entries(ways).map(([id, { label }]) => ({ id, label, ...(!shop && gone('shop')) })),
-      offer('again', 'create shop again', shop && 'shop is still there.'),
+      offer('again', 'recreate shop', shop && 'shop still exists.'),
       { id: 'blog', label: 'delete blog', ...(!blog && gone('blog')) },
     ];
   }
@@ -112,13 +112,12 @@ export class GarbageWorld implements SimulationRun {
     const error = syncKey(this.#controller, this.#queue, uid);
     if (isNews) {
       this.#missed.add(uid);
-      return [
-        `The garbage collector sees that ${name} is gone, so it will look at its neighbours.`,
-      ];
+      return [`The garbage collector sees that ${name} is gone, so it will check its neighbors.`];
     }
     const news = this.#log.takeWrites().map((write) => `It ${tellWrite(write)}.`);
-    if (error) news.push(`The apiserver answers ${error.code}, so it will try again.`);
-    return news.length > 0 ? [`The garbage collector looks at ${name}.`, ...news] : [];
+    if (error)
+      news.push(`The apiserver responds with ${error.code}, so the garbage collector will retry.`);
+    return news.length > 0 ? [`The garbage collector checks ${name}.`, ...news] : [];
   }
 
   #isThere(uid: string): boolean {
@@ -132,11 +131,11 @@ export class GarbageWorld implements SimulationRun {
     if (stopping) {
       const { name } = stopping.metadata;
       server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
-      return `The kubelet has stopped ${name}, so this Pod is gone.`;
+      return `The kubelet has stopped ${name}, so the Pod is gone.`;
     }
     this.#idle += 1;
     if (this.#isInHand || this.#idle <= patience || !this.#find('shop'))
-      return 'No object waits for the garbage collector, so nothing changes any more.';
+      return 'The queue is empty, so the garbage collector has nothing more to do.';
     const way = Object.keys(ways)[this.#random.intn(3)] as Way;
     return this.#deleteShop(way).replace('You delete', 'A colleague deletes');
   }
@@ -154,7 +153,7 @@ export class GarbageWorld implements SimulationRun {
   #createAgain(): string {
     this.#cluster.server.place('deployments', { metadata: { name: 'shop' } });
     this.#learnNames();
-    return 'You create a new Deployment shop. It has another uid, so it is not the owner of the old objects.';
+    return "You create a new Deployment called shop. It has a different uid, so it doesn't own the old objects.";
   }
 
   #find(name: string) {
@@ -182,5 +181,5 @@ export class GarbageWorld implements SimulationRun {
 
 function tellUnchanged(names: readonly string[]): string[] {
   if (names.length === 0) return [];
-  return [`The garbage collector looks at ${listNames(names)} and changes nothing.`];
+  return [`The garbage collector checks ${listNames(names)} and changes nothing.`];
 }

@@ -7,10 +7,10 @@ export function tellWrite(write: Write, nameOf: (uid: string) => string): string
   const { verb, resource, before, after } = write;
   const pod = ((after ?? before) as Pod).metadata?.name ?? '';
   if (resource === 'jobs') return tellStatus((before as Job).status, (after as Job).status, nameOf);
-  if (verb === 'create') return [`The controller creates the Pod ${pod}.`];
-  if (verb === 'delete') return [`The controller deletes the Pod ${pod}.`];
+  if (verb === 'create') return [`The controller creates Pod ${pod}.`];
+  if (verb === 'delete') return [`The controller deletes Pod ${pod}.`];
   const gone = after ? '' : `, so ${pod} disappears`;
-  return [`The controller removes the finalizer of ${pod}${gone}.`];
+  return [`The controller removes the finalizer from ${pod}${gone}.`];
 }
 
 function tellStatus(
@@ -29,12 +29,12 @@ function tellStatus(
       );
     if (noted.length > 0)
       told.push(
-        `The controller notes in the Job that ${listNames(noted)} ${noted.length === 1 ? 'has' : 'have'} ${outcome}.`,
+        `The controller records in the Job that ${listNames(noted)} ${noted.length === 1 ? 'has' : 'have'} ${outcome}.`,
       );
   }
   const known = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];
   for (const { type, status, reason } of after.conditions ?? [])
     if (!known.includes(`${type}${status}`))
-      told.push(`The Job has the condition ${type}=${status}, because ${reason}.`);
+      told.push(`The Job gets the condition ${type}=${status}, with reason ${reason}.`);
   return told;
 }

@@ -20,7 +20,7 @@ export function jobPicture({ job, pods, nameOf }: JobScene): Line[] {
   canvas.put(1, 1, 'counted', 'dim');
   canvas.put(10, 1, `succeeded ${status.succeeded ?? 0}`, 'good');
   canvas.put(34, 1, `failed ${status.failed ?? 0}`, 'bad');
-  canvas.put(1, 2, 'noted', 'dim');
+  canvas.put(1, 2, 'listed', 'dim');
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
   canvas.put(10, 2, succeeded.map(nameOf).join(' ') || '-');
   canvas.put(34, 2, failed.map(nameOf).join(' ') || '-');
@@ -45,5 +45,5 @@ function drawPod(canvas: Canvas, row: number, { metadata, status }: Pod): void {
   canvas.put(1, row, metadata?.name ?? '');
   canvas.put(14, row, phase, tones[phase] ?? 'dim');
   canvas.put(26, row, metadata?.finalizers?.length ? 'yes' : 'no');
-  if (metadata?.deletionTimestamp) canvas.put(34, row, 'is being deleted', 'warn');
+  if (metadata?.deletionTimestamp) canvas.put(34, row, 'being deleted', 'warn');
 }

@@ -37,7 +37,7 @@ export class JobWorld implements SimulationRun {
   readonly #names = new Map<string, string>();
   /** By uid: the steps until a Pod ends. */
   readonly #left = new Map<string, number>();
-  #said = ['5 Pods of the Job sum must succeed, and 2 of them can work at the same time.'];
+  #said = ['The Job sum needs 5 Pods to succeed, and can run 2 at a time.'];
 
   constructor(part: JobPart, seed: number) {
     this.#part = part;
@@ -56,13 +56,13 @@ export class JobWorld implements SimulationRun {
     const ended = this.#pods.some((pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp);
     const isOver = this.#isOver;
     return [
-      offer('delete', 'delete all Pods that have ended', ended ? '' : 'There are none.'),
-      offer('crash', 'let the controller crash'),
-      offer('fail', 'let a Pod fail', running ? '' : 'No Pod is running.'),
+      offer('delete', 'delete all finished Pods', ended ? '' : 'There are none.'),
+      offer('crash', 'crash the controller'),
+      offer('fail', 'make a Pod fail', running ? '' : 'No Pod is running.'),
       this.#job.spec?.suspend
         ? offer('resume', 'resume the Job')
-        : offer('suspend', 'suspend the Job', isOver ? 'The Job has ended.' : ''),
-      offer('again', 'start the Job again', isOver ? '' : 'The Job has not ended yet.'),
+        : offer('suspend', 'suspend the Job', isOver ? 'The Job has finished.' : ''),
+      offer('again', 'rerun the Job', isOver ? '' : "The Job hasn't finished yet."),
     ];
   }
 
@@ -124,7 +124,7 @@ export class JobWorld implements SimulationRun {
 
   #end(pod: Stored<Pod>, phase: 'Succeeded' | 'Failed'): string[] {
     this.#report(pod, phase);
-    return [`The Pod ${pod.metadata.name} has ${phase.toLowerCase()}.`];
+    return [`Pod ${pod.metadata.name} has ${phase.toLowerCase()}.`];
   }
 
   #report(pod: Stored<Pod>, phase: string): void {
@@ -149,11 +149,11 @@ export class JobWorld implements SimulationRun {
 
   #tellRest(): string {
     const running = this.#pods.filter(isRunning).length;
-    if (this.#isOver) return 'The Job has ended, so the controller has nothing to do.';
+    if (this.#isOver) return 'The Job has finished, so the controller has nothing to do.';
     if (this.#job.spec?.suspend) return 'The Job is suspended, so the controller creates no Pods.';
     if (running > 0)
-      return `The controller has nothing to write. ${countNoun(running, 'Pod')} ${running === 1 ? 'works' : 'work'}.`;
-    return 'The controller waits before it creates a Pod, because the last one has failed.';
+      return `The controller has nothing to write. ${countNoun(running, 'Pod')} ${running === 1 ? 'is running' : 'are running'}.`;
+    return 'The last Pod failed, so the controller waits before creating another.';
   }
 
   #interfere(id: string): string[] {
@@ -164,7 +164,7 @@ export class JobWorld implements SimulationRun {
       case 'crash':
         this.#controller = this.#startController();
         return [
-          'The controller crashes. A new one starts, and it knows only what is written in the apiserver.',
+          "The controller crashes. A new one starts, knowing only what's stored in the apiserver.",
         ];
       case 'fail':
         return this.#end(this.#pods.find(isRunning)!, 'Failed');
@@ -173,7 +173,7 @@ export class JobWorld implements SimulationRun {
           server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
         server.delete('jobs', 'default', 'sum');
         this.#createJob();
-        return ['You delete the Job with its Pods, and create it again.'];
+        return ['You delete the Job and its Pods, then recreate it.'];
       default:
         server.patch('jobs', 'default', 'sum', {
           type: 'merge',
@@ -193,8 +193,8 @@ export class JobWorld implements SimulationRun {
     return [
       `You delete ${names(ended)}.`,
       held.length === 0
-        ? 'They are gone.'
-        : `The apiserver keeps ${names(held)}, because of the finalizer.`,
+        ? "They're gone."
+        : `The apiserver keeps ${names(held)} because of the finalizer.`,
     ];
   }
 }

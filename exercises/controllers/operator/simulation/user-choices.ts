@@ -22,7 +22,7 @@ const merge = (patch: object) => ({ type: 'merge', patch }) as const;
 export function createBlog({ api }: WebsiteCluster): string {
   const spec = { html: '<h1>Hello</h1>', replicas: 2, image: 'nginx:1.27' };
   api.create(websites, { metadata: blog, spec });
-  return 'A user creates the Website blog, with 2 replicas.';
+  return 'A user creates the Website blog with 2 replicas.';
 }
 
 function needSite(cluster: WebsiteCluster): string | undefined {
@@ -39,7 +39,7 @@ function needChild(resource: ChildResource, kind: string): UserChoice['why'] {
 export const userChoices: readonly UserChoice[] = [
   {
     id: 'scale',
-    label: 'change replicas of the Website',
+    label: "change the Website's replicas",
     why: needSite,
     act(cluster) {
       const replicas = (siteOf(cluster)!.spec.replicas % 4) + 1;
@@ -55,7 +55,7 @@ export const userChoices: readonly UserChoice[] = [
       const child = cluster.children('deployments', blog)[0]!;
       const patch = merge({ spec: { replicas: 0 } });
       cluster.api.patch('deployments', namespace, child.metadata.name, patch);
-      return `You scale ${nameObject(child)} to 0, but you leave the Website as it is.`;
+      return `You scale ${nameObject(child)} to 0, leaving the Website unchanged.`;
     },
   },
   {
@@ -74,22 +74,24 @@ export const userChoices: readonly UserChoice[] = [
     why: needSite,
     act(cluster) {
       cluster.api.delete(websites, namespace, name);
-      return `You delete the Website. ${siteOf(cluster) ? 'A finalizer holds it' : 'It is gone at once'}.`;
+      return `You delete the Website. ${siteOf(cluster) ? 'A finalizer keeps it around' : 'It disappears immediately'}.`;
     },
   },
   {
     id: 'force',
-    label: 'remove its finalizers by force',
+    label: 'force-remove its finalizers',
     why: (cluster) =>
-      siteOf(cluster)?.metadata.deletionTimestamp ? undefined : 'No Website waits for a finalizer.',
+      siteOf(cluster)?.metadata.deletionTimestamp
+        ? undefined
+        : 'No Website is waiting for a finalizer.',
     act({ api }) {
       api.patch(websites, namespace, name, merge({ metadata: { finalizers: null } }));
-      return 'You remove the finalizers, so the Website is gone before the operator has cleaned up.';
+      return 'You remove the finalizers, so the Website disappears before the operator has cleaned up.';
     },
   },
   {
     id: 'create-website',
-    label: 'create the Website again',
+    label: 'recreate the Website',
     why: (cluster) => siteOf(cluster) && 'The Website still exists.',
     act: createBlog,
   },

@@ -14,7 +14,7 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Line[]
   const pods = `${deployment?.status?.availableReplicas ?? 0} of ${deployment?.spec?.replicas} Pods`;
   const entry = cluster.directory()?.data?.[entryKey(blog)];
   return [
-    row('operator', isRunning ? span('runs', 'good') : span('is down', 'bad')),
+    row('operator', isRunning ? span('running', 'good') : span('down', 'bad')),
     line(),
     line(span('namespace shop', 'strong')),
     ...drawSite(site),

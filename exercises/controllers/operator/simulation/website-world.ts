@@ -47,7 +47,7 @@ export class WebsiteWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const cannotCrash = this.#mishap ? 'A crash is already planned.' : undefined;
+    const cannotCrash = this.#mishap ? 'A crash is already scheduled.' : undefined;
     return [
       ...userChoices.map(({ id, label, why }) => ({ id, label, why: why(this.#cluster) })),
       { id: 'power', label: `${this.#process ? 'stop' : 'start'} the operator` },

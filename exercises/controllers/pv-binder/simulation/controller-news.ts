@@ -5,11 +5,11 @@ import type { Write } from '#small-cluster';
 export function tellWrite({ verb, resource, before, after }: Write): string | undefined {
   const name = (after ?? before)?.metadata?.name;
   if (resource === 'persistentvolumeclaims') {
-    if (verb === 'updateStatus') return `sets ${name} to Bound, so Pods can use it now`;
+    if (verb === 'updateStatus') return `sets ${name} to Bound, so Pods can now use it`;
     const { volumeName } = (after as PersistentVolumeClaim).spec ?? {};
-    return `writes into ${name} that its volume is ${volumeName}`;
+    return `records in ${name} that its volume is ${volumeName}`;
   }
   if (verb === 'updateStatus') return undefined;
   if (verb === 'delete') return `deletes ${name}`;
-  return `writes into ${name} that it belongs to ${(after as PersistentVolume).spec?.claimRef?.name}`;
+  return `records in ${name} that it belongs to ${(after as PersistentVolume).spec?.claimRef?.name}`;
 }

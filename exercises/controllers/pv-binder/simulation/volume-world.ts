@@ -27,7 +27,7 @@ export class VolumeWorld implements SimulationRun {
     this.random = seededRandom(seed);
     for (const size of [9, 2, 5]) this.addVolume(size);
     this.addClaim(3);
-    this.said = ['There are three free volumes. The claim claim-1 wants 3Gi.'];
+    this.said = ['There are three free volumes, and claim-1 wants 3Gi.'];
   }
 
   step(): void {
@@ -38,22 +38,22 @@ export class VolumeWorld implements SimulationRun {
   choices(): Choice[] {
     const [oldest] = this.claims;
     const full = (what: keyof typeof most, label: string) =>
-      this[what].length < most[what] ? {} : { why: `There is no room for more ${label}.` };
+      this[what].length < most[what] ? {} : { why: `There's no room for more ${label}.` };
     const released = this.volumes.some(isReleased);
     return [
       { id: 'claim-3', label: 'create a claim for 3Gi', ...full('claims', 'claims') },
       { id: 'claim-8', label: 'create a claim for 8Gi', ...full('claims', 'claims') },
       oldest
         ? { id: 'delete', label: `delete ${oldest.metadata.name}` }
-        : { id: 'delete', label: 'delete a claim', why: 'There is no claim.' },
-      { id: 'volume', label: 'add a volume of 3Gi', ...full('volumes', 'volumes') },
+        : { id: 'delete', label: 'delete a claim', why: 'There are no claims.' },
+      { id: 'volume', label: 'add a 3Gi volume', ...full('volumes', 'volumes') },
       offer('clean', 'remove released volumes', !released && 'No volume is Released.'),
     ];
   }
 
   choose(id: string): void {
     this.said = [`You ${this.interfere(id).join(' ')}.`];
-    if (!this.inHand) this.said.push('From now on, only you create and delete things.');
+    if (!this.inHand) this.said.push('From now on, only you create and delete objects.');
     this.inHand = true;
   }
 
@@ -72,7 +72,7 @@ export class VolumeWorld implements SimulationRun {
   private get rest(): string {
     const waiting = this.claims.some(({ status }) => status?.phase !== 'Bound');
     return waiting
-      ? 'The controller binds nothing, because no free volume is large enough for the claims that wait.'
+      ? 'The controller binds nothing, because no free volume is large enough for the pending claims.'
       : 'The controller has nothing to bind.';
   }
 
@@ -126,7 +126,7 @@ export class VolumeWorld implements SimulationRun {
     this.made.volumes += 1;
     const name = `disk-${this.made.volumes}`;
     this.server.place('persistentvolumes', makeVolume(name, gigabytes));
-    return `the volume ${name} of ${gigabytes}Gi`;
+    return `the ${gigabytes}Gi volume ${name}`;
   }
 
   private addClaim(gigabytes: number): string {
@@ -139,7 +139,7 @@ export class VolumeWorld implements SimulationRun {
   private clean(): string {
     for (const { metadata } of this.volumes.filter(isReleased))
       this.server.delete('persistentvolumes', '', metadata.name);
-    return 'the volumes that are Released';
+    return 'the Released volumes';
   }
 }
 

@@ -19,7 +19,7 @@ export function databasePicture({ set, pods, rows, isCut }: Scene): Line[] {
   const { replicas = 0, template } = set.spec!;
   const head = `${'ordinal'.padEnd(ordinalWidth)}${'disk'.padEnd(diskWidth)}Pod`;
   return [
-    line(`db wants ${countNoun(replicas, 'Pod')} with the image ${versionOf(template)}`),
+    line(`db wants ${countNoun(replicas, 'Pod')} with image ${versionOf(template)}`),
     line(),
     line(span(head, 'dim')),
     ...[...rows].map(([ordinal, count]) => {
@@ -35,7 +35,7 @@ export function databasePicture({ set, pods, rows, isCut }: Scene): Line[] {
 
 function tellPod(pod: Stored<Pod>, isCut: boolean): Span[] {
   const name = `${pod.metadata.name} ${versionOf(pod)}`.padEnd(podWidth);
-  return [span(name, 'strong'), stateOf(pod), ...(isCut ? [span(', node cut off', 'bad')] : [])];
+  return [span(name, 'strong'), stateOf(pod), ...(isCut ? [span(', node offline', 'bad')] : [])];
 }
 
 function stateOf(pod: Stored<Pod>): Span {

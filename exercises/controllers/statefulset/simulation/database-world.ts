@@ -60,7 +60,7 @@ export class DatabaseWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    const before = this.#isInHand ? [] : ['From now on, no Pod fails by chance.'];
+    const before = this.#isInHand ? [] : ["From now on, Pods won't fail at random."];
     this.#isInHand = true;
     this.#said = [this.#interfere(id), ...this.#control(), ...before];
   }
@@ -104,13 +104,13 @@ export class DatabaseWorld implements SimulationRun {
     if (id === 'cut' || id === 'join') {
       this.#nodes.cutOff(id === 'cut');
       return id === 'cut'
-        ? `The node of ${podName(remote)} is cut off. Its Pod still runs, but its kubelet is silent.`
-        : `The node of ${podName(remote)} is connected again.`;
+        ? `The node of ${podName(remote)} is disconnected. Its Pod is still running, but its kubelet can't report.`
+        : `The node of ${podName(remote)} is reconnected.`;
     }
     if (id.startsWith('delete-')) {
       const name = podName(Number(id.replace('delete-', '')));
       server.delete('pods', 'default', name);
-      return `You delete ${name}. It has some time to end.`;
+      return `You delete ${name}. It gets some time to shut down.`;
     }
     return this.#edit(id);
   }
@@ -122,14 +122,16 @@ export class DatabaseWorld implements SimulationRun {
     const wanted = { more: replicas + 1, fewer: replicas - 1 }[id] ?? replicas;
     const change = id === 'image' ? { template: makeTemplate(next) } : { replicas: wanted };
     this.#cluster.server.update('statefulsets', { ...set, spec: { ...set.spec!, ...change } });
-    return id === 'image' ? `You want the image ${next}.` : `You want ${countNoun(wanted, 'Pod')}.`;
+    return id === 'image'
+      ? `You change the image to ${next}.`
+      : `You scale to ${countNoun(wanted, 'Pod')}.`;
   }
 
   #tellCalm(): string {
     const { pods } = this.#view;
     const going = pods.find(({ metadata }) => metadata.deletionTimestamp);
     return going
-      ? `${going.metadata.name} still runs and writes to its disk, so no other Pod can have its name.`
+      ? `${going.metadata.name} is still running and writing to its disk, so no other Pod can take its name.`
       : 'Nothing changes. Each running Pod writes one row.';
   }
 }
@@ -149,9 +151,9 @@ function makeTemplate(version: string) {
 function tellWrite({ verb, resource, after, before }: Write): string[] {
   const name = (after ?? before)?.metadata?.name ?? '';
   if (resource === 'persistentvolumeclaims')
-    return [`The controller orders a new disk for ${name.replace('disk-', '')}.`];
+    return [`The controller requests a new disk for ${name.replace('disk-', '')}.`];
   if (resource !== 'pods') return [];
   return verb === 'create'
-    ? [`The controller creates ${name} with the image ${versionOf(after as Pod)}.`]
+    ? [`The controller creates ${name} with image ${versionOf(after as Pod)}.`]
     : [`The controller deletes ${name}.`];
 }

@@ -58,7 +58,7 @@ export class Nodes {
   #end({ metadata }: Stored<Pod>, ordinal: number): string[] {
     this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
     const left = countNoun(this.rows(ordinal), 'row');
-    return [`${metadata.name} has ended and is gone. Its disk stays, with ${left}.`];
+    return [`${metadata.name} has stopped and is gone. Its disk remains, with ${left}.`];
   }
 
   #report(pod: Stored<Pod>, phase: string, ready: boolean): void {

@@ -15,11 +15,15 @@ export function readerChoices(
   return [
     ...ordinals.map((ordinal) => deletion(ordinal, pods)),
     isCut
-      ? { id: 'join', label: 'connect the node of db-1 again' }
-      : { id: 'cut', label: 'cut the node of db-1 off' },
-    offer('more', 'want one Pod more', replicas >= mostPods && `there are only ${mostPods} nodes`),
-    offer('fewer', 'want one Pod fewer', replicas === 0 && 'you already want none'),
-    { id: 'image', label: 'want a new image' },
+      ? { id: 'join', label: 'reconnect the node of db-1' }
+      : { id: 'cut', label: 'disconnect the node of db-1' },
+    offer(
+      'more',
+      'scale up by one Pod',
+      replicas >= mostPods && `there are only ${mostPods} nodes`,
+    ),
+    offer('fewer', 'scale down by one Pod', replicas === 0 && 'replicas is already 0'),
+    { id: 'image', label: 'change the image' },
   ];
 }
 
@@ -27,7 +31,7 @@ function deletion(ordinal: number, pods: readonly Stored<Pod>[]): Choice {
   const name = podName(ordinal);
   const choice = { id: `delete-${ordinal}`, label: `delete ${name}` };
   const pod = pods.find(({ metadata }) => metadata.name === name);
-  if (!pod) return { ...choice, why: `there is no ${name} now` };
+  if (!pod) return { ...choice, why: `there is no ${name} right now` };
   return pod.metadata.deletionTimestamp
     ? { ...choice, why: `${name} is already being deleted` }
     : choice;

@@ -11,7 +11,7 @@ export function describePod(pod: Pod): string {
   const { creationTimestamp = '', deletionTimestamp } = pod.metadata ?? {};
   const place = pod.spec?.nodeName
     ? `on ${pod.spec.nodeName}`
-    : `made for ${targetNode(pod) || 'no node'}, not placed yet`;
+    : `created for ${targetNode(pod) || 'no node'}, not scheduled yet`;
   const facts = [place, `created at ${creationTimestamp.slice(11, 16)}`];
   if (pod.status?.phase !== 'Running') facts.push(pod.status?.phase || 'no phase');
   if (deletionTimestamp) facts.push('has a deletionTimestamp');

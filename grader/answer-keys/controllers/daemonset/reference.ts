@@ -3,39 +3,39 @@ import { type Affinity, byAge, type Pod, type Stored, type Taint, targetNode } f
 /** A node, as a DaemonSet sees it. */
 export interface DaemonNode {
   readonly name: string;
-  /** Whether the node selector and the node affinity of the DaemonSet's template allow this node. */
+  /** Whether the node selector and node affinity in the DaemonSet's template allow this node. */
   readonly isChosen: boolean;
-  /** The taints of the node, without those that the DaemonSet's Pods tolerate. */
+  /** The node's taints, except those that the DaemonSet's Pods tolerate. */
   readonly taints: readonly Taint[];
 }
 
-/** What a DaemonSet wants of a node. */
+/** The DaemonSet's decision about a node. */
 export interface NodeVerdict {
   /** Whether the node gets a Pod if it has none. */
   readonly shouldRun: boolean;
-  /** Whether a Pod that is already on the node can stay. */
+  /** Whether a Pod that's already on the node may stay. */
   readonly shouldContinue: boolean;
 }
 
-/** What is to be done so that each node has the Pod that it should have. */
+/** The changes needed to give every node the Pod it should have. */
 export interface PodPlan {
   /** The names of the nodes that get a new Pod. */
   readonly missing: readonly string[];
-  /** The Pods that are deleted. */
+  /** The Pods to delete. */
   readonly surplus: readonly Stored<Pod>[];
 }
 
-/** The Pod of a node during an update. */
+/** A node's Pod during an update. */
 export interface DaemonPod {
   readonly pod: Stored<Pod>;
-  /** Whether it was made from an earlier template. */
+  /** Whether it was created from an earlier template. */
   readonly isOld: boolean;
   /** Whether it has been ready for long enough. */
   readonly isAvailable: boolean;
 }
 
 /**
- * Answers both questions about a node.
+ * Decides whether a Pod should start on a node, and whether one may stay.
  *
  * Upstream: kubernetes v1.32, pkg/controller/daemon/daemon_controller.go, NodeShouldRunDaemonPod.
  */
@@ -46,8 +46,8 @@ export function judgeNode({ isChosen, taints }: DaemonNode): NodeVerdict {
 }
 
 /**
- * The Pods that must leave a node. `pods` are all Pods that the DaemonSet has there, and `canStay` says whether one of them
- * can stay.
+ * The Pods to delete from a node. `pods` holds all of the DaemonSet's Pods there, and `canStay` says whether one of them
+ * may stay.
  *
  * Upstream: the same file, podsShouldBeOnNode.
  */
@@ -67,14 +67,14 @@ function placedThenOldest(a: Pod, b: Pod): number {
 }
 
 /**
- * Compares the nodes of the cluster with the Pods of the DaemonSet.
+ * Compares the cluster's nodes with the DaemonSet's Pods.
  *
  * Upstream: the same file, manage.
  */
 export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
   const missing: string[] = [];
   const known = new Set(nodes.map(({ name }) => name));
-  // Nothing can stay on a node that is gone.
+  // No Pod can stay on a node that's gone.
   const surplus = findSurplus(
     pods.filter((pod) => !known.has(targetNode(pod))),
     false,
@@ -89,7 +89,7 @@ export function planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod
 }
 
 /**
- * The affinity of a new Pod that the scheduler can only place on this node. `affinity` is that of the template.
+ * An affinity that restricts a new Pod to this node. `affinity` is the template's.
  *
  * Upstream: pkg/controller/daemon/util/daemonset_util.go, ReplaceDaemonSetPodNodeNameNodeAffinity.
  */
@@ -106,7 +106,7 @@ export function pinToNode(affinity: Affinity | undefined, node: string): Affinit
 }
 
 /**
- * The old Pods that are deleted now, so that planPods misses them and new ones come. `pods` has one Pod for each node.
+ * The old Pods to delete now, so that planPods finds them missing and replaces them. `pods` holds one Pod per node.
  *
  * Upstream: pkg/controller/daemon/update.go, rollingUpdate.
  */

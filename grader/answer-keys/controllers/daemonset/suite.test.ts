@@ -11,14 +11,14 @@ import { tellStories } from './groups/stories.ts';
 
 beforeEach(forgetCalls);
 
-describe('Two questions', judgeNodes);
-describe('One too many', findSurplusPods);
+describe('Node eligibility', judgeNodes);
+describe('Surplus Pods', findSurplusPods);
 describe('All nodes', () => {
   planAllPods();
   planAnyNodes();
 });
-describe('The way to the node', pinPods);
-describe('A new version', () => {
+describe('Pinning to a node', pinPods);
+describe('Rolling updates', () => {
   replacePods();
   replaceAnyPods();
   tellStories();

@@ -8,11 +8,11 @@ import {
   type WorkQueue,
 } from 'course/kit';
 
-/** What an owner is to an object that refers to it. */
+/** The state of an owner, as seen by an object that refers to it. */
 export type OwnerState = 'solid' | 'waiting' | 'absent';
 
 /**
- * Is this object being deleted in the foreground? Then it waits until its dependents are gone.
+ * Whether the object is being deleted in the foreground, and so is waiting for its dependents to go.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph_builder.go, beingDeleted and hasDeleteDependentsFinalizer.
  */
@@ -22,7 +22,7 @@ export function isWaiting({ metadata }: KubernetesObject): boolean {
 }
 
 /**
- * What has become of the owner in this reference. `found` is the object that has its kind and name now, if there is one.
+ * The state of the owner in this reference. `found` is the object that now has its kind and name, if any.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go, isDangling and classifyReferences.
  */
@@ -30,13 +30,13 @@ export function ownerState(
   reference: OwnerReference,
   found: KubernetesObject | undefined,
 ): OwnerState {
-  // By the uid: an object that was deleted and made anew has the same name.
+  // Compare uids, because an object that was deleted and recreated has the same name.
   if (found?.metadata?.uid !== reference.uid) return 'absent';
   return isWaiting(found) ? 'waiting' : 'solid';
 }
 
 /**
- * Who owns whom, by uid. An owner can be in it before anybody has seen the owner.
+ * Who owns what, by uid. An owner can be in the graph before it has been seen.
  *
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/graph.go and graph_builder.go.
  */
@@ -44,7 +44,7 @@ export class OwnershipGraph {
   readonly #owners = new Map<string, ReadonlySet<string>>();
   readonly #dependents = new Map<string, Set<string>>();
 
-  /** From now on, the object has these owners and no others. */
+  /** Replaces the object's owners. */
   setOwners(uid: string, owners: readonly string[]): void {
     for (const owner of this.ownersOf(uid)) {
       const dependents = this.#dependents.get(owner)!;
@@ -72,7 +72,7 @@ export class OwnershipGraph {
  * Upstream: kubernetes v1.32, pkg/controller/garbagecollector/garbagecollector.go.
  */
 export class GarbageCollector implements Controller {
-  /** Uids of objects to look at. */
+  /** The uids of objects to check. */
   readonly #queue: WorkQueue;
   /** Given: all objects, by uid. */
   readonly #objects: ClusterObjects;
@@ -83,7 +83,7 @@ export class GarbageCollector implements Controller {
     this.#objects = new ClusterObjects(parts);
   }
 
-  /** Given: brings the graph up to date, then decides about the object with this uid. */
+  /** Provided: updates the graph, then reconciles the object with this uid. */
   sync(uid: string): undefined {
     for (const change of this.#objects.takeChanges()) this.#change(change.uid, change.owners);
     const object = this.#objects.get(uid);
@@ -94,14 +94,14 @@ export class GarbageCollector implements Controller {
     else if (isWaiting(object)) this.#awaitDependents(object);
   }
 
-  /** An object has changed. `owners` are the uids of its owners now; there are none if the object is gone. */
+  /** Handles a changed object. `owners` holds the uids of its current owners, and is empty if the object is gone. */
   #change(uid: string, owners: readonly string[]): void {
     const neighbours = [...this.#graph.ownersOf(uid), ...this.#graph.dependentsOf(uid)];
     this.#graph.setOwners(uid, owners);
     for (const each of neighbours) this.#queue.add(each);
   }
 
-  /** Decides whether an object stays that nobody has deleted. */
+  /** Decides whether to keep an object that nobody has deleted. */
   #judge(object: Stored): void {
     const references = referencesOf(object);
     const states = references.map((each) =>
@@ -114,7 +114,7 @@ export class GarbageCollector implements Controller {
     else this.#objects.delete(object);
   }
 
-  /** Deletes an object for which an owner waits, so that this owner waits for its dependents, too. */
+  /** Deletes an object that an owner is waiting for, so that the owner also waits for the object's dependents. */
   #deleteBranch(object: Stored): void {
     const references = referencesOf(object);
     const dependents = this.#dependentsOf(object);
@@ -125,7 +125,7 @@ export class GarbageCollector implements Controller {
     else this.#objects.delete(object, 'Foreground');
   }
 
-  /** The owner is being deleted in the foreground. Lets it go when no dependent blocks it any more. */
+  /** Releases an owner that's being deleted in the foreground, once no dependent blocks it. */
   #awaitDependents(owner: Stored): void {
     const { uid } = owner.metadata;
     const blocks = (dependent: Stored) =>
@@ -133,7 +133,7 @@ export class GarbageCollector implements Controller {
     if (!this.#dependentsOf(owner).some(blocks)) this.#objects.release(owner, 'foregroundDeletion');
   }
 
-  /** The owner is being deleted, and its dependents stay. */
+  /** Handles an owner that's being deleted while its dependents are kept. */
   #leaveOrphans(owner: Stored): void {
     const { uid } = owner.metadata;
     for (const dependent of this.#dependentsOf(owner)) {
@@ -143,7 +143,7 @@ export class GarbageCollector implements Controller {
     this.#objects.release(owner, 'orphan');
   }
 
-  /** Given: the dependents of an object, as the graph and the cache know them. */
+  /** Provided: an object's dependents, according to the graph and the cache. */
   #dependentsOf({ metadata }: Stored): Stored[] {
     return this.#graph.dependentsOf(metadata.uid).flatMap((uid) => this.#objects.get(uid) ?? []);
   }
@@ -153,7 +153,7 @@ function unblock(reference: OwnerReference): OwnerReference {
   return { ...reference, blockOwnerDeletion: false };
 }
 
-/** Given: the references of an object to its owners. */
+/** Provided: an object's owner references. */
 function referencesOf({ metadata }: Stored): OwnerReference[] {
   return metadata.ownerReferences ?? [];
 }

@@ -12,7 +12,7 @@ describe('The graph', () => {
   testGraph();
   testGraphCost();
 });
-describe('Neighbours', testNeighbours);
+describe('Neighbors', testNeighbours);
 describe('Absent owners', testAbsentOwners);
 describe('Foreground', testForeground);
 describe('Orphans', testOrphans);

@@ -99,7 +99,7 @@ export class World {
       this.#queue.done(uid);
       names.push(uid.replace('u-', ''));
     }
-    this.#told.push(`The queue has: ${names.sort().join(', ') || 'nothing'}`);
+    this.#told.push(`The queue holds: ${names.sort().join(', ') || 'nothing'}`);
     return names;
   }
 
@@ -143,7 +143,7 @@ export class World {
 /** `delete a`, `delete a (Foreground)`, `owners of a: b`, `finalizers of a: none`. */
 function tellWrite({ verb, key, body, refused }: Write): string {
   const name = key.replace('default/', '');
-  const refusal = refused ? `, refused with ${refused}` : '';
+  const refusal = refused ? `, rejected with ${refused}` : '';
   if (verb === 'delete') {
     const { propagationPolicy } = (body ?? {}) as { propagationPolicy?: string };
     return `delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}${refusal}`;

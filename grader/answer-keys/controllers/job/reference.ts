@@ -22,18 +22,18 @@ import {
 
 /** What a Job asks for. */
 export interface JobSettings {
-  /** So many Pods must succeed. Absent: see rules 2 and 8. */
+  /** How many Pods must succeed. If not set, see rules 2 and 8. */
   readonly completions?: number | undefined;
-  /** At most so many Pods work at the same time. */
+  /** The most Pods that may run at the same time. */
   readonly parallelism: number;
-  /** So many Pods can fail before the Job gives up. */
+  /** How many Pods may fail before the Job gives up. */
   readonly backoffLimit: number;
-  /** So long the Job can take. Absent: as long as it needs. */
+  /** How long the Job may take. If not set, there's no limit. */
   readonly activeDeadlineSeconds?: number | undefined;
   readonly suspend: boolean;
 }
 
-/** How far a Job is. All Pods that have ended are in `succeeded` or `failed`. */
+/** A Job's progress. Every finished Pod is included in `succeeded` or `failed`. */
 export interface JobProgress {
   readonly active: number;
   readonly succeeded: number;
@@ -42,7 +42,7 @@ export interface JobProgress {
   readonly startedAt: number;
 }
 
-/** The end of a Pod. */
+/** How and when a Pod finished. */
 export interface PodEnd {
   /** `succeeded` or `failed`. */
   readonly outcome: PodOutcome;
@@ -54,7 +54,7 @@ export interface PodEnd {
 export interface PodCounts {
   readonly succeeded: number;
   readonly failed: number;
-  /** The uids of Pods that have ended, but are not in the two numbers yet. */
+  /** The uids of Pods that have finished but aren't included in the two counters yet. */
   readonly uncountedTerminatedPods: {
     readonly succeeded: readonly string[];
     readonly failed: readonly string[];
@@ -62,7 +62,7 @@ export interface PodCounts {
 }
 
 /**
- * How many Pods of the Job should be active now.
+ * How many of the Job's Pods should be active now.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, manageJob.
  */
@@ -75,7 +75,7 @@ export function wantedPods(settings: JobSettings, progress: JobProgress): number
 }
 
 /**
- * From when on a new Pod can be created, in milliseconds. 0 if there is nothing to wait for. `ends` are in no order.
+ * The earliest time to create a new Pod, in milliseconds, or 0 if there's no need to wait. `ends` is in no particular order.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils.go, newBackoffRecord and getRemainingTime.
  */
@@ -89,7 +89,7 @@ export function retryAt(ends: readonly PodEnd[]): number {
 }
 
 /**
- * Why the Job ends now, undefined if it goes on.
+ * The reason the Job is over, or undefined if it continues.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastActiveDeadline.
  */
@@ -107,7 +107,7 @@ export function endOf(
 }
 
 /**
- * The counts after a look at the Pods of the Job.
+ * The updated counts, given the Job's Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
  */
@@ -138,12 +138,12 @@ export interface JobControllerParts {
 
 /** Runs Pods until enough of them have succeeded, or too many have failed. */
 export class JobController implements Controller {
-  /** Sends the requests to the apiserver, and decides nothing. */
+  /** Sends requests to the apiserver. It makes no decisions. */
   readonly #control: JobControl;
   readonly #clock: Clock;
 
   /**
-   * Writes the new status of the Job, and lets those of its Pods go that are in the lists of this status.
+   * Writes the Job's new status, and releases the Pods listed in it.
    *
    * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, flushUncountedAndRemoveFinalizers.
    */
@@ -154,14 +154,14 @@ export class JobController implements Controller {
     for (const pod of pods) if (uids.includes(pod.metadata.uid)) this.#control.removeFinalizer(pod);
   }
 
-  // Given: the rest of the file.
+  // The rest of the file is provided.
 
   constructor(parts: JobControllerParts) {
     this.#control = new JobControl(parts);
     this.#clock = parts.clock;
   }
 
-  /** Is called when the Job with this key (`default/sum`) or one of its Pods has changed. */
+  /** Called when the Job with this key (`default/sum`) or one of its Pods changes. */
   sync(key: string): SyncResult {
     const job = this.#control.find(key);
     if (!job) return undefined;

@@ -6,7 +6,7 @@ import { testTheEnd } from './groups/the-end.ts';
 import { testWaiting } from './groups/waiting.ts';
 
 describe('How many Pods', testHowManyPods);
-describe('Waiting', testWaiting);
-describe('The end', testTheEnd);
+describe('Back-off', testWaiting);
+describe('Completion and failure', testTheEnd);
 describe('Counting once', testCountingOnce);
-describe('Notes first', testNotesFirst);
+describe('Write order', testNotesFirst);

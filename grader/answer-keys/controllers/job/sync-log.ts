@@ -10,7 +10,7 @@ export class SyncLog {
 
   note(writes: readonly Write[], thrown?: unknown): void {
     const lines = writes.map(({ refused, ...write }) =>
-      refused ? `${tellWrite(write)}: refused with ${refused}` : tellWrite(write),
+      refused ? `${tellWrite(write)}: rejected with ${refused}` : tellWrite(write),
     );
     if (lines.length === 0) lines.push('writes nothing');
     if (thrown) lines.push(`throws ${thrown}`);
@@ -27,8 +27,8 @@ export class SyncLog {
 /** A write in the words of the brief. */
 export function tellWrite({ verb, key, body }: Write): string {
   const name = key.replace(/^.*\//, '');
-  if (verb === 'create') return `creates the Pod ${name}`;
-  if (verb === 'delete') return `deletes the Pod ${name}`;
+  if (verb === 'create') return `creates Pod ${name}`;
+  if (verb === 'delete') return `deletes Pod ${name}`;
   if (verb === 'patch') return `removes the finalizer of ${name}`;
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uids } = (body as Job).status ?? {};
   const lists = `[${uids?.succeeded ?? ''}] and [${uids?.failed ?? ''}]`;

@@ -116,13 +116,13 @@ export const edits: readonly Edit[] = [
   edit('deployments', 'changes the image of', ({ spec }) => {
     spec!.template.spec!.containers[0]!.image = 'httpd:2.4';
   }),
-  edit('deployments', 'removes the volumeMounts of', ({ spec }) => {
+  edit('deployments', 'removes the volumeMounts from', ({ spec }) => {
     delete spec!.template.spec!.containers[0]!.volumeMounts;
   }),
-  edit('configmaps', 'changes the page in', (page) => {
+  edit('configmaps', 'edits the page in', (page) => {
     page.data = { 'index.html': 'Closed' };
   }),
-  edit('configmaps', 'removes all data of', (page) => {
+  edit('configmaps', 'removes all data from', (page) => {
     page.data = {};
   }),
   edit('services', 'changes the targetPort of', ({ spec }) => {
@@ -138,7 +138,7 @@ export const smallEdits: readonly Edit[] = [
   edit('services', 'changes the port of', ({ spec }) => {
     spec!.ports![0]!.port = 8080;
   }),
-  edit('services', 'removes the selector of', ({ spec }) => {
+  edit('services', 'removes the selector from', ({ spec }) => {
     delete spec!.selector;
   }),
 ];
@@ -153,7 +153,7 @@ export const mountOther = edit('deployments', 'mounts another ConfigMap in', ({ 
     if (configMap) configMap.name = 'other';
 });
 
-export const switchToUdp = edit('services', 'sets the protocol UDP in', ({ spec }) => {
+export const switchToUdp = edit('services', 'sets the protocol to UDP in', ({ spec }) => {
   spec!.ports![0]!.protocol = 'UDP';
 });
 
@@ -170,7 +170,7 @@ export function removeChild(resource: ChildResource): Move {
 export const spoilEntry: Move = (world) => {
   const directory = world.directory();
   if (!directory?.data?.['shop.blog']) return;
-  world.tell('A user changes the key shop.blog of the directory.');
+  world.tell('A user changes the key shop.blog in the directory.');
   world.needsRepair = true;
   merge(world, 'configmaps', directory, { data: { 'shop.blog': 'http://wrong' } });
 };
@@ -225,14 +225,14 @@ export function takeName(resource: ChildResource): Move {
     const metadata = { namespace, name, labels };
     const made = world.api.create(resource, { ...strangersObjects[resource], metadata });
     world.strangers.set(made.metadata.uid, keyOf({ metadata: blog }));
-    world.tell(`A stranger creates ${nameObject(made)}, without your label.`);
+    world.tell(`Another user creates ${nameObject(made)} without your label.`);
   };
 }
 
 export const strangersLeave: Move = (world) => {
   for (const resource of childResources)
     for (const object of world.all(resource).filter((each) => world.isStrangers(each))) {
-      world.tell(`The stranger deletes ${nameObject(object)}.`);
+      world.tell(`The other user deletes ${nameObject(object)}.`);
       world.api.delete(resource, object.metadata.namespace!, object.metadata.name);
     }
   world.strangers.clear();
@@ -251,7 +251,7 @@ export const start: Move = (world) => {
 
 export function lag(...names: readonly CacheName[]): Move {
   return (world) => {
-    world.tell(`From now on, these caches get no news: ${names.join(', ')}.`);
+    world.tell(`From now on, these caches receive no updates: ${names.join(', ')}.`);
     world.trouble = 'a cache lags';
     for (const name of names) world.lagging.add(name);
   };
@@ -265,7 +265,7 @@ export const catchUp: Move = (world) => {
 /** What was on its way is lost, so a deletion arrives as a tombstone. */
 export function listAgain(...names: readonly CacheName[]): Move {
   return (world) => {
-    world.tell(`These caches are filled from new lists: ${names.join(', ')}.`);
+    world.tell(`These caches are refilled from a fresh list: ${names.join(', ')}.`);
     for (const name of names) {
       if (world.lagging.delete(name)) world.trouble = 'a cache misses a change or a deletion';
       world.process?.caches[name].relist();
@@ -275,20 +275,20 @@ export function listAgain(...names: readonly CacheName[]): Move {
 
 export function delay(what: Delay): Move {
   return (world) => {
-    world.tell(what === 'pods' ? 'From now on, new Pods do not start.' : `The ${what} pauses.`);
+    world.tell(what === 'pods' ? "From now on, new Pods don't start." : `The ${what} pauses.`);
     world.delays.add(what);
   };
 }
 
 export const endDelays: Move = (world) => {
   for (const what of world.delays)
-    world.tell(what === 'pods' ? 'New Pods start again.' : `The ${what} continues.`);
+    world.tell(what === 'pods' ? 'New Pods start again.' : `The ${what} resumes.`);
   world.delays.clear();
 };
 
 const troubles: Readonly<Record<Mishap, string>> = {
   refused: 'a write fails',
-  lost: 'the answer to a write is lost',
+  lost: 'the response to a write is lost',
   crash: 'the operator crashes',
 };
 
@@ -326,7 +326,10 @@ export const stayQuiet: Move = (world) => {
     move(world);
     world.settle();
     if (world.writes === writes) continue;
-    world.breach ??= { rule: 7, text: 'All was as it must be, but the operator wrote.' };
+    world.breach ??= {
+      rule: 7,
+      text: 'Everything was already correct, but the operator sent a write.',
+    };
     return;
   }
 };

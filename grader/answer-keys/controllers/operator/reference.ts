@@ -21,18 +21,18 @@ import {
   websiteLabel,
 } from 'course/kit';
 
-/** What the operator is given. After a restart, all of it is new. */
+/** The operator's dependencies. A restart replaces all of them. */
 export interface OperatorDependencies {
-  /** Asks the apiserver itself. */
+  /** Sends requests directly to the apiserver. */
   readonly client: OperatorClient;
-  /** Caches of all namespaces. They are filled before the first `sync`, but each can lag behind. */
+  /** Caches covering all namespaces. They're filled before the first `sync`, but any of them may lag. */
   readonly informers: {
     readonly websites: Informer<Website>;
     readonly configmaps: Informer<ConfigMap>;
     readonly deployments: Informer<Deployment>;
     readonly services: Informer<Service>;
   };
-  /** `sync` is called for each key that you add. You choose what a key means. */
+  /** `sync` is called for each key you add. You decide what a key means. */
   readonly queue: WorkQueue;
   readonly clock: Clock;
 }
@@ -43,8 +43,8 @@ const websites = 'websites.course.example';
 const finalizer = 'course.example/directory';
 
 /**
- * Makes the cluster match its Websites. This is one design of many. A key stands for one Website. The children have its
- * name, so the apiserver refuses a second one. Owner references remove the children, and a finalizer removes the entry.
+ * Makes the cluster match its Websites. This is one design of many. Each key stands for one Website. The children share its
+ * name, so the apiserver rejects duplicates. Owner references clean up the children, and a finalizer cleans up the entry.
  */
 export class WebsiteOperator implements Controller {
   readonly #given: OperatorDependencies;
@@ -52,7 +52,7 @@ export class WebsiteOperator implements Controller {
   constructor(given: OperatorDependencies) {
     this.#given = given;
     const { informers, queue } = given;
-    // An object with the name of a Website is that Website, or its child, or a stranger's object that is in the way.
+    // An object with a Website's name is the Website itself, its child, or someone else's object that's in the way.
     for (const informer of Object.values(informers))
       follow(informer, (object) => queue.add(keyOf(object)));
     follow(informers.configmaps, (object) => {
@@ -61,7 +61,7 @@ export class WebsiteOperator implements Controller {
     });
   }
 
-  /** If it throws an ApiError, it is called again later with the same key. */
+  /** If this throws an ApiError, it's retried later with the same key. */
   sync(key: string): SyncResult {
     const { namespace, name } = splitKey(key);
     const site = this.#given.informers.websites.get(namespace, name);
@@ -70,7 +70,7 @@ export class WebsiteOperator implements Controller {
     else this.#run(this.#hold(site));
   }
 
-  /** The finalizer comes before the entry, so that no entry can outlive its Website. */
+  /** The finalizer is added before the entry, so that no entry can outlive its Website. */
   #hold(site: Stored<Website>): Stored<Website> {
     const { finalizers = [] } = site.metadata;
     if (finalizers.includes(finalizer)) return site;
@@ -99,14 +99,14 @@ export class WebsiteOperator implements Controller {
     else this.#report(site, url, this.#isServing(site) ? 'Available' : 'Progressing');
   }
 
-  /** Asks the apiserver, because a cache that lags can show an old Deployment that fits the new spec by chance. */
+  /** Asks the apiserver, because a stale cache may show an old Deployment that happens to match the new spec. */
   #isServing(site: Stored<Website>): boolean {
     const { namespace = '', name } = site.metadata;
     const deployment = this.#given.client.get('deployments', namespace, name);
     return contains(deployment, deploymentFor(site)) && isRolledOut(deployment);
   }
 
-  /** Creates or repairs a child. Gives undefined if another object has its name. */
+  /** Creates or repairs a child. Returns undefined if another object has its name. */
   #ensure<R extends Child>(resource: R, site: Stored<Website>, wanted: OperatorTypes[R]) {
     const { client, informers } = this.#given;
     const { namespace = '', name, uid } = site.metadata;
@@ -117,7 +117,7 @@ export class WebsiteOperator implements Controller {
     return client.update(resource, { ...found, ...wanted });
   }
 
-  /** Asks the apiserver, because a cache that lags can hide an entry that must go. */
+  /** Asks the apiserver, because a stale cache may hide an entry that needs removing. */
   #setEntry({ metadata }: Stored<Website>, url: string | undefined): void {
     const { client } = this.#given;
     const key = `${metadata.namespace}.${metadata.name}`;
@@ -176,7 +176,7 @@ function serviceFor(site: Stored<Website>): Service {
   return { spec: { selector: labelsFor(site), ports } };
 }
 
-/** The apiserver adds defaults, so `found` can have more fields. But one more label in a selector changes what it selects. */
+/** The apiserver adds defaults, so `found` may have extra fields. But an extra label in a selector changes what it selects. */
 function contains(found: unknown, wanted: unknown): boolean {
   if (typeof wanted !== 'object' || !wanted) return found === wanted;
   return Object.entries(wanted).every(([field, value]) => {

@@ -43,7 +43,7 @@ export function tellBreach({ breach, trouble, needsRepair }: World): string {
   const { rule, text, atRest } = breach!;
   if (atRest && trouble) return `Rule 11: ${text} Rule ${rule} must also hold if ${trouble}.`;
   if (atRest && needsRepair && rule <= 3)
-    return `Rule 6: ${text} Rule ${rule} must become true again after a user's change.`;
+    return `Rule 6: ${text} Rule ${rule} must hold again after a user's change.`;
   return `Rule ${rule}: ${text}`;
 }
 
@@ -65,7 +65,7 @@ function* findBreaches(world: World): Breaches {
 function* compare(rule: number, what: string, found: unknown, wanted: unknown): Breaches {
   if (found === wanted) return;
   const is = found === undefined ? 'missing' : JSON.stringify(found);
-  yield { rule, text: `${what} is ${is}, but it must be ${JSON.stringify(wanted)}.` };
+  yield { rule, text: `${what} is ${is}, but it should be ${JSON.stringify(wanted)}.` };
 }
 
 function isBlocked(world: World, { metadata }: Site): boolean {
@@ -85,7 +85,7 @@ function* judgeSite(world: World, site: Site): Breaches {
     if (length === 1) continue;
     const has = `${nameObject(site)} has ${length || 'no'} ${kinds[resource]}${length ? 's' : ''} with its label`;
     if (length > 0 || !isBlocked(world, site)) yield { rule: 1, text: `${has}.` };
-    else yield { rule: 10, text: `${has}, and it does not say that Ready is False.` };
+    else yield { rule: 10, text: `${has}, and it doesn't report Ready as False.` };
     return;
   }
   const child = <R extends ChildResource>(resource: R) =>
@@ -100,7 +100,7 @@ function* judgeSite(world: World, site: Site): Breaches {
   yield* compare(2, `index.html in ${nameObject(page)}`, page.data?.['index.html'], site.spec.html);
   yield* judgeDeployment(site, deployment, page.metadata.name);
   yield* judgeService(world, service, deployment);
-  yield* compare(3, `The key ${key} of the directory`, world.directory()?.data?.[key], url);
+  yield* compare(3, `The key ${key} in the directory`, world.directory()?.data?.[key], url);
   yield* compare(4, `status.url of ${nameObject(site)}`, site.status?.url, url);
   yield* judgeCondition(site, deployment);
 }
@@ -132,7 +132,7 @@ function* judgeService(world: World, service: Stored<Service>, own: Stored<Deplo
     const selects =
       Object.keys(matchLabels).length > 0 && matchesLabelSelector({ matchLabels }, labels);
     if (selects === (deployment.metadata.uid === own.metadata.uid)) continue;
-    const does = selects ? 'selects' : 'does not select';
+    const does = selects ? 'selects' : "doesn't select";
     yield { rule: 2, text: `${what} ${does} the Pods of ${nameObject(deployment)}.` };
   }
   const { targetPort: target, protocol } = ports.find(({ port }) => port === 80) ?? {};
@@ -144,11 +144,16 @@ function* judgeService(world: World, service: Stored<Service>, own: Stored<Deplo
 function* judgeCondition(site: Site, deployment: Stored<Deployment>): Breaches {
   const all = site.status?.conditions?.filter(({ type }) => type === 'Ready') ?? [];
   const [ready] = all;
-  const what = `Ready of ${nameObject(site)}`;
-  yield* compare(4, `The number of conditions ${what}`, all.length, 1);
+  const what = `The Ready condition of ${nameObject(site)}`;
+  yield* compare(4, `The number of Ready conditions on ${nameObject(site)}`, all.length, 1);
   if (!ready) return;
   const { generation } = site.metadata;
-  yield* compare(4, `observedGeneration in ${what}`, ready.observedGeneration, generation);
+  yield* compare(
+    4,
+    `observedGeneration in the Ready condition of ${nameObject(site)}`,
+    ready.observedGeneration,
+    generation,
+  );
   for (const field of ['reason', 'lastTransitionTime'] as const)
     if (!ready[field]) yield { rule: 4, text: `${what} has no ${field}.` };
   yield* compare(5, what, ready.status, tellUnready(site, deployment) ? 'False' : 'True');
@@ -159,7 +164,7 @@ function tellUnready({ spec }: Site, deployment: Stored<Deployment>): string | u
   const { metadata, status = {} } = deployment;
   const what = nameObject(deployment);
   const { image } = containerOf(deployment);
-  if (image !== spec.image) return `${what} has the image ${image}, not ${spec.image}.`;
+  if (image !== spec.image) return `${what} has image ${image}, not ${spec.image}.`;
   if (status.observedGeneration !== metadata.generation)
     return `${what} has generation ${metadata.generation}, but its status.observedGeneration is ${status.observedGeneration ?? 'missing'}.`;
   const counts = ['replicas', 'updatedReplicas', 'availableReplicas'] as const;
@@ -183,11 +188,11 @@ function* findLeftovers(world: World, sites: readonly Site[]): Breaches {
     const name = labels?.[websiteLabel];
     if (!name) yield { rule: 1, text: `${nameObject(object)} has no label ${websiteLabel}.` };
     else if (!keys.includes(entryKey({ namespace, name })))
-      yield { rule: 8, text: `${nameObject(object)} is left over.` };
+      yield { rule: 8, text: `${nameObject(object)} was left behind.` };
   }
   for (const key of Object.keys(world.directory()?.data ?? {}))
     if (!keys.includes(key) && !world.notes.has(key))
-      yield { rule: 8, text: `The key ${key} of the directory is left over.` };
+      yield { rule: 8, text: `The key ${key} was left behind in the directory.` };
 }
 
 /** A second ConfigMap can be a design: one for each version of the page. */
@@ -197,13 +202,13 @@ function* findTwins(world: World, made: Stored | undefined): Breaches {
   const site = { namespace: made.metadata.namespace, name };
   const all = world.children(made.kind === 'Service' ? 'services' : 'deployments', site);
   if (all.filter(({ metadata }) => !metadata.deletionTimestamp).length > 1)
-    yield { rule: 1, text: `Website ${keyOf({ metadata: site })} has two ${made.kind}s now.` };
+    yield { rule: 1, text: `Website ${keyOf({ metadata: site })} now has two ${made.kind}s.` };
 }
 
 function* judgeChange(world: World, before: Stored, after: Stored | undefined): Breaches {
   if (deepEqual(before, after)) return;
   const what = nameObject(before);
-  if (world.isStrangers(before)) yield { rule: 9, text: `${what} belongs to a stranger.` };
+  if (world.isStrangers(before)) yield { rule: 9, text: `${what} belongs to someone else.` };
   if (keyOf(before) === keyOf({ metadata: websiteDirectory })) yield* findLostNotes(world);
   if (before.kind !== 'Website') return;
   const [old, site] = [before as Site, after as Site | undefined];
@@ -211,9 +216,9 @@ function* judgeChange(world: World, before: Stored, after: Stored | undefined): 
   if (isHeld(old) && !isHeld(site))
     yield { rule: 9, text: `${what} has lost the finalizer ${otherFinalizer}.` };
   if (!old.metadata.deletionTimestamp && (!site || site.metadata.deletionTimestamp))
-    yield { rule: 9, text: `Only a user can delete ${what}.` };
+    yield { rule: 9, text: `Only a user may delete ${what}.` };
   if (site && !deepEqual(old.spec, site.spec))
-    yield { rule: 9, text: `The operator has overwritten the spec of ${what}.` };
+    yield { rule: 9, text: `The operator overwrote the spec of ${what}.` };
   if (!site || deepEqual(readyOf(old), readyOf(site))) return;
   if (!world.trouble) yield* judgeTime(world, old, site);
   if (!world.wasAmbushed) yield* judgeClaim(world, site);
@@ -226,12 +231,12 @@ function* findLostNotes(world: World): Breaches {
   const cached = cache?.get(namespace, name) as ConfigMap | undefined;
   for (const [key, note] of world.notes) {
     const found = world.directory()?.data?.[key];
-    const what = `The key ${key} of the directory`;
+    const what = `The key ${key} in the directory`;
     if (found || !cache || cached?.data?.[key]) yield* compare(9, what, found, note);
     else
       yield {
         rule: 11,
-        text: `${what} is lost. Somebody wrote it between your read and your write.`,
+        text: `${what} was lost. Someone wrote it between your read and your write.`,
       };
   }
 }
@@ -239,13 +244,13 @@ function* findLostNotes(world: World): Breaches {
 function* judgeTime(world: World, old: Site, site: Site): Breaches {
   const [before, ready] = [readyOf(old), readyOf(site)];
   if (!ready) return;
-  const what = `Ready of ${nameObject(site)}`;
+  const what = `The Ready condition of ${nameObject(site)}`;
   const isNew = before?.status !== ready.status;
   const isNow = Math.abs(Date.parse(ready.lastTransitionTime) - world.clock.now()) < 1000;
   if (isNew && !isNow)
     yield {
       rule: 4,
-      text: `${what} became ${ready.status}, but lastTransitionTime is not the time of the clock.`,
+      text: `${what} became ${ready.status}, but lastTransitionTime isn't the clock's current time.`,
     };
   if (!isNew && before.lastTransitionTime !== ready.lastTransitionTime)
     yield {
@@ -262,7 +267,7 @@ function* judgeClaim(world: World, site: Site): Breaches {
     .map((deployment) => tellUnready(site, deployment) ?? tellOldPage(world, site, deployment));
   if (doubts.includes(undefined)) return;
   const why = doubts[0] ?? 'It has no Deployment.';
-  yield { rule: 5, text: `Ready of ${nameObject(site)} is True too early. ${why}` };
+  yield { rule: 5, text: `${nameObject(site)} reports Ready as True too early. ${why}` };
 }
 
 /** Rule 5 lets an operator believe its cache of ConfigMaps. */
@@ -271,5 +276,5 @@ function tellOldPage(world: World, site: Site, deployment: Stored<Deployment>): 
   const page = world.children('configmaps', site.metadata).find((it) => it.metadata.name === name);
   if (world.lagging.has('configmaps') || page?.data?.['index.html'] === site.spec.html)
     return undefined;
-  return `${nameObject(deployment)} does not mount the html of this spec yet.`;
+  return `${nameObject(deployment)} doesn't mount this spec's html yet.`;
 }

@@ -47,164 +47,164 @@ const newImage = change({ image: 'nginx:1.28' });
 const newSpec = change({ html: '<h1>Sale</h1>', replicas: 3 });
 const threeSites = [create(), create(blogArchive, { replicas: 1 }), create(otherBlog)];
 
-describe('A Website runs', () => {
+describe('Running a Website', () => {
   const lastRule = 3;
 
-  it('a Website gets its children and its entry in the directory', () => {
+  it("creates a Website's children and its directory entry", () => {
     check([create()], lastRule);
   });
 
-  it('each of several Websites gets its own', () => {
+  it('gives each of several Websites its own children and entry', () => {
     check(threeSites, lastRule);
   });
 
-  it('a Website can have another image, an empty page or no replicas', () => {
+  it('handles a different image, an empty page and zero replicas', () => {
     check([create(blog, { image: 'nginx:1.26', html: '', replicas: 0 })], lastRule);
   });
 
-  it('a Website can be older than the operator', () => {
+  it('handles a Website created before the operator started', () => {
     check([stop, create(), start], lastRule);
   });
 });
 
 describe('Status', () => {
-  it('a Website whose Pods run is ready, and has its URL', () => {
+  it('reports Ready and the URL once the Pods are running', () => {
     check([create()]);
   });
 
-  it('a Website is not ready before its Pods are', () => {
+  it("doesn't report Ready before the Pods are ready", () => {
     check([delay('pods'), create(), endDelays]);
     check([delay('deployment controller'), create(), endDelays]);
   });
 
-  it('a Website without replicas is ready', () => {
+  it('reports Ready for a Website with zero replicas', () => {
     check([create(blog, { replicas: 0 })]);
   });
 });
 
 describe('Changes', () => {
-  it('the children and the status follow the spec', () => {
+  it('updates the children and the status when the spec changes', () => {
     check([create(), change({ html: 'Sale' }), change({ replicas: 5 }), newImage]);
     check([create(), change({ replicas: 0 }), change({ replicas: 1 })]);
   });
 
-  it('a Website is not ready while old Pods still run', () => {
+  it("doesn't report Ready while old Pods are still running", () => {
     check([create(), delay('deployment controller'), newImage, endDelays]);
     check([create(blog, { replicas: 1 }), delay('pods'), newImage, endDelays]);
     check([create(), delay('pods'), change({ replicas: 3 }), change({ replicas: 4 }), endDelays]);
   });
 
-  it('a Website is not ready while the old page is mounted', () => {
+  it("doesn't report Ready while the old page is mounted", () => {
     check([create(), change({ html: 'Sale' })]);
     check([create(), delay('pods'), change({ html: 'Sale' }), endDelays]);
   });
 
-  it('a child that a user has changed is repaired', () => {
+  it('repairs a child that a user has changed', () => {
     check([create(), ...edits, ...smallEdits]);
     // Released solutions do not repair these, so they get advice and pass.
     if (!holds([create(), switchToUdp]))
       advise(
-        "If a user sets the protocol of the Service's port to UDP, your operator leaves it, and no browser gets the page. Write protocol: 'TCP' yourself, and compare it too (rule 6).",
+        "If a user switches the Service's port to UDP, your operator doesn't change it back, and browsers can't load the page. Set protocol: 'TCP' explicitly, and compare it too (rule 6).",
       );
     else if (!holds([create(), mountOther, moveMount]))
       advise(
-        'If a user changes what the Deployment mounts, or where, your operator does not bring the page back. Compare volumes and volumeMounts too (rule 6).',
+        "If a user changes what the Deployment mounts, or where, your operator doesn't restore the page. Compare volumes and volumeMounts too (rule 6).",
       );
   });
 
-  it('a child that a user has deleted comes back', () => {
+  it('recreates a child that a user has deleted', () => {
     check([create(), ...childResources.map(removeChild)]);
   });
 
-  it('the directory is repaired', () => {
+  it('repairs the directory', () => {
     check([...threeSites, spoilEntry, removeDirectory]);
   });
 
-  it('a quiet cluster gets no writes', () => {
+  it('sends no writes when nothing has changed', () => {
     check([...threeSites, stayQuiet, newSpec, stayQuiet]);
     check([delay('pods'), create(), create(otherBlog, { replicas: 0, html: '' }), stayQuiet]);
   });
 });
 
 describe('Deletion', () => {
-  it('nothing is left of a deleted Website', () => {
+  it('leaves nothing behind when a Website is deleted', () => {
     check([create(), remove(), stayQuiet]);
   });
 
-  it('the other Websites stay', () => {
+  it('keeps the other Websites when one is deleted', () => {
     check([...threeSites, remove(), remove(otherBlog)]);
   });
 
-  it('a Website can be deleted while the operator is down', () => {
+  it('cleans up a Website that was deleted while the operator was down', () => {
     check([create(), stop, remove(), start]);
     check([create(), stop, removeDirectory, removeChild('services'), remove(), start]);
   });
 
-  it('a new Website can have the name of a deleted one', () => {
+  it('handles a new Website with the name of a deleted one', () => {
     const again = create(blog, { html: 'New', replicas: 1 });
     check([create(), remove(), again, remove()]);
     check([create(), delay('garbage collector'), remove(), again, endDelays, remove()]);
   });
 });
 
-describe('Strangers', () => {
-  it('the keys that people have written into the directory stay', () => {
+describe('Objects owned by others', () => {
+  it('keeps the keys that users have added to the directory', () => {
     check([addNote, create(), addNote, newSpec, remove()]);
   });
 
-  it('the finalizers of others stay', () => {
+  it("keeps other programs' finalizers", () => {
     check([stop, create(), hold, start, remove(), stayQuiet, release]);
     check([create(), hold, remove(), release]);
     check([stop, create(), hold, remove(), start, release]);
   });
 
-  it("a stranger's object can have the name of a Website", () => {
+  it("handles someone else's object with the same name as a Website", () => {
     for (const resource of childResources) check([takeName(resource), create(), strangersLeave]);
   });
 
-  it("a stranger's object can take the place of a child", () => {
+  it("handles someone else's object replacing a child", () => {
     for (const resource of childResources) check([create(), takeName(resource), newSpec, remove()]);
   });
 });
 
-describe('A bad day', () => {
+describe('Fault tolerance', () => {
   /** The mishap hits each write of a Website's life. */
   function checkLife(what: Mishap | Move, ...first: Move[]): void {
     const life = [create(), start, newSpec, start, remove(), start];
     checkAnyWrite(what, (ambush) => [...first, ambush, ...life]);
   }
 
-  it('the operator can crash after any write', () => {
+  it('recovers from a crash after any write', () => {
     checkLife('crash');
   });
 
-  it('any write can fail', () => {
+  it('recovers when any write fails', () => {
     checkLife('refused');
   });
 
-  it('the answer to any write can be lost', () => {
+  it('recovers when the response to any write is lost', () => {
     checkLife('lost');
     checkAnyWrite('lost', (ambush) => [lag(...childResources), ambush, create()]);
   });
 
-  it('any write can meet a conflict', () => {
+  it('recovers from a conflict on any write', () => {
     checkLife(touchAll, addNote);
   });
 
-  it('a user can change the Website before any write', () => {
+  it('handles a change to the Website before any write', () => {
     checkEachWrite((write) => [atWrite(write, newSpec), create()]);
     checkEachWrite((write) => [atWrite(write, hold, websites), create(), remove(), release]);
   });
 
-  it('a user can delete the Website before any write', () => {
+  it('handles deletion of the Website before any write', () => {
     checkEachWrite((write) => [atWrite(write, remove()), create()]);
   });
 
-  it('a user can delete the Website after any crash', () => {
+  it('handles deletion of the Website after any crash', () => {
     checkEachWrite((write) => [atWrite(write, 'crash'), create(), remove(), start]);
   });
 
-  it('each cache can lag', () => {
+  it('tolerates lag in any cache', () => {
     for (const name of cacheNames) {
       check([lag(name), create(), newSpec, catchUp, lag(name), newImage, remove()]);
       check([addNote, lag(name), create(), remove()]);
@@ -212,22 +212,22 @@ describe('A bad day', () => {
     }
   });
 
-  it('a cache can show an old Website', () => {
+  it('tolerates a stale Website in the cache', () => {
     check([create(), lag('websites'), newSpec, hold, removeChild('deployments')]);
     check([create(), lag('websites'), remove(), removeChild('services'), spoilEntry]);
   });
 
-  it("a cache can show a child where a stranger's object is now", () => {
+  it("tolerates a cached child that someone else's object has replaced", () => {
     for (const resource of childResources)
       check([create(), lag(resource), takeName(resource), newSpec, remove()]);
   });
 
-  it('a cache can show an old Deployment that fits the new spec', () => {
+  it('tolerates a stale cached Deployment that matches the new spec', () => {
     check([create(), lag('deployments'), newImage, change({ image: 'nginx:1.27' })]);
     check([create(), lag('deployments'), change({ replicas: 3 }), change({ replicas: 2 })]);
   });
 
-  it("a stranger's object can take the place of a child before any write", () => {
+  it("handles someone else's object replacing a child before any write", () => {
     const checkWritesTo = (resource: ChildResource, cause: Move) =>
       checkEachWrite((write) => [create(), atWrite(write, takeName(resource), resource), cause]);
     for (const resource of childResources)
@@ -237,12 +237,12 @@ describe('A bad day', () => {
       check([create(), atWrite(1, takeName(edit.resource), edit.resource), edit]);
   });
 
-  it('a cache can miss a deletion', () => {
+  it('tolerates a cache that misses a deletion', () => {
     for (const resource of childResources)
       check([create(), lag(resource), removeChild(resource), listAgain(resource)]);
   });
 
-  it('all of this can happen together', () => {
+  it('survives all of these failures combined', () => {
     for (let day = 1; day <= 12; day++) check(badDay(day));
   });
 });

@@ -106,7 +106,7 @@ export class World extends WebsiteCluster {
       this.clock.advance(isLagging ? 1000 : longWaitMs);
     }
     if (budget.syncs > 0 || isLagging) return;
-    const text = `The operator does not come to rest. After ${mostSyncs} syncs, it still has work.`;
+    const text = `The operator never converges. After ${mostSyncs} syncs, it still has work to do.`;
     this.breach ??= { rule: 7, text };
   }
 

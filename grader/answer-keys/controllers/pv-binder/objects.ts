@@ -96,5 +96,5 @@ export const ofData = { name: 'data', uid: 'uid-data' };
 export const failed = new ApiError({
   code: 500,
   reason: 'InternalError',
-  message: 'etcd is away',
+  message: 'etcd is unavailable',
 });

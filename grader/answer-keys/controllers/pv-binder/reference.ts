@@ -12,28 +12,28 @@ import {
   VolumeControl,
 } from 'course/kit';
 
-/** What the controller is given. */
+/** The controller's dependencies. */
 export interface VolumeBinderDependencies {
   readonly client: Client;
   readonly events: EventRecorder;
 }
 
-/** Given: the size of a volume, such as `5Gi`. */
+/** Provided: a volume's size, such as `5Gi`. */
 function capacityOf({ spec }: PersistentVolume): string {
   return spec?.capacity?.storage ?? '0';
 }
 
-/** Given: the size that a claim asks for, such as `3Gi`. */
+/** Provided: the size that a claim requests, such as `3Gi`. */
 function requestOf({ spec }: PersistentVolumeClaim): string {
   return spec?.resources?.requests?.storage ?? '0';
 }
 
-/** Given: the access modes that a volume has, or that a claim wants, such as `ReadWriteOnce`. */
+/** Provided: the access modes that a volume supports or a claim requests, such as `ReadWriteOnce`. */
 function modesOf({ spec }: PersistentVolume | PersistentVolumeClaim): readonly string[] {
   return spec?.accessModes ?? [];
 }
 
-/** Whether a volume can do what a claim asks for. */
+/** Whether a volume meets a claim's requirements. */
 export function canServe(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   const { volumeMode: form = 'Filesystem' } = volume.spec ?? {};
   const { volumeMode = 'Filesystem' } = claim.spec ?? {};
@@ -44,19 +44,19 @@ export function canServe(volume: PersistentVolume, claim: PersistentVolumeClaim)
   );
 }
 
-/** Whether a volume belongs to this claim, or waits for it. */
+/** Whether a volume is bound to this claim or reserved for it. */
 export function isReservedFor(
   { spec }: PersistentVolume,
   { metadata }: Stored<PersistentVolumeClaim>,
 ): boolean {
   const { namespace, name, uid } = spec?.claimRef ?? {};
-  // People reserve a volume by name alone: they cannot know the uid of a claim that does not exist yet.
+  // Users reserve a volume by name alone, because they can't know the uid of a claim that doesn't exist yet.
   return (
     name === metadata.name && namespace === metadata.namespace && (!uid || uid === metadata.uid)
   );
 }
 
-/** The volume that a claim gets; undefined if there is none for it. */
+/** The volume for a claim, or undefined if there is none. */
 export function findVolume(
   claim: Stored<PersistentVolumeClaim>,
   volumes: readonly Stored<PersistentVolume>[],
@@ -66,7 +66,7 @@ export function findVolume(
   const able = volumes.filter(
     (volume) => canServe(volume, claim) && (!volumeName || volume.metadata.name === volumeName),
   );
-  // This also finds the volume of a binding that a crash has interrupted.
+  // This also finds the volume when a crash has interrupted a binding.
   const reserved = able.find((volume) => isReservedFor(volume, claim));
   if (reserved || waits) return reserved;
   return able.filter((volume) => isFreeFor(volume, claim)).sort(compareFit)[0];
@@ -82,13 +82,13 @@ function isFreeFor(
   return !spec?.claimRef && (spec?.storageClassName ?? '') === storageClassName && isSelected;
 }
 
-/** The volume that can do less comes first, because another claim can need the other one. */
+/** The less versatile volume comes first, because another claim may need the other one. */
 function compareFit(a: PersistentVolume, b: PersistentVolume): number {
   const byModes = modesOf(a).length - modesOf(b).length;
   return byModes || compareQuantities(capacityOf(a), capacityOf(b));
 }
 
-/** Gives each claim a volume. */
+/** Binds a volume to each claim. */
 export class VolumeBinder implements Controller {
   readonly #given: VolumeBinderDependencies;
   readonly #control: VolumeControl;
@@ -106,7 +106,7 @@ export class VolumeBinder implements Controller {
     });
   }
 
-  /** After the first write, no other claim takes the volume. If we crash now, the next sync finds it reserved. */
+  /** After the first write, no other claim can take the volume. If we crash then, the next sync finds it reserved. */
   #bind(claim: Stored<PersistentVolumeClaim>, volume: Stored<PersistentVolume>): void {
     const { client } = this.#given;
     const reserved = { ...volume.spec, claimRef: referToClaim(claim) };

@@ -42,9 +42,9 @@ export class World {
   /** Plans a refusal. */
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
-    const which = nth === undefined ? 'each request' : `request ${nth}`;
+    const which = nth === undefined ? 'every request' : `request ${nth}`;
     this.#told.push(
-      `The apiserver will refuse ${which} to ${verb} ${resource} (${error.message}).`,
+      `The apiserver will reject ${which} to ${verb} ${resource} (${error.message}).`,
     );
     this.cluster.fail(plan);
   }
@@ -82,7 +82,7 @@ export class World {
       this.sync();
       if (this.server.revision === revision) return;
     }
-    throw new Error('the controller does not come to rest: 9 syncs, and each wrote something');
+    throw new Error('the controller never converges: it wrote something in each of 9 syncs');
   }
 
   /** One sync that ends after so many writes, because the controller crashes. False if it was done before. */
@@ -154,5 +154,5 @@ export class World {
 }
 
 function inWords({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
-  return `${verb} ${resource} ${key}${refused ? `, refused with ${refused}` : ''}`;
+  return `${verb} ${resource} ${key}${refused ? `, rejected with ${refused}` : ''}`;
 }

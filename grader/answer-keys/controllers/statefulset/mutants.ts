@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const update = 'A new template > ';
+const update = 'Rolling updates > ';
 
 /** Mistakes that people make with Pods that have names. */
 export const mutants: Mutant[] = [
@@ -8,46 +8,46 @@ export const mutants: Mutant[] = [
     name: 'reads-numbers-with-letters-behind-them',
     find: '/-(\\d+)$/',
     replace: '/-(\\d+)[a-z]*$/',
-    fails: ['Ordinals > a name without a number at its end has none (rule 1)'],
+    fails: ["Ordinals > returns -1 for a name that doesn't end in a number (rule 1)"],
   },
   {
     name: 'reads-1e3-as-a-number',
     find: 'const [, digits] = /-(\\d+)$/.exec(pod.metadata.name) ?? [];\n  return digits === undefined ? -1 : Number(digits);',
     replace:
       "const [, last = 'none'] = /-([^-]+)$/.exec(pod.metadata.name) ?? [];\n  return Number.isNaN(Number(last)) ? -1 : Number(last);",
-    fails: ['Ordinals > a name without a number at its end has none (rule 1)'],
+    fails: ["Ordinals > returns -1 for a name that doesn't end in a number (rule 1)"],
   },
   {
     name: 'a-number-is-enough-for-a-name',
     find: '/-(\\d+)$/',
     replace: '/(?:^|-)(\\d+)$/',
-    fails: ['Ordinals > a name without a number at its end has none (rule 1)'],
+    fails: ["Ordinals > returns -1 for a name that doesn't end in a number (rule 1)"],
   },
   {
     name: 'only-one-digit-is-the-ordinal',
     find: '/-(\\d+)$/',
     replace: '/(\\d)$/',
-    fails: ['Ordinals > a name ends with the ordinal (rule 1)'],
+    fails: ['Ordinals > reads the ordinal from the end of the name (rule 1)'],
   },
   {
     name: 'absent-replicas-are-none',
     find: 'replicas = 1',
     replace: 'replicas = 0',
-    fails: ['Ordinals > replicas says how many ordinals are wanted (rule 2)'],
+    fails: ['Ordinals > returns as many ordinals as there are replicas (rule 2)'],
   },
   {
     name: 'the-first-ordinal-is-always-0',
     find: 'ordinals?.start ?? 0',
     replace: '0 * (ordinals?.start ?? 0)',
-    fails: ['Ordinals > the first ordinal can be another one than 0 (rule 2)'],
+    fails: ['Ordinals > supports a first ordinal other than 0 (rule 2)'],
   },
   {
     name: 'replaces-a-pod-that-is-being-deleted',
     find: "if (pod.metadata.deletionTimestamp) return 'wait';",
     replace: "if (pod.metadata.deletionTimestamp) return 'create';",
     fails: [
-      'One ordinal > a Pod that is being deleted still has its name and its disk (rule 4)',
-      'A new template > a Pod on a silent node is being deleted for ever, and gets no second one beside it',
+      'What an ordinal needs > waits for a Pod that is being deleted, which still has its name and disk (rule 4)',
+      'Rolling updates > never duplicates a Pod that is stuck terminating on an unreachable node',
     ],
   },
   {
@@ -55,22 +55,24 @@ export const mutants: Mutant[] = [
     find: "  if (pod.metadata.deletionTimestamp) return 'wait';\n",
     replace: '',
     fails: [
-      'One ordinal > a Pod that is being deleted still has its name and its disk (rule 4)',
-      'One ordinal > a Pod that has ended is deleted only once (rules 4 and 5)',
+      'What an ordinal needs > waits for a Pod that is being deleted, which still has its name and disk (rule 4)',
+      'What an ordinal needs > deletes a finished Pod only once (rules 4 and 5)',
     ],
   },
   {
     name: 'a-pod-that-succeeded-stays',
     find: "['Succeeded', 'Failed']",
     replace: "['Failed']",
-    fails: ['One ordinal > a Pod that has ended must go first, however it has ended (rule 5)'],
+    fails: [
+      'What an ordinal needs > deletes a finished Pod, whether it succeeded or failed (rule 5)',
+    ],
   },
   {
     name: 'asks-whether-it-is-ready-before-whether-it-has-ended',
     find: "if (['Succeeded',",
     replace: "if (!isAvailable(set, pod, now) && ['Succeeded',",
     fails: [
-      'One ordinal > a Pod that has ended must go, even if its last condition was Ready (rules 5 and 6)',
+      'What an ordinal needs > deletes a finished Pod, even if it last reported Ready (rules 5 and 6)',
     ],
   },
   {
@@ -78,8 +80,8 @@ export const mutants: Mutant[] = [
     find: "return 'delete';",
     replace: "return 'create';",
     fails: [
-      'One ordinal > a Pod that has ended must go first, however it has ended (rule 5)',
-      'Creating in order > a Pod that has failed is deleted, and then created again (rules 5 and 7)',
+      'What an ordinal needs > deletes a finished Pod, whether it succeeded or failed (rule 5)',
+      'Creating in order > deletes a failed Pod, then recreates it (rules 5 and 7)',
     ],
   },
   {
@@ -87,8 +89,8 @@ export const mutants: Mutant[] = [
     find: 'return isAvailable(set, pod, now) ?',
     replace: "return pod.status?.phase === 'Running' ?",
     fails: [
-      'One ordinal > a Pod that is not ready needs time (rule 6)',
-      'One ordinal > a Pod that has just become ready can need time, too (rule 6)',
+      "What an ordinal needs > waits for a Pod that isn't ready (rule 6)",
+      'What an ordinal needs > waits until a Pod has been ready for minReadySeconds (rule 6)',
     ],
   },
   {
@@ -96,15 +98,15 @@ export const mutants: Mutant[] = [
     find: 'const need = needOf(set, pods.get(ordinal), now);\n    if (need ===',
     replace:
       "const need = ordinal < pods.size ? needOf(set, pods.get(ordinal) ?? [...pods.values()].at(-1), now) : 'create';\n    if (need ===",
-    fails: ['Creating in order > a gap is filled with the Pod that is missing there (rule 7)'],
+    fails: ['Creating in order > fills a gap with the missing ordinal (rule 7)'],
   },
   {
     name: 'does-not-wait-for-the-one-before',
     find: "if (need !== 'wait') plan[need].push(ordinal);",
     replace: "if (need === 'wait') continue;\n    plan[need].push(ordinal);",
     fails: [
-      'Creating in order > waits until this Pod is available (rule 7)',
-      'Creating in order > a Pod further up waits for one further down (rule 7)',
+      'Creating in order > waits until a Pod is available before creating the next (rule 7)',
+      'Creating in order > makes a higher ordinal wait for a lower one (rule 7)',
     ],
   },
   {
@@ -112,32 +114,34 @@ export const mutants: Mutant[] = [
     find: "if (need !== 'wait') plan[need].push(ordinal);",
     replace:
       "const isAnyGoing = [...pods.values()].some(({ metadata }) => metadata.deletionTimestamp);\n    if (need !== 'wait' && (isParallel(set) || !isAnyGoing)) plan[need].push(ordinal);",
-    fails: ['Creating in order > a Pod further down does not wait for one further up (rule 7)'],
+    fails: ["Creating in order > doesn't make a lower ordinal wait for a higher one (rule 7)"],
   },
   {
     name: 'creates-all-at-once',
     find: 'if (!isParallel(set)) return plan;',
     replace: '',
-    fails: ['Creating in order > creates the Pod of the lowest ordinal that has none (rule 7)'],
+    fails: ['Creating in order > creates a Pod for the lowest ordinal that has none (rule 7)'],
   },
   {
     name: 'parallel-is-in-order-too',
     find: 'if (!isParallel(set)) return plan;',
     replace: 'return plan;',
-    fails: ['Creating in order > Parallel works on all ordinals at once (rule 8)'],
+    fails: ['Creating in order > works on all ordinals at once with Parallel (rule 8)'],
   },
   {
     name: 'parallel-deletes-only-if-it-also-creates',
     find: 'return plan.create.length + plan.delete.length > 0 ? plan : undefined;',
     replace: 'return plan.create.length > 0 ? plan : undefined;',
-    fails: ['Creating in order > Parallel works on all ordinals at once (rule 8)'],
+    fails: ['Creating in order > works on all ordinals at once with Parallel (rule 8)'],
   },
   {
     name: 'parallel-waits-for-all-before-it-goes-on',
     find: 'return plan.create.length + plan.delete.length > 0 ? plan : undefined;',
     replace:
       "return wantedOrdinals(set).some((each) => needOf(set, pods.get(each), now) !== 'nothing') ? plan : undefined;",
-    fails: ['Scaling down > Parallel deletes all of them at once, but each only once (rule 10)'],
+    fails: [
+      'Scaling down > deletes all surplus Pods at once with Parallel, but each only once (rule 10)',
+    ],
   },
   {
     name: 'deletes-the-lowest-first',
@@ -149,138 +153,136 @@ export const mutants: Mutant[] = [
     name: 'sorts-ordinals-as-texts',
     find: 'surplus.sort((a, b) => b - a)',
     replace: 'surplus.sort().reverse()',
-    fails: ['Scaling down > ordinals are numbers, so 10 goes before 9 (rule 9)'],
+    fails: ['Scaling down > orders ordinals numerically, so 10 is deleted before 9 (rule 9)'],
   },
   {
     name: 'all-from-replicas-on-are-too-many',
     find: '(ordinal) => !wanted.includes(ordinal)',
     replace: '(ordinal) => ordinal >= wanted.length',
-    fails: ['Scaling down > ordinals below the first wanted one are too many, too (rules 2 and 9)'],
+    fails: ['Scaling down > treats ordinals below the first wanted one as surplus (rules 2 and 9)'],
   },
   {
     name: 'the-last-pod-stays-if-none-is-wanted',
     find: '(ordinal) => !wanted.includes(ordinal)',
     replace: '(ordinal) => ordinal < wanted[0]! || ordinal > wanted.at(-1)!',
-    fails: ['Scaling down > if you want no Pods, the last one goes, too (rules 2 and 9)'],
+    fails: ['Scaling down > deletes the last Pod too when replicas is 0 (rules 2 and 9)'],
   },
   {
     name: 'deletes-the-next-while-one-is-going',
     find: 'if (!isParallel(set)) return { create: [], delete: going };',
     replace: 'if (!isParallel(set) && going.length > 0) return { create: [], delete: going };',
-    fails: ['Scaling down > waits until this Pod is gone (rule 9)'],
+    fails: ['Scaling down > waits until a Pod is gone before deleting the next (rule 9)'],
   },
   {
     name: 'waits-for-surplus-pods-further-down',
     find: 'if (!isParallel(set)) return { create: [], delete: going };',
     replace:
       'const isAnyGoing = surplus.some((each) => pods.get(each)!.metadata.deletionTimestamp);\n    if (!isParallel(set)) return { create: [], delete: isAnyGoing ? [] : going };',
-    fails: ['Scaling down > only the highest Pod decides, and not those below it (rule 9)'],
+    fails: ['Scaling down > looks only at the highest surplus Pod, not at those below it (rule 9)'],
   },
   {
     name: 'deletes-again-what-is-going',
     find: 'if (!pods.get(ordinal)!.metadata.deletionTimestamp) going.push(ordinal);',
     replace: 'going.push(ordinal);',
     fails: [
-      'Scaling down > waits until this Pod is gone (rule 9)',
-      'Scaling down > Parallel deletes all of them at once, but each only once (rule 10)',
+      'Scaling down > waits until a Pod is gone before deleting the next (rule 9)',
+      'Scaling down > deletes all surplus Pods at once with Parallel, but each only once (rule 10)',
     ],
   },
   {
     name: 'parallel-waits-for-surplus-pods',
     find: 'return going.length > 0 ? { create: [], delete: going } : undefined;',
     replace: 'return surplus.length > 0 ? { create: [], delete: going } : undefined;',
-    fails: ['A new template > Parallel does not wait for Pods that are too many (rules 10 and 12)'],
+    fails: ["Rolling updates > doesn't wait for surplus Pods with Parallel (rules 10 and 12)"],
   },
   {
     name: 'updates-from-the-lowest',
     find: 'updated.reverse()',
     replace: 'updated',
-    fails: ['A new template > deletes the old Pod with the highest ordinal (rules 11 and 12)'],
+    fails: ['Rolling updates > deletes the old Pod with the highest ordinal (rules 11 and 12)'],
   },
   {
     name: 'waits-for-old-pods-further-down',
     find: 'for (const ordinal of updated.reverse()) {',
     replace:
       'if (updated.some((each) => pods.get(each)!.metadata.deletionTimestamp)) return undefined;\n  for (const ordinal of updated.reverse()) {',
-    fails: [
-      'A new template > a Pod further down does not hold up those above it (rules 12 and 13)',
-    ],
+    fails: ["Rolling updates > doesn't let a lower ordinal hold up higher ones (rules 12 and 13)"],
   },
   {
     name: 'waits-for-pods-that-stay-old',
     find: 'for (const ordinal of updated.reverse()) {',
     replace:
       "const kept = wantedOrdinals(set).slice(0, partition);\n  if (kept.some((each) => needOf(set, pods.get(each), now) !== 'nothing')) return undefined;\n  for (const ordinal of updated.reverse()) {",
-    fails: [
-      'A new template > a Pod further down does not hold up those above it (rules 12 and 13)',
-    ],
+    fails: ["Rolling updates > doesn't let a lower ordinal hold up higher ones (rules 12 and 13)"],
   },
   {
     name: 'only-the-revision-before-is-old',
     find: 'const isOld = revisionOf(pod) !== updateRevision;',
     replace:
       'const before = set.status?.currentRevision;\n    const isOld = before !== updateRevision && revisionOf(pod) === before;',
-    fails: ['A new template > all revisions but the newest are old (rule 12)'],
+    fails: ['Rolling updates > treats every revision but the newest as old (rule 12)'],
   },
   {
     name: 'reads-the-newest-revision-from-the-status',
     find: 'const isOld = revisionOf(pod) !== updateRevision;',
     replace: 'const isOld = revisionOf(pod) !== (set.status?.updateRevision ?? updateRevision);',
-    fails: ['A new template > the status can be late, but updateRevision is not (rule 12)'],
+    fails: ['Rolling updates > uses updateRevision rather than a stale status (rule 12)'],
   },
   {
     name: 'partition-is-an-ordinal',
     find: 'wantedOrdinals(set).slice(partition)',
     replace: 'wantedOrdinals(set).filter((each) => each >= partition)',
-    fails: ['A new template > partition counts from the first wanted ordinal (rule 11)'],
+    fails: ['Rolling updates > counts the partition from the first wanted ordinal (rule 11)'],
   },
   {
     name: 'partition-says-how-many-are-new',
     find: 'wantedOrdinals(set).slice(partition)',
     replace: 'wantedOrdinals(set).slice(-partition)',
     fails: [
-      'A new template > the first ordinals keep the old template, as many as partition says (rule 11)',
+      'Rolling updates > keeps the old template on as many low ordinals as partition says (rule 11)',
     ],
   },
   {
     name: 'replaces-pods-with-on-delete',
     find: "if (updateStrategy?.type === 'OnDelete') return undefined;",
     replace: "if (updateStrategy?.type === 'Never') return undefined;",
-    fails: ['A new template > OnDelete leaves the old Pods to you (rule 11)'],
+    fails: ['Rolling updates > leaves old Pods alone with OnDelete (rule 11)'],
   },
   {
     name: 'replaces-the-next-before-the-new-one-is-ready',
     find: "    if (needOf(set, pod, now) !== 'nothing') return undefined;\n",
     replace: '',
-    fails: ['A new template > Parallel replaces them one after the other, too (rule 13)'],
+    fails: ['Rolling updates > replaces Pods one at a time, even with Parallel (rule 13)'],
   },
   {
     name: 'old-pods-must-be-ready-to-be-replaced',
     find: 'if (isOld && !pod.metadata.deletionTimestamp)',
     replace: "if (isOld && needOf(set, pod, now) === 'nothing')",
-    fails: ['A new template > an old Pod does not have to be ready to be replaced (rule 12)'],
+    fails: ["Rolling updates > replaces an old Pod even if it isn't ready (rule 12)"],
   },
   {
     name: 'a-new-pod-always-gets-the-new-template',
     find: 'return (isKept && set.status?.currentRevision) || updateRevision;',
     replace: 'return updateRevision;',
     fails: [
-      'A new template > a new Pod is made from the newest revision, or from the one that its ordinal keeps (rule 14)',
-      'A new template > a new image is tried on one Pod first, then all get it',
+      'Rolling updates > creates a Pod from the newest revision, unless its ordinal keeps the old one (rule 14)',
+      'Rolling updates > tries a new image on one Pod, then rolls it out to all',
     ],
   },
   {
     name: 'relies-on-a-status-that-is-not-there-yet',
     find: '(isKept && set.status?.currentRevision) || updateRevision',
     replace: "isKept ? (set.status?.currentRevision ?? '') : updateRevision",
-    fails: ['A new template > at first, the newest revision is the only one (rule 14)'],
+    fails: [
+      'Rolling updates > uses the newest revision while there is no currentRevision (rule 14)',
+    ],
   },
   {
     name: 'makes-new-pods-from-the-revision-in-the-status',
     find: 'set.status?.currentRevision) || updateRevision',
     replace: 'set.status?.currentRevision) || (set.status?.updateRevision ?? updateRevision)',
     fails: [
-      'A new template > a new Pod is made from updateRevision, even if the status is late (rule 14)',
+      'Rolling updates > creates a Pod from updateRevision, even if the status is stale (rule 14)',
     ],
   },
   {
@@ -288,7 +290,7 @@ export const mutants: Mutant[] = [
     find: 'revisionOf(pod) !== updateRevision',
     replace: "!updateRevision.startsWith(revisionOf(pod) ?? '?')",
     fails: [
-      `${update}a Pod is old if the name of its revision only begins alike, or if it has none (rule 12)`,
+      `${update}treats a Pod as old if its revision only shares a prefix or is missing (rule 12)`,
     ],
   },
   {
@@ -296,7 +298,7 @@ export const mutants: Mutant[] = [
     find: 'revisionOf(pod) !== updateRevision',
     replace: '(revisionOf(pod) ?? updateRevision) !== updateRevision',
     fails: [
-      `${update}a Pod is old if the name of its revision only begins alike, or if it has none (rule 12)`,
+      `${update}treats a Pod as old if its revision only shares a prefix or is missing (rule 12)`,
     ],
   },
   {
@@ -304,85 +306,83 @@ export const mutants: Mutant[] = [
     find: 'const { replicas = 1, ordinals } = set.spec ?? {};',
     replace:
       'Object.assign(set.spec!, { ordinals: { start: 0, ...set.spec!.ordinals } });\n  const { replicas = 1, ordinals } = set.spec ?? {};',
-    fails: [`${update}your code does not change what it gets`],
+    fails: [`${update}doesn't modify its arguments`],
   },
   {
     name: 'replaces-an-old-pod-while-a-surplus-one-is-going',
     find: 'if (!isParallel(set)) return { create: [], delete: going };',
     replace:
       'if (!isParallel(set)) return going.length > 0 ? { create: [], delete: going } : undefined;',
-    fails: ['Scaling down > waits until this Pod is gone (rule 9)'],
+    fails: ['Scaling down > waits until a Pod is gone before deleting the next (rule 9)'],
   },
   {
     name: 'takes-an-unknown-phase-for-an-end',
     find: "['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')",
     replace: "!['Pending', 'Running'].includes(pod.status?.phase ?? 'Pending')",
-    fails: ['One ordinal > a Pod that is not ready needs time (rule 6)'],
+    fails: ["What an ordinal needs > waits for a Pod that isn't ready (rule 6)"],
   },
   {
     name: 'takes-a-partition-larger-than-the-set-from-the-other-end',
     find: 'wantedOrdinals(set).slice(partition)',
     replace:
       'wantedOrdinals(set).reverse().slice(0, wantedOrdinals(set).length - partition).reverse()',
-    fails: [
-      `${update}the first ordinals keep the old template, as many as partition says (rule 11)`,
-    ],
+    fails: [`${update}keeps the old template on as many low ordinals as partition says (rule 11)`],
   },
   {
     name: 'always-makes-the-last-pod-from-the-new-template',
     find: 'wantedOrdinals(set).slice(0, partition).includes(ordinal)',
     replace: 'wantedOrdinals(set).slice(0, -1).slice(0, partition).includes(ordinal)',
     fails: [
-      'A new template > a new Pod is made from the newest revision, or from the one that its ordinal keeps (rule 14)',
+      'Rolling updates > creates a Pod from the newest revision, unless its ordinal keeps the old one (rule 14)',
     ],
   },
   {
     name: 'a-name-with-a-dot-has-no-ordinal',
     find: '/-(\\d+)$/',
     replace: '/^[\\w-]+-(\\d+)$/',
-    fails: ['Ordinals > only the last part of the name is the ordinal (rule 1)'],
+    fails: ['Ordinals > uses only the last part of the name (rule 1)'],
   },
   {
     name: 'gives-up-on-a-pod-whose-deletion-is-late',
     find: "if (pod.metadata.deletionTimestamp) return 'wait';",
     replace:
       "if (pod.metadata.deletionTimestamp) return parseTime(pod.metadata.deletionTimestamp) < now - 60000 ? 'create' : 'wait';",
-    fails: ['One ordinal > a Pod that is being deleted still has its name and its disk (rule 4)'],
+    fails: [
+      'What an ordinal needs > waits for a Pod that is being deleted, which still has its name and disk (rule 4)',
+    ],
   },
   {
     name: 'deletes-a-pod-whose-container-crashes',
     find: '  return isAvailable(',
     replace:
       "  if (pod.status?.containerStatuses?.some((c) => c.state?.terminated || c.state?.waiting?.reason === 'CrashLoopBackOff')) return 'delete';\n  return isAvailable(",
-    fails: ['One ordinal > a Pod that is not ready needs time (rule 6)'],
+    fails: ["What an ordinal needs > waits for a Pod that isn't ready (rule 6)"],
   },
   {
     name: 'believes-the-status-that-no-pod-is-old',
     find: '  const updated =',
     replace:
       '  if (set.status?.currentRevision === updateRevision) return undefined;\n  const updated =',
-    fails: [
-      'A new template > if you go back to the template before, Pods of the other one are old (rule 12)',
-    ],
+    fails: ['Rolling updates > treats the newer Pods as old after a rollback (rule 12)'],
   },
   {
     name: 'replaces-in-the-order-of-texts',
     find: 'updated.reverse()',
     replace: 'updated.sort().reverse()',
-    fails: ['A new template > ordinals are numbers, so 10 is replaced before 9 (rule 12)'],
+    fails: ['Rolling updates > orders ordinals numerically, so 10 is replaced before 9 (rule 12)'],
   },
   {
     name: 'replaces-without-min-ready-seconds',
     find: "needOf(set, pod, now) !== 'nothing') return",
     replace: "needOf({}, pod, now) !== 'nothing') return",
-    fails: [
-      'A new template > Parallel waits until the new Pod has been ready for minReadySeconds (rule 13)',
-    ],
+    fails: ["Rolling updates > waits for the new Pod's minReadySeconds with Parallel (rule 13)"],
   },
   {
     name: 'trusts-that-a-status-has-a-current-revision',
     find: '(isKept && set.status?.currentRevision) || updateRevision',
     replace: 'isKept && set.status ? set.status.currentRevision! : updateRevision',
-    fails: ['A new template > at first, the newest revision is the only one (rule 14)'],
+    fails: [
+      'Rolling updates > uses the newest revision while there is no currentRevision (rule 14)',
+    ],
   },
 ];

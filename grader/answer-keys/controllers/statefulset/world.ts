@@ -96,7 +96,7 @@ export class World {
       all.push(...writes);
       this.cluster.runPods();
     }
-    throw new Error('after 100 turns, the controller still changes Pods');
+    throw new Error('the controller is still changing Pods after 100 rounds');
   }
 
   /** The Pods with their images: `web-0 old`. */

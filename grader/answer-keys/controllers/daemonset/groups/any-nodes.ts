@@ -54,7 +54,7 @@ function tell([nodes, pods]: Cluster): string {
 
 /** The whole plan, for nodes and Pods of all kinds. */
 export function planAnyNodes(): void {
-  it('whatever the nodes and the Pods: the plan is right (rules 1 to 10)', () => {
+  it('plans correctly for random nodes and Pods (rules 1 to 10)', () => {
     fc.assert(fc.property(clusters, checkPlans), { numRuns: 1 });
   });
 }

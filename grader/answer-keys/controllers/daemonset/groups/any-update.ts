@@ -43,7 +43,7 @@ function tell([pods, maxUnavailable]: Update): string {
 
 /** The Pods that are replaced, for Pods of all kinds. */
 export function replaceAnyPods(): void {
-  it('whatever the Pods: the right ones are replaced (rules 13 and 14)', () => {
+  it('replaces the right Pods in random updates (rules 13 and 14)', () => {
     fc.assert(fc.property(updates, checkUpdates), { numRuns: 1 });
   });
 }

@@ -13,20 +13,22 @@ export function findSurplusPods(): void {
     askSurplus(lists, canStay).map(namesOf);
   const [old, young] = [pod('old', { on: 'n1', hour: 1 }), pod('young', { on: 'n1', hour: 2 })];
 
-  it('if no Pod can stay, all must leave; if one can, the only one stays (rules 4 and 6)', () => {
+  it('returns all Pods if none may stay, and keeps a lone Pod otherwise (rules 4 and 6)', () => {
     const pods = podsOn('n1', 'a');
     expect(find(false, pods), 'canStay is false').toEqual([['a']]);
     expect(find(true, pods), 'canStay is true').toEqual([[]]);
     expect(find(false, podsOn('n1', 'a', 'b', 'c')), 'canStay is false').toEqual([['a', 'b', 'c']]);
   });
 
-  it('a Pod that has ended must leave (rule 5)', () => {
+  it('returns a finished Pod as surplus (rule 5)', () => {
     const ended = ['Failed', 'Succeeded'].map((phase) => [pod(phase, { on: 'n1', phase })]);
     expect(find(true, ...ended)).toEqual([['Failed'], ['Succeeded']]);
-    expect(find(true, ended.flat()), 'Both are on one node').toEqual([['Failed', 'Succeeded']]);
+    expect(find(true, ended.flat()), 'Both are on the same node').toEqual([
+      ['Failed', 'Succeeded'],
+    ]);
   });
 
-  it('if no Pod can stay, each is in the answer once, whatever its state (rule 4)', () => {
+  it('returns each Pod once if none may stay, whatever its state (rule 4)', () => {
     const pods = [
       pod('failed', { on: 'n1', phase: 'Failed' }),
       pod('waiting', { waitsFor: 'n1' }),
@@ -35,7 +37,7 @@ export function findSurplusPods(): void {
     expect(find(false, pods, [])).toEqual([['failed', 'old', 'waiting'], []]);
   });
 
-  it('a Pod without a node stays if all others have ended (rules 5 and 6)', () => {
+  it('keeps an unscheduled Pod if all the others have finished (rules 5 and 6)', () => {
     const waiting = pod('waiting', { waitsFor: 'n1', phase: 'Pending' });
     const ended = [
       pod('a', { on: 'n1', hour: 1, phase: 'Succeeded' }),
@@ -44,15 +46,15 @@ export function findSurplusPods(): void {
     expect(find(true, [waiting, ...ended], [])).toEqual([['a', 'b'], []]);
   });
 
-  it('Pods in any other phase can stay (rule 5)', () => {
+  it('keeps a Pod in any unfinished phase (rule 5)', () => {
     const phases = ['Pending', 'Running', 'Unknown', ''];
     const { status: _, ...bare } = pod('new', { on: 'n1' });
     const pods = phases.map((phase) => [pod('a', { on: 'n1', phase })]);
     expect(find(true, ...pods, [bare]), 'The last one has no status').toEqual([[], [], [], [], []]);
   });
 
-  it('of several Pods, the oldest stays (rule 6)', () => {
-    expect(find(true, [old, young], [young, old]), 'Both orders of the list').toEqual([
+  it('keeps the oldest of several Pods (rule 6)', () => {
+    expect(find(true, [old, young], [young, old]), 'With the array in either order').toEqual([
       ['young'],
       ['young'],
     ]);
@@ -64,7 +66,7 @@ export function findSurplusPods(): void {
     expect(find(true, waiting), 'None has a node').toEqual([['w2']]);
   });
 
-  it('the oldest stays, even if a younger one started first and is ready (rule 6)', () => {
+  it('keeps the oldest Pod, even if a newer one started first and is ready (rule 6)', () => {
     const started = (pod: Stored<Pod>, hour: number, status: string): Stored<Pod> => {
       const startTime = `2025-01-01T0${hour}:00:00Z`;
       return {
@@ -78,14 +80,14 @@ export function findSurplusPods(): void {
     ).toEqual([['young']]);
   });
 
-  it('a Pod with a node stays before an older one without (rule 6)', () => {
+  it('prefers a scheduled Pod to an older unscheduled one (rule 6)', () => {
     const waiting = pod('waiting', { waitsFor: 'n1', hour: 1, phase: 'Pending' });
     expect(find(true, [waiting, young], [young, waiting])).toEqual([['waiting'], ['waiting']]);
     const empty = pod('empty', { on: '', hour: 1 });
     expect(find(true, [empty, young]), 'Its nodeName is empty').toEqual([['empty']]);
   });
 
-  it('a Pod that has ended is not the one that stays, though it is the oldest (rules 5 and 6)', () => {
+  it("doesn't keep a finished Pod, even if it's the oldest (rules 5 and 6)", () => {
     const failed = pod('failed', { on: 'n1', hour: 0, phase: 'Failed' });
     expect(find(true, [failed, young], [failed, old, young])).toEqual([
       ['failed'],
@@ -93,7 +95,7 @@ export function findSurplusPods(): void {
     ]);
   });
 
-  it('a Pod that is being deleted is never in the answer (rule 7)', () => {
+  it('never returns a Pod that is being deleted (rule 7)', () => {
     const leaving = [
       pod('leaving', { on: 'n1', isLeaving: true }),
       pod('failed', { on: 'n1', phase: 'Failed', isLeaving: true }),
@@ -102,15 +104,15 @@ export function findSurplusPods(): void {
     expect(find(true, leaving), 'canStay is true').toEqual([[]]);
   });
 
-  it('a Pod that is being deleted is not the one that stays (rule 7)', () => {
+  it("doesn't pick a Pod that is being deleted as the one to keep (rule 7)", () => {
     const leaving = pod('leaving', { on: 'n1', hour: 0, isLeaving: true });
     expect(find(true, [leaving, young], [leaving, old, young])).toEqual([[], ['young']]);
   });
 
-  it('the list of Pods is not changed (rule 7)', () => {
+  it("doesn't modify the input array (rule 7)", () => {
     const pods = [young, old];
     const [after] = copyBack(findSurplus, pods, true).args as [Pod[]];
-    expect(after.map(nameOf), 'The names in the list after the call').toEqual(['young', 'old']);
+    expect(after.map(nameOf), 'The names in the array after the call').toEqual(['young', 'old']);
     expect(after).toEqual(pods);
   });
 }

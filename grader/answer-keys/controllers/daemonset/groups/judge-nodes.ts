@@ -11,23 +11,23 @@ export function judgeNodes(): void {
   const judge = (...nodes: ReturnType<typeof node>[]) =>
     callAll(nodes.map((each) => ({ on: judgeNode, args: [each] })));
 
-  it('a node that is chosen and has no taints gets a Pod, another node does not (rule 1)', () => {
+  it('runs a Pod on a chosen node with no taints, but not on an unchosen one (rule 1)', () => {
     expect(judge(node('n1'), otherNode('n2')), 'n1 is chosen, n2 is not').toEqual([both, neither]);
   });
 
-  it('NoSchedule keeps new Pods away, but a Pod that is there stays (rule 2)', () => {
+  it('keeps new Pods off a NoSchedule node, but lets an existing one stay (rule 2)', () => {
     expect(judge(node('n1', 'NoSchedule'))).toEqual([onlyStay]);
   });
 
-  it('NoExecute keeps new Pods away, and a Pod that is there must leave (rule 3)', () => {
+  it('keeps new Pods off a NoExecute node, and removes an existing one (rule 3)', () => {
     expect(judge(node('n1', 'NoExecute'))).toEqual([neither]);
   });
 
-  it('taints with other effects do not matter (rule 3)', () => {
+  it('ignores taints with other effects (rule 3)', () => {
     expect(judge(node('n1', 'PreferNoSchedule'))).toEqual([both]);
   });
 
-  it('one of several taints is enough, wherever it stands (rules 2 and 3)', () => {
+  it('finds the relevant taint among several, in any position (rules 2 and 3)', () => {
     const nodes = [
       node('n1', 'PreferNoSchedule', 'NoSchedule'),
       node('n2', 'NoSchedule', 'NoExecute'),
@@ -36,7 +36,7 @@ export function judgeNodes(): void {
     expect(judge(...nodes)).toEqual([onlyStay, neither, neither]);
   });
 
-  it('only the effect of a taint matters, not its key (rules 2 and 3)', () => {
+  it("looks only at a taint's effect, not its key (rules 2 and 3)", () => {
     const taints = [
       { key: 'node.kubernetes.io/network-unavailable', effect: 'NoSchedule' },
       { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
@@ -50,12 +50,12 @@ export function judgeNodes(): void {
     expect(judge(...nodes)).toEqual([onlyStay, onlyStay, neither]);
   });
 
-  it('on a node that is not chosen, no Pod can stay, whatever its taints are (rule 1)', () => {
+  it('lets no Pod stay on an unchosen node, whatever its taints (rule 1)', () => {
     const nodes = [otherNode('n1', 'NoSchedule'), otherNode('n2', 'PreferNoSchedule')];
     expect(judge(...nodes)).toEqual([neither, neither]);
   });
 
-  it('the node is not changed', () => {
+  it("doesn't modify the node", () => {
     const given = node('n1', 'NoSchedule', 'NoExecute', 'PreferNoSchedule');
     expect(copyBack(judgeNode, given).args).toEqual([given]);
   });

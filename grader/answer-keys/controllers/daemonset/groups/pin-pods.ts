@@ -14,11 +14,11 @@ export function pinPods(): void {
     requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }],
   };
 
-  it('without an affinity, the Pod only asks for the name of its node (rule 11)', () => {
+  it("requires only the node's name if the template has no affinity (rule 11)", () => {
     expect(pinToNode(undefined, 'n2')).toEqual(pinned);
   });
 
-  it('the name of the node can have dots (rule 11)', () => {
+  it('accepts a node name with dots (rule 11)', () => {
     const name = 'n2.eu.example';
     const { nodeAffinity } = pinToNode(undefined, name);
     expect(nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution).toEqual({
@@ -26,13 +26,13 @@ export function pinPods(): void {
     });
   });
 
-  it('the terms of the template are replaced, because one that matches is enough (rule 11)', () => {
+  it("replaces the template's terms, since any matching term is enough (rule 11)", () => {
     const terms = { nodeSelectorTerms: [hasDisk, { matchFields }] };
     const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: terms };
     expect(pinToNode({ nodeAffinity }, 'n2')).toEqual(pinned);
   });
 
-  it('everything else in the affinity stays (rule 12)', () => {
+  it('keeps everything else in the affinity (rule 12)', () => {
     const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: preferred };
     expect(pinToNode({ podAntiAffinity }, 'n2'), 'podAntiAffinity').toEqual({
       ...pinned,
@@ -46,7 +46,7 @@ export function pinPods(): void {
     });
   });
 
-  it('the affinity of the template is not changed (rule 12)', () => {
+  it("doesn't modify the template's affinity (rule 12)", () => {
     const affinity: Affinity = {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [hasDisk] },

@@ -13,7 +13,7 @@ export function planAllPods(): void {
     return { missing: [...missing].sort(), surplus: namesOf(surplus) };
   };
 
-  it('each node without a Pod gets one (rule 8)', () => {
+  it('lists every node that is missing a Pod (rule 8)', () => {
     const nodes = [node('n1'), node('n2'), node('n3')];
     expect(plan(nodes, podsOn('n2', 'a'))).toEqual({ missing: ['n1', 'n3'], surplus: [] });
     expect(plan(nodes, []), 'There are no Pods').toEqual({
@@ -22,17 +22,17 @@ export function planAllPods(): void {
     });
   });
 
-  it('nodes that should not run a Pod get none (rule 8)', () => {
+  it("skips nodes that shouldn't run a Pod (rule 8)", () => {
     const nodes = [otherNode('n1'), node('n2', 'NoSchedule'), node('n3', 'NoExecute'), node('n4')];
     expect(plan(nodes, [])).toEqual({ missing: ['n4'], surplus: [] });
   });
 
-  it('a Pod that the scheduler has not placed yet counts for its node (rule 8)', () => {
+  it('counts an unscheduled Pod toward its target node (rule 8)', () => {
     const waiting = pod('a', { waitsFor: 'n1', phase: 'Pending' });
     expect(plan([node('n1'), node('n2')], [waiting])).toEqual({ missing: ['n2'], surplus: [] });
   });
 
-  it('a node gets a new Pod only when the old one is gone (rule 8)', () => {
+  it('waits until the old Pod is gone before replacing it (rule 8)', () => {
     const leaving = pod('a', { on: 'n1', isLeaving: true });
     expect(plan([node('n1')], [leaving]), 'a is being deleted').toEqual({
       missing: [],
@@ -42,7 +42,7 @@ export function planAllPods(): void {
     expect(plan([node('n1')], [failed]), 'b has failed').toEqual({ missing: [], surplus: ['b'] });
   });
 
-  it('the surplus of each node leaves (rule 9)', () => {
+  it('collects the surplus Pods from every node (rule 9)', () => {
     const pods = [
       ...podsOn('n1', 'a', 'b'),
       ...podsOn('n2', 'c'),
@@ -53,16 +53,16 @@ export function planAllPods(): void {
     expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['b', 'd', 'e', 'f', 'g'] });
   });
 
-  it('a Pod stays where a new one would not come (rule 9)', () => {
+  it("keeps a Pod on a node where a new one wouldn't start (rule 9)", () => {
     const nodes = [node('n1', 'NoSchedule')];
     expect(plan(nodes, podsOn('n1', 'a'))).toEqual({ missing: [], surplus: [] });
-    expect(plan(nodes, podsOn('n1', 'a', 'b')), 'One of two').toEqual({
+    expect(plan(nodes, podsOn('n1', 'a', 'b')), 'One of two Pods stays').toEqual({
       missing: [],
       surplus: ['b'],
     });
   });
 
-  it('Pods that wait, have ended or are leaving follow the same rules on each node (rules 8 to 10)', () => {
+  it('treats unscheduled, finished and terminating Pods the same on every node (rules 8 to 10)', () => {
     const pods = [
       pod('waiting', { waitsFor: 'n1', hour: 1, phase: 'Pending' }),
       pod('placed', { on: 'n1' }),
@@ -77,7 +77,7 @@ export function planAllPods(): void {
     expect(plan([node('n1', 'PreferNoSchedule')], [])).toEqual({ missing: ['n1'], surplus: [] });
   });
 
-  it('the Pods of a node that is gone leave (rule 10)', () => {
+  it('returns the Pods of a deleted node as surplus (rule 10)', () => {
     const pods = [
       ...podsOn('n1', 'a'),
       ...podsOn('n9', 'b', 'c'),
@@ -94,19 +94,22 @@ export function planAllPods(): void {
     });
   });
 
-  it('a node can have any name (rules 8 to 10)', () => {
+  it('accepts any node name (rules 8 to 10)', () => {
     const nodes = [node('constructor'), node('n1'), node('n10')];
     expect(plan(nodes, podsOn('n10', 'a')), 'Only n10 has a Pod').toEqual({
       missing: ['constructor', 'n1'],
       surplus: [],
     });
-    expect(plan([node('n1')], podsOn('constructor', 'a')), 'constructor is gone').toEqual({
+    expect(
+      plan([node('n1')], podsOn('constructor', 'a')),
+      'The node named constructor is gone',
+    ).toEqual({
       missing: ['n1'],
       surplus: ['a'],
     });
   });
 
-  it('twelve nodes are looked at like two (rules 8 and 9)', () => {
+  it('handles twelve nodes just like two (rules 8 and 9)', () => {
     const names = Array.from({ length: 12 }, (_, i) => `n${i + 1}`);
     const pods = names.slice(6).flatMap((name) => podsOn(name, `a-${name}`, `b-${name}`));
     expect(
@@ -124,7 +127,7 @@ export function planAllPods(): void {
     });
   });
 
-  it('the lists are not changed', () => {
+  it("doesn't modify the input arrays", () => {
     const [nodes, pods] = [[node('n2'), node('n1')], podsOn('n1', 'b', 'a')];
     expect(copyBack(planPods, nodes, pods).args).toEqual([nodes, pods]);
   });

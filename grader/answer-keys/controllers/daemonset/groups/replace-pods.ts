@@ -15,7 +15,7 @@ export function replacePods(): void {
   const replace = (most: number, ...texts: string[]): string[] =>
     namesOf(askReplaced(daemons(...texts), most));
 
-  it('as many old Pods as can be unavailable are deleted, the first ones of the list (rule 14)', () => {
+  it('deletes up to maxUnavailable old Pods, in array order (rule 14)', () => {
     const pods = ['old c', 'old b', 'old a'];
     expect(replace(1, ...pods), 'maxUnavailable is 1').toEqual(['c']);
     expect(replace(2, ...pods), 'maxUnavailable is 2').toEqual(['b', 'c']);
@@ -23,12 +23,12 @@ export function replacePods(): void {
     expect(replace(0, ...pods), 'maxUnavailable is 0').toEqual([]);
   });
 
-  it('new Pods are not deleted (rules 13 and 14)', () => {
+  it('never deletes new Pods (rules 13 and 14)', () => {
     expect(replace(3, 'new a', 'new b down', 'old c')).toEqual(['c']);
     expect(replace(3, 'new a', 'new b down')).toEqual([]);
   });
 
-  it('new Pods that are available use up nothing, and those that are not count wherever they stand (rule 14)', () => {
+  it("counts a new Pod toward the limit only if it's unavailable, in any position (rule 14)", () => {
     expect(replace(2, 'new a', 'old b', 'new c', 'old d', 'old e')).toEqual(['b', 'd']);
     expect(replace(2, 'old a', 'old b', 'new c down')).toEqual(['a']);
     expect(replace(3, 'old a', 'old b', 'new c down', 'old d down')).toEqual(['a', 'd']);
@@ -38,38 +38,40 @@ export function replacePods(): void {
     expect(replace(1)).toEqual([]);
   });
 
-  it('a new Pod that is not available yet counts, so the update waits for it (rule 14)', () => {
+  it("waits for a new Pod that isn't available yet (rule 14)", () => {
     const pods = ['new a down', 'old b', 'old c'];
     expect(replace(1, ...pods), 'maxUnavailable is 1').toEqual([]);
     expect(replace(2, ...pods), 'maxUnavailable is 2').toEqual(['b']);
   });
 
-  it('old Pods that are not available are deleted at once (rule 13)', () => {
+  it('deletes unavailable old Pods immediately (rule 13)', () => {
     expect(replace(1, 'old a down', 'old b down', 'old c down')).toEqual(['a', 'b', 'c']);
-    expect(replace(1, 'new a down', 'old b down'), 'a has used up the 1').toEqual(['b']);
+    expect(replace(1, 'new a down', 'old b down'), 'a has already used up the limit of 1').toEqual([
+      'b',
+    ]);
     const stuck = { pod: pod('a', { phase: 'Pending' }), isOld: true, isAvailable: false };
     expect(namesOf(askReplaced([stuck], 1)), 'Its image does not exist').toEqual(['a']);
   });
 
-  it('a Pod that is leaving is not available, so the update waits for it (rule 14)', () => {
+  it('counts a terminating Pod as unavailable and waits for it (rule 14)', () => {
     const leaving = { pod: pod('a', { isLeaving: true }), isOld: false, isAvailable: false };
     expect(namesOf(askReplaced([leaving, ...daemons('old b')], 1))).toEqual([]);
   });
 
-  it('old Pods that are not available count, too (rule 14)', () => {
+  it('counts unavailable old Pods toward the limit (rule 14)', () => {
     const pods = ['old a', 'old b down', 'old c', 'old d'];
     expect(replace(1, ...pods), 'maxUnavailable is 1').toEqual(['b']);
     expect(replace(2, ...pods), 'maxUnavailable is 2').toEqual(['a', 'b']);
-    expect(replace(2, 'old b down', 'old a', 'old c'), 'b is the first one').toEqual(['a', 'b']);
+    expect(replace(2, 'old b down', 'old a', 'old c'), 'b comes first').toEqual(['a', 'b']);
   });
 
-  it('more Pods than allowed are not available: no available one is deleted (rule 14)', () => {
+  it('deletes no available Pod if too many are already unavailable (rule 14)', () => {
     expect(replace(1, 'new a down', 'new b down', 'new c down', 'old d', 'old e', 'old f')).toEqual(
       [],
     );
   });
 
-  it('the list is not changed', () => {
+  it("doesn't modify the input array", () => {
     const pods = daemons('old a', 'new b', 'old c down');
     expect(copyBack(podsToReplace, pods, 2).args).toEqual([pods, 2]);
   });

@@ -9,7 +9,7 @@ export function tellStories(): void {
   const newWorld = (...nodes: string[]) =>
     new World({ planPods: askPlan, pinToNode, podsToReplace: askReplaced }, ...nodes);
 
-  it('each node gets one Pod, though the scheduler is slow (rules 8 and 11)', () => {
+  it('creates one Pod per node, even with a slow scheduler (rules 8 and 11)', () => {
     const world = newWorld('n1', 'n2', 'n3');
     for (let sync = 0; sync < 3; sync++) world.sync();
     world.schedule();
@@ -17,7 +17,7 @@ export function tellStories(): void {
     expect(world.pods, 'After three syncs').toEqual(['n1 has v1', 'n2 has v1', 'n3 has v1']);
   });
 
-  it('nodes come, go and get taints, and the Pods follow (rules 2, 3, 8 and 10)', () => {
+  it('keeps up as nodes are added, removed and tainted (rules 2, 3, 8 and 10)', () => {
     const world = newWorld('n1', 'n2', 'n3');
     world.pass();
     world.setNodes(node('n4'), node('n1', 'NoSchedule'), node('n2', 'NoExecute'));
@@ -25,14 +25,14 @@ export function tellStories(): void {
     world.pass();
     expect(
       world.pods,
-      'n4 came, n3 is gone, n1 has a taint NoSchedule, and n2 has a taint NoExecute',
+      'n4 was added, n3 is gone, n1 has a NoSchedule taint, and n2 has a NoExecute taint',
     ).toEqual(['n1 has v1', 'n4 has v1']);
     world.setNodes(node('n2'));
     world.pass();
-    expect(world.pods, 'n2 has lost its taint').toEqual(['n1 has v1', 'n2 has v1', 'n4 has v1']);
+    expect(world.pods, 'n2 is no longer tainted').toEqual(['n1 has v1', 'n2 has v1', 'n4 has v1']);
   });
 
-  it('a new version comes to one node after the other (rules 8 and 14)', () => {
+  it('rolls out a new version one node at a time (rules 8 and 14)', () => {
     const world = newWorld('n1', 'n2', 'n3');
     world.pass();
     world.image = 'v2';
@@ -40,7 +40,7 @@ export function tellStories(): void {
       world.pass();
       return world.pods.join(', ');
     });
-    expect(steps, 'The Pods after each turn of all').toEqual([
+    expect(steps, 'The Pods after each round').toEqual([
       'n2 has v1, n3 has v1',
       'n1 has v2, n2 has v1, n3 has v1',
       'n1 has v2, n3 has v1',
@@ -51,7 +51,7 @@ export function tellStories(): void {
     ]);
   });
 
-  it('a bad version stops at the first node, and a good one replaces it first (rules 13 and 14)', () => {
+  it('stops a bad version at the first node, and fixes that node first (rules 13 and 14)', () => {
     const world = newWorld('n1', 'n2', 'n3');
     world.pass();
     world.isGood = (image) => image !== 'bad';
@@ -60,8 +60,8 @@ export function tellStories(): void {
     expect(world.pods).toEqual(['n1 has bad (not ready)', 'n2 has v1', 'n3 has v1']);
     world.image = 'v3';
     world.pass();
-    expect(world.pods, 'v3 is released').toEqual(['n2 has v1', 'n3 has v1']);
+    expect(world.pods, 'After v3 is released').toEqual(['n2 has v1', 'n3 has v1']);
     world.pass();
-    expect(world.pods, 'one turn later').toEqual(['n1 has v3', 'n2 has v1', 'n3 has v1']);
+    expect(world.pods, 'One round later').toEqual(['n1 has v3', 'n2 has v1', 'n3 has v1']);
   });
 }

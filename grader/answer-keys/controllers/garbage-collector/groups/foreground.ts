@@ -5,30 +5,30 @@ import { world } from './graded-world.ts';
 
 /** Owners that wait for their dependents. */
 export function testForeground(): void {
-  it('an owner waits for a dependent that blocks it, and then it goes (rule 10)', () => {
+  it('releases an owner only after its blocking dependent is gone (rule 10)', () => {
     const w = world({ set: waiting, pod: { owners: ['!set'] } });
-    expect(w.look('set'), 'pod is there').toEqual([]);
+    expect(w.look('set'), 'pod still exists').toEqual([]);
     w.remove('pod');
     expect(w.look('set'), 'pod is gone').toEqual(['finalizers of set: none']);
     expect(w.left()).toEqual([]);
   });
 
-  it('it does not wait for a dependent that does not block it (rule 10)', () => {
+  it("doesn't wait for a non-blocking dependent (rule 10)", () => {
     const w = world({ set: waiting, pod: { owners: ['^set'] }, x: { owners: ['!other'] } });
     expect(w.look('set')).toEqual(['finalizers of set: none']);
   });
 
-  it('a dependent can block one owner and not the other one (rule 10)', () => {
+  it('handles a dependent that blocks one owner but not another (rule 10)', () => {
     const w = world({ a: waiting, b: waiting, pod: { owners: ['!a', 'b'] } });
     expect([w.look('a'), w.look('b')]).toEqual([[], ['finalizers of b: none']]);
   });
 
-  it('another owner can have the same name (rule 10)', () => {
+  it('tells apart two owners with the same name (rule 10)', () => {
     const w = world({ a: waiting, pod: { owners: ['a', '!secret/a'] } });
     expect(w.look('a'), 'pod blocks only the Secret a').toEqual(['finalizers of a: none']);
   });
 
-  it('one dependent of many is enough to block it (rule 10)', () => {
+  it('keeps waiting if just one of many dependents blocks the owner (rule 10)', () => {
     const w = world({
       a: waiting,
       x: { owners: ['a'] },
@@ -41,17 +41,17 @@ export function testForeground(): void {
     expect(many.look('a'), 'a has 13 dependents, and only q blocks it').toEqual([]);
   });
 
-  it('other finalizers stay (rule 10)', () => {
+  it("keeps the owner's other finalizers (rule 10)", () => {
     const w = world({ a: { isDeleted: true, finalizers: ['x/y', 'foregroundDeletion'] } });
     expect(w.look('a')).toEqual(['finalizers of a: x/y']);
   });
 
-  it('a dependent without dependents is just deleted (rules 9 and 11)', () => {
+  it('deletes a dependent normally if it has no dependents of its own (rules 9 and 11)', () => {
     const w = world({ set: waiting, pod: { owners: ['!set'] }, x: { owners: ['set'] } });
     expect([w.look('pod'), w.look('x')]).toEqual([['delete pod'], ['delete x']]);
   });
 
-  it('a dependent that has dependents is deleted in the foreground, too (rule 11)', () => {
+  it('deletes a dependent in the foreground if it has its own dependents (rule 11)', () => {
     const w = world({
       deployment: waiting,
       set: { owners: ['!deployment'] },
@@ -60,41 +60,43 @@ export function testForeground(): void {
     expect(w.look('set')).toEqual(['delete set (Foreground)']);
   });
 
-  it('a dependent that is being deleted is still there (rule 11)', () => {
+  it('counts a dependent that is being deleted as still existing (rule 11)', () => {
     const w = world({
       deployment: waiting,
       set: { owners: ['!deployment'] },
       pod: { owners: ['set'], isDeleted: true, finalizers: ['x/y'] },
     });
-    expect(w.look('set'), 'something still holds pod').toEqual(['delete set (Foreground)']);
+    expect(w.look('set'), 'a finalizer still holds pod').toEqual(['delete set (Foreground)']);
   });
 
-  it('if one owner waits and the other is absent, it is the same (rule 11)', () => {
+  it('deletes in the foreground if one owner is waiting and another is absent (rule 11)', () => {
     const w = world({ b: waiting, set: { owners: ['a', 'b'] }, pod: { owners: ['set'] } });
-    expect(w.look('set'), 'a is gone, b waits').toEqual(['delete set (Foreground)']);
+    expect(w.look('set'), 'a is gone, b is waiting').toEqual(['delete set (Foreground)']);
   });
 
-  it('if no owner waits, it is not deleted in the foreground (rule 11)', () => {
+  it("doesn't delete in the foreground if no owner is waiting (rule 11)", () => {
     const w = world({ set: { owners: ['deployment'] }, pod: { owners: ['!set'] } });
     expect(w.look('set'), 'its owner is gone').toEqual(['delete set']);
   });
 
-  it('if another owner is solid, the object leaves the one that waits (rule 8)', () => {
+  it('drops the reference to a waiting owner if another owner is solid (rule 8)', () => {
     const w = world({ a: waiting, b: {}, set: { owners: ['!a', 'b'] }, pod: { owners: ['set'] } });
-    expect(w.look('set'), 'a waits, b is solid').toEqual(['owners of set: b']);
+    expect(w.look('set'), 'a is waiting, b is solid').toEqual(['owners of set: b']);
   });
 
-  it('each owner counts, wherever its reference stands (rules 8, 9 and 11)', () => {
+  it('considers every owner, whatever the order of the references (rules 8, 9 and 11)', () => {
     const look = (...owners: string[]) =>
       world({ a: waiting, b: {}, set: { owners }, pod: { owners: ['set'] } }).look('set');
     expect(look('gone', 'a', 'b'), 'only b is solid').toEqual(['owners of set: b']);
-    expect(look('b', '^a'), 'b is solid, and its controller waits').toEqual(['owners of set: b']);
-    expect(look('a', '^gone'), 'a waits, and its controller is gone').toEqual([
+    expect(look('b', '^a'), 'b is solid, and its controller is waiting').toEqual([
+      'owners of set: b',
+    ]);
+    expect(look('a', '^gone'), 'a is waiting, and its controller is gone').toEqual([
       'delete set (Foreground)',
     ]);
   });
 
-  it('two ways lead to one object, and it goes with the second (rules 8 to 11)', () => {
+  it('deletes an object with two paths to it only when the second is gone (rules 8 to 11)', () => {
     const w = world({
       a: {},
       b: { owners: ['!a'] },
@@ -107,62 +109,62 @@ export function testForeground(): void {
     expect(w.left()).toEqual([]);
   });
 
-  it('in a cycle, the object first stops blocking its owners (rule 12)', () => {
+  it('breaks a cycle by first making the references non-blocking (rule 12)', () => {
     const w = world({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!a', '!gone', 'lost'] } });
-    expect(w.look('b'), 'a waits, and it is both owner and dependent of b').toEqual([
+    expect(w.look('b'), 'a is waiting, and is both an owner and a dependent of b').toEqual([
       'owners of b: a, gone, lost',
     ]);
-    expect(w.look('b'), 'b blocks nobody any more').toEqual(['delete b (Foreground)']);
+    expect(w.look('b'), 'b no longer blocks any owner').toEqual(['delete b (Foreground)']);
   });
 
-  it('a reference that does not block any more keeps its other fields (rule 12)', () => {
+  it('keeps the other fields of a reference when making it non-blocking (rule 12)', () => {
     const w = world({ a: { ...waiting, owners: ['!b'] }, b: { owners: ['!^a'] } });
     w.look('b');
     const { metadata } = w.cluster.server.get('configmaps', 'default', 'b');
     expect(metadata.ownerReferences, 'a is the controller of b').toMatchObject([refer('^a')]);
   });
 
-  it('if no owner waits, a cycle does not matter (rules 9 and 12)', () => {
+  it('ignores a cycle if no owner is waiting (rules 9 and 12)', () => {
     const w = world({ a: { ...waiting, owners: ['b'] }, b: { owners: ['!gone'] } });
-    expect(w.look('b'), 'its only owner is gone, and its dependent a waits').toEqual(['delete b']);
+    expect(w.look('b'), 'its only owner is gone, and its dependent a is waiting').toEqual([
+      'delete b',
+    ]);
   });
 
-  it('a dependent that does not wait makes no cycle (rule 12)', () => {
+  it("doesn't assume a cycle if no dependent is waiting (rule 12)", () => {
     const w = world({ a: waiting, b: { owners: ['!a'] }, c: { owners: ['!b'] } });
-    expect(w.look('b'), 'a waits, c does not').toEqual(['delete b (Foreground)']);
+    expect(w.look('b'), 'a is waiting, but c is not').toEqual(['delete b (Foreground)']);
   });
 
-  it('one dependent that waits is enough for a cycle (rule 12)', () => {
+  it('assumes a cycle if even one dependent is waiting (rule 12)', () => {
     const w = world({
       a: { ...waiting, owners: ['b'] },
       b: { owners: ['!a'] },
       c: { owners: ['b'] },
     });
-    expect(w.look('b'), 'b has the dependents a, which waits, and c').toEqual(['owners of b: a']);
+    expect(w.look('b'), 'the dependents of b are a (waiting) and c').toEqual(['owners of b: a']);
     const last = world({
       a: waiting,
       b: { owners: ['!a'] },
       c: { owners: ['b'] },
       d: { ...waiting, owners: ['b'] },
     });
-    expect(last.look('b'), 'b has the dependents c, and d, which waits').toEqual([
-      'owners of b: a',
-    ]);
+    expect(last.look('b'), 'the dependents of b are c and d (waiting)').toEqual(['owners of b: a']);
   });
 
-  it('if the apiserver refuses to remove the finalizer, sync throws this (rule 10)', () => {
+  it('throws from sync if the apiserver rejects the finalizer removal (rule 10)', () => {
     const w = world({ a: waiting });
     w.cluster.fail({ verb: 'patch', resource: 'configmaps', error: broken });
-    expect(w.refuses('a'), 'true means that sync throws it').toBe(true);
+    expect(w.refuses('a'), 'whether sync threw the error').toBe(true);
   });
 
-  it('if the apiserver refuses a deletion in the foreground, sync throws this (rules 9 and 11)', () => {
+  it('throws from sync if the apiserver rejects a foreground deletion (rules 9 and 11)', () => {
     const w = world({ a: waiting, b: { owners: ['a'] }, c: { owners: ['b'] } });
     w.cluster.fail({ verb: 'delete', resource: 'configmaps', error: broken });
-    expect(w.refuses('b'), 'true means that sync throws it').toBe(true);
+    expect(w.refuses('b'), 'whether sync threw the error').toBe(true);
   });
 
-  it('you delete a Deployment in the foreground: what it owns goes first', () => {
+  it('removes the dependents first when a Deployment is deleted in the foreground', () => {
     const w = world({
       deployment: {},
       set: { owners: ['!deployment'] },
@@ -172,7 +174,7 @@ export function testForeground(): void {
     w.settle();
     w.delete('deployment', 'Foreground');
     w.settle();
-    expect(w.left(), 'something still holds pod-2').toEqual([
+    expect(w.left(), 'a finalizer still holds pod-2').toEqual([
       'deployment (being deleted; finalizers: foregroundDeletion)',
       'set (owners: deployment [blockOwnerDeletion]; being deleted; finalizers: foregroundDeletion)',
       'pod-2 (owners: set [blockOwnerDeletion]; being deleted; finalizers: x/y)',
@@ -185,7 +187,7 @@ export function testForeground(): void {
     expect(w.left()).toEqual([]);
   });
 
-  it('a dependent finds another owner: the one that waits can go', () => {
+  it('releases a waiting owner when its dependent moves to another owner', () => {
     const w = world({ a: {}, b: {}, pod: { owners: ['!a', '!b'] } });
     w.settle();
     w.delete('a', 'Foreground');
@@ -193,7 +195,7 @@ export function testForeground(): void {
     expect(w.left()).toEqual(['b', 'pod (owners: b [blockOwnerDeletion])']);
   });
 
-  it('a cycle of three goes as a whole', () => {
+  it('deletes a whole cycle of three objects', () => {
     const w = world({ a: { owners: ['!c'] }, b: { owners: ['!a'] }, c: { owners: ['!b'] } });
     w.settle();
     w.delete('a', 'Foreground');

@@ -16,31 +16,31 @@ const comeAndGo = (pod: string) =>
  * empty, or look at all objects once, so these two get advice and pass.
  */
 export function testGraphCost(): void {
-  it('an answer does not go through Pods that are gone (rules 4 and 5)', () => {
+  it("doesn't scan deleted Pods during a lookup (rules 4 and 5)", () => {
     const graph = new OwnershipGraph();
     if (countLeft(graph, pods.flatMap(comeAndGo), 1) >= pods.length)
       advise(
-        `After ${pods.length} Pods have come and gone, your graph still has an entry for each. In a real cluster, it grows until the memory is full. Delete what is empty (rule 4).`,
+        `After ${pods.length} Pods have come and gone, your graph still has an entry for each one. In a real cluster, it would grow until memory ran out. Delete empty entries (rule 4).`,
       );
     const looks = countLooks(graph, ['dependentsOf', 'set']);
-    attachCalls(() => [`${told}, after ${pods.length} Pods of this set have come and gone`]);
-    const seen = looks < pods.length ? 'what is there' : 'all Pods that are gone';
-    expect(seen, `what ${told} goes through`).toBe('what is there');
+    attachCalls(() => [`${told}, after ${pods.length} Pods in this set have come and gone`]);
+    const seen = looks < pods.length ? 'only existing objects' : 'all the deleted Pods';
+    expect(seen, `what ${told} scans`).toBe('only existing objects');
   });
 
-  it('an answer does not go through all objects again for each object (rule 5)', () => {
+  it("doesn't rescan all objects for each object during a lookup (rule 5)", () => {
     const graph = new OwnershipGraph();
     batch(
       graph,
       pods.map((pod) => ['setOwners', pod, ['set']]),
     );
     const looks = countLooks(graph, ['dependentsOf', 'set']);
-    attachCalls(() => [`${told}, in a graph with ${pods.length} Pods of this set`]);
-    const seen = looks < 20 * pods.length ? 'a few times' : 'again and again';
-    expect(seen, `how often ${told} looks at an object`).toBe('a few times');
+    attachCalls(() => [`${told}, in a graph with ${pods.length} Pods in this set`]);
+    const seen = looks < 20 * pods.length ? 'a few times' : 'over and over';
+    expect(seen, `how often ${told} visits an object`).toBe('a few times');
     if (countLooks(graph, ['dependentsOf', 'another set']) >= pods.length)
       advise(
-        'Your dependentsOf looks at all objects of the graph, so it is slow in a large cluster. Keep a second map, from each owner to its dependents (rule 5).',
+        'Your dependentsOf scans every object in the graph, so it would be slow in a large cluster. Keep a second map from each owner to its dependents (rule 5).',
       );
   });
 }

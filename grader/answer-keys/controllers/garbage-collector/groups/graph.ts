@@ -11,7 +11,7 @@ function makeGraph(owners: Readonly<Record<string, readonly string[]>>): Ownersh
 
 /** Who owns whom. */
 export function testGraph(): void {
-  it('it knows both directions (rules 4 and 5)', () => {
+  it('looks up both owners and dependents (rules 4 and 5)', () => {
     const graph = makeGraph({ pod: ['set'] });
     expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('set') }).toEqual({
       owners: ['set'],
@@ -19,7 +19,7 @@ export function testGraph(): void {
     });
   });
 
-  it('an object without owners or dependents has none (rule 5)', () => {
+  it('returns empty arrays for an object with no owners or dependents (rule 5)', () => {
     const graph = makeGraph({ set: [], pod: ['set'] });
     expect({ owners: graph.ownersOf('set'), dependents: graph.dependentsOf('pod') }).toEqual({
       owners: [],
@@ -27,11 +27,11 @@ export function testGraph(): void {
     });
     expect(
       { owners: graph.ownersOf('x'), dependents: graph.dependentsOf('x') },
-      'nobody has told of x',
+      'the graph has never seen x',
     ).toEqual({ owners: [], dependents: [] });
   });
 
-  it('an object can have several owners, and an owner several dependents (rule 5)', () => {
+  it('supports several owners per object and several dependents per owner (rule 5)', () => {
     const graph = makeGraph({ x: ['a', 'b'], y: ['b'], z: ['c'] });
     expect(graph.ownersOf('x').sort()).toEqual(['a', 'b']);
     expect(graph.dependentsOf('b').sort()).toEqual(['x', 'y']);
@@ -44,7 +44,7 @@ export function testGraph(): void {
     expect(graph.dependentsOf('set').length, 'a set with 300 Pods').toBe(300);
   });
 
-  it('new owners take the place of the old ones (rule 4)', () => {
+  it('replaces the old owners with the new ones (rule 4)', () => {
     const graph = makeGraph({ x: ['a', 'b'], y: ['a'] });
     graph.setOwners('x', ['b', 'c']);
     expect(graph.ownersOf('x').sort(), 'first a and b, then b and c').toEqual(['b', 'c']);
@@ -53,24 +53,24 @@ export function testGraph(): void {
     graph.setOwners('x', []);
     expect(
       { owners: graph.ownersOf('x'), dependents: graph.dependentsOf('b') },
-      'then none',
+      'then no owners',
     ).toEqual({ owners: [], dependents: [] });
   });
 
-  it('the owners of an owner do not count (rule 5)', () => {
+  it('returns only direct owners and dependents (rule 5)', () => {
     const graph = makeGraph({ set: ['deployment'], pod: ['set'] });
     expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('deployment') }).toEqual(
       { owners: ['set'], dependents: ['set'] },
     );
   });
 
-  it('an owner that goes keeps its dependents in the graph (rules 4 and 5)', () => {
+  it('keeps the dependents of a deleted owner in the graph (rules 4 and 5)', () => {
     const graph = makeGraph({ set: ['deployment'], pod: ['set'] });
     graph.setOwners('set', []);
     expect([graph.dependentsOf('set'), graph.dependentsOf('deployment')]).toEqual([['pod'], []]);
   });
 
-  it('objects can own each other (rule 5)', () => {
+  it('supports objects that own each other (rule 5)', () => {
     const graph = makeGraph({ a: ['b'], b: ['a'] });
     expect({ owners: graph.ownersOf('a'), dependents: graph.dependentsOf('a') }).toEqual({
       owners: ['b'],
@@ -78,17 +78,17 @@ export function testGraph(): void {
     });
   });
 
-  it('an owner that is named twice is there once (rule 5)', () => {
+  it("returns an owner only once if it's listed twice (rule 5)", () => {
     const graph = makeGraph({ x: ['a', 'a'] });
     expect({ owners: graph.ownersOf('x'), dependents: graph.dependentsOf('a') }).toEqual({
       owners: ['a'],
       dependents: ['x'],
     });
     graph.setOwners('x', []);
-    expect(graph.dependentsOf('a'), 'x has no owners any more').toEqual([]);
+    expect(graph.dependentsOf('a'), 'x no longer has any owners').toEqual([]);
   });
 
-  it('any text can be a uid', () => {
+  it('accepts any string as a uid', () => {
     const graph = makeGraph({ constructor: ['__proto__'] });
     expect({
       owners: graph.ownersOf('constructor'),

@@ -19,7 +19,7 @@ function takeWoken(w: World, ...changed: string[]): string[] {
 
 /** Which objects are looked at again. */
 export function testNeighbours(): void {
-  it('an object is gone: its dependents are looked at again (rule 6)', () => {
+  it('queues the dependents of an object that is gone (rule 6)', () => {
     const w = makeWorld({ set: {}, x: { owners: ['set'] }, y: { owners: ['set'] }, z: {} });
     w.delete('set');
     expect(takeWoken(w, 'set')).toEqual(['x', 'y']);
@@ -29,39 +29,39 @@ export function testNeighbours(): void {
     expect(takeWoken(many, 'a'), 'a had 12 dependents').toEqual(names);
   });
 
-  it('an object is gone: its owners are looked at again (rule 6)', () => {
+  it('queues the owners of an object that is gone (rule 6)', () => {
     const w = makeWorld({ a: {}, b: {}, c: {}, x: { owners: ['a', 'b'] } });
     w.delete('x');
     expect(takeWoken(w, 'x')).toEqual(['a', 'b']);
   });
 
-  it('an object has lost an owner: this owner is looked at again (rule 6)', () => {
+  it('queues an owner that an object has just lost (rule 6)', () => {
     const w = makeWorld({ a: {}, b: {}, x: { owners: ['a', 'b'] } });
     w.put('x', { owners: ['b'] });
     expect(takeWoken(w, 'x')).toContain('a');
   });
 
-  it('an object is being deleted: its dependents are looked at again (rule 6)', () => {
+  it('queues the dependents of an object that is being deleted (rule 6)', () => {
     const w = makeWorld({ set: {}, x: { owners: ['set'] } });
     w.delete('set', 'Foreground');
     expect(takeWoken(w, 'set')).toEqual(['x']);
   });
 
-  it('the graph learns the new owners (rule 6)', () => {
+  it('records the new owners in the graph (rule 6)', () => {
     const w = makeWorld({ a: {}, b: {}, x: { owners: ['a'] } });
     w.put('x', { owners: ['b'] });
     takeWoken(w);
     w.delete('b');
-    expect(takeWoken(w, 'b'), 'x has changed from a to b, and b is gone').toEqual(['x']);
+    expect(takeWoken(w, 'b'), 'x has moved from owner a to b, and b is gone').toEqual(['x']);
     w.delete('a');
-    expect(takeWoken(w, 'a'), 'a is gone, too').toEqual([]);
+    expect(takeWoken(w, 'a'), 'a is gone too').toEqual([]);
   });
 
-  it('an object that is gone is no dependent any more (rule 6)', () => {
+  it("stops treating an object as a dependent once it's gone (rule 6)", () => {
     const w = makeWorld({ a: {}, x: { owners: ['a'] } });
     w.delete('x');
     takeWoken(w);
     w.delete('a');
-    expect(takeWoken(w, 'a'), 'first x went, then a').toEqual([]);
+    expect(takeWoken(w, 'a'), 'x was deleted first, then a').toEqual([]);
   });
 }

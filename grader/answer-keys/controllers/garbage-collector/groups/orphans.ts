@@ -10,7 +10,7 @@ import { world } from './graded-world.ts';
 
 /** Owners that leave their dependents behind. */
 export function testOrphans(): void {
-  it('the dependents forget their owner, and then it goes (rules 13 and 14)', () => {
+  it('removes the references from the dependents, then releases the owner (rules 13 and 14)', () => {
     const w = world({ set: orphaning, x: { owners: ['!set'] }, y: { owners: ['set'] } });
     const writes = w.look('set');
     expect(writes.slice(0, 2).sort()).toEqual(['owners of x: none', 'owners of y: none']);
@@ -18,7 +18,7 @@ export function testOrphans(): void {
     expect(w.left()).toEqual(['x', 'y']);
   });
 
-  it('their other owners stay, even if they are gone (rule 13)', () => {
+  it('keeps references to other owners, even absent ones (rule 13)', () => {
     const w = world({ a: orphaning, x: { owners: ['!^b', '!a', 'c'] } });
     expect(w.look('a')).toEqual([
       'owners of x: b [blockOwnerDeletion] [controller], c',
@@ -26,17 +26,17 @@ export function testOrphans(): void {
     ]);
   });
 
-  it('a dependent that is being deleted forgets its owner, too (rule 13)', () => {
+  it('also removes the reference from a dependent that is being deleted (rule 13)', () => {
     const w = world({ a: orphaning, x: { owners: ['!^a'], isDeleted: true, finalizers: ['x/y'] } });
     expect(w.look('a')).toEqual(['owners of x: none', 'finalizers of a: none']);
   });
 
-  it('another owner can have the same name (rule 13)', () => {
+  it('tells apart two owners with the same name (rule 13)', () => {
     const w = world({ a: orphaning, x: { owners: ['a', 'secret/a'] } });
     expect(w.look('a')).toEqual(['owners of x: secret/a', 'finalizers of a: none']);
   });
 
-  it('an owner can leave many orphans, and one whose uid begins alike stays (rule 13)', () => {
+  it('orphans many dependents, and keeps an owner whose uid has the same prefix (rule 13)', () => {
     const names = 'bcdfghjklmnp'.split('');
     const w = world({ a: orphaning, ab: {}, ...dependents(names, ['a', 'ab']) });
     w.look('a');
@@ -46,7 +46,7 @@ export function testOrphans(): void {
     ]);
   });
 
-  it('an owner without dependents just goes (rule 14)', () => {
+  it('releases an owner that has no dependents (rule 14)', () => {
     const w = world({
       a: { isDeleted: true, finalizers: ['orphan', 'x/y'] },
       x: { owners: ['b'] },
@@ -54,7 +54,7 @@ export function testOrphans(): void {
     expect(w.look('a')).toEqual(['finalizers of a: x/y']);
   });
 
-  it('an orphan still goes with its other owner (rules 9 and 13)', () => {
+  it('still deletes an orphan along with its other owner (rules 9 and 13)', () => {
     const w = world({ a: {}, b: {}, x: { owners: ['a', 'b'] }, y: { owners: ['a'] } });
     w.settle();
     w.delete('a', 'Orphan');
@@ -64,35 +64,35 @@ export function testOrphans(): void {
     expect(w.left()).toEqual(['y']);
   });
 
-  it('if a dependent cannot forget its owner, the owner stays (rule 14)', () => {
+  it("keeps the owner if a dependent can't be updated (rule 14)", () => {
     for (const error of [broken, conflict]) {
       const w = world({ a: orphaning, x: { owners: ['a'] } });
       w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error });
-      expect(w.refuses('a'), 'the apiserver refuses the change of x').toBe(true);
+      expect(w.refuses('a'), 'the apiserver rejects the update of x').toBe(true);
       expect(w.left()).toEqual(['a (being deleted; finalizers: orphan)', 'x (owners: a)']);
-      expect(w.look('a'), 'the second time').toEqual([
+      expect(w.look('a'), 'on the second sync').toEqual([
         'owners of x: none',
         'finalizers of a: none',
       ]);
     }
   });
 
-  it('as long as an object has not lost a reference, the cache has it, too (rules 7 and 13)', () => {
+  it('leaves the cached reference in place when removing it fails (rules 7 and 13)', () => {
     const w = world({ a: orphaning, x: { owners: ['a', 'gone'] } });
     w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: broken });
     w.refuses('a');
-    expect(w.look('x'), 'x still has the owner a, because its change was refused').toEqual([
+    expect(w.look('x'), 'x is still owned by a, because its update was rejected').toEqual([
       'owners of x: a',
     ]);
   });
 
-  it('if the apiserver refuses to remove the finalizer, sync throws this (rules 9 and 14)', () => {
+  it('throws from sync if the apiserver rejects the finalizer removal (rules 9 and 14)', () => {
     const w = world({ a: orphaning });
     w.cluster.fail({ verb: 'patch', resource: 'configmaps', error: broken });
-    expect(w.refuses('a'), 'true means that sync throws it').toBe(true);
+    expect(w.refuses('a'), 'whether sync threw the error').toBe(true);
   });
 
-  it('you delete a Deployment and leave orphans: its ReplicaSet and the Pods stay', () => {
+  it('keeps the ReplicaSet and Pods when a Deployment is deleted with the orphan policy', () => {
     const w = world({
       deployment: {},
       set: { owners: ['!deployment'] },
@@ -104,11 +104,11 @@ export function testOrphans(): void {
     expect(w.left()).toEqual(['set', 'pod (owners: set [blockOwnerDeletion])']);
   });
 
-  it('whatever the family, and whatever you delete', () => {
+  it('handles random ownership graphs and deletions', () => {
     const property = fc.property(casesOf(anyFamily, 5), (families) => {
       for (const family of families) {
         const left = playFamily(reference.GarbageCollector, family);
-        const why = 'what is left at first, and after each of your deletions';
+        const why = 'what remains at the start and after each deletion';
         expect(playFamily(GarbageCollector, family), why).toEqual(left);
       }
     });

@@ -16,18 +16,21 @@ export function testOwners(): void {
       ),
     );
 
-  it('an object waits if it is being deleted in the foreground (rule 1)', () => {
-    expect(waits(waiting, {}), 'deleted in the foreground, not deleted').toEqual([true, false]);
+  it('treats an object that is being deleted in the foreground as waiting (rule 1)', () => {
+    expect(waits(waiting, {}), 'deleted in the foreground, then not deleted').toEqual([
+      true,
+      false,
+    ]);
   });
 
-  it('it needs both the deletionTimestamp and the finalizer (rule 1)', () => {
+  it('requires both the deletionTimestamp and the finalizer (rule 1)', () => {
     const { finalizers = [] } = waiting;
     expect(
       waits({ finalizers }, { isDeleted: true }, orphaning, {
         isDeleted: true,
         finalizers: ['x/y', ...finalizers],
       }),
-      'only the finalizer, only the timestamp, with the finalizer orphan, with two finalizers',
+      'only the finalizer, only the timestamp, the orphan finalizer, and two finalizers',
     ).toEqual([false, false, false, true]);
     const first = { isDeleted: true, finalizers: [...finalizers, 'x/y'] };
     expect(waits(first), 'foregroundDeletion is the first of two finalizers').toEqual([true]);
@@ -35,18 +38,18 @@ export function testOwners(): void {
       isDeleted: true,
       finalizers: [finalizer],
     }));
-    expect(waits(...names), 'finalizers whose names are longer').toEqual([false, false]);
+    expect(waits(...names), 'finalizers with longer names').toEqual([false, false]);
   });
 
-  it('an owner that is there is solid, one that is not there is absent (rules 2 and 3)', () => {
+  it('returns solid for an existing owner and absent for a missing one (rules 2 and 3)', () => {
     const calls = [makeObject('a'), undefined].map((found) => [refer('a'), found] as const);
-    expect(answers(batch(ownerState, calls)), 'a is found, nothing is found').toEqual([
+    expect(answers(batch(ownerState, calls)), 'a is found, then nothing is found').toEqual([
       'solid',
       'absent',
     ]);
   });
 
-  it('a new object with the name of the owner is not the owner (rule 2)', () => {
+  it("doesn't mistake a new object with the same name for the owner (rule 2)", () => {
     const successor = { metadata: { name: 'a', uid: 'u-new' } };
     expect(ownerState(refer('a'), successor)).toBe('absent');
     const alike = { metadata: { name: 'a', uid: 'u-a2' } };
@@ -56,7 +59,7 @@ export function testOwners(): void {
     expect(ownerState(refer('a'), deleted), 'the new object is being deleted').toBe('absent');
   });
 
-  it('an owner that is being deleted waits, or it is still solid (rule 3)', () => {
+  it('returns waiting or solid for an owner that is being deleted (rule 3)', () => {
     const found = [
       waiting,
       orphaning,
@@ -66,17 +69,17 @@ export function testOwners(): void {
     const calls = found.map((facts) => [refer('a'), makeObject('a', facts)] as const);
     expect(
       answers(batch(ownerState, calls)),
-      'with the finalizer foregroundDeletion, orphan, x/y, and without one',
+      'with the finalizers foregroundDeletion, orphan and x/y in turn, then with none',
     ).toEqual(['waiting', 'solid', 'solid', 'solid']);
   });
 
-  it('the uid decides, even if the reference names an older API version (rules 2 and 3)', () => {
+  it('matches by uid, even if the reference has an older API version (rules 2 and 3)', () => {
     const reference = { ...refer('a'), apiVersion: 'apps/v1beta2', kind: 'Deployment' };
     const found = { apiVersion: 'apps/v1', kind: 'Deployment', ...makeObject('a') };
     expect(ownerState(reference, found)).toBe('solid');
   });
 
-  it('the objects that it gets are not changed (rule 7)', () => {
+  it("doesn't modify its arguments (rule 7)", () => {
     const object = makeObject('a', { isDeleted: true, finalizers: ['x/y', 'foregroundDeletion'] });
     expect(copyBack(ownerState, refer('a'), object).args).toEqual([refer('a'), object]);
   });

@@ -13,16 +13,16 @@ const free: PodFacts = { held: false };
 
 /** How Pods that have ended become a number (rules 10 to 12). */
 export function testCountingOnce(): void {
-  it('a Pod that has ended is first noted, and counted when its finalizer is gone', () => {
+  it('lists a finished Pod first, and counts it once its finalizer is gone', () => {
     const noted = look(counts(0, 0), [pod('a', succeeded), pod('b')]);
     expect(noted, 'rule 11: a has succeeded, and b is active').toEqual(counts(0, 0, ['a']));
     expect(
       look(counts(0, 0, ['a']), [pod('a', { ...succeeded, ...free }), pod('b')]),
-      'rule 10: the finalizer of a is gone',
+      'rule 10: a has lost its finalizer',
     ).toEqual(counts(1, 0));
   });
 
-  it('a Pod that is noted and gone is counted', () => {
+  it('counts a listed Pod that no longer exists', () => {
     expect(look(counts(2, 1, ['a'], ['b']), []), 'rule 10: a and b are gone').toEqual(counts(3, 2));
     expect(
       look(counts(2, 1, ['a', 'b'], ['c', 'd', 'e']), []),
@@ -30,33 +30,35 @@ export function testCountingOnce(): void {
     ).toEqual(counts(4, 4));
   });
 
-  it('a Pod with its finalizer is noted once, however often you look', () => {
+  it('lists a Pod with a finalizer only once, even across repeated calls', () => {
     const pods = [pod('a', succeeded), pod('b', failed)];
-    expect(look(counts(2, 1, ['a'], ['b']), pods), 'rule 11: both are noted').toEqual(
+    expect(look(counts(2, 1, ['a'], ['b']), pods), 'rule 11: both are listed').toEqual(
       counts(2, 1, ['a'], ['b']),
     );
     const deleted = [pod('a', { ...succeeded, deleted: true }), pod('b', { deleted: true })];
     expect(
       look(counts(2, 1, ['a'], ['b']), deleted),
-      'rule 11: both are noted and being deleted',
+      'rule 11: both are listed and being deleted',
     ).toEqual(counts(2, 1, ['a'], ['b']));
   });
 
-  it('a Pod that was counted is not counted again while it is still there', () => {
+  it("doesn't recount a Pod that still exists", () => {
     const pods = [pod('a', { ...succeeded, ...free }), pod('b', { ...failed, ...free })];
-    expect(look(counts(1, 1), pods), 'rule 11: no finalizer, and in no list').toEqual(counts(1, 1));
+    expect(look(counts(1, 1), pods), 'rule 11: no finalizer, and not in either list').toEqual(
+      counts(1, 1),
+    );
   });
 
-  it('only the finalizer of the Job counts', () => {
+  it("ignores finalizers other than the Job's", () => {
     const foreign = { ...succeeded, foreign: true };
     const pods = [pod('a', { ...foreign, ...free }), pod('b', foreign)];
     expect(
       look(counts(0, 0, ['a']), pods),
-      'rules 10 and 11: a has only the finalizer of another program, and b has both',
+      "rules 10 and 11: a has only another program's finalizer, and b has both",
     ).toEqual(counts(1, 0, ['b']));
   });
 
-  it('a Pod that is deleted before it succeeds has failed', () => {
+  it('treats a Pod that is deleted before it succeeds as failed', () => {
     const pods = [
       pod('a', { deleted: true }),
       pod('b', { ...succeeded, deleted: true }),
@@ -67,7 +69,7 @@ export function testCountingOnce(): void {
     );
   });
 
-  it('old and new Pods at once: the new uids come after those that stay', () => {
+  it('appends new uids after the ones that remain', () => {
     const pods = [
       pod('new', succeeded),
       pod('old', succeeded),
@@ -76,27 +78,27 @@ export function testCountingOnce(): void {
     ];
     expect(
       look(counts(4, 1, ['gone', 'old'], ['away']), pods),
-      'rules 10 and 11: old is noted and still held, gone and away are not held any more',
+      'rules 10 and 11: old is listed and still held by its finalizer, but gone and away are no longer held',
     ).toEqual(counts(5, 2, ['old', 'new'], ['bad']));
   });
 
-  it('a Pod stays in the list where it was noted first', () => {
+  it('leaves a uid in the list it was first added to', () => {
     const pods = [pod('a', succeeded)];
     expect(
       look(counts(0, 0, [], ['a']), pods),
-      'rule 11: a was noted as failed, and says now that it has succeeded',
+      'rule 11: a was listed as failed, but now reports success',
     ).toEqual(counts(0, 0, [], ['a']));
   });
 
-  it('the list says how a Pod is counted, not the Pod', () => {
+  it("counts a Pod by the list it's in, not by its current phase", () => {
     const pods = [pod('a', { ...succeeded, ...free })];
     expect(
       look(counts(0, 0, [], ['a']), pods),
-      'rule 10: a was noted as failed, and says now that it has succeeded',
+      'rule 10: a was listed as failed, but now reports success',
     ).toEqual(counts(0, 1));
   });
 
-  it('for a uid in a list, only the finalizer matters, and not the phase', () => {
+  it('checks only the finalizer of a listed Pod, not its phase', () => {
     const before = counts(0, 0, ['a'], ['b']);
     for (const phase of ['Running', 'Failed']) {
       const make = (facts: PodFacts) => ['a', 'b'].map((uid) => pod(uid, { phase, ...facts }));
@@ -105,7 +107,7 @@ export function testCountingOnce(): void {
     }
   });
 
-  it('a Pod without the finalizer of the Job is never noted', () => {
+  it("never lists a Pod that lacks the Job's finalizer", () => {
     const pods = [
       pod('a', free),
       pod('b', { ...free, deleted: true }),
@@ -114,7 +116,7 @@ export function testCountingOnce(): void {
     expect(look(counts(0, 0), pods), 'rule 11').toEqual(counts(0, 0));
   });
 
-  it('the uids that stay keep their order, in both lists', () => {
+  it('keeps the remaining uids in order in both lists', () => {
     const pods = [
       pod('a', succeeded),
       pod('b', succeeded),
@@ -126,21 +128,21 @@ export function testCountingOnce(): void {
     ).toEqual(counts(2, 1, ['b', 'a'], ['e', 'd', 'c']));
   });
 
-  it('any text can be a uid', () => {
+  it('accepts any string as a uid', () => {
     const pods = [pod('__proto__', succeeded)];
     expect(look(counts(0, 0, ['constructor']), pods), 'rules 10 and 11').toEqual(
       counts(1, 0, ['__proto__']),
     );
   });
 
-  it('a uid can begin like another one', () => {
+  it('tells apart uids with the same prefix', () => {
     const pods = [pod('u1', succeeded), pod('u10', succeeded)];
-    expect(look(counts(0, 0, ['u10']), pods), 'rule 11: u10 is noted, u1 is not').toEqual(
+    expect(look(counts(0, 0, ['u10']), pods), 'rule 11: u10 is listed, but u1 is not').toEqual(
       counts(0, 0, ['u10', 'u1']),
     );
   });
 
-  it('nothing that it is given is changed', () => {
+  it("doesn't modify its arguments", () => {
     const before = counts(0, 0, ['gone', 'd', 'c'], ['b', 'away']);
     const pods = [pod('d', succeeded), pod('b', failed), pod('a', succeeded)];
     attachCalls(() => ['countPods(counts, pods)']);
@@ -149,7 +151,7 @@ export function testCountingOnce(): void {
     expect(args[1], 'rule 12: `pods` after the call').toEqual(pods);
   });
 
-  it('whatever the Pods', () => {
+  it('handles random Pods', () => {
     compareAnswers(countPods, reference.countPods, anyCount, {
       rules: 'rules 10 and 11',
       tell: tellCall,
@@ -176,6 +178,6 @@ function tell(pod: Pod): string {
   const finalizer = hasJobFinalizer(pod)
     ? ['with its finalizer', 'with its finalizer and another one'][count - 1]
     : ['without a finalizer', 'with only another finalizer'][count];
-  const deleted = metadata?.deletionTimestamp ? ', is being deleted' : '';
+  const deleted = metadata?.deletionTimestamp ? ', being deleted' : '';
   return `Pod ${metadata?.uid}: ${status?.phase}${deleted}, ${finalizer}`;
 }

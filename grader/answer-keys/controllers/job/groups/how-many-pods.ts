@@ -22,7 +22,7 @@ export function testHowManyPods(): void {
       expect(given[i], `${rule}: ${tell(wish)}; so far ${tell(done)}`).toBe(wanted);
   }
 
-  it('as many as are still missing, but at most parallelism', () => {
+  it('returns the number of successes still needed, up to parallelism', () => {
     expectWanted(
       'rule 1',
       [{ completions: 5, parallelism: 2 }, {}, 2],
@@ -32,7 +32,7 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('none when enough have succeeded, and never less than none', () => {
+  it('returns 0 once enough Pods have succeeded, and never less', () => {
     expectWanted(
       'rule 1',
       [{ completions: 3, parallelism: 2 }, { active: 1, succeeded: 3 }, 0],
@@ -41,11 +41,11 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('failed Pods do not change the number', () => {
+  it('ignores failed Pods', () => {
     expectWanted('rule 1', [{ completions: 3, parallelism: 3 }, { failed: 2, succeeded: 1 }, 2]);
   });
 
-  it('the active Pods do not change the number, however many there are', () => {
+  it('ignores the number of active Pods, however large', () => {
     expectWanted(
       'rule 1',
       [{ completions: 9, parallelism: 2 }, { active: 5 }, 2],
@@ -54,7 +54,7 @@ export function testHowManyPods(): void {
     expectWanted('rule 2', [{ parallelism: 2 }, { active: 5 }, 2]);
   });
 
-  it('parallelism can be 0', () => {
+  it('handles a parallelism of 0', () => {
     expectWanted(
       'rules 1 and 2',
       [{ completions: 3, parallelism: 0 }, {}, 0],
@@ -63,7 +63,7 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('the limits of a Job are for endOf, and change nothing here', () => {
+  it("ignores the Job's limits, which are left to endOf", () => {
     expectWanted('rule 1', [
       { completions: 3, backoffLimit: 0, activeDeadlineSeconds: 0 },
       { failed: 2 },
@@ -71,7 +71,7 @@ export function testHowManyPods(): void {
     ]);
   });
 
-  it('without completions: parallelism until the first success', () => {
+  it("returns parallelism until the first success if completions isn't set", () => {
     expectWanted(
       'rule 2',
       [{ parallelism: 4 }, {}, 4],
@@ -79,7 +79,7 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('without completions: after the first success the others go on, and no new ones start', () => {
+  it("starts no new Pods after the first success if completions isn't set", () => {
     expectWanted(
       'rule 2',
       [{ parallelism: 4 }, { active: 3, succeeded: 1 }, 3],
@@ -89,7 +89,7 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('a suspended Job wants none', () => {
+  it('returns 0 for a suspended Job', () => {
     expectWanted(
       'rule 3',
       [{ completions: 5, parallelism: 2, suspend: true }, { active: 2 }, 0],
@@ -98,7 +98,7 @@ export function testHowManyPods(): void {
     );
   });
 
-  it('whatever the numbers', () => {
+  it('handles random settings and counts', () => {
     compareAnswers(wantedPods, reference.wantedPods, anyWanted, {
       rules: 'rules 1 to 3',
       tell: (wish, done) => `wantedPods(${JSON.stringify(wish)}, ${JSON.stringify(done)})`,

@@ -13,7 +13,7 @@ export function testNotesFirst(): void {
     new World(JobController, ...args);
   const five = sum({ completions: 5, parallelism: 1 });
 
-  it('first the status with the uid, then the Pod loses its finalizer', () => {
+  it('writes the uid to the status before removing the finalizer', () => {
     const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
     w.sync();
     expect(w.writes(), 'rule 13: a has succeeded. The writes').toEqual([
@@ -24,10 +24,10 @@ export function testNotesFirst(): void {
     expect(w.held, 'Pods with a finalizer').toEqual(['b']);
   });
 
-  it('the status is written even if no Pod has ended', () => {
+  it('writes the status even if no Pod has finished', () => {
     const w = world(sum({ completions: 1, activeDeadlineSeconds: 60 }));
     w.pass(1);
-    const about = 'rule 13: it says when the Job has started, which decides when its time is over';
+    const about = 'rule 13: the status records when the Job started, which determines its deadline';
     expect(w.status, about).toMatchObject({ startTime: formatTime(start), active: 1 });
     w.pass(59);
     expect(w.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
@@ -35,7 +35,7 @@ export function testNotesFirst(): void {
     );
   });
 
-  it('the Pods of a suspended Job are noted, too', () => {
+  it('also lists the Pods of a suspended Job', () => {
     const suspended = sum({ completions: 5, suspend: true });
     const w = world(suspended, [pod('a', { phase: 'Succeeded' })]);
     w.sync();
@@ -43,39 +43,44 @@ export function testNotesFirst(): void {
       succeeded: ['a'],
     });
     w.sync();
-    expect(w.status.succeeded, 'Counted, one sync later').toBe(1);
+    expect(w.status.succeeded, 'The count one sync later').toBe(1);
   });
 
-  it('if the status is refused, no Pod loses its finalizer', () => {
+  it('removes no finalizers if the status write is rejected', () => {
     for (const error of [conflict, broken]) {
       const w = world(five, [pod('a', { phase: 'Failed' }), pod('b')]);
       w.cluster.fail({ verb: 'updateStatus', resource: 'jobs', nth: 1, error });
-      expect(w.sync(), `rule 14: the apiserver answers ${error.code}. The sync ends with`).toBe(
-        error.code,
-      );
-      expect(w.held, 'rule 14: a is not noted yet. Pods with a finalizer').toEqual(['a', 'b']);
+      expect(
+        w.sync(),
+        `rule 14: the apiserver responds with ${error.code}. The result of sync`,
+      ).toBe(error.code);
+      expect(w.held, 'rule 14: a is not listed yet. Pods with a finalizer').toEqual(['a', 'b']);
     }
   });
 
-  it('a Pod that was noted before loses its finalizer, too', () => {
+  it('also removes the finalizer from a Pod that was listed earlier', () => {
     const status = { uncountedTerminatedPods: { succeeded: ['a'], failed: ['b'] } };
     const pods = [pod('a', { phase: 'Succeeded' }), pod('b', { phase: 'Failed' }), pod('c')];
     const w = world({ ...five, status }, pods);
     w.sync();
-    expect(w.held, 'rule 13: another controller noted a and b, and stopped. Still held').toEqual([
-      'c',
-    ]);
+    expect(
+      w.held,
+      'rule 13: another controller listed a and b, then stopped. Pods with a finalizer',
+    ).toEqual(['c']);
   });
 
-  it('all Pods that are noted lose it, and none whose name and uid only begin alike', () => {
+  it('releases every listed Pod, but none whose name and uid only share a prefix', () => {
     const names = Array.from({ length: 12 }, (_, i) => `a${i + 10}`);
     const ended = names.map((name) => pod(name, { phase: 'Succeeded' }));
     const w = world(sum({ completions: 20, parallelism: 2 }), [...ended, pod('a1'), pod('a101')]);
     w.sync();
-    expect(w.held, 'rule 13: a10 to a21 have succeeded. Still held').toEqual(['a1', 'a101']);
+    expect(w.held, 'rule 13: a10 to a21 have succeeded. Pods with a finalizer').toEqual([
+      'a1',
+      'a101',
+    ]);
   });
 
-  it('a Pod that is in no list is left alone', () => {
+  it('leaves an unlisted Pod alone', () => {
     const pods = [pod('a', { phase: 'Succeeded', held: false }), pod('b')];
     const w = world({ ...five, status: { succeeded: 1 } }, pods);
     w.sync();
@@ -84,26 +89,26 @@ export function testNotesFirst(): void {
     ]);
   });
 
-  it('a refusal of a Pod is thrown, and the next sync goes on', () => {
+  it('throws if a Pod update is rejected, and continues on the next sync', () => {
     for (const error of [conflict, broken]) {
       const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
       w.cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error });
-      expect(w.sync(), 'rule 14: the finalizer of a cannot be removed. The sync ends with').toBe(
+      expect(w.sync(), 'rule 14: removing the finalizer from a fails. The result of sync').toBe(
         error.code,
       );
       w.sync();
       w.sync();
       expect(
         { withFinalizer: w.held, succeeded: w.status.succeeded },
-        'Still held, and counted, two syncs later',
+        'Pods with a finalizer and the count, two syncs later',
       ).toEqual({ withFinalizer: ['b'], succeeded: 1 });
     }
   });
 
-  it('a Job runs its Pods, and is complete', () => {
+  it('runs a Job to completion', () => {
     const w = world(sum({ completions: 3, parallelism: 2 }));
     w.pass(1);
-    expect(w.active, 'At the beginning').toHaveLength(2);
+    expect(w.active, 'At the start').toHaveLength(2);
     for (const left of [2, 1, 0]) {
       w.end(w.active[0]!, 'Succeeded');
       w.pass(1);
@@ -116,7 +121,7 @@ export function testNotesFirst(): void {
     ]);
   });
 
-  it('a Job waits longer after each failure, and gives up', () => {
+  it('waits longer after each failure, then gives up', () => {
     const w = world(sum({ completions: 1, backoffLimit: 1 }));
     w.pass(1);
     w.end(w.active[0]!, 'Failed');
@@ -133,7 +138,7 @@ export function testNotesFirst(): void {
     });
   });
 
-  it('Pods disappear as soon as they can, and the counts never go back', () => {
+  it('never lowers a count when Pods disappear as early as possible', () => {
     const w = world(sum({ completions: 4, parallelism: 1 }));
     w.pass(1);
     for (const done of [1, 2, 3, 4]) {
@@ -143,12 +148,12 @@ export function testNotesFirst(): void {
       w.pass(1);
       expect(
         { pods: w.pods.length, succeeded: w.status.succeeded },
-        `Pods left, and counted, after ${done}`,
+        `Remaining Pods and the count after ${done}`,
       ).toEqual({ pods: done < 4 ? 1 : 0, succeeded: done });
     }
   });
 
-  it('whenever the controller crashes, each Pod is counted once', () => {
+  it('counts each Pod once, no matter when the controller crashes', () => {
     const ended = ['a', 'b', 'c'].map((name) => pod(name, { phase: 'Succeeded' }));
     const running = sum(
       { completions: 3, parallelism: 3 },
@@ -165,14 +170,14 @@ export function testNotesFirst(): void {
           w.sync();
           w.restart();
           w.pass(30);
-          const when = `${done ? 'after' : 'before'} its write number ${nth} to ${resource}`;
+          const when = `${done ? 'after' : 'before'} write ${nth} to ${resource}`;
           expect(
             {
               succeeded: w.status.succeeded,
               pods: w.pods.length,
               lastCondition: w.conditions.at(-1),
             },
-            `3 Pods succeed. The controller stops ${when}, and another one goes on`,
+            `3 Pods succeed. The controller stops ${when}, and another one takes over`,
           ).toEqual({ succeeded: 3, pods: 3, lastCondition: 'Complete: CompletionsReached' });
         }
   });

@@ -19,13 +19,13 @@ export function testTheEnd(): void {
       })),
     );
     for (const [i, [wish, done, end, afterMs]] of cases.entries()) {
-      const after = afterMs === undefined ? '' : `, ${afterMs} ms after its start`;
+      const after = afterMs === undefined ? '' : `, ${afterMs} ms after it started`;
       const facts = JSON.stringify({ ...wish, ...done });
       expect(given[i], `${rule}: a Job with ${facts}${after}`).toBe(end);
     }
   }
 
-  it('complete when enough Pods have succeeded', () => {
+  it('completes when enough Pods have succeeded', () => {
     expectEnd(
       'rule 8',
       [{ completions: 3 }, { succeeded: 3 }, 'CompletionsReached'],
@@ -34,11 +34,11 @@ export function testTheEnd(): void {
     );
   });
 
-  it('not complete while a Pod is active', () => {
+  it("doesn't complete while a Pod is active", () => {
     expectEnd('rule 8', [{ completions: 3 }, { active: 1, succeeded: 3 }]);
   });
 
-  it('without completions, one success is enough', () => {
+  it("completes after one success if completions isn't set", () => {
     expectEnd(
       'rule 8',
       [{}, { succeeded: 1 }, 'CompletionsReached'],
@@ -47,11 +47,11 @@ export function testTheEnd(): void {
     );
   });
 
-  it('with 0 completions, none is needed', () => {
+  it('needs no successes if completions is 0', () => {
     expectEnd('rule 8', [{ completions: 0 }, {}, 'CompletionsReached']);
   });
 
-  it('each rule looks only at its own numbers', () => {
+  it('checks each rule against only its own fields', () => {
     expectEnd(
       'rules 6 to 8',
       [{ completions: 3, backoffLimit: 2 }, { succeeded: 3, failed: 2 }, 'CompletionsReached'],
@@ -66,7 +66,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('failed when more Pods have failed than backoffLimit allows', () => {
+  it('fails when more Pods have failed than backoffLimit allows', () => {
     expectEnd(
       'rule 6',
       [{ completions: 3, backoffLimit: 2 }, { failed: 2 }],
@@ -77,7 +77,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('failed as soon as the deadline has come', () => {
+  it('fails as soon as the deadline is reached', () => {
     const late = { completions: 3, activeDeadlineSeconds: 20 };
     expectEnd(
       'rule 7',
@@ -88,7 +88,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('a deadline can be weeks away', () => {
+  it('handles a deadline that is weeks away', () => {
     const days = 24 * 3600;
     const slow = { completions: 3, activeDeadlineSeconds: 30 * days };
     expectEnd(
@@ -98,7 +98,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('a suspended Job has no deadline', () => {
+  it('ignores the deadline of a suspended Job', () => {
     const suspended = { completions: 3, activeDeadlineSeconds: 20, suspend: true };
     expectEnd(
       'rule 7',
@@ -107,7 +107,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('a suspended Job can still fail', () => {
+  it('still lets a suspended Job fail', () => {
     expectEnd('rule 6', [
       { completions: 3, backoffLimit: 2, suspend: true },
       { failed: 3 },
@@ -115,7 +115,7 @@ export function testTheEnd(): void {
     ]);
   });
 
-  it('the first rule that is true decides', () => {
+  it('uses the first rule that applies', () => {
     const all = { completions: 1, backoffLimit: 0, activeDeadlineSeconds: 20 };
     expectEnd(
       'rule 9',
@@ -125,7 +125,7 @@ export function testTheEnd(): void {
     );
   });
 
-  it('whatever the numbers', () => {
+  it('handles random settings and counts', () => {
     compareAnswers(endOf, reference.endOf, anyEnd, {
       rules: 'rules 6 to 9',
       tell: (wish, done, now) => `endOf(${JSON.stringify(wish)}, ${JSON.stringify(done)}, ${now})`,

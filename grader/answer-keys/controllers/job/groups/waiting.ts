@@ -21,7 +21,7 @@ export function testWaiting(): void {
       expect(given[i], `${rule}: ${about}`).toBe(at);
   }
 
-  it('10 seconds after a failure, and 20 after the next', () => {
+  it('waits 10 seconds after one failure and 20 after the next', () => {
     expectRetry(
       'rule 5',
       ['one failure', failed(minute), 70_000],
@@ -29,11 +29,11 @@ export function testWaiting(): void {
     );
   });
 
-  it('nothing to wait for without a failure', () => {
-    expectRetry('rule 4', ['no Pod has ended', [], 0], ['a success', succeeded(minute), 0]);
+  it('returns 0 if nothing has failed', () => {
+    expectRetry('rule 4', ['no Pod has finished', [], 0], ['a success', succeeded(minute), 0]);
   });
 
-  it('the delay doubles with each failure, up to 10 minutes', () => {
+  it('doubles the delay with each failure, up to 10 minutes', () => {
     const times = (count: number) => Array.from({ length: count }, (_, i) => (i + 1) * 1000);
     const after = (count: number, seconds: number): [string, PodEnd[], number] => [
       `${count} failures`,
@@ -45,47 +45,51 @@ export function testWaiting(): void {
     expectRetry('rule 5', ['two failures at the same time', failed(minute, minute), 80_000]);
   });
 
-  it('the Pods can be in any order', () => {
+  it('accepts the Pods in any order', () => {
     expectRetry('rule 5', ['the latest is the second of three', failed(1000, 9000, 5000), 49_000]);
   });
 
-  it('times are numbers of any size', () => {
+  it('handles timestamps of any size', () => {
     const today = Date.UTC(2025, 0);
     expectRetry(
       'rules 4 and 5',
       ['10000 is later than 9000', failed(10_000, 9000), 30_000],
       ['the last success is at 10000', [...succeeded(10_000, 9000), ...failed(9500)], 0],
       ['a failure at 0', failed(0), 10_000],
-      ['times of today', [...failed(today + 1000), ...succeeded(today)], today + 11_000],
+      ['present-day timestamps', [...failed(today + 1000), ...succeeded(today)], today + 11_000],
     );
   });
 
-  it('only failures after the last success count', () => {
+  it('counts only the failures after the last success', () => {
     expectRetry(
       'rule 4',
-      ['two before it', [...failed(1000, 2000), ...succeeded(3000)], 0],
-      ['one before it, one after it', [...failed(1000, 5000), ...succeeded(3000)], 15_000],
+      ['two failures before the success', [...failed(1000, 2000), ...succeeded(3000)], 0],
+      [
+        'one failure before the success and one after',
+        [...failed(1000, 5000), ...succeeded(3000)],
+        15_000,
+      ],
       ['two successes', [...succeeded(4000, 1000), ...failed(2000, 5000)], 15_000],
     );
   });
 
-  it('a failure at the same time as the last success does not count', () => {
+  it('ignores a failure at the same time as the last success', () => {
     expectRetry(
       'rule 4',
       [
-        'both after 3 s, the success is first in the list',
+        'both at 3 s, with the success first in the array',
         [...succeeded(3000), ...failed(3000)],
         0,
       ],
       [
-        'both after 3 s, the failure is first in the list',
+        'both at 3 s, with the failure first in the array',
         [...failed(3000), ...succeeded(3000)],
         0,
       ],
     );
   });
 
-  it('whatever the ends', () => {
+  it('handles random outcomes and times', () => {
     compareAnswers(retryAt, reference.retryAt, anyEnds, {
       rules: 'rules 4 and 5',
       tell: (ends) =>
@@ -93,7 +97,7 @@ export function testWaiting(): void {
     });
   });
 
-  it('the list that it is given is not changed', () => {
+  it("doesn't modify the input array", () => {
     const ends = [...failed(9000, 1000), ...succeeded(500)];
     expect(copyBack(retryAt, ends).args[0]).toEqual(ends);
   });

@@ -83,7 +83,7 @@ it('a refusal does not keep the others waiting', () => {
     claims: [data, claim('more', '3Gi')],
   });
   w.fail({ verb: 'update', resource: 'persistentvolumes', nth: 1, error: failed });
-  expect(w.sync()).toBe('etcd is away');
+  expect(w.sync()).toBe('etcd is unavailable');
   expect(w.claims()).toEqual({ data: 'Pending', more: 'Bound on a' });
 });
 

@@ -10,7 +10,7 @@ import { find, findAll } from '../search.ts';
 /** Which of the free volumes a claim gets. */
 export function testBestFit(): void {
   describe('The best fit', () => {
-    it('a claim gets the smallest volume that is large enough (rule 6)', () => {
+    it('picks the smallest volume that is large enough (rule 6)', () => {
       const volumes = [
         volume('large', '20Gi'),
         volume('small', '1Gi'),
@@ -25,12 +25,12 @@ export function testBestFit(): void {
       expect(find(data, sizes)).toBe('9000Mi');
     });
 
-    it('gives undefined if no volume fits (rule 6)', () => {
+    it('returns undefined if no volume fits (rule 6)', () => {
       const small = [volume('small', '1Gi')];
       expect(findAll([data, small], [data, []])).toEqual(['none', 'none']);
     });
 
-    it('a volume that cannot serve the claim is passed over, however well it fits (rules 4 and 6)', () => {
+    it("skips a volume that can't serve the claim, however good a fit it is otherwise (rules 4 and 6)", () => {
       const volumes = [
         volume('read', '3Gi', { modes: ['ROX'] }),
         volume('block', '3Gi', { mode: 'Block' }),
@@ -40,7 +40,7 @@ export function testBestFit(): void {
       expect(find(data, volumes)).toBe('right');
     });
 
-    it('a volume that belongs to another claim is not free, whatever its status says (rule 4)', () => {
+    it('skips a volume that belongs to another claim, whatever its status (rule 4)', () => {
       const other = { name: 'other', uid: 'uid-other' };
       const volumes = [
         volume('taken', '3Gi', { claim: other, phase: 'Available' }),
@@ -51,14 +51,14 @@ export function testBestFit(): void {
       expect(findAll([data, volumes], [data, volumes.slice(0, 3)])).toEqual(['free', 'none']);
     });
 
-    it('a volume without a claimRef is free, whatever its status says (rule 4)', () => {
+    it('treats a volume with no claimRef as free, whatever its status (rule 4)', () => {
       const searches = ['Pending', 'Released'].map(
         (phase) => [data, [volume('disk', '5Gi', { phase })]] as const,
       );
       expect(findAll(...searches)).toEqual(['disk', 'disk']);
     });
 
-    it('the class must be the same (rule 5)', () => {
+    it('requires the same storage class (rule 5)', () => {
       const volumes = [
         volume('fast', '4Gi', { type: 'fast' }),
         volume('faster', '3Gi', { type: 'faster' }),
@@ -73,7 +73,7 @@ export function testBestFit(): void {
       ]);
     });
 
-    it('no class and an empty class are the same (rule 5)', () => {
+    it('treats a missing class and an empty one as equal (rule 5)', () => {
       const empty = claim('data', '3Gi', { type: '' });
       const volumes = [volume('fast', '3Gi', { type: 'fast' })];
       const plain = [...volumes, volume('plain', '5Gi')];
@@ -81,7 +81,7 @@ export function testBestFit(): void {
       expect(findAll([empty, plain], [data, blank])).toEqual(['plain', 'blank']);
     });
 
-    it('the selector must match the labels of the volume (rule 5)', () => {
+    it("requires the selector to match the volume's labels (rule 5)", () => {
       const volumes = [
         volume('bare', '3Gi'),
         volume('west', '4Gi', { labels: { zone: 'west' } }),
@@ -96,7 +96,7 @@ export function testBestFit(): void {
       ]);
     });
 
-    it('a selector can also ask with expressions (rule 5)', () => {
+    it('supports matchExpressions in the selector (rule 5)', () => {
       const selector = { matchExpressions: [{ key: 'zone', operator: 'In', values: ['east'] }] };
       const picky = { ...data, spec: { ...data.spec, selector } };
       const volumes = [
@@ -110,7 +110,7 @@ export function testBestFit(): void {
       expect(find(other, [...volumes, bare]), 'A volume without labels can match').toBe('bare');
     });
 
-    it('fewer access modes come before a smaller size (rule 6)', () => {
+    it('prefers fewer access modes to a smaller size (rule 6)', () => {
       const volumes = [
         volume('shared', '3Gi', { modes: ['RWO', 'ROX', 'RWX'] }),
         volume('read', '4Gi', { modes: ['RWO', 'ROX'] }),
@@ -122,7 +122,7 @@ export function testBestFit(): void {
       expect(findAll([data, volumes], [readers, volumes])).toEqual(['plain', 'read']);
     });
 
-    it('does not change the list that it gets (rule 6)', () => {
+    it("doesn't modify the input array (rule 6)", () => {
       const volumes = [volume('large', '20Gi'), volume('right', '5Gi'), volume('small', '1Gi')];
       const { args } = copyBack(findVolume, data, volumes, false);
       expect(args).toEqual([data, volumes, false]);
@@ -132,7 +132,7 @@ export function testBestFit(): void {
 
 /** A net below the fixed cases of this group and the next one. */
 export function testRandomSearches(): void {
-  it('random claims and volumes (rules 1 to 10)', () => {
+  it('handles random claims and volumes (rules 1 to 10)', () => {
     const property = fc.property(casesOf(randomSearch, 80), (searches) => {
       const found = findAll(...searches);
       for (const [i, search] of searches.entries()) {

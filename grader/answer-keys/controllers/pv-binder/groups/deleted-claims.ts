@@ -5,13 +5,13 @@ import { world } from './graded-world.ts';
 /** What becomes of volumes, above all when their claim is gone. */
 export function testDeletedClaims(): void {
   describe('Deleted claims', () => {
-    it('a volume whose claim is gone is Released, and still belongs to it (rule 16)', () => {
+    it('marks a volume Released when its claim is gone, and keeps the claimRef (rule 16)', () => {
       const w = world({ volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: ofData })] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Released for data' });
     });
 
-    it('only with the policy Delete, it is deleted (rule 16)', () => {
+    it('deletes a volume only if its policy is Delete (rule 16)', () => {
       const volumes = [
         volume('keep', '5Gi', { policy: 'Retain', claim: ofData }),
         volume('temp', '5Gi', { policy: 'Delete', claim: ofData }),
@@ -27,13 +27,13 @@ export function testDeletedClaims(): void {
       });
     });
 
-    it('if the apiserver refuses to delete it, sync throws this (rule 16)', () => {
+    it('throws from sync if the apiserver rejects the deletion (rule 16)', () => {
       const w = world({ volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: ofData })] });
       w.fail({ verb: 'delete', resource: 'persistentvolumes', error: failed });
-      expect(w.sync()).toBe('etcd is away');
+      expect(w.sync()).toBe('etcd is unavailable');
     });
 
-    it('a volume is Available as long as no claim has it (rule 14)', () => {
+    it('marks a volume Available until a claim takes it (rule 14)', () => {
       const volumes = [
         volume('free', '1Gi', { phase: 'Pending' }),
         volume('given-back', '1Gi', { phase: 'Released' }),
@@ -48,14 +48,14 @@ export function testDeletedClaims(): void {
       });
     });
 
-    it('a volume is Bound as long as its claim exists, whatever its policy (rule 15)', () => {
+    it('marks a volume Bound while its claim exists, whatever its policy (rule 15)', () => {
       const volumes = [volume('disk', '5Gi', { claim: ofData, policy: 'Delete' })];
       const w = world({ volumes, claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
-    it('a volume is Bound before its claim names it (rule 15)', () => {
+    it('marks a volume Bound even before its claim points to it (rule 15)', () => {
       const volumes = [volume('begun', '5Gi', { claim: ofData, policy: 'Delete' })];
       const w = world({ volumes, claims: [data] });
       w.sync();
@@ -64,7 +64,7 @@ export function testDeletedClaims(): void {
       });
     });
 
-    it('the phase that a volume had before does not matter (rules 14 to 16)', () => {
+    it("ignores a volume's previous phase (rules 14 to 16)", () => {
       const gone = { name: 'old', uid: 'uid-old' };
       for (const phase of ['Pending', 'Available', 'Bound', 'Released']) {
         const volumes = [
@@ -78,7 +78,7 @@ export function testDeletedClaims(): void {
           claims: [claim('data', '3Gi', { on: 'taken', phase: 'Bound' })],
         });
         w.sync();
-        expect(w.volumes(), `The phase of all of them was ${phase}`).toEqual({
+        expect(w.volumes(), `They all started in phase ${phase}`).toEqual({
           free: 'Available',
           taken: 'Bound for data',
           left: 'Released for old',
@@ -86,7 +86,7 @@ export function testDeletedClaims(): void {
       }
     });
 
-    it('a claim that is being deleted still exists (rule 15)', () => {
+    it('treats a claim that is being deleted as still existing (rule 15)', () => {
       const leaving = claim('data', '3Gi', { on: 'disk', phase: 'Bound', leaving: true });
       const volumes = [volume('disk', '5Gi', { claim: ofData, policy: 'Delete' })];
       const w = world({ volumes, claims: [leaving] });
@@ -94,7 +94,7 @@ export function testDeletedClaims(): void {
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
-    it('a new claim of the same name does not get the old data (rules 7 and 15)', () => {
+    it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
       const old = { name: 'data', uid: 'uid-old' };
       const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
       const w = world({ volumes, claims: [data] });
@@ -103,7 +103,7 @@ export function testDeletedClaims(): void {
       expect(w.claims()).toEqual({ data: 'Pending' });
     });
 
-    it('of several volumes, only that of the deleted claim is Released (rules 15 and 16)', () => {
+    it("releases only the deleted claim's volume among several (rules 15 and 16)", () => {
       const volumes = ['a', 'b', 'c'].map((name) =>
         volume(`disk-${name}`, '5Gi', { claim: { name, uid: `uid-${name}` }, policy: 'Retain' }),
       );
@@ -121,21 +121,21 @@ export function testDeletedClaims(): void {
       });
     });
 
-    it('a claim comes, is served, and goes (rules 11 to 16)', () => {
+    it('handles a claim from creation through binding to deletion (rules 11 to 16)', () => {
       const volumes = [volume('disk', '5Gi', { policy: 'Retain' }), volume('spare', '9Gi')];
       const w = world({ volumes });
       const removeData = () => w.server.delete('persistentvolumeclaims', 'default', 'data');
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
-      w.meanwhile('Somebody creates the claim data.', () => {
+      w.meanwhile('Someone creates the claim data.', () => {
         w.server.create('persistentvolumeclaims', data);
       });
       w.rest();
       expect(w.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
-      w.meanwhile('Somebody deletes it.', removeData);
+      w.meanwhile('Someone deletes it.', removeData);
       w.rest();
       expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
-      w.meanwhile('Somebody creates it again.', () => {
+      w.meanwhile('Someone recreates it.', () => {
         w.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
       });
       w.rest();

@@ -5,7 +5,7 @@ import { askAll } from '../search.ts';
 
 /** What a volume must be able to do. */
 export function testLargeEnough(): void {
-  describe('Large enough', () => {
+  describe('Claim requirements', () => {
     /** Whether a volume of the first size serves a claim that asks for the second. */
     const compare = (pairs: readonly (readonly [string, string])[]) =>
       askAll(
@@ -13,7 +13,7 @@ export function testLargeEnough(): void {
         pairs.map(([size, request]) => [volume('disk', size), claim('data', request)]),
       );
 
-    it('a volume has at least the size that the claim asks for (rule 1)', () => {
+    it('requires at least the size that the claim requests (rule 1)', () => {
       const sizes = [
         ['5Gi', '3Gi'],
         ['3Gi', '3Gi'],
@@ -22,7 +22,7 @@ export function testLargeEnough(): void {
       expect(compare(sizes)).toEqual([true, true, false]);
     });
 
-    it('sizes are quantities with units, not texts (rule 1)', () => {
+    it('compares sizes as quantities with units, not as strings (rule 1)', () => {
       const enough = [
         ['10Gi', '9Gi'],
         ['1Gi', '1G'],
@@ -38,7 +38,7 @@ export function testLargeEnough(): void {
       expect(compare(small), 'Each volume is too small').toEqual([false, false, false]);
     });
 
-    it('a volume has all access modes of the claim, and can have more (rule 2)', () => {
+    it("requires all of the claim's access modes, and allows more (rule 2)", () => {
       const pairs = [
         [['RWO', 'ROX'], ['RWO']],
         [
@@ -60,7 +60,7 @@ export function testLargeEnough(): void {
       expect(answers).toEqual([true, true, false, false, false, false]);
     });
 
-    it('both have the same volumeMode, which is Filesystem if it is absent (rule 3)', () => {
+    it('requires the same volumeMode, which defaults to Filesystem (rule 3)', () => {
       const pairs = [
         ['Block', 'Block'],
         ['Block', 'Filesystem'],

@@ -13,7 +13,7 @@ export function testReserved(): void {
         owners.map((owner) => [volume('disk', '5Gi', { claim: owner }), data]),
       );
 
-    it('the claimRef has the namespace, the name and the uid of the claim (rule 7)', () => {
+    it("matches the claimRef against the claim's namespace, name and uid (rule 7)", () => {
       const owners = [
         ofData,
         { name: 'other', uid: 'uid-other' },
@@ -23,24 +23,24 @@ export function testReserved(): void {
       expect(namedBy(...owners)).toEqual([true, false, false, false]);
     });
 
-    it('a volume without a claimRef is reserved for nobody (rule 7)', () => {
+    it('treats a volume with no claimRef as unreserved (rule 7)', () => {
       expect(askAll(isReservedFor, [[volume('disk', '5Gi'), data]])).toEqual([false]);
     });
 
-    it('another uid means an older claim of this name (rule 7)', () => {
+    it('treats a different uid as an older claim with the same name (rule 7)', () => {
       expect(namedBy({ name: 'data', uid: 'uid-old' })).toEqual([false]);
       expect(find(data, [volume('old', '5Gi', { claim: { name: 'data', uid: 'uid-old' } })])).toBe(
         'none',
       );
     });
 
-    it('without a uid, the name is enough (rule 7)', () => {
+    it('matches by name if the claimRef has no uid (rule 7)', () => {
       const owners = [{ name: 'data' }, { name: 'data', uid: '' }, { name: 'other' }];
       const alike = { namespace: 'defaultd', name: 'ata' };
       expect(namedBy(...owners, alike)).toEqual([true, true, false, false]);
     });
 
-    it('names and namespaces that begin alike are others (rule 7)', () => {
+    it('tells apart names and namespaces with the same prefix (rule 7)', () => {
       const owners = [
         ...['dat', 'data2', 'my-data'].map((name) => ({ name })),
         ...['defaul', 'default2'].map((namespace) => ({ name: 'data', namespace })),
@@ -49,7 +49,7 @@ export function testReserved(): void {
       expect(namedBy(...owners)).toEqual(owners.map(() => false));
     });
 
-    it('a reserved volume comes before one that fits better (rule 8)', () => {
+    it('prefers a reserved volume to one that fits better (rule 8)', () => {
       const better = [volume('a-fit', '3Gi'), volume('z-fit', '3Gi')];
       const begun = volume('begun', '20Gi', { claim: ofData, modes: ['RWO', 'ROX'] });
       const promised = volume('promised', '9Gi', { claim: { name: 'data' } });
@@ -60,20 +60,20 @@ export function testReserved(): void {
       ]);
     });
 
-    it('its class and its labels do not matter (rule 8)', () => {
+    it("ignores a reserved volume's class and labels (rule 8)", () => {
       const picky = claim('data', '3Gi', { type: 'fast', selector: { zone: 'east' } });
       const fits = volume('fits', '3Gi', { type: 'fast', labels: { zone: 'east' } });
       expect(find(picky, [fits, volume('reserved', '3Gi', { claim: ofData })])).toBe('reserved');
     });
 
-    it('a reserved volume that is too small does not count (rule 8)', () => {
+    it('skips a reserved volume that is too small (rule 8)', () => {
       const volumes = [volume('tiny', '1Gi', { claim: ofData }), volume('free', '5Gi')];
       expect(findAll([data, volumes], [data, volumes.slice(0, 1)])).toEqual(['free', 'none']);
       const second = volume('second', '9Gi', { claim: { name: 'data' } });
       expect(find(data, [...volumes, second]), 'Two volumes are reserved').toBe('second');
     });
 
-    it('a reserved volume must have the access modes and the volumeMode, too (rule 8)', () => {
+    it('still checks the access modes and volumeMode of a reserved volume (rule 8)', () => {
       for (const facts of [{ modes: ['ROX'] }, { mode: 'Block' }] as const) {
         const volumes = [
           volume('reserved', '5Gi', { claim: ofData, ...facts }),
@@ -83,7 +83,7 @@ export function testReserved(): void {
       }
     });
 
-    it('a volume that is reserved for a similar claim is neither reserved nor free (rules 4, 7 and 10)', () => {
+    it('skips a volume that is reserved for a similar claim (rules 4, 7 and 10)', () => {
       const others = [
         { name: 'data', uid: 'uid-old' },
         { name: 'data', namespace: 'dev' },
@@ -95,13 +95,13 @@ export function testReserved(): void {
       }
     });
 
-    it('the class of a reserved volume does not matter, also if the claim waits or names it (rules 8 to 10)', () => {
+    it("ignores a reserved volume's class, even if the claim waits or names it (rules 8 to 10)", () => {
       const volumes = [volume('disk', '5Gi', { claim: ofData, type: 'fast' })];
       const named = claim('data', '3Gi', { on: 'disk' });
       expect(findAll([data, volumes, true], [named, volumes])).toEqual(['disk', 'disk']);
     });
 
-    it('a claim that names a volume takes no other one (rule 9)', () => {
+    it('considers only the named volume if the claim has a volumeName (rule 9)', () => {
       const volumes = [volume('small', '3Gi'), volume('wanted', '9Gi')];
       const begun = [...volumes, volume('begun', '5Gi', { claim: ofData })];
       const named = claim('data', '3Gi', { on: 'wanted' });
@@ -111,7 +111,7 @@ export function testReserved(): void {
       expect(findAll(...searches, [lost, volumes])).toEqual(['wanted', 'wanted', 'none', 'none']);
     });
 
-    it('the named volume must be free or reserved for the claim, and able to serve it (rule 9)', () => {
+    it('requires a named volume to be free or reserved, and able to serve the claim (rule 9)', () => {
       const named = claim('data', '3Gi', { on: 'disk' });
       const other = { name: 'other', uid: 'uid-other' };
       const volumes = [
@@ -128,12 +128,12 @@ export function testReserved(): void {
       ]);
     });
 
-    it('the selector does not count for a named volume (rule 9)', () => {
+    it('ignores the selector for a named volume (rule 9)', () => {
       const named = claim('data', '3Gi', { on: 'disk', selector: { zone: 'east' } });
       expect(find(named, [volume('disk', '5Gi')])).toBe('disk');
     });
 
-    it('a claim that waits takes only a reserved volume (rule 10)', () => {
+    it('gives a waiting claim only a reserved volume (rule 10)', () => {
       const free = volume('free', '3Gi');
       const reserved = volume('reserved', '9Gi', { claim: { name: 'data' } });
       expect(findAll([data, [free], true], [data, [free, reserved], true])).toEqual([

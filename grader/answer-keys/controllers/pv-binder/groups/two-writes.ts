@@ -12,8 +12,8 @@ const wholeBinding = [
 
 /** Binding a claim and a volume to each other, whatever happens in between. */
 export function testTwoWrites(): void {
-  describe('Two writes', () => {
-    it('the volume names the claim, and the claim names the volume (rules 11 and 12)', () => {
+  describe('Binding', () => {
+    it('points the volume and the claim at each other (rules 11 and 12)', () => {
       const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
       expect(w.sync()).toBe('done');
       expect(w.claims()).toEqual({ data: 'Bound on disk' });
@@ -27,7 +27,7 @@ export function testTwoWrites(): void {
       expect(w.writes()).toEqual(wholeBinding);
     });
 
-    it('all else in both objects stays as it is (rule 13)', () => {
+    it('keeps everything else in both objects (rule 13)', () => {
       const labels = { zone: 'east' };
       const modes = ['RWO', 'ROX'] as const;
       const disk = volume('disk', '5Gi', { labels, modes, policy: 'Retain' });
@@ -43,31 +43,31 @@ export function testTwoWrites(): void {
       w.sync();
       const bound = w.server.get('persistentvolumes', '', 'disk');
       const served = w.server.get('persistentvolumeclaims', 'default', 'data');
-      expect(bound.metadata, 'The metadata of the volume').toMatchObject(more);
-      expect(bound.spec, 'The spec of the volume').toMatchObject({ ...disk.spec });
-      expect(served.metadata, 'The metadata of the claim').toMatchObject(more);
-      expect(served.spec, 'The spec of the claim').toMatchObject({ ...picky.spec });
+      expect(bound.metadata, "The volume's metadata").toMatchObject(more);
+      expect(bound.spec, "The volume's spec").toMatchObject({ ...disk.spec });
+      expect(served.metadata, "The claim's metadata").toMatchObject(more);
+      expect(served.spec, "The claim's spec").toMatchObject({ ...picky.spec });
     });
 
-    it('a volume that was reserved by name gets the uid, too (rule 11)', () => {
+    it('adds the uid to a volume that was reserved by name (rule 11)', () => {
       const disk = volume('disk', '5Gi', { claim: { name: 'data' } });
       const w = world({ volumes: [disk], claims: [data] });
       w.sync();
       expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe('uid-data');
     });
 
-    it('two claims never get the same volume (rule 11)', () => {
+    it('never binds two claims to the same volume (rule 11)', () => {
       const claims = [claim('a', '3Gi'), claim('b', '3Gi'), claim('c', '3Gi')];
       const w = world({ volumes: [volume('disk', '5Gi'), volume('large', '9Gi')], claims });
       w.sync();
       expect(w.claims()).toEqual({ a: 'Bound on disk', b: 'Bound on large', c: 'Pending' });
     });
 
-    it('if the first write is refused, the claim stays as it is (rule 13)', () => {
+    it('leaves the claim alone if the first write is rejected (rule 13)', () => {
       const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
       w.fail({ verb: 'update', resource: 'persistentvolumes', error: failed });
-      expect(w.sync()).toBe('etcd is away');
-      expect(w.writes()).toEqual(['update persistentvolumes disk, refused with 500']);
+      expect(w.sync()).toBe('etcd is unavailable');
+      expect(w.writes()).toEqual(['update persistentvolumes disk, rejected with 500']);
       expect(w.claims()).toEqual({ data: 'Pending' });
     });
 
@@ -79,14 +79,14 @@ export function testTwoWrites(): void {
       client.update = (written, object) => {
         if (written === resource) {
           client.update = update;
-          w.meanwhile(`Just before your write, somebody ${sentence}.`, () => change(w));
+          w.meanwhile(`Just before your write, someone ${sentence}.`, () => change(w));
         }
         return update(written, object);
       };
       return w;
     };
 
-    it('if somebody else is faster, the volume is theirs (rules 11 and 13)', () => {
+    it("doesn't take a volume that someone else reserved first (rules 11 and 13)", () => {
       const w = interrupted(
         'persistentvolumes',
         'reserves disk for another claim',
@@ -102,8 +102,8 @@ export function testTwoWrites(): void {
       expect(spec?.claimRef?.name).toBe('other');
     });
 
-    it('if somebody changes the claim, their change stays (rules 12 and 13)', () => {
-      const w = interrupted('persistentvolumeclaims', 'gives the claim a label', ({ server }) => {
+    it("preserves someone else's change to the claim (rules 12 and 13)", () => {
+      const w = interrupted('persistentvolumeclaims', 'adds a label to the claim', ({ server }) => {
         const claim = server.get('persistentvolumeclaims', 'default', 'data');
         const metadata = { ...claim.metadata, labels: { app: 'db' } };
         server.update('persistentvolumeclaims', { ...claim, metadata });
@@ -126,7 +126,7 @@ export function testTwoWrites(): void {
         // The first time, the controller reads the volumes to write their phases.
         if (resource === 'persistentvolumes' && ++readings === 2)
           w.meanwhile(
-            `After your controller has read the volume and the claim, somebody ${sentence}.`,
+            `After your controller has read the volume and the claim, someone ${sentence}.`,
             () => change(w),
           );
         return found;
@@ -134,7 +134,7 @@ export function testTwoWrites(): void {
       return w;
     };
 
-    it('a volume that has changed is not read again (rule 13)', () => {
+    it("doesn't reread a volume that has changed (rule 13)", () => {
       const w = overtaken('reserves disk for another claim', ({ server }) => {
         const disk = server.get('persistentvolumes', '', 'disk');
         const claimRef = { namespace: 'default', name: 'other' };
@@ -144,8 +144,8 @@ export function testTwoWrites(): void {
       expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.name).toBe('other');
     });
 
-    it('a claim that has changed is not read again (rule 13)', () => {
-      const w = overtaken('asks for 9Gi in the claim', ({ server }) => {
+    it("doesn't reread a claim that has changed (rule 13)", () => {
+      const w = overtaken('changes the claim to request 9Gi', ({ server }) => {
         const { spec } = claim('data', '9Gi');
         const { metadata } = server.get('persistentvolumeclaims', 'default', 'data');
         server.update('persistentvolumeclaims', { metadata, spec: spec! });
@@ -155,26 +155,26 @@ export function testTwoWrites(): void {
       expect(w.claims(), 'disk has only 5Gi').toEqual({ data: 'Pending' });
     });
 
-    it('if the second write is refused, the claim is not Bound yet (rules 12 and 13)', () => {
+    it("doesn't mark the claim Bound if the second write is rejected (rules 12 and 13)", () => {
       const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
       const error = conflict(apiResources.persistentvolumeclaims, 'data');
       w.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
       expect(w.sync()).toBe(error.message);
       expect(w.writes()).toEqual([
         'update persistentvolumes disk',
-        'update persistentvolumeclaims default/data, refused with 409',
+        'update persistentvolumeclaims default/data, rejected with 409',
       ]);
       expect(w.sync(), 'The next sync').toBe('done');
       expect(w.claims()).toEqual({ data: 'Bound on disk' });
     });
 
-    it('after a crash, the next controller finishes the binding, and no rival gets the volume (rules 8 and 11)', () => {
+    it('finishes the binding after a crash, and keeps the volume from a rival claim (rules 8 and 11)', () => {
       for (let writes = 1; ; writes++) {
         const volumes = [volume('disk', '5Gi', { phase: 'Available' })];
         // The controller comes to the rival first.
         const w = world({ volumes, claims: [claim('rival', '3Gi', { leaving: true }), data] });
         const hasCrashed = w.crashAfter(writes);
-        w.meanwhile('Somebody creates a new claim rival.', () => {
+        w.meanwhile('Someone creates a new claim called rival.', () => {
           w.server.place('persistentvolumeclaims', claim('rival', '3Gi', { uid: 'uid-new' }));
         });
         w.rest();
@@ -186,7 +186,7 @@ export function testTwoWrites(): void {
       }
     });
 
-    it('a binding that was begun is finished, although a better volume is free (rule 8)', () => {
+    it('finishes an interrupted binding, even if a better volume is free (rule 8)', () => {
       const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: ofData })];
       const w = world({ volumes, claims: [data] });
       w.sync();

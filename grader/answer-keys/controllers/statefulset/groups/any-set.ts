@@ -93,11 +93,11 @@ function tellSituation({ set, pods }: Situation): string {
 
 /** The whole plan, for sets and Pods of all kinds. */
 export function testAnySet(): void {
-  it('whatever the StatefulSet and its Pods: the plan is right (rules 1 to 13)', () => {
+  it('plans correctly for random StatefulSets and Pods (rules 1 to 13)', () => {
     fc.assert(fc.property(situations, checkPlans), { numRuns: 1 });
   });
 
-  it('your code does not change what it gets', () => {
+  it("doesn't modify its arguments", () => {
     const set = web(3, { updateStrategy: { type: 'RollingUpdate' } });
     const pods = ['web-2', 'web-10', 'web-0'].map((name) => pod(name));
     const { args } = copyBack(planPods, set, pods, revisions.new, now);

@@ -9,46 +9,46 @@ export const readyPods = (count: number): Pods =>
 /** Each wanted ordinal gets its Pod. */
 export function testCreating(): void {
   describe('Creating in order', () => {
-    it('creates the Pod of the lowest ordinal that has none (rule 7)', () => {
+    it('creates a Pod for the lowest ordinal that has none (rule 7)', () => {
       expect(askPlan({ replicas: 3 }, {})).toEqual(create(0));
       expect(askPlan({ replicas: 3 }, { 0: 'ready' })).toEqual(create(1));
     });
 
-    it('waits until this Pod is available (rule 7)', () => {
+    it('waits until a Pod is available before creating the next (rule 7)', () => {
       expect(askPlan({ replicas: 3 }, { 0: 'pending' })).toEqual(wait);
       expect(askPlan({ replicas: 3 }, { 0: 'ready', 1: 'starting' })).toEqual(wait);
     });
 
-    it('a gap is filled with the Pod that is missing there (rule 7)', () => {
+    it('fills a gap with the missing ordinal (rule 7)', () => {
       expect(askPlan({ replicas: 3 }, { 0: 'ready', 2: 'ready' })).toEqual(create(1));
-      expect(askPlan({ replicas: 2 }, { 0: 'ready', 7: 'ready' }), 'web-7 is too many').toEqual(
+      expect(askPlan({ replicas: 2 }, { 0: 'ready', 7: 'ready' }), 'web-7 is surplus').toEqual(
         create(1),
       );
     });
 
-    it('a Pod that is being deleted gets no second one beside it (rules 4 and 7)', () => {
+    it("doesn't create a second Pod while the first is being deleted (rules 4 and 7)", () => {
       expect(askPlan({ replicas: 3 }, { 0: 'ready', 1: 'ending' })).toEqual(wait);
     });
 
-    it('a Pod that has failed is deleted, and then created again (rules 5 and 7)', () => {
+    it('deletes a failed Pod, then recreates it (rules 5 and 7)', () => {
       expect(askPlan({ replicas: 3 }, { 0: 'ready', 1: 'failed' })).toEqual(remove(1));
       expect(askPlan({ replicas: 3 }, { 0: 'ready' }), 'web-1 is gone').toEqual(create(1));
     });
 
-    it('a Pod further up waits for one further down (rule 7)', () => {
+    it('makes a higher ordinal wait for a lower one (rule 7)', () => {
       expect(askPlan({ replicas: 3 }, { 0: 'starting', 1: 'failed' })).toEqual(wait);
       expect(askPlan({ replicas: 3 }, { 1: 'failed', 2: 'ready' })).toEqual(create(0));
     });
 
-    it('a Pod further down does not wait for one further up (rule 7)', () => {
+    it("doesn't make a lower ordinal wait for a higher one (rule 7)", () => {
       expect(askPlan({ replicas: 3 }, { 0: 'ready', 2: 'ending' })).toEqual(create(1));
     });
 
-    it('ordinals are numbers, so 10 comes after 9 (rule 7)', () => {
+    it('orders ordinals numerically, so 10 comes after 9 (rule 7)', () => {
       expect(askPlan({ replicas: 12 }, readyPods(10))).toEqual(create(10));
     });
 
-    it('it begins at the first wanted ordinal (rules 2, 7 and 8)', () => {
+    it('starts at the first wanted ordinal (rules 2, 7 and 8)', () => {
       const set = { replicas: 2, ordinals: { start: 9 } };
       expect(askPlan({ ...set, podManagementPolicy: 'OrderedReady' }, {})).toEqual(create(9));
       expect(askPlan(set, { 9: 'ready', 10: 'succeeded' })).toEqual(remove(10));
@@ -57,17 +57,17 @@ export function testCreating(): void {
       );
     });
 
-    it('the next Pod waits for minReadySeconds, too (rules 6 and 7)', () => {
+    it('waits for minReadySeconds before creating the next Pod (rules 6 and 7)', () => {
       const plan = askPlan({ replicas: 2, minReadySeconds: 7200 }, { 0: 'ready' });
       expect(plan, 'web-0 has been ready for 3600 seconds').toEqual(wait);
     });
 
-    it('the revision of a Pod makes no difference here (rule 7)', () => {
+    it("ignores a Pod's revision when creating Pods (rule 7)", () => {
       expect(askPlan({ replicas: 2 }, { 0: 'old ready' })).toEqual(create(1));
       expect(askPlan({ replicas: 2 }, { 0: 'old starting' })).toEqual(wait);
     });
 
-    it('Parallel works on all ordinals at once (rule 8)', () => {
+    it('works on all ordinals at once with Parallel (rule 8)', () => {
       const parallel = { replicas: 6, podManagementPolicy: 'Parallel' };
       expect(sorted(askPlan(parallel, {}))).toEqual(create(0, 1, 2, 3, 4, 5));
       const pods: Pods = { 0: 'starting', 1: 'failed', 2: 'ending', 4: 'ready', 5: 'succeeded' };
@@ -78,7 +78,7 @@ export function testCreating(): void {
       expect(askPlan(parallel, ended), 'There is nothing to create').toEqual(remove(4));
     });
 
-    it('Parallel can create and delete as many in one plan (rule 8)', () => {
+    it('creates and deletes the same number of Pods in one plan with Parallel (rule 8)', () => {
       const set = { replicas: 2, podManagementPolicy: 'Parallel' };
       expect(askPlan(set, { 0: 'failed' })).toEqual({ create: [1], delete: [0] });
     });

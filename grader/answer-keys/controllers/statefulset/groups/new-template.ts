@@ -10,7 +10,7 @@ const partition = (count: number) => ({ updateStrategy: { rollingUpdate: { parti
 
 /** Pods of the old template are replaced. */
 export function testNewTemplate(): void {
-  describe('A new template', () => {
+  describe('Rolling updates', () => {
     it('deletes the old Pod with the highest ordinal (rules 11 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready' } as const;
       expect(askPlan({ replicas: 3 }, pods)).toEqual(remove(2));
@@ -21,12 +21,12 @@ export function testNewTemplate(): void {
       expect(askPlan({ replicas: 2 }, { 0: 'ready', 1: 'ready' })).toEqual(wait);
     });
 
-    it('scaling down comes first (rules 9 and 12)', () => {
+    it('scales down before it updates (rules 9 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'ready' } as const;
-      expect(askPlan({ replicas: 2 }, pods), 'web-2 is too many').toEqual(remove(2));
+      expect(askPlan({ replicas: 2 }, pods), 'web-2 is surplus').toEqual(remove(2));
     });
 
-    it('Parallel replaces them one after the other, too (rule 13)', () => {
+    it('replaces Pods one at a time, even with Parallel (rule 13)', () => {
       const pods = { 0: 'old ready', 1: 'old ready' } as const;
       const set = { replicas: 3, ...parallel };
       expect(askPlan(set, { ...pods, 2: 'old ready' })).toEqual(remove(2));
@@ -35,75 +35,77 @@ export function testNewTemplate(): void {
       expect(askPlan(set, { ...pods, 2: 'ready' })).toEqual(remove(1));
     });
 
-    it('each new Pod that is not available stops the update, also further down (rule 13)', () => {
+    it('pauses for any unavailable new Pod, even below the highest ordinal (rule 13)', () => {
       const set = { replicas: 3, ...parallel };
       for (const state of ['pending', 'unknown', 'ending', 'old ending'] as const)
         expect(askPlan(set, { 0: 'old ready', 1: state, 2: 'ready' })).toEqual(wait);
     });
 
-    it('without replicas one Pod is replaced, and with 0 none (rules 2 and 12)', () => {
+    it("replaces one Pod if replicas isn't set, and none if it's 0 (rules 2 and 12)", () => {
       expect(askPlan({}, { 0: 'old ready' })).toEqual(remove(0));
       expect(askPlan({ replicas: 0 }, {})).toEqual(wait);
     });
 
-    it('ordinals are numbers, so 10 is replaced before 9 (rule 12)', () => {
+    it('orders ordinals numerically, so 10 is replaced before 9 (rule 12)', () => {
       const set = { replicas: 2, ordinals: { start: 9 } };
       expect(askPlan(set, { 9: 'old ready', 10: 'old ready' })).toEqual(remove(10));
     });
 
-    it('Parallel waits until the new Pod has been ready for minReadySeconds (rule 13)', () => {
+    it("waits for the new Pod's minReadySeconds with Parallel (rule 13)", () => {
       const set = { replicas: 2, minReadySeconds: 7200, ...parallel };
       const plan = askPlan(set, { 0: 'old ready', 1: 'ready' });
       expect(plan, 'web-1 has been ready for 3600 seconds').toEqual(wait);
     });
 
-    it('an old Pod does not have to be ready to be replaced (rule 12)', () => {
+    it("replaces an old Pod even if it isn't ready (rule 12)", () => {
       const pods = { 0: 'ready', 1: 'old starting' } as const;
       expect(askPlan({ replicas: 2, ...parallel }, pods)).toEqual(remove(1));
     });
 
-    it('a Pod further down does not hold up those above it (rules 12 and 13)', () => {
+    it("doesn't let a lower ordinal hold up higher ones (rules 12 and 13)", () => {
       const pods = { 0: 'starting', 1: 'ready', 2: 'old ready' } as const;
       expect(askPlan({ replicas: 3, ...parallel }, pods)).toEqual(remove(2));
       const going = { ...pods, 0: 'ready', 1: 'old ending' } as const;
       expect(askPlan({ replicas: 3, ...parallel }, going)).toEqual(remove(2));
       const kept = { replicas: 3, ...parallel, ...partition(1) };
-      expect(askPlan(kept, { ...pods, 0: 'old starting' }), 'web-0 stays old').toEqual(remove(2));
+      expect(askPlan(kept, { ...pods, 0: 'old starting' }), 'web-0 keeps the old template').toEqual(
+        remove(2),
+      );
     });
 
-    it('all revisions but the newest are old (rule 12)', () => {
+    it('treats every revision but the newest as old (rule 12)', () => {
       const pods = { 0: 'old ready', 1: 'older ready' } as const;
-      const about = 'web-1 has the first revision, web-0 the second, and now there is a third one';
+      const about = 'web-1 has the first revision and web-0 the second, and now there is a third';
       expect(askPlan({ replicas: 2 }, pods), about).toEqual(remove(1));
     });
 
-    it('a Pod is old if the name of its revision only begins alike, or if it has none (rule 12)', () => {
+    it('treats a Pod as old if its revision only shares a prefix or is missing (rule 12)', () => {
       for (const age of ['longer', 'shorter', 'none'] as const)
         expect(askPlan({ replicas: 1 }, { 0: `${age} ready` })).toEqual(remove(0));
     });
 
-    it('the status can be late, but updateRevision is not (rule 12)', () => {
+    it('uses updateRevision rather than a stale status (rule 12)', () => {
       expect(askPlan({ replicas: 1 }, { 0: 'old ready' }, 'late')).toEqual(remove(0));
     });
 
-    it('if you go back to the template before, Pods of the other one are old (rule 12)', () => {
+    it('treats the newer Pods as old after a rollback (rule 12)', () => {
       const plan = askPlan({ replicas: 2 }, { 0: 'ready', 1: 'old ready' }, 'back');
       expect(plan, 'web.status.currentRevision is the same as updateRevision').toEqual(remove(1));
     });
 
-    it('a new Pod is made from updateRevision, even if the status is late (rule 14)', () => {
+    it('creates a Pod from updateRevision, even if the status is stale (rule 14)', () => {
       const set = web(1);
       set.status!.updateRevision = revisions.old;
-      const about = 'web.status.updateRevision is still the one before';
+      const about = 'web.status.updateRevision is still the previous revision';
       expect(revisionFor(set, 0, revisions.new), about).toBe(revisions.new);
     });
 
-    it('Parallel does not wait for Pods that are too many (rules 10 and 12)', () => {
+    it("doesn't wait for surplus Pods with Parallel (rules 10 and 12)", () => {
       const pods = { 0: 'old ready', 1: 'ending' } as const;
       expect(askPlan({ replicas: 1, ...parallel }, pods)).toEqual(remove(0));
     });
 
-    it('the first ordinals keep the old template, as many as partition says (rule 11)', () => {
+    it('keeps the old template on as many low ordinals as partition says (rule 11)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready', 3: 'ready' } as const;
       const set = { replicas: 4, ...partition(2) };
       expect(askPlan(set, pods)).toEqual(remove(2));
@@ -112,25 +114,25 @@ export function testNewTemplate(): void {
         expect(askPlan({ replicas: 4, ...partition(count) }, pods)).toEqual(wait);
     });
 
-    it('partition counts from the first wanted ordinal (rule 11)', () => {
+    it('counts the partition from the first wanted ordinal (rule 11)', () => {
       const set = { replicas: 2, ordinals: { start: 5 }, ...partition(1) };
       expect(askPlan(set, { 5: 'old ready', 6: 'old ready' })).toEqual(remove(6));
       expect(askPlan(set, { 5: 'old ready', 6: 'ready' })).toEqual(wait);
     });
 
-    it('without partition, no ordinal keeps the old template (rule 11)', () => {
+    it("updates every ordinal if partition isn't set (rule 11)", () => {
       const set = { replicas: 1, updateStrategy: { type: 'RollingUpdate' } };
       expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
     });
 
-    it('an empty rollingUpdate is like the partition 0 (rule 11)', () => {
+    it('treats an empty rollingUpdate as a partition of 0 (rule 11)', () => {
       for (const set of [partition(0), { updateStrategy: { rollingUpdate: {} } }]) {
         expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
         expect(askPlan({ ...set, ordinals: { start: 9 } }, { 9: 'old ready' })).toEqual(remove(9));
       }
     });
 
-    it('OnDelete leaves the old Pods to you (rule 11)', () => {
+    it('leaves old Pods alone with OnDelete (rule 11)', () => {
       const set = { replicas: 1, updateStrategy: { type: 'OnDelete' } };
       expect(askPlan(set, { 0: 'old ready' })).toEqual(wait);
       const updateStrategy = { type: 'OnDelete', rollingUpdate: { partition: 1 } };
@@ -139,7 +141,7 @@ export function testNewTemplate(): void {
       ).toEqual(wait);
     });
 
-    it('a new Pod is made from the newest revision, or from the one that its ordinal keeps (rule 14)', () => {
+    it('creates a Pod from the newest revision, unless its ordinal keeps the old one (rule 14)', () => {
       const [old, newest] = [revisions.old, revisions.new];
       expect(askRevisions({}, 0, 3)).toEqual([newest, newest]);
       expect(askRevisions({ updateStrategy: { type: 'OnDelete' } }, 0)).toEqual([newest]);
@@ -150,7 +152,7 @@ export function testNewTemplate(): void {
       expect(askRevisions(moved, 5, 6, 7), 'the first ordinal is 5').toEqual([old, old, newest]);
     });
 
-    it('at first, the newest revision is the only one (rule 14)', () => {
+    it('uses the newest revision while there is no currentRevision (rule 14)', () => {
       const { status: _, ...set } = web(4, partition(2));
       expect(revisionFor(set, 0, revisions.new), 'web has no status yet').toBe(revisions.new);
       const begun = { ...set, status: { replicas: 0 } };

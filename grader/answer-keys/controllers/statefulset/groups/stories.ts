@@ -10,33 +10,33 @@ export function testStories(): void {
     return world;
   };
 
-  it('a StatefulSet is born, loses a Pod, shrinks, and finds its disks again', () => {
+  it('creates a StatefulSet, replaces a Pod, scales down and reuses the disks', () => {
     const world = start({ replicas: 3 });
     expect(world.settle()).toEqual(['create web-0', 'create web-1', 'create web-2']);
     world.delete('web-1');
     expect(world.settle(), 'You delete web-1').toEqual(['create web-1']);
     world.change({ replicas: 1 });
-    expect(world.settle(), 'You want 1 Pod').toEqual(['delete web-2', 'delete web-1']);
+    expect(world.settle(), 'You scale to 1 Pod').toEqual(['delete web-2', 'delete web-1']);
     expect(world.claims).toEqual(['disk-web-0', 'disk-web-1', 'disk-web-2']);
     world.change({ replicas: 2 });
-    expect(world.settle(), 'You want 2 Pods').toEqual(['create web-1']);
+    expect(world.settle(), 'You scale to 2 Pods').toEqual(['create web-1']);
     expect(world.claims).toHaveLength(3);
   });
 
-  it('a Pod on a silent node is being deleted for ever, and gets no second one beside it', () => {
+  it('never duplicates a Pod that is stuck terminating on an unreachable node', () => {
     const world = start({ replicas: 2 });
     world.settle();
     world.delete('web-0');
-    expect(world.work(), 'The kubelet of web-0 is silent').toEqual([]);
+    expect(world.work(), 'The kubelet running web-0 has stopped reporting').toEqual([]);
     world.cluster.clock.advance(3_600_000);
     expect(world.work(), 'An hour later').toEqual([]);
     world.delete('web-0', 'by force');
-    expect(world.settle(), 'You are sure that it is gone, and delete it by force').toEqual([
+    expect(world.settle(), 'You make sure that web-0 has stopped, and force-delete it').toEqual([
       'create web-0',
     ]);
   });
 
-  it('a new image is tried on one Pod first, then all get it', () => {
+  it('tries a new image on one Pod, then rolls it out to all', () => {
     const world = start({ replicas: 3 });
     world.settle();
     world.change({ image: 'new', updateStrategy: { rollingUpdate: { partition: 2 } } });
