@@ -13,11 +13,11 @@ import {
   type Status,
 } from 'course/kit';
 
-/** Why a node is refused. `kubectl describe pod` shows this text, counted over the nodes. */
+/** Why a node is rejected. `kubectl describe pod` shows this reason, tallied across nodes. */
 const mismatch = "node(s) didn't match Pod's node affinity/selector";
 
 /**
- * Does the node match the selector? Throws an InvalidSelectorError if no term matches and a term is malformed.
+ * Does the node match the selector? Throws an InvalidSelectorError if no term matches and at least one is malformed.
  *
  * Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
  */
@@ -29,7 +29,7 @@ export function matchNodeSelector(selector: NodeSelector, node: Node): boolean {
 }
 
 /**
- * Can the Pod run on this node, by its nodeSelector and its required node affinity?
+ * Do the Pod's nodeSelector and required node affinity allow it to run on this node?
  *
  * Upstream: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
  */
@@ -39,7 +39,7 @@ export function filterNodeAffinity(pod: Pod, node: Node): Status {
 }
 
 /**
- * How much does the Pod prefer each of these nodes? Whole numbers from 0 to maxNodeScore, in the order of the nodes.
+ * How much does the Pod prefer each node? Returns integers from 0 to maxNodeScore, in the order of `nodes`.
  * Throws an InvalidSelectorError if a preference is malformed.
  *
  * Upstream: the same plugin's PreScore and Score, and DefaultNormalizeScore.

@@ -13,8 +13,8 @@ import {
 } from '#scene';
 
 const you = 'your filter';
-const fitting = 'Look at step 1, "What does not fit"';
-const soFar = 'All Pods before it were placed well.';
+const fitting = 'See step 1, "Insufficient resources"';
+const soFar = 'All earlier Pods were placed correctly.';
 
 /** A Pod of the scene. All amounts are thousandths of a CPU. */
 interface Guest {
@@ -32,7 +32,7 @@ export const scene: Scene = {
   async play(stage) {
     const nodes = await Nodes.measure(stage);
     if (nodes.mostRoom < 1000)
-      return { wanted: 'a node with 1 free CPU', came: 'there is none. Delete some of your Pods' };
+      return { wanted: 'a node with 1 free CPU', came: 'there are none. Delete some of your Pods' };
     // With the lowest priority, the scene's Pods never evict those of the learner.
     const metadata = { name: stage.namespace, labels: stage.labels };
     await stage.cluster.create('priorityclasses', { metadata, value: -(2 ** 31) });
@@ -40,7 +40,7 @@ export const scene: Scene = {
       const mismatch = await act(stage, nodes);
       if (mismatch) return mismatch;
     }
-    return 'The scheduler asks your file about each new Pod in your cluster.';
+    return 'The scheduler now calls your code for every new Pod in your cluster.';
   },
 };
 
@@ -48,7 +48,7 @@ async function spread(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined>
   const [cpu, count] = [round(nodes.mostRoom / 4), Math.min(3, nodes.rooms.length)];
   const overrides = JSON.stringify({ spec: { containers: [container('web', cpu)] } });
   await stage.step(
-    `The scene creates ${countNoun(count, 'Pod')}. Each requests ${cpus(cpu)}.`,
+    `The scene creates ${countNoun(count, 'Pod')}, each requesting ${cpus(cpu)}.`,
     `kubectl run web-1 --image=web --overrides='${overrides}'`,
   );
   for (let number = 1; number <= count; number++) {
@@ -61,7 +61,7 @@ async function spread(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined>
     if (nodes.isPlain && home && home.pods.length > 1)
       return {
         wanted: `${name} on an empty node`,
-        came: `it went to ${home.name}, which had less room. Look at step 4, "Score"`,
+        came: `it went to ${home.name}, which had less room. See step 4, "Score"`,
       };
   }
   return undefined;
@@ -75,14 +75,14 @@ async function showScores(stage: Stage, nodes: Nodes, name: string): Promise<voi
       return {
         asked: `how good each node is for ${name}`,
         answered: infos.map(({ node }, at) => `${node.metadata?.name}: ${result?.[at]}`).join(', '),
-        meaning: 'The scheduler takes a node with the highest score.',
+        meaning: 'The scheduler picks a node with the highest score.',
       };
     },
   );
 }
 
 async function fill(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
-  await stage.step('Now come Pods that request exactly what is left.', 'kubectl describe nodes');
+  await stage.step('The next Pods request exactly the CPU that is left.', 'kubectl describe nodes');
   for (const [at, { free }] of nodes.rooms.filter(({ free }) => free > 0).entries()) {
     const guest = { name: `big-${at + 1}`, cpu: free };
     await nodes.create(guest);
@@ -103,7 +103,7 @@ async function wait(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
   const mismatch = await nodes.judge(late);
   if (mismatch || leaving.length === 0) return mismatch;
   await stage.step(
-    `The scene deletes ${leaving.join(' and ')}. That makes room.`,
+    `The scene deletes ${leaving.join(' and ')} to make room.`,
     `kubectl delete pod ${leaving.join(' ')}`,
   );
   for (const name of leaving) await stage.cluster.delete('pods', name);
@@ -116,7 +116,7 @@ async function wait(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
 
 /** The first container of each of these Pods fits, and the whole Pod does not. */
 async function hideRequests(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
-  stage.seen('So far, each Pod is in the right place. The next Pods are harder to count.');
+  stage.seen('Every Pod so far is in the right place. The next ones are trickier to add up.');
   const [first, more] = [round(nodes.mostRoom / 2), round(nodes.mostRoom)];
   const [web, helper] = [container('web', first), container('helper', more)];
   await stage.cluster.create('runtimeclasses', {
@@ -124,20 +124,20 @@ async function hideRequests(stage: Stage, nodes: Nodes): Promise<Mismatch | unde
     handler: 'vm',
     overhead: { podFixed: { cpu: `${more}m` } },
   });
-  const third = 'Next comes step 3, "Init containers and overhead"';
+  const third = 'Next up is step 3, "Init containers and overhead"';
   const guests: [name: string, has: string, next: string, Partial<PodSpec>][] = [
     [
       'pair',
       'a second one',
-      'Next comes step 2, "What a Pod requests"',
+      'Next up is step 2, "What a Pod requests"',
       { containers: [web, helper] },
     ],
     ['mesh', 'a sidecar', third, { initContainers: [{ ...helper, restartPolicy: 'Always' }] }],
-    ['vm', 'an overhead', third, { runtimeClassName: stage.namespace }],
+    ['vm', 'overhead', third, { runtimeClassName: stage.namespace }],
   ];
   for (const [name, has, next, spec] of guests) {
     await stage.step(
-      `The Pod "${name}" has a container with ${cpus(first)}, and ${has} with ${cpus(more)}.`,
+      `The Pod "${name}" has a container that needs ${cpus(first)}, plus ${has} that needs ${cpus(more)}.`,
       'kubectl get pods -o wide',
     );
     const advice = `${soFar} ${next}`;
@@ -246,7 +246,7 @@ class Nodes {
     if (place || !this.isPlain || this.mostRoom < cpu) return undefined;
     return {
       wanted: `the Pod ${name} on a node`,
-      came: `it waits. It requests ${cpus(cpu)}, and ${this.rooms[0]!.name} has ${cpus(this.mostRoom)} free. ${fitting}`,
+      came: `it's still waiting. It requests ${cpus(cpu)}, and ${this.rooms[0]!.name} has ${cpus(this.mostRoom)} free. ${fitting}`,
     };
   }
 
@@ -257,9 +257,11 @@ class Nodes {
       const fits = result.code === 'Success';
       if (!isOurs || (place && !fits)) return undefined;
       return {
-        asked: `if ${name} (${cpus(cpu)}) fits on ${asked}`,
+        asked: `whether ${name} (${cpus(cpu)}) fits on ${asked}`,
         answered: fits ? 'yes' : `no: ${result.reasons?.map(String).join(', ')}`,
-        meaning: place ? `${name} goes to ${place}.` : `No node takes ${name}. It stays Pending.`,
+        meaning: place
+          ? `${name} goes to ${place}.`
+          : `No node can take ${name}, so it stays Pending.`,
         travels: { from: you, to: place ?? name, label: place ? `${name} fits` : 'no room' },
       };
     });

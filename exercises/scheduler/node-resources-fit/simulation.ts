@@ -3,8 +3,8 @@ import { type ResourcesPart, RoomWorld } from './simulation/room-world.ts';
 
 /** Three nodes that fill up, and a scheduler that looks only at requests. */
 export const simulation: Simulation<ResourcesPart> = {
-  title: 'A node with room',
+  title: 'Finding a node with room',
   about:
-    'In each step, the scheduler looks for a node for the next Pod. It refuses the nodes without room, and gives points to the others. Go on until a Pod must wait, and then help it.',
+    'At each step, the scheduler finds a node for the next Pod. It rejects nodes with no room and scores the rest. Keep going until a Pod has to wait, then help it out.',
   begin: (part, seed) => new RoomWorld(part, seed),
 };

@@ -14,55 +14,55 @@ import {
 } from 'course/kit';
 
 /**
- * Lists the resources of which the node has too little left for `pod`. The list is empty if the Pod fits.
+ * Lists the resources that the node doesn't have enough of for `pod`. Returns an empty array if the Pod fits.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   const rows = rowsOf(pod, nodeInfo);
-  // TODO step 1, What does not fit (rules 1 to 3): give the rows that do not fit.
+  // TODO step 1, Insufficient resources (rules 1 to 3): return the rows that don't fit.
   throw new NotImplemented('step 1: insufficientResources');
 }
 
-/** A resource of which a node has too little left. */
+/** A resource that a node doesn't have enough of. */
 export interface InsufficientResource {
   readonly resource: string;
-  /** What `kubectl describe pod` shows, counted over the nodes: `Insufficient cpu`, `Too many pods`. */
+  /** The reason that `kubectl describe pod` tallies across nodes: `Insufficient cpu`, `Too many pods`. */
   readonly reason: string;
   /** What the new Pod requests. */
   readonly requested: number;
-  /** What the Pods on the node request together. */
+  /** The total requested by the Pods already on the node. */
   readonly used: number;
-  /** What the node has for Pods: its allocatable amount. */
+  /** What the node offers to Pods: its allocatable amount. */
   readonly capacity: number;
 }
 
-/** Quantities by the name of a resource, as the API writes them: `{ cpu: '500m', memory: '1Gi' }`. */
+/** Quantities by resource name, in API format: `{ cpu: '500m', memory: '1Gi' }`. */
 export type ResourceList = Readonly<Record<string, Quantity>>;
 
-/** Whole numbers by the name of a resource: thousandths for `cpu`, units (bytes, pieces) for all others. */
+/** Integers by resource name: millicores for `cpu`, and whole units (bytes, devices) for everything else. */
 export type Amounts = Readonly<Record<string, number>>;
 
 /**
- * Says what `pod` requests of each resource: its containers, its init containers and its overhead. If a container does not
- * name a resource of `ifMissing`, it counts as if it requested that much.
+ * Returns what `pod` requests of each resource, counting its containers, init containers and overhead. A container that
+ * omits a resource listed in `ifMissing` is treated as requesting that amount.
  *
  * Upstream: component-helpers v0.32, resource/helpers.go, PodRequests.
  * https://github.com/kubernetes/component-helpers/blob/v0.32.0/resource/helpers.go
  */
 export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
-  // TODO step 2, What a Pod requests (rules 6 to 8): these lines count only the first container.
+  // TODO step 2, What a Pod requests (rules 6 to 8): this code counts only the first container.
   // TODO step 3, Init containers and overhead (rules 9 to 11).
   const first = pod.spec?.containers[0];
   return first ? toAmounts(requestsOf(first, ifMissing)) : {};
 }
 
 /**
- * Gives each node a score, a whole number from 0 to maxNodeScore, in the order of `nodeInfos`. The more is left on a node,
- * the better. `weights` are whole numbers from 1, by the name of the resource.
+ * Returns an integer score from 0 to maxNodeScore for each node, in the order of `nodeInfos`. The more a node has left,
+ * the higher it scores. `weights` maps resource names to integers of at least 1.
  *
- * Upstream: the same folder, least_allocated.go and resource_allocation.go.
+ * Upstream: least_allocated.go and resource_allocation.go, in the same directory.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/resource_allocation.go
  */
@@ -75,10 +75,10 @@ export function scoreLeastAllocated(
   throw new NotImplemented('step 4: scoreLeastAllocated');
 }
 
-// Given, finished: the filter, and functions that work with lists of resources.
+// Provided: the filter, and helpers for working with resource lists.
 
 /**
- * Can `pod` run on the node, if you look at its resources? The answer has every reason against it. It is not "unresolvable",
+ * Does the node have the resources to run `pod`? The status lists every reason why not. It isn't "unresolvable",
  * because the scheduler can make room by evicting other Pods.
  */
 export function filterResources(pod: Pod, nodeInfo: NodeInfo): Status {
@@ -86,7 +86,7 @@ export function filterResources(pod: Pod, nodeInfo: NodeInfo): Status {
   return { code: reasons.length === 0 ? 'Success' : 'Unschedulable', reasons };
 }
 
-/** One row for each resource, whether it fits or not. The places for Pods are not among them. */
+/** One row per resource, whether or not it fits. There's no row for Pod slots. */
 function rowsOf(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   const request = podRequest(pod);
   const used = requestsOn(nodeInfo);
@@ -100,7 +100,7 @@ function rowsOf(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   }));
 }
 
-/** What the Pods on a node request together. What they really use does not matter. */
+/** The total requested by the Pods on a node. Their actual usage doesn't matter. */
 function requestsOn({ pods }: NodeInfo, ifMissing?: ResourceList): Amounts {
   const sum: Record<string, number> = {};
   for (const pod of pods)
@@ -109,20 +109,20 @@ function requestsOn({ pods }: NodeInfo, ifMissing?: ResourceList): Amounts {
   return sum;
 }
 
-/** What a node has for Pods. The rest of its capacity belongs to the system. */
+/** What a node offers to Pods. The rest of its capacity is reserved for the system. */
 function capacityOf({ node }: NodeInfo): Amounts {
   return toAmounts(node.status?.allocatable ?? {});
 }
 
-/** Quantities by the name of a resource, as texts or as exact sums. */
+/** Quantities by resource name, as strings or as exact sums. */
 type Quantities = Readonly<Record<string, QuantityLike>>;
 
-/** What a container requests. `ifMissing` fills in the resources that it does not name. A request of 0 is not missing. */
+/** A container's requests, with `ifMissing` filling in any resources it omits. A request of 0 doesn't count as missing. */
 function requestsOf({ resources }: Container, ifMissing: ResourceList): Quantities {
   return { ...ifMissing, ...resources?.requests };
 }
 
-/** Adds two lists, each resource by itself. The sums are exact. */
+/** Adds two resource lists, resource by resource. The sums are exact. */
 function add(a: Quantities, b: Quantities): Quantities {
   const sums = Object.entries(b).map(([name, quantity]) => [
     name,
@@ -131,7 +131,7 @@ function add(a: Quantities, b: Quantities): Quantities {
   return { ...a, ...Object.fromEntries(sums) };
 }
 
-/** Takes the larger quantity of each resource. */
+/** Returns the larger quantity of each resource. */
 function larger(a: Quantities, b: Quantities): Quantities {
   const isLarger = (name: string, quantity: QuantityLike) =>
     compareQuantities(quantity, a[name] ?? '0') >= 0;
@@ -139,7 +139,7 @@ function larger(a: Quantities, b: Quantities): Quantities {
   return { ...a, ...Object.fromEntries(changes) };
 }
 
-/** Turns quantities into whole numbers. Each one is rounded up. */
+/** Converts quantities to integers, rounding each one up. */
 function toAmounts(quantities: Quantities): Amounts {
   const amounts = Object.entries(quantities).map(([name, quantity]) => [
     name,
@@ -148,20 +148,20 @@ function toAmounts(quantities: Quantities): Amounts {
   return Object.fromEntries(amounts);
 }
 
-/** The resources that every node has. Others, such as GPUs, matter only to a Pod that requests them. */
+/** The resources that every node has. Others, such as GPUs, matter only to Pods that request them. */
 const ordinary = ['cpu', 'memory', 'ephemeral-storage'];
 
-/** The names of the resources in a request. The ordinary ones come first, even if the Pod does not request them. */
+/** The resource names in a request. The ordinary ones come first, even if the Pod doesn't request them. */
 function namesOf(request: Amounts): string[] {
   return [...new Set([...ordinary, ...Object.keys(request)])];
 }
 
-/** What a container counts with in the score if it does not name the resource. */
+/** For scoring, the requests assumed for a container that omits these resources. */
 const scoringDefaults: ResourceList = { cpu: '100m', memory: '200Mi' };
 
 /**
- * The entries of `weights` that count for a Pod on a node. A resource does not count if the node has none of it. Resources
- * that are not ordinary count only if the Pod requests them.
+ * The entries of `weights` that apply to a Pod on a node. A resource is skipped if the node has none of it. Resources
+ * that aren't in `ordinary` count only if the Pod requests them.
  */
 function weightsThatCount(
   weights: Readonly<Record<string, number>>,

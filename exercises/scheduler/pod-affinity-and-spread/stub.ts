@@ -10,23 +10,23 @@ import {
   type TopologySpreadConstraint,
 } from 'course/kit';
 
-/** What the plugins see of the cluster, as it was when the scheduler took up this Pod. */
+/** The plugins' view of the cluster, as of when the scheduler started on this Pod. */
 export interface Snapshot {
-  /** All nodes, each with the Pods that are on it. */
+  /** Every node, along with its Pods. */
   readonly nodeInfos: readonly NodeInfo[];
-  /** The labels of each namespace, by its name. One that is not listed has no labels. */
+  /** Labels by namespace name. A namespace that isn't listed has no labels. */
   readonly namespaceLabels: Readonly<Record<string, StringMap>>;
 }
 
 /**
- * Can `pod` run on `node`, if you look at the Pods that want to be together or apart? `node` is one of the snapshot's
- * nodes, perhaps as a copy. `pod` is not on any node yet. Nothing that is handed in is changed.
+ * Do Pod affinity and anti-affinity allow `pod` to run on `node`? `node` is one of the snapshot's nodes, though it may
+ * be a copy. `pod` isn't on any node yet. Doesn't modify its arguments.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/interpodaffinity, filtering.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
  */
 export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Status {
-  // TODO step 1, Affinity (rules 1 to 3). The next steps ask more questions about the node, so return `fits` at the end.
+  // TODO step 1, Affinity (rules 1 to 3). Later steps add more checks, so return `fits` at the end.
   // TODO step 2, The first Pod (rules 4 and 5).
   // TODO step 3, Anti-affinity (rules 6 and 7).
   // TODO step 4, Anti-affinity of others (rules 8 and 9).
@@ -34,18 +34,18 @@ export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Sta
 }
 
 /**
- * Can `pod` run on `node`, if its Pods must be spread evenly? The arguments are those of `filterPodAffinity`.
+ * Do the spread constraints of `pod` allow it to run on `node`? Takes the same arguments as `filterPodAffinity`.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/podtopologyspread, filtering.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/podtopologyspread/filtering.go
  */
 export function filterTopologySpread(pod: Pod, node: Node, snapshot: Snapshot): Status {
   // TODO step 5, Spreading (rules 10 to 13).
-  // TODO step 6, What counts (rules 14 and 15): some nodes and some Pods do not count.
+  // TODO step 6, What to count (rules 14 and 15): leave out some nodes and some Pods.
   throw new NotImplemented('step 5: filterTopologySpread');
 }
 
-// Given, finished: the answers of both filters, and functions that answer small questions about Pods and nodes.
+// Provided: the statuses that both filters return, and small helpers for Pods and nodes.
 
 const fits: Status = { code: 'Success', reasons: [] };
 
@@ -71,31 +71,31 @@ function refuse(code: Status['code'], reason: string): Status {
   return { code, reasons: [reason] };
 }
 
-/** A Pod, and the node that it is on. */
+/** A Pod and the node it's on. */
 interface Placed {
   readonly pod: Pod;
   readonly node: Node;
 }
 
-/** All Pods of the cluster that are on a node, each with its node. */
+/** Every Pod in the cluster that has a node, along with that node. */
 function placedPods({ nodeInfos }: Snapshot): Placed[] {
   return nodeInfos.flatMap(({ node, pods }) => pods.map((pod) => ({ pod, node })));
 }
 
-/** The domain of a node by a topology key, such as `zone=eu-1`. Undefined for a node without this label. */
+/** A node's domain for a topology key, such as `zone=eu-1`. Undefined if the node doesn't have that label. */
 function domainOf(node: Node, topologyKey: string): string | undefined {
   const labels = node.metadata?.labels ?? {};
   return Object.hasOwn(labels, topologyKey) ? `${topologyKey}=${labels[topologyKey]}` : undefined;
 }
 
-/** The terms that a Pod insists on. Its preferred terms count only in the score. */
+/** A Pod's required terms. Its preferred terms only affect scoring. */
 function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAffinityTerm[] {
   return pod.spec?.affinity?.[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
 /**
- * Does a term of `owner` mean the Pod `other`? The labels of `other` must match, and the term must mean its namespace:
- * that of `owner`, or those that the term lists or selects. The topology key does not matter here.
+ * Does a term of `owner` match the Pod `other`? The labels of `other` must match, and it must be in one of the term's
+ * namespaces: that of `owner`, or those that the term lists or selects. The topology key doesn't matter here.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/types.go
@@ -116,18 +116,18 @@ export function matchesTerm(
   return isMeant && matchesLabelSelector(labelSelector, other.metadata?.labels);
 }
 
-/** The namespace of a Pod. It is empty if the Pod names none. */
+/** A Pod's namespace, or an empty string if it has none. */
 function namespaceOf(pod: Pod): string {
   return pod.metadata?.namespace ?? '';
 }
 
-/** The constraints that a Pod insists on, `DoNotSchedule`. The others, `ScheduleAnyway`, count only in the score. */
+/** A Pod's required (`DoNotSchedule`) constraints. `ScheduleAnyway` constraints only affect scoring. */
 function requiredConstraints(pod: Pod): TopologySpreadConstraint[] {
   const all = pod.spec?.topologySpreadConstraints ?? [];
   return all.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
 }
 
-/** How many Pods each domain has, of those for which `isCounted` gives true. Nodes without the label are in no domain. */
+/** Counts the Pods in each domain for which `isCounted` returns true. Nodes without the label aren't in any domain. */
 function countByDomain(
   nodeInfos: readonly NodeInfo[],
   topologyKey: string,

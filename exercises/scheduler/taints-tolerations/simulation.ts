@@ -12,7 +12,7 @@ interface OtherParts {
 export const simulation: Simulation<TaintsPart, OtherParts> = {
   title: 'Filter and score',
   about:
-    'In each step, the scheduler looks for a node for the next Pod. Which nodes are refused, and why? Which node gets the most points? Taint, cordon and label nodes, or change requests and weights. In the picture, ! is a taint that keeps Pods away (NoSchedule), and ~ is a taint that only costs points (PreferNoSchedule).',
+    'At each step, the scheduler finds a node for the next Pod. Which nodes are rejected, and why? Which one scores highest? Try tainting, cordoning and labeling nodes, or changing requests and weights. In the picture, ! marks a taint that keeps Pods off (NoSchedule), and ~ marks one that only costs points (PreferNoSchedule).',
   uses: ['scheduler/node-affinity', 'scheduler/node-resources-fit'],
   begin: (taints, seed, others) =>
     new ClusterWorld(

@@ -8,14 +8,14 @@ import {
   type Toleration,
 } from 'course/kit';
 
-/** Given: a Pod that tolerates this taint can come to a cordoned node, even if the node does not have the taint. */
+/** Provided: a Pod that tolerates this taint may run on a cordoned node, even if the node doesn't have the taint. */
 const unschedulableTaint: Taint = {
   key: 'node.kubernetes.io/unschedulable',
   effect: 'NoSchedule',
 };
 
 /**
- * Does `toleration` fit `taint`? The effect and the key must fit, and for some operators also the value.
+ * Does `toleration` match `taint`? The effect and key must match, and for some operators, so must the value.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/api/core/v1/toleration.go, ToleratesTaint.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/api/core/v1/toleration.go
@@ -26,7 +26,7 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
 }
 
 /**
- * Can `pod` run on `node`, if you look at the taints of the node? The answer is Success without reasons, or
+ * Do the node's taints allow `pod` to run on it? Returns Success with no reasons, or
  * UnschedulableAndUnresolvable with one reason: `node(s) had untolerated taint {KEY: VALUE}`.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/tainttoleration, Filter.
@@ -37,7 +37,7 @@ export function filterTaints(pod: Pod, node: Node): Status {
 }
 
 /**
- * Can `pod` run on `node`, if you look at `spec.unschedulable`? The answer is Success without reasons, or
+ * Does `spec.unschedulable` allow `pod` to run on `node`? Returns Success with no reasons, or
  * UnschedulableAndUnresolvable with the reason `node(s) were unschedulable`.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/nodeunschedulable, Filter.
@@ -48,9 +48,9 @@ export function filterUnschedulable(pod: Pod, node: Node): Status {
 }
 
 /**
- * Gives each node a score, a whole number from 0 to maxNodeScore, in the order of `nodes`. Fewer taints are better.
+ * Returns an integer score from 0 to maxNodeScore for each node, in the order of `nodes`. Fewer taints score higher.
  *
- * Upstream: the plugin tainttoleration's Score, and DefaultNormalizeScore with reverse.
+ * Upstream: the tainttoleration plugin's Score, and DefaultNormalizeScore with reverse.
  */
 export function scoreTaints(pod: Pod, nodes: readonly Node[]): number[] {
   // TODO step 4, Score (rules 10 to 12).

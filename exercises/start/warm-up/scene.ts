@@ -14,7 +14,7 @@ export const scene: Scene = {
     stage.draw((plain) => ({ ...mapPods(plain, (pod) => ({ ...pod, mine: true })), parts }));
     await addBrokenNode(stage);
     await stage.step(
-      'The scene creates six Pods. The usual scheduler leaves them alone, so your function must choose their nodes.',
+      'The scene creates six Pods that the default scheduler ignores, so your function has to pick their nodes.',
       `kubectl run web-1 --image=web --overrides='{"spec":{"schedulerName":"you"}}'`,
     );
     const spec = { ...webSpec(), schedulerName: 'you' };
@@ -25,7 +25,7 @@ export const scene: Scene = {
     const came = mistakes.find(Boolean);
     if (came) return { wanted: 'each Pod on the ready node with the fewest Pods', came };
     const pods = stage.isSimulated ? 'Pods' : 'real Pods';
-    return `Your function has placed six ${pods}. Outside of this scene, the scheduler does this job.`;
+    return `Your function placed six ${pods}. Outside this scene, that's the scheduler's job.`;
   },
 };
 
@@ -36,7 +36,7 @@ async function addBrokenNode(stage: Stage): Promise<void> {
     spec: { taints: [{ key: 'course/scene', effect: 'NoSchedule' }] },
   });
   await stage.step(
-    'The scene adds the node "broken". It has no Pods, but it is not ready.',
+    'The scene adds a node named "broken", which is empty but not ready.',
     'kubectl get nodes',
   );
 }
@@ -53,7 +53,7 @@ async function place(stage: Stage, name: string): Promise<string | undefined> {
     travels: { from: you, to: find(result)?.name ?? name, label: name },
   }));
   const node = find(result);
-  if (!node) return `${name} waits, because ${JSON.stringify(result)} is not the name of a node`;
+  if (!node) return `${name} is still waiting, because ${JSON.stringify(result)} isn't a node name`;
   await stage.cluster.request({
     method: 'POST',
     url: `/api/v1/namespaces/${stage.namespace}/pods/${name}/binding`,
@@ -61,7 +61,7 @@ async function place(stage: Stage, name: string): Promise<string | undefined> {
   });
   if (!node.ready) return `${name} went to a node that is not ready`;
   const better = loads.find(({ ready, pods }) => ready && pods < node.pods);
-  return better && `${name} went to ${node.name} while ${better.name} had fewer`;
+  return better && `${name} went to ${node.name} while ${better.name} had fewer Pods`;
 }
 
 async function readLoads({ cluster }: Stage): Promise<NodeLoad[]> {

@@ -9,7 +9,7 @@ interface WarmUpPart {
 
 /** Six Pods that the function has placed already, and what it does when Pods and nodes come and go. */
 export const simulation: Simulation<WarmUpPart> = {
-  title: 'A node for each Pod',
-  about: 'Six Pods needed a node, and chooseNode chose one for each. Each step asks it again.',
+  title: 'Schedule your first Pod',
+  about: 'chooseNode has already placed six Pods. Step through to see how it handles changes.',
   begin: ({ chooseNode }, seed) => new SchedulerWorld(chooseNode, seed),
 };

@@ -63,7 +63,7 @@ export class RoomWorld implements SimulationRun {
     const next = this.#waiting.find(({ isRefused }) => !isRefused);
     // A Pod that no node can ever take would block the others for good.
     const ending = this.#pods.find(({ node }) => node) ?? this.#pods[0]!;
-    const said = next ? this.#schedule(next) : this.#remove(ending, 'ends');
+    const said = next ? this.#schedule(next) : this.#remove(ending, 'finishes');
     this.#said = [...said, ...this.#addPod()];
   }
 
@@ -74,10 +74,10 @@ export class RoomWorld implements SimulationRun {
       ...Object.keys(nodeCpus).map((node) => {
         const last = this.#podsOn(node).at(-1);
         const label = `delete ${last ? `Pod ${last.name}` : 'a Pod'} on ${node}`;
-        return offer(`delete-${node}`, label, !last && `No Pod is on ${node}.`);
+        return offer(`delete-${node}`, label, !last && `There are no Pods on ${node}.`);
       }),
-      offer('halve', `halve the request of Pod ${name}`, cpus < 2 && requests),
-      offer('double', `double the request of Pod ${name}`, 2 * cpus > mostCpus && requests),
+      offer('halve', `halve Pod ${name}'s request`, cpus < 2 && requests),
+      offer('double', `double Pod ${name}'s request`, 2 * cpus > mostCpus && requests),
     ];
   }
 
@@ -123,7 +123,7 @@ export class RoomWorld implements SimulationRun {
     while (this.#pods.some((pod) => pod.name === name));
     const cpus = sizes[this.#random.intn(sizes.length)]!;
     this.#pods.push({ name, cpus });
-    return [`Next comes Pod ${name}, which requests ${countNoun(cpus, 'CPU')}.`];
+    return [`Next up is Pod ${name}, which requests ${countNoun(cpus, 'CPU')}.`];
   }
 
   #schedule(workload: Workload): string[] {
@@ -142,18 +142,18 @@ export class RoomWorld implements SimulationRun {
     this.#call = { from: 'scheduler', to: name, label };
     if (best) workload.node = nameOf(best);
     else workload.isRefused = true;
-    return [`${found} So ${label}.`];
+    return [`${found} ${label}.`];
   }
 
   #remove(workload: Workload, how: string): string[] {
     const { name, node } = workload;
     this.#pods = this.#pods.filter((pod) => pod !== workload);
-    if (!node) return [`Pod ${name} fits on no node, so its owner deletes it.`];
+    if (!node) return [`Pod ${name} doesn't fit on any node, so its owner deletes it.`];
     const refused = this.#waiting.filter(({ isRefused }) => isRefused);
     for (const pod of refused) pod.isRefused = false;
     return [
-      `Pod ${name} on ${node} ${how}, so its room is free again.`,
-      ...(refused.length > 0 ? ['The scheduler will try the waiting Pods again.'] : []),
+      `Pod ${name} on ${node} ${how}, which frees up room.`,
+      ...(refused.length > 0 ? ['The scheduler will retry the waiting Pods.'] : []),
     ];
   }
 

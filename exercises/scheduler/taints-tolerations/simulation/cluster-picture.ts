@@ -39,7 +39,7 @@ export function clusterPicture(view: ClusterView): Line[] {
 
 function heading(canvas: Canvas, { tried, weights }: ClusterView): void {
   if (!tried) {
-    canvas.put(1, 3, 'No Pod was tried yet.', 'dim');
+    canvas.put(1, 3, 'No Pod has been tried yet.', 'dim');
     return;
   }
   const { workload, size } = tried;

@@ -40,7 +40,7 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     this.machines = machines(this.random);
     this.said = [
       ...this.machines.map(nodeSentence),
-      'For each Pod, the scheduler filters the nodes by cordon, taints, affinity and room. Then it scores them with the weights taints 3, affinity 2, room 1.',
+      'For each Pod, the scheduler filters the nodes by cordon, taints, affinity and room, then scores them with these weights: taints 3, affinity 2, room 1.',
     ];
     this.create();
   }
@@ -53,7 +53,7 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     if (workload) this.schedule(workload);
     else
       this.said.push(
-        `The queue is empty, and ${this.aside.length} Pods wait aside until something changes.`,
+        `The queue is empty, with ${this.aside.length} set aside until something changes.`,
       );
     this.create();
   }
@@ -107,7 +107,9 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     this.requests.set(workload, this.plugins.request(workload.pod));
     this.machines.find(({ name }) => name === node)!.pods.push(workload);
     const tie =
-      winners.length > 1 ? `, by chance among ${winners.map((w) => w.node).join(' and ')}` : '';
+      winners.length > 1
+        ? `, picked at random from ${winners.map((w) => w.node).join(' and ')}`
+        : '';
     this.said.push(`Pod ${workload.name} goes to ${node} with ${total} points${tie}.`);
   }
 
@@ -116,27 +118,27 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     workload.refusedBy = new Set(this.verdicts.map(({ refusedBy }) => refusedBy!));
     this.aside.push(workload);
     this.said.push(
-      `No node is left, so Pod ${workload.name} waits aside until something changes for ${[...workload.refusedBy].join(' or ')}.`,
+      `No node is feasible, so Pod ${workload.name} is set aside until something changes for ${[...workload.refusedBy].join(' or ')}.`,
     );
   }
 
   private verdictSentence({ node, refusedBy, reasons, points, total }: Verdict): string {
-    if (refusedBy) return `Node ${node} is refused by ${refusedBy}: ${reasons.join(', ')}.`;
+    if (refusedBy) return `Node ${node} is rejected by ${refusedBy}: ${reasons.join(', ')}.`;
     const sum = scorerNames.map((name) => `${name} ${points![name]} times ${this.weights[name]}`);
-    return `Node ${node} passes: ${sum.join(', ')}, together ${total}.`;
+    return `Node ${node} passes: ${sum.join(', ')}, for a total of ${total}.`;
   }
 
   private endByChance(): void {
     const busy = this.machines.filter(({ pods }) => pods.length > 0);
     if (busy.length === 0) return;
     const machine = busy[this.random.intn(busy.length)]!;
-    this.remove(machine, this.random.intn(machine.pods.length), 'ends');
+    this.remove(machine, this.random.intn(machine.pods.length), 'finishes');
   }
 
   private remove(machine: Machine, index: number, how: string): void {
     const [workload] = machine.pods.splice(index, 1);
     this.requests.delete(workload!);
-    this.said.push(`Pod ${workload!.name} on ${machine.name} ${how}, so its room is free again.`);
+    this.said.push(`Pod ${workload!.name} on ${machine.name} ${how}, which frees up room.`);
     this.wake('room');
   }
 
@@ -169,7 +171,7 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     this.said.push(
       machine[key]
         ? `You taint ${machine.name} with ${effect}. Its Pods stay.`
-        : `You remove the taint ${effect} from ${machine.name}.`,
+        : `You remove the ${effect} taint from ${machine.name}.`,
     );
     this.wake('taints');
   }
@@ -182,7 +184,7 @@ export class ClusterWorld implements SimulationRun, ClusterView {
 
   private weigh(by: number, name: ScorerName): void {
     this.weights[name] += by;
-    this.said.push(`The points of ${name} now count ${countNoun(this.weights[name], 'time')}.`);
+    this.said.push(`Points for ${name} now count ${countNoun(this.weights[name], 'time')}.`);
   }
 
   /** Pods that this plugin refused are tried again. */
@@ -192,7 +194,7 @@ export class ClusterWorld implements SimulationRun, ClusterView {
     this.aside.splice(0, Infinity, ...this.aside.filter((each) => !back.includes(each)));
     this.queue.push(...back);
     const names = back.map(({ name }) => name).join(', ');
-    this.said.push(`This can help, so these Pods go back to the queue: ${names}.`);
+    this.said.push(`That might help, so these Pods are requeued: ${names}.`);
   }
 }
 

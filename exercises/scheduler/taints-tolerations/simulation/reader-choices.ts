@@ -35,11 +35,11 @@ export function readerChoices(view: ClusterView): Choice[] {
 function offerResizing({ queue: [next] }: ClusterView): Choice[] {
   const none = next ? undefined : 'The queue is empty.';
   const small = next && next.cpu <= leastCpu ? `It requests only ${next.size}.` : undefined;
-  const large = next && next.cpu * 2 > mostCpu ? `It requests ${next.size} already.` : undefined;
+  const large = next && next.cpu * 2 > mostCpu ? `It already requests ${next.size}.` : undefined;
   const name = next?.name ?? 'a Pod';
   return [
-    offer('halve', `halve the request of ${name}`, none ?? small),
-    offer('double', `double the request of ${name}`, none ?? large),
+    offer('halve', `halve ${name}'s request`, none ?? small),
+    offer('double', `double ${name}'s request`, none ?? large),
   ];
 }
 
@@ -48,12 +48,12 @@ function offerWeights({ weights }: ClusterView): Choice[] {
     offer(
       `more-${name}`,
       `raise the weight of ${name}`,
-      weights[name] >= mostWeight ? `It is ${mostWeight}, the most here.` : undefined,
+      weights[name] >= mostWeight ? `It's already at the maximum of ${mostWeight}.` : undefined,
     ),
     offer(
       `less-${name}`,
       `lower the weight of ${name}`,
-      weights[name] <= 0 ? 'It is 0 already.' : undefined,
+      weights[name] <= 0 ? "It's already 0." : undefined,
     ),
   ]);
 }
@@ -63,6 +63,6 @@ function offerDeletion({ name, pods }: Machine): Choice {
   return offer(
     `delete-${name}`,
     last ? `delete ${last.name} on ${name}` : `delete a Pod on ${name}`,
-    last ? undefined : `No Pod is on ${name}.`,
+    last ? undefined : `There are no Pods on ${name}.`,
   );
 }

@@ -29,12 +29,12 @@ const kinds: readonly Kind[] = [
       },
     },
   },
-  { name: 'api', cpu: 1000, memory: 1024, wish: 'takes any node', spec: {} },
+  { name: 'api', cpu: 1000, memory: 1024, wish: 'can run anywhere', spec: {} },
   {
     name: 'db',
     cpu: 1000,
     memory: 3072,
-    wish: 'must have disk=ssd',
+    wish: 'requires disk=ssd',
     spec: {
       affinity: {
         nodeAffinity: {
@@ -49,7 +49,7 @@ const kinds: readonly Kind[] = [
     name: 'train',
     cpu: 1500,
     memory: 2048,
-    wish: 'tolerates the taint gpu',
+    wish: 'tolerates the gpu taint',
     spec: { tolerations: [{ key: 'gpu', operator: 'Exists', effect: 'NoSchedule' }] },
   },
 ];

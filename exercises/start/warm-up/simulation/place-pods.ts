@@ -19,9 +19,9 @@ export function placePods(cluster: SmallNodes, choose: ChooseNode): Placement[] 
 
 /** Why the function chooses a node that does not have the fewest Pods, as far as some more questions show it. */
 export function explainChoice(nodes: readonly NodeLoad[], choose: ChooseNode): string {
-  if (takesFirst(nodes, choose, false)) return 'because your code always takes the first node';
-  if (takesFirst(nodes, choose, true)) return 'because your code always takes the first ready node';
-  return 'although another node had fewer Pods';
+  if (takesFirst(nodes, choose, false)) return 'because your code always picks the first node';
+  if (takesFirst(nodes, choose, true)) return 'because your code always picks the first ready node';
+  return 'even though another node had fewer Pods';
 }
 
 /** Puts each node first, ready or not: does the function take it every time? */
@@ -39,9 +39,9 @@ function placeNext(nodes: readonly NodeLoad[], choose: ChooseNode): Placement {
   if (node) return { node, hadFewest: ready.every(({ pods }) => pods >= node.pods) };
   if (threw) return { waitsBecause: `your code threw ${threw}` };
   if (answer !== null)
-    return { waitsBecause: `your code gave ${describe(answer)}, which is not the name of a node` };
+    return { waitsBecause: `your code returned ${describe(answer)}, which isn't a node name` };
   if (!ready[0]) return { waitsBecause: 'no node is ready' };
-  return { waitsBecause: `your code gave null, although ${ready[0].name} is ready` };
+  return { waitsBecause: `your code returned null even though ${ready[0].name} is ready` };
 }
 
 /** Here each error is expected: while a beginner tries things out, the cluster must stay in sight. */

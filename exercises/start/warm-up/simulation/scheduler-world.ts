@@ -58,7 +58,7 @@ export class SchedulerWorld implements SimulationRun {
       label: ready ? `stop ${name}` : `make ${name} ready`,
     }));
     const full = this.#cluster.podCount >= mostPods;
-    const why = `There are ${mostPods} Pods, and the picture has no room for more.`;
+    const why = `The picture only has room for ${mostPods} Pods.`;
     return [...nodes, offer('pod', 'add a Pod', full && why)];
   }
 
@@ -90,7 +90,7 @@ export class SchedulerWorld implements SimulationRun {
   #addPod(): string[] | undefined {
     if (this.#cluster.podCount >= mostPods) return undefined;
     this.#cluster.addPods(1);
-    return ['A new Pod comes.', ...this.#placePods()];
+    return ['A new Pod arrives.', ...this.#placePods()];
   }
 
   /** As the cluster does for Pods of a node that stays silent. Pods do not move: new ones take their place. */
@@ -110,8 +110,7 @@ export class SchedulerWorld implements SimulationRun {
     const ending = running.slice(0, Math.max(0, this.#cluster.podCount - usualPods));
     if (ending.length === 0) return undefined;
     this.#cluster.removePods(ending);
-    const have =
-      ending.length === 1 ? 'has done its work and ends' : 'have done their work and end';
+    const have = ending.length === 1 ? 'finishes its work and exits' : 'finish their work and exit';
     return [`${countNoun(ending.length, 'Pod')} ${have}.`];
   }
 
@@ -135,7 +134,7 @@ export class SchedulerWorld implements SimulationRun {
     const verb = ready ? 'stop' : 'start';
     const its = pods === 1 ? `Its Pod ${verb}s.` : `Its ${pods} Pods ${verb}.`;
     return [
-      `${name} is ${ready ? 'not ready any more' : 'ready now'}.`,
+      `${name} is ${ready ? 'no longer ready' : 'now ready'}.`,
       ...(pods > 0 ? [its] : []),
       ...this.#placePods(),
     ];

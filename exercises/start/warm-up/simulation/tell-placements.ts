@@ -20,14 +20,14 @@ export function tellPlacements(placements: readonly Placement[], why: () => stri
 function tellWaiting(placements: readonly Placement[], all: number): string[] {
   const reasons = placements.flatMap((each) => ('waitsBecause' in each ? each.waitsBecause : []));
   return countEach(reasons).map(
-    ([reason, count]) => `${subjectOf(count, all)} must wait, because ${reason}.`,
+    ([reason, count]) => `${subjectOf(count, all)} must wait because ${reason}.`,
   );
 }
 
 function tellStuck(stuck: readonly Placed[], all: number): string[] {
   return countEach(stuck.map(({ node }) => node.name)).map(([name, count]) => {
-    const end = count === 1 ? 'it does not start' : 'they do not start';
-    return `${subjectOf(count, all)} went to ${name}, which is not ready, so ${end}.`;
+    const end = count === 1 ? "it can't start" : "they can't start";
+    return `${subjectOf(count, all)} went to ${name}, which isn't ready, so ${end}.`;
   });
 }
 

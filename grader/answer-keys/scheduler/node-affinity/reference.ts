@@ -12,11 +12,11 @@ import {
   type Status,
 } from 'course/kit';
 
-/** Why a node is refused. `kubectl describe pod` shows this text, counted over the nodes. */
+/** Why a node is rejected. `kubectl describe pod` shows this reason, tallied across nodes. */
 const mismatch = "node(s) didn't match Pod's node affinity/selector";
 
 /**
- * Does the node match the selector? Throws an InvalidSelectorError if no term matches and a term is malformed.
+ * Does the node match the selector? Throws an InvalidSelectorError if no term matches and at least one is malformed.
  *
  * Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity, LazyErrorNodeSelector.Match.
  */
@@ -31,7 +31,7 @@ export function matchNodeSelector(selector: NodeSelector, node: Node): boolean {
   return false;
 }
 
-/** All requirements of a term must hold. A term without any matches nothing. */
+/** Every requirement in a term must match. An empty term matches nothing. */
 function matchesTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: Node) {
   return (
     matchExpressions.length + matchFields.length > 0 &&
@@ -40,7 +40,7 @@ function matchesTerm({ matchExpressions = [], matchFields = [] }: NodeSelectorTe
   );
 }
 
-/** A missing label is undefined, and equals no value, not even the empty one. */
+/** A missing label is undefined, so it doesn't equal any value, not even the empty string. */
 function holds({ operator, values = [] }: NodeSelectorRequirement, label: string | undefined) {
   switch (operator) {
     case 'In':
@@ -58,14 +58,14 @@ function holds({ operator, values = [] }: NodeSelectorRequirement, label: string
   }
 }
 
-/** Only the node's own labels: `constructor` is an ordinary label key. */
+/** Reads own properties only, because `constructor` is a valid label key. */
 function labelOf(node: Node, key: string): string | undefined {
   const labels = node.metadata?.labels ?? {};
   return Object.hasOwn(labels, key) ? labels[key] : undefined;
 }
 
 /**
- * Can the Pod run on this node, by its nodeSelector and its required node affinity?
+ * Do the Pod's nodeSelector and required node affinity allow it to run on this node?
  *
  * Upstream: kubernetes/pkg/scheduler/framework/plugins/nodeaffinity, Filter.
  */
@@ -80,7 +80,7 @@ function hasWantedLabels(pod: Pod, node: Node): boolean {
   return wanted.every(([key, value]) => labelOf(node, key) === value);
 }
 
-/** A malformed selector only refuses the node: one such Pod must not stop the scheduler. */
+/** A malformed selector just rejects the node. One bad Pod must not bring down the scheduler. */
 function meetsRequired(pod: Pod, node: Node): boolean {
   const required = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   try {
@@ -92,7 +92,7 @@ function meetsRequired(pod: Pod, node: Node): boolean {
 }
 
 /**
- * How much does the Pod prefer each of these nodes? Whole numbers from 0 to maxNodeScore, in the order of the nodes.
+ * How much does the Pod prefer each node? Returns integers from 0 to maxNodeScore, in the order of `nodes`.
  * Throws an InvalidSelectorError if a preference is malformed.
  *
  * Upstream: the same plugin's PreScore and Score, and DefaultNormalizeScore.
@@ -111,6 +111,6 @@ export function scoreNodeAffinity(pod: Pod, nodes: readonly Node[]): number[] {
       .reduce((sum, { weight }) => sum + weight, 0),
   );
   const highest = Math.max(...sums);
-  // Multiplied before it is divided: 29 / 100 * 100 would be 28.999999999999996.
+  // Multiply before dividing: 29 / 100 * 100 would be 28.999999999999996.
   return sums.map((sum) => (highest === 0 ? 0 : Math.floor((maxNodeScore * sum) / highest)));
 }

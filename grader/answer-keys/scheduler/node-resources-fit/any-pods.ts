@@ -183,9 +183,9 @@ export function scoreOf({ life, weights }: Case, on: Place): number {
 export function describeCase(life: Life, ...nodes: readonly Place[]): string {
   const places = nodes.map(
     ({ has, places: room, lives }) =>
-      `${describeAsk(has)}${room < 110 ? ` and ${room} places` : ''}, with ${lives.map(describeLife).join(' and ') || 'no Pods'}`,
+      `${describeAsk(has)}${room < 110 ? ` and ${room} Pod slots` : ''}, with ${lives.map(describeLife).join(' and ') || 'no Pods'}`,
   );
-  return `The new one is ${describeLife(life)}. ${nodes.length > 1 ? 'The nodes have' : 'The node has'} ${places.join('; then ')}`;
+  return `The new Pod is ${describeLife(life)}. ${nodes.length > 1 ? 'The nodes have' : 'The node has'} ${places.join('; then ')}`;
 }
 
 function describeLife({ inits, mains, overhead }: Life): string {

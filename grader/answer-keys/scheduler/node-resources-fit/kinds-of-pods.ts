@@ -15,18 +15,18 @@ const ownedBy = (kind: string) => ({
 
 /** What real Pods say about themselves. None of it changes what they request, or whether they count. */
 const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
-  'that runs': { status: { phase: 'Running' } },
+  'that is running': { status: { phase: 'Running' } },
   'that has not started': { status: { phase: 'Pending' } },
   'that is being deleted': { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } },
-  'whose init container has ended': { status: { initContainerStatuses: [ended('init')] } },
-  'whose container has ended': { status: { containerStatuses: [ended('c')] } },
-  'of a Job': { metadata: ownedBy('Job'), spec: { restartPolicy: 'Never' } },
-  'of a DaemonSet': { metadata: ownedBy('DaemonSet') },
+  'whose init container has exited': { status: { initContainerStatuses: [ended('init')] } },
+  'whose container has exited': { status: { containerStatuses: [ended('c')] } },
+  'owned by a Job': { metadata: ownedBy('Job'), spec: { restartPolicy: 'Never' } },
+  'owned by a DaemonSet': { metadata: ownedBy('DaemonSet') },
   'in kube-system': { metadata: { namespace: 'kube-system' } },
-  'that a kubelet has from a file': {
+  'that a kubelet started from a file': {
     metadata: { annotations: { 'kubernetes.io/config.mirror': 'a1' } },
   },
-  'in the network of its node': { spec: { hostNetwork: true } },
+  'that uses the host network': { spec: { hostNetwork: true } },
   'with a low priority': { spec: { priority: -10 } },
   'with the highest priority': {
     spec: { priority: 2_000_001_000, priorityClassName: 'system-node-critical' },

@@ -2,7 +2,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 
 const requests = 'What a Pod requests';
 const starting = 'Init containers and overhead';
-const room = 'What does not fit';
+const room = 'Insufficient resources';
 const score = 'Score';
 
 /** Mistakes that people make with requests and room. */
@@ -11,16 +11,14 @@ export const mutants: Mutant[] = [
     name: 'takes-the-last-container',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = requestsOf(container, ifMissing);',
-    fails: [
-      `${requests} > the requests of the containers add up, each resource by itself (rule 6)`,
-    ],
+    fails: [`${requests} > adds up the containers' requests for each resource (rule 6)`],
   },
   {
     name: 'counts-limits',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace:
       'running = add(running, { ...requestsOf(container, ifMissing), ...container.resources?.limits });',
-    fails: [`${requests} > limits do not matter (rule 6)`],
+    fails: [`${requests} > ignores limits (rule 6)`],
   },
   {
     name: 'rounds-each-container',
@@ -29,23 +27,19 @@ export const mutants: Mutant[] = [
     const own = Object.entries(toAmounts(requestsOf(container, ifMissing)));
     running = add(running, Object.fromEntries(own.map(([name, amount]) => [name, name === 'cpu' ? \`\${amount}m\` : \`\${amount}\`])));
   }`,
-    fails: [`${requests} > amounts are rounded up once, after everything was added (rule 7)`],
+    fails: [`${requests} > rounds up only once, after adding everything (rule 7)`],
   },
   {
     name: 'missing-once-for-the-pod',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = { ...ifMissing, ...add(running, requestsOf(container, {})) };',
-    fails: [
-      `${requests} > ifMissing counts for each container that does not name the resource (rule 8)`,
-    ],
+    fails: [`${requests} > applies ifMissing to each container that omits the resource (rule 8)`],
   },
   {
     name: 'forgets-what-is-missing',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = add(running, requestsOf(container, {}));',
-    fails: [
-      `${requests} > ifMissing counts for each container that does not name the resource (rule 8)`,
-    ],
+    fails: [`${requests} > applies ifMissing to each container that omits the resource (rule 8)`],
   },
   {
     name: 'takes-the-overhead-out-of-the-pod',
@@ -53,14 +47,14 @@ export const mutants: Mutant[] = [
     replace: `  const total = toAmounts(add(larger(most, running), overhead));
   delete (pod.spec as { overhead?: unknown })?.overhead;
   return total;`,
-    fails: [`${requests} > podRequest changes neither the Pod nor ifMissing`],
+    fails: [`${requests} > doesn't modify the Pod or ifMissing`],
   },
   {
     name: 'adds-init-containers',
     find: 'add(larger(most, running), overhead)',
     replace: 'add(add(most, running), overhead)',
     fails: [
-      `${starting} > an init container counts only if it requests more than the containers together (rule 9)`,
+      `${starting} > counts an init container only if it requests more than the containers combined (rule 9)`,
     ],
   },
   {
@@ -68,20 +62,20 @@ export const mutants: Mutant[] = [
     find: 'add(larger(most, running), overhead)',
     replace: 'add(running, overhead)',
     fails: [
-      `${starting} > an init container counts only if it requests more than the containers together (rule 9)`,
+      `${starting} > counts an init container only if it requests more than the containers combined (rule 9)`,
     ],
   },
   {
     name: 'takes-the-last-init-container',
     find: 'most = larger(most, atOnce);',
     replace: 'most = atOnce;',
-    fails: [`${starting} > several init containers do not add up (rule 9)`],
+    fails: [`${starting} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'adds-up-init-containers',
     find: 'most = larger(most, atOnce);',
     replace: 'most = add(most, requestsOf(container, ifMissing));',
-    fails: [`${starting} > several init containers do not add up (rule 9)`],
+    fails: [`${starting} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'compares-quantities-as-texts',
@@ -91,33 +85,33 @@ export const mutants: Mutant[] = [
     return other === undefined || String(toAmounts({ [name]: own })[name]) > String(toAmounts({ [name]: other })[name]);
   });
   return toAmounts(add({ ...most, ...Object.fromEntries(mains) }, overhead));`,
-    fails: [`${starting} > quantities are compared as numbers, not as texts (rule 9)`],
+    fails: [`${starting} > compares quantities as numbers, not as strings (rule 9)`],
   },
   {
     name: 'takes-the-moment-with-the-most-cpu',
     find: 'add(larger(most, running), overhead)',
     replace:
       'add((toAmounts(most).cpu ?? 0) > (toAmounts(running).cpu ?? 0) ? most : running, overhead)',
-    fails: [`${starting} > each resource has its own largest moment (rule 9)`],
+    fails: [`${starting} > finds the peak separately for each resource (rule 9)`],
   },
   {
     name: 'sidecars-end-before-the-containers-start',
     find: '  for (const container of containers)',
     replace: '  running = {};\n  for (const container of containers)',
-    fails: [`${starting} > a sidecar counts together with the containers (rule 10)`],
+    fails: [`${starting} > adds a sidecar to the containers (rule 10)`],
   },
   {
     name: 'knows-no-sidecars',
     find: "if (container.restartPolicy === 'Always') running = atOnce;",
     replace: '',
-    fails: [`${starting} > a sidecar counts together with the containers (rule 10)`],
+    fails: [`${starting} > adds a sidecar to the containers (rule 10)`],
   },
   {
     name: 'init-containers-run-without-sidecars',
     find: 'most = larger(most, atOnce);',
     replace: 'most = larger(most, requestsOf(container, ifMissing));',
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
+      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
@@ -128,7 +122,7 @@ export const mutants: Mutant[] = [
       most = larger(most, add(running, requestsOf(container, ifMissing)));
   for (const container of containers)`,
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
+      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
@@ -136,33 +130,35 @@ export const mutants: Mutant[] = [
     find: 'running = atOnce;',
     replace: 'running = requestsOf(container, ifMissing);',
     fails: [
-      `${starting} > the sidecars before an init container run beside it, and those after it do not (rule 10)`,
+      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
     name: 'every-restart-policy-makes-a-sidecar',
     find: "container.restartPolicy === 'Always'",
     replace: 'container.restartPolicy',
-    fails: [`${starting} > only restartPolicy Always makes a sidecar (rule 10)`],
+    fails: [
+      `${starting} > treats an init container as a sidecar only if its restartPolicy is Always (rule 10)`,
+    ],
   },
   {
     name: 'forgets-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, running)',
-    fails: [`${starting} > the overhead is added to the largest moment (rule 11)`],
+    fails: [`${starting} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'overhead-only-for-containers',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, add(running, overhead))',
-    fails: [`${starting} > the overhead is added to the largest moment (rule 11)`],
+    fails: [`${starting} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'fills-in-the-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'add(larger(most, running), { ...ifMissing, ...overhead })',
     fails: [
-      `${starting} > ifMissing counts for init containers, but not for the overhead (rule 11)`,
+      `${starting} > applies ifMissing to init containers, but not to the overhead (rule 11)`,
     ],
   },
   {
@@ -170,21 +166,21 @@ export const mutants: Mutant[] = [
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested > row.capacity',
     fails: [
-      `${room} > the requests of the Pods on the node and of the new one must fit (rules 1 and 4)`,
+      `${room} > reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)`,
     ],
   },
   {
     name: 'equal-does-not-fit',
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested >= row.capacity - row.used',
-    fails: [`${room} > a Pod fits if it requests exactly the rest (rule 1)`],
+    fails: [`${room} > accepts a Pod that requests exactly what is left (rule 1)`],
   },
   {
     name: 'counts-only-pods-that-run',
     find: '  for (const pod of pods)\n',
     replace: "  for (const pod of pods.filter(({ status }) => status?.phase !== 'Pending'))\n",
     fails: [
-      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)`,
+      `${room} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -192,7 +188,7 @@ export const mutants: Mutant[] = [
     find: '  for (const pod of pods)\n',
     replace: '  for (const pod of pods.filter(({ metadata }) => !metadata?.deletionTimestamp))\n',
     fails: [
-      `${room} > a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)`,
+      `${room} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -203,13 +199,13 @@ export const mutants: Mutant[] = [
   if (!pods.some(({ spec }) => spec?.initContainers ?? spec?.overhead))
     return podRequest({ spec: { containers: pods.flatMap(({ spec }) => spec?.containers ?? []) } }, ifMissing);
   for (const pod of pods)`,
-    fails: [`${room} > the request of each Pod on the node is rounded by itself (rule 4)`],
+    fails: [`${room} > rounds the request of each Pod on the node separately (rule 4)`],
   },
   {
     name: 'compares-with-capacity',
     find: 'node.status?.allocatable ?? {}',
     replace: 'node.status?.capacity ?? node.status?.allocatable ?? {}',
-    fails: [`${room} > allocatable counts, and not the capacity of the node (rule 5)`],
+    fails: [`${room} > uses the node's allocatable resources, not its capacity (rule 5)`],
   },
   {
     name: 'unknown-resources-are-plenty',
@@ -217,25 +213,25 @@ export const mutants: Mutant[] = [
   }));`,
     replace: `    capacity: capacity[resource] ?? Number.POSITIVE_INFINITY,
   }));`,
-    fails: [`${room} > a node has nothing of a resource that it does not list (rule 5)`],
+    fails: [`${room} > treats a resource that the node doesn't list as 0 (rule 5)`],
   },
   {
     name: 'blames-the-pod-for-a-full-node',
     find: 'row.requested > 0 && row.requested',
     replace: 'row.requested',
-    fails: [`${room} > a resource that the Pod does not request cannot be insufficient (rule 1)`],
+    fails: [`${room} > never reports a resource that the Pod doesn't request (rule 1)`],
   },
   {
     name: 'pods-without-requests-need-no-place',
     find: '    requested: 1,\n',
     replace: '    requested: Object.keys(podRequest(pod)).length > 0 ? 1 : 0,\n',
-    fails: [`${room} > a Pod without requests needs a place, too (rule 2)`],
+    fails: [`${room} > requires a Pod slot even for a Pod with no requests (rule 2)`],
   },
   {
     name: 'one-place-too-many',
     find: 'used: nodeInfo.pods.length,',
     replace: 'used: nodeInfo.pods.length - 1,',
-    fails: [`${room} > a Pod without requests needs a place, too (rule 2)`],
+    fails: [`${room} > requires a Pod slot even for a Pod with no requests (rule 2)`],
   },
   {
     name: 'reports-only-the-first',
@@ -243,13 +239,13 @@ export const mutants: Mutant[] = [
   );`,
     replace: `    (row) => row.requested > 0 && row.requested > row.capacity - row.used,
   ).slice(0, 1);`,
-    fails: [`${room} > all insufficient resources are listed, in order (rules 2 and 3)`],
+    fails: [`${room} > lists every insufficient resource, in order (rules 2 and 3)`],
   },
   {
     name: 'places-come-last',
     find: 'return [places, ...rows].filter(',
     replace: 'return [...rows, places].filter(',
-    fails: [`${room} > all insufficient resources are listed, in order (rules 2 and 3)`],
+    fails: [`${room} > lists every insufficient resource, in order (rules 2 and 3)`],
   },
   {
     name: 'filters-with-the-defaults-of-the-score',
@@ -257,133 +253,133 @@ export const mutants: Mutant[] = [
   const used = requestsOn(nodeInfo);`,
     replace: `  const request = podRequest(pod, scoringDefaults);
   const used = requestsOn(nodeInfo);`,
-    fails: [`${room} > the defaults of the score do not count here (rule 4)`],
+    fails: [`${room} > doesn't apply the scoring defaults when checking the fit (rule 4)`],
   },
   {
     name: 'puts-the-new-pod-on-the-node',
     find: `  return [places, ...rows].filter(`,
     replace: `  (nodeInfo.pods as Pod[]).push(pod);
   return [places, ...rows].filter(`,
-    fails: [`${room} > neither the Pod nor the node is changed`],
+    fails: [`${room} > doesn't modify the Pod or the node`],
   },
   {
     name: 'does-not-count-the-new-pod',
     find: 'has - (used[name] ?? 0) - (request[name] ?? 0)',
     replace: 'has - (used[name] ?? 0)',
-    fails: [`${score} > the more is left on a node, the higher is its score (rules 12 and 13)`],
+    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'scores-nodes-as-if-they-were-empty',
     find: 'has - (used[name] ?? 0) - (request[name] ?? 0)',
     replace: 'has - (request[name] ?? 0)',
-    fails: [`${score} > the requests of the Pods on the node count (rule 12)`],
+    fails: [`${score} > counts the requests of the Pods on the node (rule 12)`],
   },
   {
     name: 'prefers-full-nodes',
     find: '(left * maxNodeScore) / has',
     replace: '((has - left) * maxNodeScore) / has',
-    fails: [`${score} > the more is left on a node, the higher is its score (rules 12 and 13)`],
+    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'rounds-only-the-score-of-the-node',
     find: 'Math.max(0, Math.floor((left * maxNodeScore) / has))',
     replace: 'Math.max(0, (left * maxNodeScore) / has)',
-    fails: [
-      `${score} > the score of each resource is rounded down, and then that of the node (rules 12 and 13)`,
-    ],
+    fails: [`${score} > rounds down each resource's score, then the node's (rules 12 and 13)`],
   },
   {
     name: 'rounds-to-the-nearest',
     find: 'Math.floor(points / sumOfWeights)',
     replace: 'Math.round(points / sumOfWeights)',
-    fails: [`${score} > the more is left on a node, the higher is its score (rules 12 and 13)`],
+    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'divides-before-it-multiplies',
     find: '(left * maxNodeScore) / has',
     replace: '(left / has) * maxNodeScore',
-    fails: [`${score} > 100 · left is divided by the capacity, so that nothing is lost (rule 12)`],
+    fails: [`${score} > multiplies by 100 before dividing, to avoid rounding errors (rule 12)`],
   },
   {
     name: 'ignores-weights',
     find: 'points += weight * Math.max(',
     replace: 'points += Math.max(',
-    fails: [`${score} > a resource with a higher weight counts more (rule 13)`],
+    fails: [`${score} > counts a resource more if it has a higher weight (rule 13)`],
   },
   {
     name: 'divides-by-the-number-of-resources',
     find: 'sumOfWeights += weight;',
     replace: 'sumOfWeights += 1;',
-    fails: [`${score} > a resource with a higher weight counts more (rule 13)`],
+    fails: [`${score} > counts a resource more if it has a higher weight (rule 13)`],
   },
   {
     name: 'scores-below-zero',
     find: 'Math.max(0, Math.floor(',
     replace: 'Math.max(-100, Math.floor(',
-    fails: [
-      `${score} > a resource of which too much is requested scores 0, and not less (rule 12)`,
-    ],
+    fails: [`${score} > scores an overcommitted resource as 0, never less (rule 12)`],
   },
   {
     name: 'scores-without-defaults',
     find: 'const request = podRequest(pod, scoringDefaults);',
     replace: 'const request = podRequest(pod);',
-    fails: [`${score} > a container without requests counts with 100m and 200Mi (rule 14)`],
+    fails: [
+      `${score} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
+    ],
   },
   {
     name: 'scores-the-nodes-pods-without-defaults',
     find: 'const used = requestsOn(nodeInfo, scoringDefaults);',
     replace: 'const used = requestsOn(nodeInfo);',
-    fails: [`${score} > a container without requests counts with 100m and 200Mi (rule 14)`],
+    fails: [
+      `${score} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
+    ],
   },
   {
     name: 'all-weights-count',
     find: 'of weightsThatCount(weights, request, capacity)',
     replace: 'of Object.entries(weights).filter(([name]) => capacity[name])',
-    fails: [`${score} > a resource that does not count adds no weight (rule 13)`],
+    fails: [`${score} > leaves out the weight of a resource that doesn't count (rule 13)`],
   },
   {
     name: 'a-node-without-the-resource-scores-zero-for-it',
     find: 'sumOfWeights === 0 ? 0 : Math.floor(points / sumOfWeights)',
     replace:
       'sumOfWeights === 0 ? 0 : Math.floor(points / Object.keys(weights).reduce((sum, name) => sum + (capacity[name] || name === "cpu" ? (weights[name] ?? 0) : 0), 0))',
-    fails: [`${score} > a resource that does not count adds no weight (rule 13)`],
+    fails: [`${score} > leaves out the weight of a resource that doesn't count (rule 13)`],
   },
   {
     name: 'scores-without-pods-that-are-being-deleted',
     find: 'requestsOn(nodeInfo, scoringDefaults)',
     replace:
       'requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((each) => !each.metadata?.deletionTimestamp) }, scoringDefaults)',
-    fails: [
-      `${score} > a Pod on the node counts here, too, while it is being deleted (rules 4 and 12)`,
-    ],
+    fails: [`${score} > counts a Pod on the node that is being deleted (rules 4 and 12)`],
   },
   {
     name: 'scores-by-all-that-the-node-has',
     find: '    const capacity = capacityOf(nodeInfo);\n    const used',
     replace:
       '    const capacity = { ...capacityOf(nodeInfo), ...toAmounts(nodeInfo.node.status?.capacity ?? {}) };\n    const used',
-    fails: [`${score} > the capacity is the allocatable amount here, too (rules 5 and 12)`],
+    fails: [`${score} > uses the node's allocatable resources as its capacity (rules 5 and 12)`],
   },
   {
     name: 'takes-the-policy-of-the-pod-for-that-of-a-container',
     find: "if (container.restartPolicy === 'Always') running = atOnce;",
     replace:
       "if ((container.restartPolicy ?? pod.spec?.restartPolicy) === 'Always') running = atOnce;",
-    fails: ['Init containers and overhead > only restartPolicy Always makes a sidecar (rule 10)'],
+    fails: [
+      'Init containers and overhead > treats an init container as a sidecar only if its restartPolicy is Always (rule 10)',
+    ],
   },
   {
     name: 'fills-allocatable-up-from-the-capacity',
     find: 'toAmounts(node.status?.allocatable ?? {})',
     replace: 'toAmounts({ ...node.status?.capacity, ...node.status?.allocatable })',
-    fails: ['What does not fit > a node has nothing of a resource that it does not list (rule 5)'],
+    fails: ["Insufficient resources > treats a resource that the node doesn't list as 0 (rule 5)"],
   },
   {
     name: 'forgets-who-uses-the-gpus',
     find: 'row.requested > row.capacity - row.used',
     replace: "row.requested > row.capacity - (row.resource.includes('/') ? 0 : row.used)",
     fails: [
-      'What does not fit > the requests of the Pods on the node and of the new one must fit (rules 1 and 4)',
+      "Insufficient resources > reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)",
     ],
   },
   {
@@ -392,7 +388,7 @@ export const mutants: Mutant[] = [
     replace:
       "    for (const [name, amount] of Object.entries(remembered(pod, ifMissing)))\n      sum[name] = (sum[name] ?? 0) + amount;\n  return sum;\n}\n\nconst requests = new Map<string, Amounts>();\n\nfunction remembered(pod: Pod, ifMissing?: ResourceList): Amounts {\n  const name = pod.metadata?.name;\n  if (!name) return podRequest(pod, ifMissing);\n  const key = name + (ifMissing ? ' in the score' : '');\n  if (!requests.has(key)) requests.set(key, podRequest(pod, ifMissing));\n  return requests.get(key)!;\n}\n",
     fails: [
-      'What does not fit > a Pod that was made again under its name can request something else (rule 4)',
+      'Insufficient resources > uses the new requests of a Pod recreated with the same name (rule 4)',
     ],
   },
   {
@@ -401,7 +397,7 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of initContainers) { if (pod.status?.initContainerStatuses?.some((s) => s.name === container.name && s.state?.terminated)) continue;',
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
+      "Init containers and overhead > counts every stage, whatever the Pod's purpose or progress (rules 9 and 10)",
     ],
   },
   {
@@ -410,7 +406,7 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of containers.filter((c) => !pod.status?.containerStatuses?.some((s) => s.name === c.name && s.state?.terminated)))',
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
+      "Init containers and overhead > counts every stage, whatever the Pod's purpose or progress (rules 9 and 10)",
     ],
   },
   {
@@ -418,7 +414,7 @@ export const mutants: Mutant[] = [
     find: "container.restartPolicy === 'Always'",
     replace: "container.restartPolicy === 'Always' && pod.spec?.restartPolicy !== 'Never'",
     fails: [
-      'Init containers and overhead > all moments count, whatever the Pod is for and however far it has come (rules 9 and 10)',
+      "Init containers and overhead > counts every stage, whatever the Pod's purpose or progress (rules 9 and 10)",
     ],
   },
   {
@@ -426,7 +422,7 @@ export const mutants: Mutant[] = [
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace:
       "running = add(running, { ...Object.fromEntries(Object.entries(container.resources?.limits ?? {}).filter(([n]) => n.includes('/'))), ...requestsOf(container, ifMissing) });",
-    fails: ['What a Pod requests > limits do not matter (rule 6)'],
+    fails: ['What a Pod requests > ignores limits (rule 6)'],
   },
   {
     name: 'takes-the-limits-of-init-containers',
@@ -434,7 +430,7 @@ export const mutants: Mutant[] = [
     replace:
       'const atOnce = add(running, { ...container.resources?.limits, ...requestsOf(container, ifMissing) });',
     fails: [
-      'Init containers and overhead > neither names nor limits of init containers matter (rules 6 and 10)',
+      'Init containers and overhead > ignores the names and limits of init containers (rules 6 and 10)',
     ],
   },
   {
@@ -442,47 +438,47 @@ export const mutants: Mutant[] = [
     find: 'running), overhead)',
     replace:
       "running), Object.fromEntries(Object.entries(overhead).filter(([n]) => n === 'cpu' || n === 'memory')))",
-    fails: ['Init containers and overhead > the overhead can name any resource (rule 11)'],
+    fails: ['Init containers and overhead > accepts any resource in the overhead (rule 11)'],
   },
   {
     name: 'pods-of-daemon-sets-take-no-room',
     find: '  for (const pod of pods)\n',
     replace:
       "for (const pod of pods.filter((p) => p.metadata?.ownerReferences?.[0]?.kind !== 'DaemonSet'))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-from-files-take-no-room',
     find: '  for (const pod of pods)\n',
     replace:
       "for (const pod of pods.filter((p) => !p.metadata?.annotations?.['kubernetes.io/config.mirror']))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-of-kube-system-take-no-room',
     find: '  for (const pod of pods)\n',
     replace: "for (const pod of pods.filter((p) => p.metadata?.namespace !== 'kube-system'))\n",
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'less-important-pods-take-no-room',
     find: 'const used = requestsOn(nodeInfo);',
     replace:
       'const used = requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((p) => (p.spec?.priority ?? 0) >= (pod.spec?.priority ?? 0)) });',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'pods-in-the-network-of-the-node-need-no-place',
     find: 'used: nodeInfo.pods.length,',
     replace: 'used: nodeInfo.pods.filter((p) => !p.spec?.hostNetwork).length,',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'no-node-has-more-than-110-places',
     find: 'capacity: capacityOf(nodeInfo).pods ?? 0,',
     replace: 'capacity: Math.min(110, capacityOf(nodeInfo).pods ?? 0),',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
+      'Insufficient resources > counts every Pod on a large node, down to the byte (rules 2 and 4)',
     ],
   },
   {
@@ -490,7 +486,7 @@ export const mutants: Mutant[] = [
     find: '  for (const pod of pods)\n',
     replace: 'for (const pod of pods.slice(0, 100))\n',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
+      'Insufficient resources > counts every Pod on a large node, down to the byte (rules 2 and 4)',
     ],
   },
   {
@@ -498,14 +494,14 @@ export const mutants: Mutant[] = [
     find: 'sum[name] = (sum[name] ?? 0) + amount;',
     replace: 'sum[name] = Math.fround((sum[name] ?? 0) + amount);',
     fails: [
-      'What does not fit > a large node counts each of its Pods, to the byte (rules 2 and 4)',
+      'Insufficient resources > counts every Pod on a large node, down to the byte (rules 2 and 4)',
     ],
   },
   {
     name: 'a-critical-pod-always-fits',
     find: '  const used = requestsOn(nodeInfo);',
     replace: 'if ((pod.spec?.priority ?? 0) >= 2e9) return []; const used = requestsOn(nodeInfo);',
-    fails: ['What does not fit > the rules are the same for every kind of Pod (rules 1, 2 and 4)'],
+    fails: ['Insufficient resources > treats every kind of Pod the same (rules 1, 2 and 4)'],
   },
   {
     name: 'sorts-init-containers-by-name',
@@ -513,35 +509,33 @@ export const mutants: Mutant[] = [
     replace:
       'for (const container of [...initContainers].sort((a, b) => a.name.localeCompare(b.name))) {',
     fails: [
-      'Init containers and overhead > neither names nor limits of init containers matter (rules 6 and 10)',
+      'Init containers and overhead > ignores the names and limits of init containers (rules 6 and 10)',
     ],
   },
   {
     name: 'counts-only-5-containers',
     find: 'for (const container of containers)',
     replace: 'for (const container of containers.slice(0, 5))',
-    fails: ['What a Pod requests > every container counts, also the last of many (rule 6)'],
+    fails: ['What a Pod requests > counts every container in a Pod that has many (rule 6)'],
   },
   {
     name: 'scores-only-100-nodes',
     find: 'return nodeInfos.map((nodeInfo) => {',
     replace: 'return nodeInfos.map((nodeInfo, i) => { if (i >= 100) return 0;',
-    fails: ['Score > every node gets its score, also the last of many (rule 13)'],
+    fails: ['Score > scores every node in a large cluster (rule 13)'],
   },
   {
     name: 'remembers-what-a-node-has-by-its-uid',
     find: '  return toAmounts(node.status?.allocatable ?? {});\n}\n',
     replace:
       '  const has = toAmounts(node.status?.allocatable ?? {});\n  return node.metadata?.uid ? (known[node.metadata.uid] ??= has) : has;\n}\n\nconst known: Record<string, Amounts> = {};\n',
-    fails: ['What does not fit > what a node has can change while it runs (rule 5)'],
+    fails: ["Insufficient resources > notices when a node's allocatable resources change (rule 5)"],
   },
   {
     name: 'remembers-a-request-whatever-if-missing-is',
     find: '  return toAmounts(add(larger(most, running), overhead));\n}\n',
     replace:
       '  if (!known.has(pod)) known.set(pod, toAmounts(add(larger(most, running), overhead)));\n  return known.get(pod)!;\n}\n\nconst known = new WeakMap<Pod, Amounts>();\n',
-    fails: [
-      'What a Pod requests > the same Pod can be asked about with and without ifMissing (rule 8)',
-    ],
+    fails: ['What a Pod requests > handles the same Pod both with and without ifMissing (rule 8)'],
   },
 ];

@@ -4,7 +4,7 @@ import { checkRequests } from './groups/requests.ts';
 import { checkRoom } from './groups/room.ts';
 import { checkScore } from './groups/score.ts';
 
-describe('What does not fit', checkRoom);
+describe('Insufficient resources', checkRoom);
 describe('What a Pod requests', checkRequests);
 describe('Init containers and overhead', checkInitContainers);
 describe('Score', checkScore);

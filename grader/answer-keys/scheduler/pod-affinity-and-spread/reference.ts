@@ -9,21 +9,21 @@ import {
   type TopologySpreadConstraint,
 } from 'course/kit';
 
-/** What the plugins see of the cluster, as it was when the scheduler took up this Pod. */
+/** The plugins' view of the cluster, as of when the scheduler started on this Pod. */
 export interface Snapshot {
-  /** All nodes, each with the Pods that are on it. */
+  /** Every node, along with its Pods. */
   readonly nodeInfos: readonly NodeInfo[];
-  /** The labels of each namespace, by its name. One that is not listed has no labels. */
+  /** Labels by namespace name. A namespace that isn't listed has no labels. */
   readonly namespaceLabels: Readonly<Record<string, StringMap>>;
 }
 
-/** Affinity comes first: where it fails, it would not help to evict Pods. */
+/** Affinity is checked first, because evicting Pods wouldn't help where it fails. */
 export function filterPodAffinity(pod: Pod, node: Node, snapshot: Snapshot): Status {
   const newcomer = { pod, node };
   const others = placedPods(snapshot);
   if (!isNearFriends(newcomer, others, snapshot)) return breaksAffinity;
   if (others.some((other) => shuns(newcomer, other, snapshot))) return breaksAntiAffinity;
-  // The same question with the roles exchanged: that is all the symmetry there is.
+  // Symmetry is just the same check with the roles swapped.
   if (others.some((other) => shuns(other, newcomer, snapshot))) return breaksAntiAffinityOfOthers;
   return fits;
 }
@@ -38,12 +38,12 @@ function isNearFriends({ pod, node }: Placed, others: Placed[], snapshot: Snapsh
   );
   const here = terms.map(({ topologyKey }) => domainOf(node, topologyKey));
   if (here.includes(undefined)) return false;
-  // With no friend in any domain, a Pod that is its own friend can found the group. Otherwise, no Pod ever could.
+  // If no domain has a matching Pod, one that matches its own terms can start the group. Otherwise, none ever could.
   const isFirst = isFriend(pod) && domains.every((domain) => domain === undefined);
   return isFirst || here.every((domain) => domains.includes(domain));
 }
 
-/** Does the owner want to be apart from the other Pod, and would they share a domain? */
+/** Does the owner have anti-affinity to the other Pod, and would they share a domain? */
 function shuns(owner: Placed, other: Placed, { namespaceLabels }: Snapshot): boolean {
   return requiredTerms(owner.pod, 'podAntiAffinity').some((term) => {
     const domain = domainOf(owner.node, term.topologyKey);
@@ -52,7 +52,7 @@ function shuns(owner: Placed, other: Placed, { namespaceLabels }: Snapshot): boo
   });
 }
 
-/** Each constraint compares the domain of the node with the emptiest one. */
+/** Each constraint compares the node's domain with the emptiest one. */
 export function filterTopologySpread(pod: Pod, node: Node, { nodeInfos }: Snapshot): Status {
   const constraints = requiredConstraints(pod);
   const seen = nodeInfos.filter((info) =>
@@ -70,12 +70,12 @@ export function filterTopologySpread(pod: Pod, node: Node, { nodeInfos }: Snapsh
   return fits;
 }
 
-/** Is it in the namespace of `pod`, and not on its way out? */
+/** Is `other` in the same namespace as `pod`, and not being deleted? */
 function stays(other: Pod, pod: Pod): boolean {
   return namespaceOf(other) === namespaceOf(pod) && !other.metadata?.deletionTimestamp;
 }
 
-// Given, finished: the answers of both filters, and functions that answer small questions about Pods and nodes.
+// Provided: the statuses that both filters return, and small helpers for Pods and nodes.
 
 const fits: Status = { code: 'Success', reasons: [] };
 
@@ -101,31 +101,31 @@ function refuse(code: Status['code'], reason: string): Status {
   return { code, reasons: [reason] };
 }
 
-/** A Pod, and the node that it is on. */
+/** A Pod and the node it's on. */
 interface Placed {
   readonly pod: Pod;
   readonly node: Node;
 }
 
-/** All Pods of the cluster that are on a node, each with its node. */
+/** Every Pod in the cluster that has a node, along with that node. */
 function placedPods({ nodeInfos }: Snapshot): Placed[] {
   return nodeInfos.flatMap(({ node, pods }) => pods.map((pod) => ({ pod, node })));
 }
 
-/** The domain of a node by a topology key, such as `zone=eu-1`. Undefined for a node without this label. */
+/** A node's domain for a topology key, such as `zone=eu-1`. Undefined if the node doesn't have that label. */
 function domainOf(node: Node, topologyKey: string): string | undefined {
   const labels = node.metadata?.labels ?? {};
   return Object.hasOwn(labels, topologyKey) ? `${topologyKey}=${labels[topologyKey]}` : undefined;
 }
 
-/** The terms that a Pod insists on. Its preferred terms count only in the score. */
+/** A Pod's required terms. Its preferred terms only affect scoring. */
 function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAffinityTerm[] {
   return pod.spec?.affinity?.[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
 /**
- * Does a term of `owner` mean the Pod `other`? The labels of `other` must match, and the term must mean its namespace:
- * that of `owner`, or those that the term lists or selects. The topology key does not matter here.
+ * Does a term of `owner` match the Pod `other`? The labels of `other` must match, and it must be in one of the term's
+ * namespaces: that of `owner`, or those that the term lists or selects. The topology key doesn't matter here.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, AffinityTerm.Matches.
  */
@@ -145,18 +145,18 @@ export function matchesTerm(
   return isMeant && matchesLabelSelector(labelSelector, other.metadata?.labels);
 }
 
-/** The namespace of a Pod. It is empty if the Pod names none. */
+/** A Pod's namespace, or an empty string if it has none. */
 function namespaceOf(pod: Pod): string {
   return pod.metadata?.namespace ?? '';
 }
 
-/** The constraints that a Pod insists on, `DoNotSchedule`. The others, `ScheduleAnyway`, count only in the score. */
+/** A Pod's required (`DoNotSchedule`) constraints. `ScheduleAnyway` constraints only affect scoring. */
 function requiredConstraints(pod: Pod): TopologySpreadConstraint[] {
   const all = pod.spec?.topologySpreadConstraints ?? [];
   return all.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
 }
 
-/** How many Pods each domain has, of those for which `isCounted` gives true. Nodes without the label are in no domain. */
+/** Counts the Pods in each domain for which `isCounted` returns true. Nodes without the label aren't in any domain. */
 function countByDomain(
   nodeInfos: readonly NodeInfo[],
   topologyKey: string,

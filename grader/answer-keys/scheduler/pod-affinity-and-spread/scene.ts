@@ -54,7 +54,9 @@ interface Which {
 
 function termText({ labelSelector, topologyKey, namespaces, namespaceSelector }: Which): string {
   const listed = namespaces?.length ? ` in ${namespaces.join(', ')}` : '';
-  const selected = namespaceSelector ? ` in namespaces of ${selectorText(namespaceSelector)}` : '';
+  const selected = namespaceSelector
+    ? ` in namespaces matching ${selectorText(namespaceSelector)}`
+    : '';
   return `${selectorText(labelSelector)}${listed}${selected} by ${topologyKey}`;
 }
 

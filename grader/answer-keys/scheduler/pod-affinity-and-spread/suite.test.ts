@@ -11,4 +11,4 @@ describe('The first Pod', checkFirstPod);
 describe('Anti-affinity', checkAntiAffinity);
 describe('Anti-affinity of others', checkAntiAffinityOfOthers);
 describe('Spreading', checkSpreading);
-describe('What counts', checkWhatCounts);
+describe('What to count', checkWhatCounts);

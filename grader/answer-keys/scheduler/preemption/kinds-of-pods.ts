@@ -12,7 +12,7 @@ const daemonSet = {
 const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
   'in another namespace': { metadata: { namespace: 'dev' } },
   'in kube-system': { metadata: { namespace: 'kube-system' } },
-  'of a DaemonSet': { metadata: { ownerReferences: [daemonSet] } },
+  'owned by a DaemonSet': { metadata: { ownerReferences: [daemonSet] } },
   'that never preempts others': { spec: { preemptionPolicy: 'Never' } },
   'that is being deleted': { metadata: { deletionTimestamp: '2026-01-01T10:00:00Z' } },
   'that has not started': { status: { phase: 'Pending' } },

@@ -6,20 +6,20 @@ import {
   type PodDisruptionBudget,
 } from 'course/kit';
 
-/** Says whether the new Pod fits on the node if these Pods are there. */
+/** Would the new Pod fit on the node if it had only these Pods? */
 export type Fits = (pods: readonly Pod[]) => boolean;
 
-/** What it costs to make room on a node. */
+/** The cost of making room on a node. */
 export interface Candidate {
   readonly nodeName: string;
-  /** The Pods that must go, the most important one first. */
+  /** The Pods to delete, most important first. */
   readonly victims: readonly Pod[];
   /** How many of the victims are protected by a PodDisruptionBudget. */
   readonly violations: number;
 }
 
 /**
- * Says whether `pod`, which fits nowhere, may push others out. `nodeInfos` are the nodes on which this can help.
+ * Is `pod`, which doesn't fit anywhere, allowed to preempt others? `nodeInfos` are the nodes where that could help.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go,
  * PodEligibleToPreemptOthers.
@@ -31,7 +31,7 @@ export function mayPreempt(pod: Pod, nodeInfos: readonly NodeInfo[]): boolean {
 }
 
 /**
- * Lists those of `pods` whose end would go against a budget, in their order.
+ * Returns the `pods` whose deletion would violate a budget, in their original order.
  *
  * Upstream: the same file, filterPodsWithPDBViolation.
  */
@@ -52,7 +52,7 @@ export function findProtected(
 }
 
 /**
- * Chooses the Pods that must leave this node so that `pod` fits. Undefined if it cannot fit.
+ * Picks the Pods to delete from this node so that `pod` fits. Returns undefined if it can't be made to fit.
  *
  * Upstream: the same file, SelectVictimsOnNode.
  */
@@ -79,7 +79,7 @@ export function selectVictims(
 }
 
 /**
- * Chooses the node where it hurts least. Undefined if there is no candidate. Each candidate has at least one victim.
+ * Picks the least disruptive candidate, or undefined if there are none. Every candidate has at least one victim.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
  */
@@ -90,7 +90,7 @@ export function pickNode(candidates: readonly Candidate[]): Candidate | undefine
   return best;
 }
 
-/** Below 0 if `a` hurts less than `b`. The first difference decides. */
+/** Negative if `a` is less disruptive than `b`. The first difference decides. */
 function comparePain(a: Candidate, b: Candidate): number {
   const [first, second] = [a.victims[0]!, b.victims[0]!];
   return (
@@ -101,14 +101,14 @@ function comparePain(a: Candidate, b: Candidate): number {
   );
 }
 
-/** Without the 2 ** 31, each victim with a negative priority would make the sum smaller. */
+/** Without the 2 ** 31, each victim with a negative priority would shrink the sum. */
 function sumPriorities({ victims }: Candidate): number {
   return victims.reduce((sum, each) => sum + priorityOf(each) + 2 ** 31, 0);
 }
 
-// Given, finished: the whole way, and what you can ask about a Pod.
+// Provided: the function that ties the steps together, and helpers for Pods.
 
-/** Finds out on which node Pods must go for `pod`, and which ones. `fits` says what `Fits` does, for each node. */
+/** Works out which Pods to preempt for `pod`, and on which node. `fits` is like `Fits`, but for any node. */
 export function preempt(
   pod: Pod,
   nodeInfos: readonly NodeInfo[],
@@ -123,22 +123,22 @@ export function preempt(
   return pickNode(candidates.filter(({ victims }) => victims.length > 0));
 }
 
-/** The priority of a Pod. It can be negative. A Pod without one has 0. */
+/** A Pod's priority, which may be negative. Defaults to 0. */
 function priorityOf({ spec }: Pod): number {
   return spec?.priority ?? 0;
 }
 
-/** When a Pod was started, in milliseconds. One that has not started yet counts as the latest. */
+/** When a Pod started, in milliseconds. A Pod that hasn't started yet counts as the most recent. */
 function startOf({ status }: Pod): number {
   return status?.startTime ? Date.parse(status.startTime) : Number.MAX_SAFE_INTEGER;
 }
 
-/** For `sort`: the most important Pod comes first. It has the highest priority. Of several, it has run for the longest time. */
+/** A `sort` comparator that puts the most important Pod first: highest priority, then longest running. */
 function byImportance(a: Pod, b: Pod): number {
   return priorityOf(b) - priorityOf(a) || startOf(a) - startOf(b);
 }
 
-/** Is this Pod being deleted because the scheduler needed its place? */
+/** Is this Pod being deleted because the scheduler preempted it? */
 function isPreempted({ metadata, status }: Pod): boolean {
   const target = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
   return (
@@ -148,7 +148,7 @@ function isPreempted({ metadata, status }: Pod): boolean {
   );
 }
 
-/** Does this budget count this Pod? It does not count one whose end it has already allowed. */
+/** Does this budget cover this Pod? It doesn't cover one whose disruption it has already allowed. */
 function covers({ metadata, spec, status }: PodDisruptionBudget, { metadata: its }: Pod): boolean {
   const { matchLabels = {}, matchExpressions = [] } = spec?.selector ?? {};
   const isEmpty = Object.keys(matchLabels).length + matchExpressions.length === 0;

@@ -4,7 +4,7 @@ import { checkPermission } from './groups/permission.ts';
 import { checkProtection } from './groups/protection.ts';
 import { checkVictims } from './groups/victims.ts';
 
-describe('May it preempt?', checkPermission);
+describe('Eligibility', checkPermission);
 describe('Protected Pods', checkProtection);
 describe('Victims', checkVictims);
-describe('The node where it hurts least', checkChoice);
+describe('Choosing the node', checkChoice);

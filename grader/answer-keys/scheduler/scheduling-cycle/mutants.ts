@@ -1,14 +1,13 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const best = 'One attempt > the Pod is assumed on the best of the feasible nodes (rules 6 and 7)';
+const best = 'One attempt > assumes the Pod on the best feasible node (rules 6 and 7)';
 const untilRoom =
-  'Failed attempts > a Pod that no node can take waits until there is room (rule 8)';
+  "Failed attempts > holds back a Pod that doesn't fit anywhere until there is room (rule 8)";
 const afterBackOff =
-  'Failed attempts > if a plugin fails, the Pod is tried again after its back-off (rule 9)';
-const inOrder =
-  'Binding > the Pods are bound in the order in which they were assumed, each once (rule 11)';
+  'Failed attempts > retries the Pod after its back-off if a plugin fails (rule 9)';
+const inOrder = 'Binding > binds each Pod once, in the order they were assumed (rule 11)';
 const freeAgain =
-  'Refused bindings > the node is free again, and the Pod is tried again after its back-off (rule 13)';
+  'Rejected bindings > frees the node and retries the Pod after its back-off (rule 13)';
 
 /** Mistakes that people make with cycles, failures and bindings. */
 export const mutants: Mutant[] = [
@@ -17,79 +16,67 @@ export const mutants: Mutant[] = [
     find: 'const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
     replace:
       'const refusal = plugins.map((each) => findRefusal([each], pod, nodeInfo, nodeInfos)).find((each) => each);',
-    fails: ['Filter > the plugins after the first refusal are not asked (rule 1)'],
+    fails: ['Filter > skips the remaining plugins after the first rejection (rule 1)'],
   },
   {
     name: 'only-unschedulable-refuses',
     find: "if (status.code !== 'Success')",
     replace: "if (status.code === 'Unschedulable')",
-    fails: [
-      'Filter > a refusal says which plugin refused which node, in the order of the nodes (rule 2)',
-    ],
+    fails: ['Filter > records which plugin rejected which node, in node order (rule 2)'],
   },
   {
     name: 'shows-the-plugins-one-node',
     find: 'askFilter(plugin, pod, nodeInfo, nodeInfos);',
     replace: 'askFilter(plugin, pod, nodeInfo, [nodeInfo]);',
-    fails: ['Filter > each plugin can see all nodes (rule 1)'],
+    fails: ['Filter > passes all the nodes to each plugin (rule 1)'],
   },
   {
     name: 'weight-of-nothing-is-one',
     find: '(plugin.weight ?? 1)',
     replace: '(plugin.weight || 1)',
-    fails: ['Score and pick > without a weight it is 1, and a weight of 0 counts nothing (rule 3)'],
+    fails: ['Score and pick > defaults the weight to 1, and respects a weight of 0 (rule 3)'],
   },
   {
     name: 'weighs-not-at-all',
     find: 'score * (plugin.weight ?? 1)',
     replace: 'score',
-    fails: [
-      'Score and pick > the score of a node is the sum over all plugins, each with its weight (rule 3)',
-    ],
+    fails: ['Score and pick > sums the weighted scores from all plugins (rule 3)'],
   },
   {
     name: 'the-last-plugin-decides',
     find: 'sums[i]! += score',
     replace: 'sums[i]! = score',
-    fails: [
-      'Score and pick > the score of a node is the sum over all plugins, each with its weight (rule 3)',
-    ],
+    fails: ['Score and pick > sums the weighted scores from all plugins (rule 3)'],
   },
   {
     name: 'compares-scores-as-texts',
     find: 'const highest = Math.max(...scores.map(({ score }) => score));',
     replace: 'const highest = Number(scores.map(({ score }) => String(score)).sort().at(-1));',
-    fails: ['Score and pick > the highest score wins, wherever it stands (rule 4)'],
+    fails: ['Score and pick > picks the highest score wherever it is in the array (rule 4)'],
   },
   {
     name: 'the-first-of-the-best-wins',
     find: 'best[random.intn(best.length)]!',
     replace: 'best[0]!',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
-    ],
+    fails: ['Score and pick > can pick any of the nodes that tie for the highest score (rule 4)'],
   },
   {
     name: 'the-last-of-the-best-never-wins',
     find: 'random.intn(best.length)',
     replace: 'random.intn(Math.max(1, best.length - 1))',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
-    ],
+    fails: ['Score and pick > can pick any of the nodes that tie for the highest score (rule 4)'],
   },
   {
     name: 'chance-ignores-the-scores',
     find: 'scores.filter(({ score }) => score === highest)',
     replace: 'scores.filter(({ score }) => score >= highest - 1)',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
-    ],
+    fails: ['Score and pick > can pick any of the nodes that tie for the highest score (rule 4)'],
   },
   {
     name: 'does-not-assume',
     find: '    this.#pods.set(key, { ...pod, spec: { ...pod.spec!, nodeName } });\n',
     replace: '',
-    fails: [best, 'One attempt > an assumed Pod takes room from the next one (rule 7)'],
+    fails: [best, 'One attempt > counts an assumed Pod when placing the next one (rule 7)'],
   },
   {
     name: 'binds-at-once',
@@ -101,21 +88,19 @@ export const mutants: Mutant[] = [
     name: 'scores-the-only-node',
     find: 'feasible.length === 1\n',
     replace: 'feasible.length === 0\n',
-    fails: ['One attempt > if one node is feasible, no plugin is asked for scores (rule 6)'],
+    fails: ['One attempt > skips scoring if only one node is feasible (rule 6)'],
   },
   {
     name: 'scores-without-the-other-nodes',
     find: 'pickNode(scoreNodes(plugins, pod, feasible, nodeInfos), random)',
     replace: 'pickNode(scoreNodes(plugins, pod, feasible, feasible), random)',
-    fails: ['One attempt > a plugin that scores can see the other nodes, too (rule 6)'],
+    fails: ['One attempt > passes the other nodes to score plugins too (rule 6)'],
   },
   {
     name: 'low-priority-first',
     find: '(b.pod.spec?.priority ?? 0) - (a.pod.spec?.priority ?? 0)',
     replace: '(a.pod.spec?.priority ?? 0) - (b.pod.spec?.priority ?? 0)',
-    fails: [
-      'One attempt > the queue says which Pod is next: the one with the highest priority (rule 5)',
-    ],
+    fails: ['One attempt > takes the highest-priority Pod from the queue first (rule 5)'],
   },
   {
     name: 'drops-a-pod-that-no-node-can-take',
@@ -135,15 +120,15 @@ export const mutants: Mutant[] = [
     find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
     replace: 'const refusedBy = plugins.map(({ name }) => name);',
     fails: [
-      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
-      'Failed attempts > without any node, the Pod is tried again after its back-off (rule 8)',
+      'Failed attempts > waits only for events that matter to the plugins that rejected the Pod (rule 8)',
+      'Failed attempts > retries the Pod after its back-off if there are no nodes (rule 8)',
     ],
   },
   {
     name: 'only-the-first-refusal-counts',
     find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
     replace: 'const refusedBy = refusals.slice(0, 1).map(({ plugin }) => plugin);',
-    fails: ['Failed attempts > of several plugins that refused it, each one counts (rule 8)'],
+    fails: ['Failed attempts > records every plugin that rejected the Pod (rule 8)'],
   },
   {
     name: 'a-failed-plugin-is-waited-for',
@@ -169,7 +154,7 @@ export const mutants: Mutant[] = [
     name: 'every-error-is-the-plugins',
     find: 'if (!(error instanceof PluginError)) throw error;',
     replace: 'if (!(error instanceof Error)) throw error;',
-    fails: ['Failed attempts > any other error is a bug, and is thrown (rule 10)'],
+    fails: ['Failed attempts > lets any other error propagate (rule 10)'],
   },
   {
     name: 'leaves-a-bound-pod-in-the-queue',
@@ -182,7 +167,7 @@ export const mutants: Mutant[] = [
     find: '    this.#queue.delete(keyOf(pod));\n    return { pod: keyOf(pod), nodeName };',
     replace:
       '    this.#queue.delete(keyOf(pod));\n    this.#forget(pod);\n    return { pod: keyOf(pod), nodeName };',
-    fails: ['Binding > a bound Pod stays on its node and is not tried again (rule 12)'],
+    fails: ["Binding > keeps a bound Pod on its node and doesn't retry it (rule 12)"],
   },
   {
     name: 'a-conflict-leaves-the-pod-assumed',
@@ -190,7 +175,7 @@ export const mutants: Mutant[] = [
     replace: '',
     fails: [
       freeAgain,
-      'Refused bindings > the free place helps a Pod that found no room (rule 13)',
+      "Rejected bindings > retries a Pod that didn't fit once the slot is freed (rule 13)",
     ],
   },
   {
@@ -204,7 +189,9 @@ export const mutants: Mutant[] = [
     find: "      this.#forget(pod);\n      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);",
     replace:
       "      this.#forget(pod);\n      return this.#sendBack(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);",
-    fails: ['Refused bindings > each refusal is a failed attempt, so the back-off grows (rule 13)'],
+    fails: [
+      'Rejected bindings > counts each rejection as a failed attempt, so the back-off grows (rule 13)',
+    ],
   },
   {
     name: 'binds-again-at-once',
@@ -218,23 +205,21 @@ export const mutants: Mutant[] = [
     find: 'if (!(error instanceof ApiError)) throw error;',
     replace: 'if (!(error instanceof ApiError) || error.code !== 409) throw error;',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
     name: 'swallows-every-error',
     find: 'if (!(error instanceof ApiError)) throw error;',
     replace: 'if (!(error instanceof Error)) throw error;',
-    fails: ['Refused bindings > any other error is a bug, and is thrown (rule 14)'],
+    fails: ['Rejected bindings > lets any other error propagate (rule 14)'],
   },
   {
     name: 'a-coin-for-each-of-the-best',
     find: 'return best[random.intn(best.length)]!.nodeName;',
     replace:
       'return best.reduce((picked, each) => (random.intn(2) === 0 ? each : picked)).nodeName;',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each is equally likely (rule 4)',
-    ],
+    fails: ['Score and pick > picks each tied node with equal probability (rule 4)'],
   },
   {
     name: 'waits-only-for-plugins-that-eviction-helps',
@@ -242,7 +227,7 @@ export const mutants: Mutant[] = [
     replace:
       "const refusedBy = refusals.filter(({ status }) => status.code === 'Unschedulable').map(({ plugin }) => plugin);",
     fails: [
-      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
+      'Failed attempts > waits only for events that matter to the plugins that rejected the Pod (rule 8)',
     ],
   },
   {
@@ -251,7 +236,7 @@ export const mutants: Mutant[] = [
     replace:
       '      this.#forget(pod);\n      if (error.code === 404) this.#queue.delete(keyOf(pod));\n',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
@@ -259,7 +244,7 @@ export const mutants: Mutant[] = [
     find: 'fitErrorMessage(refusals.map(({ status }) => status))',
     replace:
       'fitErrorMessage([...new Map(refusals.map(({ plugin, status }) => [plugin, status])).values()])',
-    fails: ['Failed attempts > of several plugins that refused it, each one counts (rule 8)'],
+    fails: ['Failed attempts > records every plugin that rejected the Pod (rule 8)'],
   },
   {
     name: 'knows-only-the-default-namespace',
@@ -273,7 +258,7 @@ export const mutants: Mutant[] = [
     replace:
       '  const byName = Object.fromEntries(feasible.map(({ node }, i) => [keyOf(node), sums[i]!]));\n  return Object.entries(byName).map(([nodeName, score]) => ({ nodeName, score }));',
     fails: [
-      'Score and pick > the scores are in the order of the nodes, whatever their names are (rule 3)',
+      "Score and pick > returns the scores in node order, whatever the nodes' names (rule 3)",
     ],
   },
   {
@@ -282,7 +267,7 @@ export const mutants: Mutant[] = [
     replace:
       '    let refusal: Refusal | undefined;\n    try {\n      refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);\n    } catch (error) {\n      if (feasible.length === 0) throw error;\n      continue;\n    }\n',
     fails: [
-      'Failed attempts > if a plugin fails for one node, it does not matter that others are feasible (rule 9)',
+      'Failed attempts > fails the attempt if a plugin fails on one node, even if others are feasible (rule 9)',
     ],
   },
   {
@@ -290,7 +275,7 @@ export const mutants: Mutant[] = [
     find: 'if (!(error instanceof ApiError)) throw error;',
     replace: 'if (!(error instanceof ApiError) || error.code >= 500) throw error;',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
@@ -298,63 +283,67 @@ export const mutants: Mutant[] = [
     find: '    this.#assume(pod, nodeName);\n    return',
     replace:
       '    Object.assign(pod.spec!, { nodeName });\n    this.#assume(pod, nodeName);\n    return',
-    fails: ['Refused bindings > the next attempt can choose another node (rules 7 and 13)'],
+    fails: ['Rejected bindings > can pick a different node on the next attempt (rules 7 and 13)'],
   },
   {
     name: 'counts-equal-nodes-that-a-better-one-has-beaten',
     find: '  const best = scores.filter(({ score }) => score === highest);\n  return best[random.intn(best.length)]!.nodeName;',
     replace:
       '  let [best, equal] = [scores[0]!, 1];\n  for (const each of scores.slice(1))\n    if (each.score > best.score) best = each;\n    else if (each.score === best.score && random.intn(++equal) === 0) best = each;\n  return best.nodeName;',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each is equally likely (rule 4)',
-    ],
+    fails: ['Score and pick > picks each tied node with equal probability (rule 4)'],
   },
   {
     name: 'stops-at-100-feasible-nodes',
     find: '    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
     replace:
       'if (feasible.length >= 100) break;\n    const refusal = findRefusal(plugins, pod, nodeInfo, nodeInfos);',
-    fails: ['Filter > all feasible nodes are listed, also in a large cluster (rule 2)'],
+    fails: ['Filter > lists every feasible node, even in a large cluster (rule 2)'],
   },
   {
     name: 'filters-only-100-nodes',
     find: 'const nodeInfos = this.nodeInfos();',
     replace: 'const nodeInfos = this.nodeInfos().slice(0, 100);',
-    fails: ['One attempt > the best node can be the last of many (rules 5 and 6)'],
+    fails: ['One attempt > finds the best node at the end of a long array (rules 5 and 6)'],
   },
   {
     name: 'scores-only-10-nodes',
     find: 'scoreNodes(plugins, pod, feasible, nodeInfos), random',
     replace: 'scoreNodes(plugins, pod, feasible.slice(0, 10), nodeInfos), random',
-    fails: ['One attempt > the best node can be the last of many (rules 5 and 6)'],
+    fails: ['One attempt > finds the best node at the end of a long array (rules 5 and 6)'],
   },
   {
     name: 'a-no-needs-a-reason',
     find: "status.code !== 'Success')\n",
     replace: 'status.reasons.length > 0)\n',
     fails: [
-      'Filter > the code decides, whatever the reasons and the weight of the plugin are (rule 1)',
+      "Filter > goes by the status code, whatever the reasons and the plugin's weight (rule 1)",
     ],
   },
   {
     name: 'leaves-out-unschedulable-nodes-itself',
     find: 'const nodeInfos = this.nodeInfos();',
     replace: 'const nodeInfos = this.nodeInfos().filter(({ node }) => !node.spec?.unschedulable);',
-    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+    fails: [
+      'One attempt > leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)',
+    ],
   },
   {
     name: 'leaves-out-nodes-that-are-being-deleted',
     find: 'const nodeInfos = this.nodeInfos();',
     replace:
       'const nodeInfos = this.nodeInfos().filter(({ node }) => !node.metadata?.deletionTimestamp);',
-    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+    fails: [
+      'One attempt > leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)',
+    ],
   },
   {
     name: 'hides-pods-that-are-being-deleted',
     find: 'const nodeInfos = this.nodeInfos();',
     replace:
       'const nodeInfos = this.nodeInfos().map(({ node, pods }) => ({ node, pods: pods.filter((p) => !p.metadata?.deletionTimestamp) }));',
-    fails: ['One attempt > only plugins refuse a node, and they see all Pods on it (rule 5)'],
+    fails: [
+      'One attempt > leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)',
+    ],
   },
   {
     name: 'a-weight-of-0-turns-the-filter-off',
@@ -362,37 +351,33 @@ export const mutants: Mutant[] = [
     replace:
       'if (plugin.weight === 0) continue; const status = askFilter(plugin, pod, nodeInfo, nodeInfos);',
     fails: [
-      'Filter > the code decides, whatever the reasons and the weight of the plugin are (rule 1)',
+      "Filter > goes by the status code, whatever the reasons and the plugin's weight (rule 1)",
     ],
   },
   {
     name: 'a-plugin-that-filters-does-not-score',
     find: 'scoreNodes(plugins, pod, feasible, nodeInfos), random',
     replace: 'scoreNodes(plugins.filter((p) => !p.filter), pod, feasible, nodeInfos), random',
-    fails: ['One attempt > one plugin can both filter and score (rule 6)'],
+    fails: ['One attempt > lets one plugin both filter and score (rule 6)'],
   },
   {
     name: 'picks-among-the-first-10-equals',
     find: 'random.intn(best.length)',
     replace: 'random.intn(Math.min(10, best.length))',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
-    ],
+    fails: ['Score and pick > can pick any of the nodes that tie for the highest score (rule 4)'],
   },
   {
     name: 'nearly-the-highest-score-is-enough',
     find: 'score === highest',
     replace: 'score >= highest * 0.99',
-    fails: [
-      'Score and pick > if several nodes have the highest score, each of them can win (rule 4)',
-    ],
+    fails: ['Score and pick > can pick any of the nodes that tie for the highest score (rule 4)'],
   },
   {
     name: 'gives-up-after-15-attempts',
     find: 'const pod = this.#queue.pop(now)?.pod;',
     replace:
       'const q = this.#queue.pop(now); if (q && q.attempts > 15) { this.#queue.delete(keyOf(q.pod)); return undefined; } const pod = q?.pod;',
-    fails: ['Failed attempts > a Pod is tried again however often it has failed (rule 8)'],
+    fails: ['Failed attempts > keeps retrying a Pod however often it has failed (rule 8)'],
   },
   {
     name: 'a-forbidden-binding-drops-the-pod',
@@ -400,7 +385,7 @@ export const mutants: Mutant[] = [
     replace:
       'if (!(error instanceof ApiError)) throw error; if (error.code === 403) this.#queue.delete(keyOf(pod));',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
@@ -409,7 +394,7 @@ export const mutants: Mutant[] = [
     replace:
       'try { this.#options.bind(pod, nodeName); } catch (e) { if (e instanceof ApiError && e.code === 429) this.#options.bind(pod, nodeName); else throw e; }',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
@@ -417,27 +402,27 @@ export const mutants: Mutant[] = [
     find: '      this.#forget(pod);\n      return',
     replace: 'if (error.code !== 504) this.#forget(pod);\n return',
     fails: [
-      'Refused bindings > every error of the apiserver is a refusal, not only a conflict (rule 13)',
+      'Rejected bindings > treats every apiserver error as a rejection, not just a conflict (rule 13)',
     ],
   },
   {
     name: 'waits-for-only-two-plugins',
     find: 'const refusedBy = refusals.map(({ plugin }) => plugin);',
     replace: 'const refusedBy = [...new Set(refusals.map(({ plugin }) => plugin))].slice(0, 2);',
-    fails: ['Failed attempts > the last of many plugins that refused it counts, too (rule 8)'],
+    fails: ['Failed attempts > records the last of many plugins that rejected the Pod (rule 8)'],
   },
   {
     name: 'takes-an-api-error-for-a-plugin-error',
     find: 'if (!(error instanceof PluginError)) throw error;',
     replace: 'if (!(error instanceof PluginError || error instanceof ApiError)) throw error;',
-    fails: ['Failed attempts > any other error is a bug, and is thrown (rule 10)'],
+    fails: ['Failed attempts > lets any other error propagate (rule 10)'],
   },
   {
     name: 'cuts-the-time-to-32-bits',
     find: 'this.#queue.requeue(keyOf(pod), refusedBy, now);',
     replace: 'this.#queue.requeue(keyOf(pod), refusedBy, now | 0);',
     fails: [
-      'Failed attempts > `now` can be a time of a real clock, which needs more than 32 bits (rule 8)',
+      'Failed attempts > accepts a real timestamp for `now`, which needs more than 32 bits (rule 8)',
     ],
   },
   {
@@ -446,7 +431,7 @@ export const mutants: Mutant[] = [
     replace:
       '      this.#forget(pod);\n      if (((this as any).refused ??= []).push(pod) >= 5) this.#queue.delete(keyOf(pod));\n      return',
     fails: [
-      'Refused bindings > a Pod is tried again however often its binding was refused (rule 13)',
+      'Rejected bindings > keeps retrying a Pod however often its binding is rejected (rule 13)',
     ],
   },
   {
@@ -454,17 +439,13 @@ export const mutants: Mutant[] = [
     find: '      this.#options.bind(pod, nodeName);',
     replace:
       '      const bound = ((this as any).bound ??= new Set());\n      if (!bound.has(keyOf(pod))) this.#options.bind(pod, nodeName);\n      bound.add(keyOf(pod));',
-    fails: [
-      'Binding > a Pod that was made again under its name is bound again, to its new node (rule 11)',
-    ],
+    fails: ['Binding > binds a Pod recreated with the same name to its new node (rule 11)'],
   },
   {
     name: 'remembers-the-first-node-of-each-name',
     find: 'const nodeName = pod.spec!.nodeName!;',
     replace: 'const nodeName = (((this as any).first ??= {})[keyOf(pod)] ??= pod.spec!.nodeName!);',
-    fails: [
-      'Binding > a Pod that was made again under its name is bound again, to its new node (rule 11)',
-    ],
+    fails: ['Binding > binds a Pod recreated with the same name to its new node (rule 11)'],
   },
   {
     name: 'waits-for-the-plugins-of-all-attempts',
@@ -472,7 +453,7 @@ export const mutants: Mutant[] = [
     replace:
       'const refusedBy = (((this as any).refusedBy ??= {})[keyOf(pod)] ??= []);\n      refusedBy.push(...refusals.map(({ plugin }) => plugin));',
     fails: [
-      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
+      'Failed attempts > waits only for events that matter to the plugins that rejected the Pod (rule 8)',
     ],
   },
   {
@@ -481,7 +462,7 @@ export const mutants: Mutant[] = [
     replace:
       'const refusedBy = (((this as any).refusedBy ??= {})[keyOf(pod)] ??= refusals.map(({ plugin }) => plugin));',
     fails: [
-      'Failed attempts > it waits for the events of the plugins that refused it, and for no others (rule 8)',
+      'Failed attempts > waits only for events that matter to the plugins that rejected the Pod (rule 8)',
     ],
   },
 ];

@@ -12,30 +12,30 @@ import {
   type Status,
 } from 'course/kit';
 
-/** Which plugin refused a node, and what it said. */
+/** Which plugin rejected a node, and why. */
 export interface Refusal {
   readonly nodeName: string;
   readonly plugin: string;
   readonly status: Status;
 }
 
-/** The score of a node: the weighted scores of all plugins, added up. */
+/** A node's score: the sum of the weighted scores from all plugins. */
 export interface NodeScore {
   readonly nodeName: string;
   readonly score: number;
 }
 
 export interface SchedulerOptions {
-  /** In the order in which they are asked. */
+  /** In the order in which they run. */
   readonly plugins: readonly SchedulerPlugin[];
   readonly random: Random;
-  /** Sends the binding. Throws ApiError if the apiserver refuses it, for example 409 Conflict. */
+  /** Sends the binding. Throws ApiError if the apiserver rejects it, for example with 409 Conflict. */
   readonly bind: (pod: Pod, nodeName: string) => void;
-  /** The scheduler takes the Pods that ask for this name; `default-scheduler` if it is absent. */
+  /** The scheduler handles only Pods that ask for this name. Defaults to `default-scheduler`. */
   readonly schedulerName?: string;
 }
 
-/** What became of a Pod (its key, as keyOf gives it): a node, or what its condition PodScheduled will say. */
+/** What happened to a Pod (identified by its keyOf key): either a node, or the failure for its PodScheduled condition. */
 export type Outcome =
   | { readonly pod: string; readonly nodeName: string }
   | {
@@ -45,7 +45,7 @@ export type Outcome =
     };
 
 /**
- * Asks the plugins about each node. Throws PluginError if a plugin failed, as `askFilter` does.
+ * Runs the filter plugins on each node. Like `askFilter`, throws PluginError if a plugin fails.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go, findNodesThatPassFilters.
  */
@@ -64,7 +64,7 @@ export function filterNodes(
   return { feasible, refusals };
 }
 
-/** The first refusal is enough: one plugin cannot overrule another. */
+/** The first rejection is enough, because one plugin can't overrule another. */
 function findRefusal(
   plugins: readonly SchedulerPlugin[],
   pod: Pod,
@@ -80,7 +80,7 @@ function findRefusal(
 }
 
 /**
- * The scores of the feasible nodes, in their order. Throws PluginError if a plugin failed, as `askScores` does.
+ * Returns the feasible nodes' scores, in the same order. Like `askScores`, throws PluginError if a plugin fails.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/runtime/framework.go, RunScorePlugins.
  */
@@ -97,7 +97,7 @@ export function scoreNodes(
   return feasible.map(({ node }, i) => ({ nodeName: keyOf(node), score: sums[i]! }));
 }
 
-/** The name of the node with the highest score. If several nodes have it, chance decides. */
+/** Returns the name of the highest-scoring node, breaking ties at random. */
 export function pickNode(scores: readonly NodeScore[], random: Random): string {
   const highest = Math.max(...scores.map(({ score }) => score));
   const best = scores.filter(({ score }) => score === highest);
@@ -105,7 +105,7 @@ export function pickNode(scores: readonly NodeScore[], random: Random): string {
 }
 
 /**
- * The scheduler: it hears of nodes and Pods, tries one Pod at a time, and binds one Pod at a time.
+ * The scheduler. It tracks nodes and Pods, schedules one Pod at a time, and binds one Pod at a time.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/schedule_one.go and eventhandlers.go.
  */
@@ -113,9 +113,9 @@ export class Scheduler {
   readonly #options: SchedulerOptions;
   readonly #queue: SchedulingQueue;
   readonly #nodes = new Map<string, Node>();
-  /** Pods on a node by their keys, all with `spec.nodeName`: those that the apiserver told of, and those assumed. */
+  /** Placed Pods by key, all with `spec.nodeName`. Includes both those the apiserver reported and those assumed. */
   readonly #pods = new Map<string, Pod>();
-  /** Keys of the assumed Pods, in their order, until the apiserver tells of them with a node. */
+  /** Keys of the assumed Pods, in order. Each stays until the apiserver reports that Pod with a node. */
   readonly #assumed = new Set<string>();
 
   constructor(options: SchedulerOptions) {
@@ -123,7 +123,7 @@ export class Scheduler {
     this.#queue = new SchedulingQueue(options.plugins);
   }
 
-  /** Scheduling cycle: takes the next Pod and finds a node for it. Undefined if no Pod is active. */
+  /** Scheduling cycle: takes the next Pod and finds a node for it. Returns undefined if no Pod is active. */
   scheduleOne(now: number): Outcome | undefined {
     const pod = this.#queue.pop(now)?.pod;
     if (!pod) return undefined;
@@ -131,12 +131,12 @@ export class Scheduler {
       return this.#place(pod, now);
     } catch (error) {
       if (!(error instanceof PluginError)) throw error;
-      // No plugin has refused the Pod, so there is no event to wait for.
+      // No plugin rejected the Pod, so there's no event to wait for.
       return this.#sendBack(pod, 'SchedulerError', error.message, [], now);
     }
   }
 
-  /** Binding cycle: binds the Pod that was assumed first. Undefined if every assumed Pod is bound. */
+  /** Binding cycle: binds the earliest assumed Pod. Returns undefined if every assumed Pod is already bound. */
   bindOne(now: number): Outcome | undefined {
     const pod = this.#nextToBind(now);
     if (!pod) return undefined;
@@ -169,7 +169,7 @@ export class Scheduler {
     return { pod: keyOf(pod), nodeName };
   }
 
-  /** Every failure ends here: the Pod waits in the queue for its next attempt. */
+  /** Every failure ends up here. The Pod waits in the queue for its next attempt. */
   #sendBack(
     pod: Pod,
     reason: 'Unschedulable' | 'SchedulerError',
@@ -181,9 +181,9 @@ export class Scheduler {
     return { pod: keyOf(pod), reason, message };
   }
 
-  // Given, finished, from here to the end of the file: the memory of the scheduler, what it asks a plugin, and its queue.
+  // Provided, from here to the end of the file: the scheduler cache, the helpers that call plugins, and the queue.
 
-  /** All nodes, in the order in which they came, each with the Pods on it. */
+  /** Every node, in the order it was added, along with its Pods. */
   nodeInfos(): NodeInfo[] {
     const pods = [...this.#pods.values()];
     return [...this.#nodes].map(([name, node]) => ({
@@ -192,27 +192,27 @@ export class Scheduler {
     }));
   }
 
-  /** Puts a Pod on a node in the memory of the scheduler. The apiserver does not know of it yet. */
+  /** Puts a Pod on a node in the scheduler cache. The apiserver doesn't know about this yet. */
   #assume(pod: Pod, nodeName: string): void {
     const key = keyOf(pod);
     this.#pods.set(key, { ...pod, spec: { ...pod.spec!, nodeName } });
     this.#assumed.add(key);
   }
 
-  /** Takes an assumed Pod off its node again. This can help Pods that found no room, so the queue hears of it. */
+  /** Takes an assumed Pod off its node. That may help Pods that didn't fit, so the queue is notified. */
   #forget(pod: Pod): void {
     const key = keyOf(pod);
     this.#assumed.delete(key);
     if (this.#pods.delete(key)) this.#queue.move('AssignedPodDelete');
   }
 
-  /** The Pod that was assumed first and is not bound yet, with `spec.nodeName`. */
+  /** The earliest assumed Pod that isn't bound yet, with `spec.nodeName` set. */
   #nextToBind(now: number): Pod | undefined {
     const key = [...this.#assumed].find((each) => this.#queue.where(each, now) === 'in-flight');
     return key === undefined ? undefined : this.#pods.get(key);
   }
 
-  /** A node is new or has changed. */
+  /** Handles a new or updated node. */
   nodeChanged(node: Node): void {
     const name = keyOf(node);
     const event = this.#nodes.has(name) ? 'NodeUpdate' : 'NodeAdd';
@@ -220,19 +220,19 @@ export class Scheduler {
     this.#queue.move(event);
   }
 
-  /** A node is gone. */
+  /** Handles a deleted node. */
   nodeDeleted(node: Node): void {
     if (this.#nodes.delete(keyOf(node))) this.#queue.move('NodeDelete');
   }
 
-  /** A Pod is new or has changed. Without a node, it comes into the queue. */
+  /** Handles a new or updated Pod. If it has no node, it's queued. */
   podChanged(pod: Pod, now: number): void {
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') this.podDeleted(pod);
     else if (pod.spec?.nodeName) this.#podAssigned(pod);
     else this.#podWaits(pod, now);
   }
 
-  /** A Pod is gone, or it has ended and needs no room. */
+  /** Handles a Pod that was deleted, or that has finished and no longer takes up room. */
   podDeleted(pod: Pod): void {
     this.#queue.delete(keyOf(pod));
     this.#forget(pod);
@@ -250,14 +250,14 @@ export class Scheduler {
     const { schedulerName = 'default-scheduler' } = this.#options;
     const key = keyOf(pod);
     if ((pod.spec?.schedulerName || 'default-scheduler') !== schedulerName) return;
-    // The apiserver can tell of an assumed Pod as it was before its binding.
+    // The apiserver may report an assumed Pod as it was before its binding.
     if (this.#pods.has(key)) return;
     if (pod.metadata?.deletionTimestamp) this.#queue.delete(key);
     else this.#queue.add(pod, now);
   }
 }
 
-/** What a plugin says about a node. One without `filter` refuses no node. Throws PluginError if the plugin failed. */
+/** Runs a plugin's filter on a node. A plugin with no `filter` accepts every node. Throws PluginError if it fails. */
 function askFilter(
   plugin: SchedulerPlugin,
   pod: Pod,
@@ -271,8 +271,8 @@ function askFilter(
 }
 
 /**
- * The scores that a plugin gives to the feasible nodes, in their order, from 0 to `maxNodeScore`. A plugin without `score`
- * gives 0 to each node. Throws PluginError for a score that is out of range.
+ * Returns a plugin's scores for the feasible nodes, in order, from 0 to `maxNodeScore`. A plugin with no `score`
+ * gives every node 0. Throws PluginError if a score is out of range.
  */
 function askScores(
   plugin: SchedulerPlugin,
@@ -293,7 +293,7 @@ function askScores(
 
 /**
  * Why no node is feasible, as `kubectl describe pod` shows it: `0/3 nodes are available: 1 Insufficient cpu, 2 Too many pods.`
- * Takes one status for each node.
+ * Takes one status per node.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/types.go, FitError.Error.
  */
@@ -307,32 +307,32 @@ export function fitErrorMessage(statuses: readonly Status[]): string {
   return counted.length === 0 ? start : `${start} ${counted.join(', ')}.`;
 }
 
-/** A Pod that was taken from the queue to be tried. `attempts` counts this attempt, too. */
+/** A Pod popped from the queue for an attempt. `attempts` includes this one. */
 export interface QueuedPod {
   readonly pod: Pod;
   readonly attempts: number;
 }
 
 /**
- * `active`: can be popped. `backoff`: has failed and must wait some seconds. `unschedulable`: waits for an event that can help it.
- * `in-flight`: was popped and is not bound yet.
+ * `active`: ready to be popped. `backoff`: failed and must wait a few seconds. `unschedulable`: waiting for an event that might help.
+ * `in-flight`: popped but not yet bound.
  */
 export type QueuePlace = 'active' | 'backoff' | 'unschedulable' | 'in-flight';
 
-/** What the queue knows of a Pod. Its place follows from this and from the time. */
+/** What the queue knows about a Pod. Its place is derived from this and the current time. */
 interface Entry {
   pod: Pod;
   attempts: number;
   /** When it was added or requeued. */
   since: number;
-  /** Names of the plugins that refused it. Empty if it waits for no event. */
+  /** The names of the plugins that rejected it. Empty if it isn't waiting for an event. */
   refusedBy: readonly string[];
-  /** What happened during the attempt. Undefined if the Pod is not in flight. */
+  /** The events that occurred during the attempt. Undefined unless the Pod is in flight. */
   seen?: SchedulingEvent[] | undefined;
 }
 
 /**
- * The Pods that wait for a node. All times are milliseconds and never go back.
+ * The Pods waiting for a node. All times are in milliseconds and never go backward.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
  */
@@ -344,14 +344,14 @@ export class SchedulingQueue {
     this.#plugins = plugins;
   }
 
-  /** A Pod without a node. If the queue knows its key, this newer version takes the place of the older one. */
+  /** Adds a Pod that has no node. If its key is already queued, this newer version replaces the old one. */
   add(pod: Pod, now: number): void {
     const known = this.#entries.get(keyOf(pod));
     if (known) known.pod = pod;
     else this.#entries.set(keyOf(pod), { pod, attempts: 0, since: now, refusedBy: [] });
   }
 
-  /** Takes the active Pod with the highest priority; of several, the one that waits longest. It is in flight until `requeue` or `delete`. */
+  /** Takes the highest-priority active Pod, or the longest-waiting one in a tie. It's in flight until `requeue` or `delete`. */
   pop(now: number): QueuedPod | undefined {
     let first: Entry | undefined;
     for (const entry of this.#entries.values())
@@ -364,20 +364,20 @@ export class SchedulingQueue {
   }
 
   /**
-   * The attempt has failed, so the Pod must wait: for its back-off, and for an event that can help it. `refusedBy` are the names
-   * of the plugins that refused it. If it is empty, the Pod waits only for its back-off.
+   * After a failed attempt, makes the Pod wait for its back-off and for an event that might help. `refusedBy` names
+   * the plugins that rejected it. If that's empty, the Pod waits only for its back-off.
    */
   requeue(key: string, refusedBy: readonly string[], now: number): void {
     const entry = this.#entries.get(key);
     if (!entry?.seen) return;
-    // What happened during the attempt came too late for it. Without this line, no event would wake the Pod.
+    // The attempt missed any events that occurred while it ran. Without this line, nothing would wake the Pod.
     const isHelped = entry.seen.some((event) => this.#helps(event, refusedBy));
     entry.refusedBy = isHelped ? [] : refusedBy;
     entry.since = now;
     entry.seen = undefined;
   }
 
-  /** Something happened in the cluster. The Pods that it can help do not wait for another event. */
+  /** Handles a cluster event. Any Pods that it might help stop waiting for one. */
   move(event: SchedulingEvent): void {
     for (const entry of this.#entries.values()) {
       if (entry.seen) entry.seen.push(event);
@@ -385,12 +385,12 @@ export class SchedulingQueue {
     }
   }
 
-  /** Forgets a Pod, wherever it is. */
+  /** Removes a Pod from the queue, wherever it is. */
   delete(key: string): void {
     this.#entries.delete(key);
   }
 
-  /** Where a Pod is at this time. Undefined if the queue does not know it. */
+  /** Where a Pod is at the given time. Undefined if it isn't in the queue. */
   where(key: string, now: number): QueuePlace | undefined {
     const entry = this.#entries.get(key);
     return entry && placeOf(entry, now);
@@ -403,7 +403,7 @@ export class SchedulingQueue {
   }
 }
 
-/** After this time, a Pod is tried again without an event. */
+/** After this long, a Pod is retried even without an event. */
 const maxAsideMs = 5 * 60 * 1000;
 
 function placeOf({ seen, since, refusedBy, attempts }: Entry, now: number): QueuePlace {
@@ -413,7 +413,7 @@ function placeOf({ seen, since, refusedBy, attempts }: Entry, now: number): Queu
   return waited < backoffMs(attempts) ? 'backoff' : 'active';
 }
 
-/** How long a Pod waits after so many attempts: 1, 2, 4, 8 and then 10 seconds. */
+/** How long a Pod waits after a given number of attempts: 1, 2, 4, 8 and then 10 seconds. */
 export function backoffMs(attempts: number): number {
   return attempts === 0 ? 0 : Math.min(1000 * 2 ** (attempts - 1), 10_000);
 }

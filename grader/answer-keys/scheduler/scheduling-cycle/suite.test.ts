@@ -12,7 +12,7 @@ describe('Score and pick', checkScoreAndPick);
 describe('One attempt', checkOneAttempt);
 describe('Failed attempts', checkFailedAttempts);
 describe('Binding', checkBinding);
-describe('Refused bindings', () => {
+describe('Rejected bindings', () => {
   checkRefusedBindings();
   checkRandomStories();
 });

@@ -7,13 +7,13 @@ import {
   type Toleration,
 } from 'course/kit';
 
-/** Given: a Pod that tolerates this taint can come to a cordoned node, even if the node does not have the taint. */
+/** Provided: a Pod that tolerates this taint may run on a cordoned node, even if the node doesn't have the taint. */
 const unschedulableTaint: Taint = {
   key: 'node.kubernetes.io/unschedulable',
   effect: 'NoSchedule',
 };
 
-/** An empty effect or key fits everything. An empty operator means Equal, and an empty value is only a value. */
+/** An empty effect or key matches anything. An empty operator means Equal, and an empty value is compared like any other. */
 export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
   const { effect, key, operator, value } = toleration;
   if (effect && effect !== taint.effect) return false;
@@ -28,7 +28,7 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
   }
 }
 
-/** The reason is the first taint that forbids the Pod to come and that no toleration fits. */
+/** The reason names the first untolerated taint that keeps the Pod off the node. */
 export function filterTaints(pod: Pod, node: Node): Status {
   const taint = taintsOf(node).find((each) => forbids(each) && !tolerated(pod, each));
   return taint
@@ -36,20 +36,20 @@ export function filterTaints(pod: Pod, node: Node): Status {
     : fits;
 }
 
-/** The field is older than taints. It refuses as if the node had the taint that stands for it. */
+/** This field predates taints. It acts as if the node had the equivalent taint. */
 export function filterUnschedulable(pod: Pod, node: Node): Status {
   return node.spec?.unschedulable && !tolerated(pod, unschedulableTaint)
     ? refused('node(s) were unschedulable')
     : fits;
 }
 
-/** The node with the most taints against the Pod sets the scale, and scores 0. */
+/** The node with the most untolerated taints sets the scale and scores 0. */
 export function scoreTaints(pod: Pod, nodes: readonly Node[]): number[] {
   const counts = nodes.map(
     (node) => taintsOf(node).filter((taint) => discourages(taint) && !tolerated(pod, taint)).length,
   );
   const highest = Math.max(...counts);
-  // As upstream, the share is rounded down before it is subtracted.
+  // As upstream does, round the fraction down before subtracting it.
   return counts.map((count) =>
     highest === 0 ? maxNodeScore : maxNodeScore - Math.floor((maxNodeScore * count) / highest),
   );
@@ -57,7 +57,7 @@ export function scoreTaints(pod: Pod, nodes: readonly Node[]): number[] {
 
 const fits: Status = { code: 'Success', reasons: [] };
 
-/** Unresolvable, because evicting Pods takes no taint away. So preemption does not try this node. */
+/** Unresolvable, because evicting Pods doesn't remove a taint. Preemption will skip this node. */
 function refused(reason: string): Status {
   return { code: 'UnschedulableAndUnresolvable', reasons: [reason] };
 }

@@ -1,17 +1,17 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
 const fewest =
-  'Pods go to the node with the fewest Pods > chooses the node that has fewer Pods than the others (rule 1)';
+  'Pods go to the node with the fewest Pods > picks the node with the fewest Pods (rule 1)';
 const emptyToo =
-  'Pods go to the node with the fewest Pods > also compares nodes that have no Pods, or very many (rule 1)';
-const readyOnly =
-  'A node that is not ready gets no Pods > chooses only among the nodes that are ready (rule 2)';
+  'Pods go to the node with the fewest Pods > handles empty nodes and very large Pod counts (rule 1)';
+const readyOnly = 'A node that is not ready gets no Pods > skips nodes that are not ready (rule 2)';
 const everywhere =
-  'Pods go to the node with the fewest Pods > finds the node at every place of the list (rule 1)';
+  'Pods go to the node with the fewest Pods > finds the best node wherever it is in the array (rule 1)';
 const sameNumber =
-  'A node that is not ready gets no Pods > does not confuse nodes that have the same number of Pods (rules 1 and 2)';
-const none = 'If no node is ready, the Pod waits > gives null if no node is ready (rule 3)';
-const unchanged = 'If no node is ready, the Pod waits > does not change the list of nodes (rule 4)';
+  'A node that is not ready gets no Pods > picks the ready node when it ties with one that is not ready (rules 1 and 2)';
+const none = 'If no node is ready, the Pod waits > returns null if no node is ready (rule 3)';
+const unchanged =
+  'If no node is ready, the Pod waits > does not modify the array of nodes (rule 4)';
 
 export const mutants: Mutant[] = [
   {

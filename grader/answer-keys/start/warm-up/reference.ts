@@ -1,4 +1,4 @@
-/** What is known about a node. */
+/** What the scheduler knows about a node. */
 export interface NodeLoad {
   name: string;
   pods: number;
@@ -6,8 +6,8 @@ export interface NodeLoad {
 }
 
 /**
- * Chooses the node for a new Pod and gives the name of this node. The real kube-scheduler works in the same two steps: it
- * leaves out the nodes that cannot take the Pod, then it compares the others.
+ * Picks the node for a new Pod and returns its name. The real kube-scheduler takes the same two steps: it filters out the
+ * nodes that can't run the Pod, then compares the rest.
  */
 export function chooseNode(nodes: readonly NodeLoad[]): string | null {
   const ready = nodes.filter((node) => node.ready);

@@ -27,7 +27,7 @@ function orders(numbers: readonly number[]): number[][] {
 }
 
 describe('Pods go to the node with the fewest Pods', () => {
-  it('chooses the node that has fewer Pods than the others (rule 1)', () => {
+  it('picks the node with the fewest Pods (rule 1)', () => {
     const first = choose(ready('node-1', 6), ready('node-2', 1), ready('node-3', 4));
     expect(first, 'node-2 has the fewest Pods').toBe('node-2');
     const second = choose(ready('node-1', 10), ready('node-2', 9));
@@ -36,20 +36,20 @@ describe('Pods go to the node with the fewest Pods', () => {
     expect(third, 'node-1 has the fewest Pods').toBe('node-1');
   });
 
-  it('chooses any of the nodes that have the fewest Pods (rule 1)', () => {
+  it('picks one of the tied nodes when there is a tie (rule 1)', () => {
     const chosen = choose(ready('node-1', 5), ready('node-2', 2), ready('node-3', 2));
     const expected = chosen === 'node-3' ? 'node-3' : 'node-2';
-    expect(chosen, 'node-2 and node-3 have the fewest Pods, so both are right').toBe(expected);
+    expect(chosen, 'node-2 and node-3 tie for the fewest Pods, so either will do').toBe(expected);
   });
 
-  it('also compares nodes that have no Pods, or very many (rule 1)', () => {
+  it('handles empty nodes and very large Pod counts (rule 1)', () => {
     const empty = choose(ready('node-1', 0), ready('node-2', 3));
     expect(empty, 'node-1 has no Pods, so it has the fewest').toBe('node-1');
     const full = choose(ready('node-1', 1200), ready('node-2', 1100));
     expect(full, 'node-2 has the fewest Pods').toBe('node-2');
   });
 
-  it('finds the node at every place of the list (rule 1)', () => {
+  it('finds the best node wherever it is in the array (rule 1)', () => {
     const lists = orders([0, 1, 2, 9]).map((numbers) =>
       numbers.map((pods, i) => ready(`node-${i + 1}`, pods)),
     );
@@ -63,33 +63,33 @@ describe('Pods go to the node with the fewest Pods', () => {
 });
 
 describe('A node that is not ready gets no Pods', () => {
-  it('chooses only among the nodes that are ready (rule 2)', () => {
+  it('skips nodes that are not ready (rule 2)', () => {
     const second = choose(notReady('node-1', 0), ready('node-2', 3));
-    expect(second, 'node-1 is not ready, so node-2 gets the Pod').toBe('node-2');
+    expect(second, "node-1 isn't ready, so node-2 gets the Pod").toBe('node-2');
     const first = choose(ready('node-1', 3), notReady('node-2', 0));
-    expect(first, 'node-2 is not ready, so node-1 gets the Pod').toBe('node-1');
+    expect(first, "node-2 isn't ready, so node-1 gets the Pod").toBe('node-1');
     const fewest = choose(ready('node-1', 5), ready('node-2', 4), notReady('node-3', 0));
     expect(fewest, 'node-1 and node-2 are ready, and node-2 has fewer Pods').toBe('node-2');
   });
 
-  it('does not confuse nodes that have the same number of Pods (rules 1 and 2)', () => {
+  it('picks the ready node when it ties with one that is not ready (rules 1 and 2)', () => {
     const chosen = choose(notReady('node-1', 2), ready('node-2', 2));
     expect(chosen, 'Both have 2 Pods, but only node-2 is ready').toBe('node-2');
   });
 });
 
 describe('If no node is ready, the Pod waits', () => {
-  it('gives null if no node is ready (rule 3)', () => {
+  it('returns null if no node is ready (rule 3)', () => {
     const chosen = choose(notReady('node-1', 0), notReady('node-2', 3));
-    expect(chosen, 'No node is ready, so the answer is null').toBeNull();
-    expect(choose(), 'There is no node, so the answer is null').toBeNull();
+    expect(chosen, 'No node is ready, so return null').toBeNull();
+    expect(choose(), 'There are no nodes at all, so return null').toBeNull();
   });
 
-  it('does not change the list of nodes (rule 4)', () => {
+  it('does not modify the array of nodes (rule 4)', () => {
     const nodes = [notReady('node-1', 4), ready('node-2', 3), ready('node-3', 1)];
     showCall(nodes);
     const { args } = copyBack(chooseNode, nodes);
-    const why = 'Your code changed the list of nodes. To sort a copy, write toSorted, not sort';
+    const why = 'Your code modified the array. Use toSorted instead of sort to get a sorted copy';
     expect(args[0], why).toEqual(nodes);
   });
 });

@@ -30,12 +30,14 @@ const filter = (pod: Pod, labels: Record<string, string>) =>
 
 /** Rules 10 to 12. */
 export function filterNodes(): void {
-  it('nodeSelector needs every one of its labels with exactly that value', () => {
+  it('requires every nodeSelector label, with exactly that value', () => {
     const pod = podOn({ disk: 'ssd', zone: 'eu-1' });
     const labels = { disk: 'ssd', zone: 'eu-1', cores: '4' };
     expect(filter(pod, labels), 'rule 10: both labels').toEqual(accepted);
-    expect(filter(pod, { disk: 'ssd', zone: 'eu-2' }), 'rule 10: another zone').toEqual(refused);
-    expect(filter(pod, { disk: 'ssd' }), 'rule 10: no label zone').toEqual(refused);
+    expect(filter(pod, { disk: 'ssd', zone: 'eu-2' }), 'rule 10: a different zone').toEqual(
+      refused,
+    );
+    expect(filter(pod, { disk: 'ssd' }), 'rule 10: no zone label').toEqual(refused);
     const longer = { disk: 'ssd', zone: 'eu-10' };
     expect(filter(pod, longer), 'rule 10: eu-10 is not eu-1').toEqual(refused);
     const capitals = { disk: 'SSD', zone: 'eu-1' };
@@ -44,15 +46,15 @@ export function filterNodes(): void {
     expect(filter(third, labels), 'rule 10: the third label differs').toEqual(refused);
   });
 
-  it('an empty value in nodeSelector still needs the label', () => {
+  it('requires the label even if its nodeSelector value is empty', () => {
     const pod = podOn({ gpu: '' });
     expect(filter(pod, { gpu: '' }), 'rule 10: an empty label').toEqual(accepted);
-    expect(filter(pod, { gpu: 'a100' }), 'rule 10: another value').toEqual(refused);
-    expect(filter(pod, { disk: 'ssd' }), 'rule 10: no label gpu').toEqual(refused);
-    expect(filterNodeAffinity(pod, {}), 'rule 10: a node without labels').toEqual(refused);
+    expect(filter(pod, { gpu: 'a100' }), 'rule 10: a different value').toEqual(refused);
+    expect(filter(pod, { disk: 'ssd' }), 'rule 10: no gpu label').toEqual(refused);
+    expect(filterNodeAffinity(pod, {}), 'rule 10: a node with no labels').toEqual(refused);
   });
 
-  it('a Pod that requires nothing fits every node, whatever it prefers', () => {
+  it('accepts every node if the Pod requires nothing, whatever it prefers', () => {
     const noAffinity = { spec: { containers: [], affinity: {} } };
     const noNodeAffinity = { spec: { containers: [], affinity: { nodeAffinity: {} } } };
     const preferring = podPreferring(prefer(100, term(expression('zone', 'In', 'eu-1'))));
@@ -61,40 +63,42 @@ export function filterNodes(): void {
       expect(answer, 'rule 11: nothing is required').toEqual(accepted);
   });
 
-  it('nodeSelector and required affinity must both hold', () => {
+  it('requires both the nodeSelector and the required affinity to match', () => {
     const pod = podOn({ disk: 'ssd' }, allOf(expression('zone', 'In', 'eu-1')));
-    expect(filter(pod, { disk: 'ssd', zone: 'eu-1' }), 'rule 11: both hold').toEqual(accepted);
+    expect(filter(pod, { disk: 'ssd', zone: 'eu-1' }), 'rule 11: both match').toEqual(accepted);
     const only = (labels: Record<string, string>) => expect(filter(pod, labels), 'rule 11: one');
     only({ disk: 'ssd', zone: 'us-1' }).toEqual(refused);
     only({ disk: 'hdd', zone: 'eu-1' }).toEqual(refused);
   });
 
-  it('the required affinity counts without a nodeSelector, and with an empty one', () => {
+  it('applies the required affinity when the nodeSelector is missing or empty', () => {
     for (const nodeSelector of [undefined, {}]) {
       const pod = podOn(nodeSelector, allOf(expression('zone', 'In', 'eu-1')));
-      expect(filter(pod, { zone: 'eu-1' }), 'rule 11: it holds').toEqual(accepted);
-      expect(filter(pod, { zone: 'us-1' }), 'rule 11: it does not hold').toEqual(refused);
+      expect(filter(pod, { zone: 'eu-1' }), 'rule 11: it matches').toEqual(accepted);
+      expect(filter(pod, { zone: 'us-1' }), "rule 11: it doesn't match").toEqual(refused);
     }
   });
 
-  it('a malformed preference refuses no node', () => {
+  it('never rejects a node because of a malformed preference', () => {
     const pod = podPreferring(prefer(10, term(expression('cores', 'Gt', 'many'))));
-    expect(filter(pod, { cores: '8' }), 'rule 11: preferences never refuse').toEqual(accepted);
+    expect(filter(pod, { cores: '8' }), 'rule 11: preferences never reject a node').toEqual(
+      accepted,
+    );
   });
 
-  it('a required affinity without terms refuses every node', () => {
+  it('rejects every node if the required affinity has no terms', () => {
     const pod = podOn(undefined, anyOf());
     expect(filter(pod, { disk: 'ssd' }), 'rules 6 and 11: no terms').toEqual(refused);
   });
 
-  it('a malformed required selector refuses the node, unless another term matches', () => {
+  it('rejects the node if the required selector is malformed, unless another term matches', () => {
     const [bad, good] = [expression('zone', 'NotIn', '-1'), expression('disk', 'In', 'ssd')];
     const pod = podOn(undefined, anyOf(term(bad), term(good)));
     expect(filter(pod, { disk: 'hdd' }), 'rule 12: no error').toEqual(refused);
     expect(filter(pod, { disk: 'ssd' }), 'rule 9: the other term matches').toEqual(accepted);
   });
 
-  it('a Pod of a DaemonSet, bound to its node by name, fits that node and no other', () => {
+  it('accepts only the named node for a DaemonSet Pod', () => {
     const linux = { 'kubernetes.io/os': 'linux' };
     const windows = { 'kubernetes.io/os': 'windows' };
     const pod = podOn(linux, anyOf({ matchFields: [nodeName('In', 'b')] }));
@@ -103,12 +107,12 @@ export function filterNodes(): void {
     expect(filterNodeAffinity(pod, node('b', windows)), 'b with Windows').toEqual(refused);
   });
 
-  it('a Pod that already names its node needs the labels, too', () => {
+  it('checks the labels even if the Pod already names its node', () => {
     const pod = { spec: { ...podOn({ disk: 'ssd' }).spec!, nodeName: 'node-1' } };
-    expect(filter(pod, { disk: 'hdd' }), 'rule 10: spec.nodeName does not help').toEqual(refused);
+    expect(filter(pod, { disk: 'hdd' }), "rule 10: spec.nodeName doesn't help").toEqual(refused);
   });
 
-  it('a Pod that was made again under its name can want other nodes', () => {
+  it('uses the new requirements of a Pod recreated with the same name', () => {
     const on = node('a', { disk: 'ssd' });
     const [ssd, hdd] = ['ssd', 'hdd'].map((disk) => named(podOn({ disk })));
     expect(filterNodeAffinity(ssd!, on), 'rule 10: the Pod wants ssd').toEqual(accepted);
@@ -117,16 +121,16 @@ export function filterNodes(): void {
       named(podOn(undefined, allOf(expression('disk', operator, 'ssd')))),
     );
     expect(filterNodeAffinity(near!, on), 'rule 11: it requires ssd').toEqual(accepted);
-    expect(filterNodeAffinity(far!, on), 'rule 11: now not ssd').toEqual(refused);
+    expect(filterNodeAffinity(far!, on), 'rule 11: now it rules out ssd').toEqual(refused);
   });
 
-  it('the filter does not change the Pod or the node', () => {
+  it("doesn't modify the Pod or the node", () => {
     const pod = podOn({ disk: 'ssd' }, anyOf({}, term(expression('zone', 'In', 'eu-2', 'eu-1'))));
     const given = [pod, node('a', { disk: 'ssd', zone: 'eu-1' })] as const;
     expect(copyBack(filterNodeAffinity, ...given).args).toEqual(structuredClone(given));
   });
 
-  it('random Pods fit the right nodes', () => {
+  it('accepts the right nodes for random Pods', () => {
     const wanted = fc.constantFrom<Record<string, string>>({}, {}, { zone: 'a' }, { zone2: '' });
     const one = fc.tuple(nodes, wanted, flawedSelector);
     const property = fc.property(casesOf(one, 40), (cases) => {

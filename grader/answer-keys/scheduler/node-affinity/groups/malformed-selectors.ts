@@ -17,7 +17,7 @@ const matches = (selector: NodeSelector, labels: Record<string, string>) =>
 
 /** Rules 8 and 9. */
 export function refuseMalformedSelectors(): void {
-  it('a malformed selector is an error, not a mismatch', () => {
+  it('throws for a malformed selector instead of returning false', () => {
     const wrong = throwsFor('nodeSelectorTerms[0].matchExpressions[0].values');
     expect(
       outcomeOf(() => matches(allOf(malformed), { cores: '8' })),
@@ -25,15 +25,15 @@ export function refuseMalformedSelectors(): void {
     ).toEqual(wrong);
   });
 
-  it('a malformed requirement is an error even where its term fails on this node anyway', () => {
+  it('throws for a malformed requirement even if its term would fail anyway', () => {
     const selector = allOf(expression('zone', 'In', 'eu-1'), malformed);
     expect(
       outcomeOf(() => matches(selector, { zone: 'us-1' })),
-      'rule 8: zone does not hold',
+      "rule 8: the zone doesn't match",
     ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[1].values'));
   });
 
-  it('a malformed term matches nothing, also if it would hold', () => {
+  it('never matches a malformed term, even one that would otherwise match', () => {
     const selector = allOf(expression('zone', 'NotIn', '-1'));
     expect(
       outcomeOf(() => matches(selector, { zone: 'eu-1' })),
@@ -41,14 +41,14 @@ export function refuseMalformedSelectors(): void {
     ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[0].values'));
   });
 
-  it('a malformed term does no harm while another term matches', () => {
+  it('ignores a malformed term when another term matches', () => {
     const disk = { disk: 'ssd' };
     const [bad, good] = [term(malformed), term(ssd)];
     expect(matches(anyOf(good, bad), disk), 'rule 9: the malformed term is last').toBe(true);
     expect(matches(anyOf(bad, good), disk), 'rule 9: the malformed term is first').toBe(true);
   });
 
-  it('a term that does not match, before or after a malformed one, does not hide the error', () => {
+  it('still throws if a non-matching term comes before or after the malformed one', () => {
     for (const [place, selector] of [
       anyOf(term(malformed), term(ssd)),
       anyOf(term(ssd), term(malformed)),
@@ -59,7 +59,7 @@ export function refuseMalformedSelectors(): void {
       ).toEqual(throwsFor(`nodeSelectorTerms[${place}].matchExpressions[0].values`));
   });
 
-  it('too few and too many values are errors, too', () => {
+  it('throws for too few or too many values', () => {
     for (const asked of [expression('zone', 'NotIn'), expression('disk', 'DoesNotExist', 'ssd')])
       expect(
         outcomeOf(() => matches(allOf(asked), {})),
@@ -67,7 +67,7 @@ export function refuseMalformedSelectors(): void {
       ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[0].values'));
   });
 
-  it('the error names every malformed requirement by its path in the selector as given', () => {
+  it('reports every malformed requirement by its path in the original selector', () => {
     const badKeys = [expression('two words', 'In'), expression('two words', 'Equals')];
     const selector = anyOf(
       {},
@@ -82,7 +82,7 @@ export function refuseMalformedSelectors(): void {
     );
     expect(
       outcomeOf(() => matches(selector, { disk: 'ssd' })),
-      'rules 8 and 9: all errors, in their order',
+      'rules 8 and 9: all errors, in order',
     ).toEqual(
       throwsFor(
         'nodeSelectorTerms[1].matchExpressions[1].key',
@@ -94,7 +94,7 @@ export function refuseMalformedSelectors(): void {
     );
   });
 
-  it('random selectors with malformed terms match, do not match or throw by the same rules', () => {
+  it('handles random selectors with malformed terms', () => {
     const property = fc.property(casesOf(fc.tuple(nodes, flawedSelector), 60), (cases) => {
       const calls = cases.flatMap(([all, flawed]) => all.map((on) => ({ all, flawed, on })));
       const answers = batch(

@@ -9,39 +9,39 @@ const holds = (labels: Labels, key: string, operator: string, ...values: string[
 
 /** Rules 1 to 4. */
 export function matchOneExpression(): void {
-  it('In matches a label whose value is in the list', () => {
+  it("matches In if the label's value is listed", () => {
     const isListed = (zone: string) => holds({ zone }, 'zone', 'In', 'eu-1', 'eu-2', 'eu-3');
     expect(isListed('eu-2'), 'rule 1: eu-2 In (eu-1, eu-2, eu-3)').toBe(true);
     expect(isListed('eu-3'), 'rule 1: eu-3 In (eu-1, eu-2, eu-3)').toBe(true);
     expect(isListed('eu-20'), 'rule 1: eu-20 In (eu-1, eu-2, eu-3)').toBe(false);
   });
 
-  it('In never matches a missing label, which is not an empty one', () => {
+  it("never matches In for a missing label, which isn't the same as an empty one", () => {
     expect(holds({ zone: '' }, 'zone', 'In', '', 'eu-1'), 'rule 1: an empty value').toBe(true);
-    expect(holds({ disk: 'ssd' }, 'zone', 'In', '', 'eu-1'), 'rule 1: no label zone').toBe(false);
+    expect(holds({ disk: 'ssd' }, 'zone', 'In', '', 'eu-1'), 'rule 1: no zone label').toBe(false);
   });
 
-  it('NotIn matches every value outside the list', () => {
+  it("matches NotIn for any value that isn't listed", () => {
     const isOther = (zone: string) => holds({ zone }, 'zone', 'NotIn', 'eu-1', 'eu-2');
     expect(isOther('eu-3'), 'rule 1: eu-3 NotIn (eu-1, eu-2)').toBe(true);
     expect(isOther('eu-1'), 'rule 1: eu-1 NotIn (eu-1, eu-2)').toBe(false);
     expect(isOther('eu-2'), 'rule 1: eu-2 NotIn (eu-1, eu-2)').toBe(false);
   });
 
-  it('NotIn matches a node without the label, but an empty value is one like all others', () => {
+  it('matches NotIn for a missing label, but treats an empty value like any other', () => {
     expect(holds({ zone: '' }, 'zone', 'NotIn', '', 'eu-1'), 'rule 1: an empty value').toBe(false);
-    expect(holds({ disk: 'ssd' }, 'zone', 'NotIn', '', 'eu-1'), 'rule 1: no label zone').toBe(true);
+    expect(holds({ disk: 'ssd' }, 'zone', 'NotIn', '', 'eu-1'), 'rule 1: no zone label').toBe(true);
   });
 
-  it('Exists and DoesNotExist ask only for the key: an empty value counts', () => {
+  it('checks only the key for Exists and DoesNotExist, even if the value is empty', () => {
     expect(holds({ gpu: '' }, 'gpu', 'Exists'), 'rule 2: an empty value').toBe(true);
-    expect(holds({ disk: 'ssd' }, 'gpu', 'Exists'), 'rule 2: no label gpu').toBe(false);
-    expect(holds({ GPU: '' }, 'gpu', 'Exists'), 'rule 2: GPU is another label').toBe(false);
+    expect(holds({ disk: 'ssd' }, 'gpu', 'Exists'), 'rule 2: no gpu label').toBe(false);
+    expect(holds({ GPU: '' }, 'gpu', 'Exists'), 'rule 2: GPU is a different label').toBe(false);
     expect(holds({ gpu: '' }, 'gpu', 'DoesNotExist'), 'rule 2: an empty value').toBe(false);
-    expect(holds({ disk: 'ssd' }, 'gpu', 'DoesNotExist'), 'rule 2: no label gpu').toBe(true);
+    expect(holds({ disk: 'ssd' }, 'gpu', 'DoesNotExist'), 'rule 2: no gpu label').toBe(true);
   });
 
-  it('Gt and Lt compare integers, not text, and equal is neither', () => {
+  it('compares Gt and Lt strictly, as integers rather than strings', () => {
     expect(holds({ cores: '16' }, 'cores', 'Gt', '9'), 'rule 3: 16 Gt 9').toBe(true);
     expect(holds({ cores: '16' }, 'cores', 'Lt', '9'), 'rule 3: 16 Lt 9').toBe(false);
     expect(holds({ cores: '9' }, 'cores', 'Lt', '16'), 'rule 3: 9 Lt 16').toBe(true);
@@ -55,7 +55,7 @@ export function matchOneExpression(): void {
     expect(holds({ serial: less }, 'serial', 'Lt', large), 'rule 3: large integers').toBe(true);
   });
 
-  it('Gt and Lt do not match a label that is missing or not an integer', () => {
+  it("doesn't match Gt or Lt if the label is missing or isn't an integer", () => {
     expect(holds({ disk: 'ssd' }, 'cores', 'Gt', '4'), 'rule 3: no label, Gt 4').toBe(false);
     expect(holds({ disk: 'ssd' }, 'cores', 'Lt', '4'), 'rule 3: no label, Lt 4').toBe(false);
     for (const cores of ['', 'many', '8cores', '0x8', '9223372036854775808']) {
@@ -64,7 +64,7 @@ export function matchOneExpression(): void {
     }
   });
 
-  it('Gt and Lt are false the other way round, and In compares texts', () => {
+  it("doesn't match Gt or Lt in the wrong direction, and compares whole strings for In", () => {
     expect(holds({ cores: '3' }, 'cores', 'Gt', '4'), 'rule 3: 3 Gt 4').toBe(false);
     expect(holds({ cores: '016' }, 'cores', 'Gt', '15'), 'rule 3: 016 Gt 15').toBe(true);
     expect(holds({ cores: '016' }, 'cores', 'In', '16'), 'rule 1: 016 In (16)').toBe(false);
@@ -73,13 +73,13 @@ export function matchOneExpression(): void {
     expect(holds({}, 'constructor', 'DoesNotExist'), 'rule 4: no such label').toBe(true);
   });
 
-  it('a node has the label "constructor" only if somebody put it there', () => {
+  it('never mistakes the inherited "constructor" property for a label', () => {
     const acme = { constructor: 'acme' };
     expect(holds({ disk: 'ssd' }, 'constructor', 'Exists'), 'rule 4: no such label').toBe(false);
     expect(holds(acme, 'constructor', 'In', 'acme'), 'rule 4: constructor=acme').toBe(true);
   });
 
-  it('labels and values can be absent', () => {
+  it('handles absent labels and values', () => {
     const exists = allOf({ key: 'gpu', operator: 'Exists' });
     const isMissing = allOf({ key: 'gpu', operator: 'DoesNotExist' });
     expect(matchNodeSelector(exists, node('a', { gpu: '' })), 'rule 4: no values').toBe(true);

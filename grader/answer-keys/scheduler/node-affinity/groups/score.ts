@@ -26,7 +26,7 @@ const us1 = node('us-1', { zone: 'us-1' });
 
 /** Rules 13 to 15. */
 export function scoreNodes(): void {
-  it('the best node scores 100 and the others in proportion, in the order of the nodes', () => {
+  it('scores the best node 100 and the rest in proportion, keeping their order', () => {
     const manyCores = prefer(30, term(expression('cores', 'Gt', '4')));
     const outside = prefer(20, term(expression('zone', 'NotIn', 'eu-1')));
     const pod = podPreferring(manyCores, prefer(50, inZone('eu-1')), outside);
@@ -36,7 +36,7 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [b, a]), 'rule 14: the order of the nodes').toEqual([25, 100]);
   });
 
-  it('every node scores 0 when the Pod prefers nothing, or nothing that is there', () => {
+  it('scores every node 0 if the Pod has no preferences or none match', () => {
     const requiring = podOn({ zone: 'eu-1' }, allOf(expression('zone', 'In', 'eu-1')));
     const noNodeAffinity = { spec: { containers: [], affinity: {} } };
     const elsewhere = podPreferring(prefer(50, inZone('ap-1')));
@@ -44,13 +44,13 @@ export function scoreNodes(): void {
       expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: all sums are 0').toEqual([0, 0]);
   });
 
-  it('what the Pod requires does not count, not even on a node that the filter refuses', () => {
+  it("ignores the Pod's requirements, even on a node that the filter would reject", () => {
     const pod = podOn({ zone: 'eu-1' });
     pod.spec!.affinity = podPreferring(prefer(10, inZone('us-1'))).spec!.affinity;
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: only preferences count').toEqual([0, 100]);
   });
 
-  it('the scale is the best of these nodes: when the best is lost, the next takes its place', () => {
+  it('scales the scores to the best of the nodes passed in', () => {
     const pod = podPreferring(prefer(80, inZone('eu-1')), prefer(20, inZone('eu-2')));
     expect(scoreNodeAffinity(pod, [us1, eu2, eu1]), 'rule 14: all nodes').toEqual([0, 25, 100]);
     expect(scoreNodeAffinity(pod, [us1, eu2]), 'rule 14: eu-1 is gone').toEqual([0, 100]);
@@ -67,7 +67,7 @@ export function scoreNodes(): void {
     ]);
   });
 
-  it('a Pod that was made again under its name can prefer other nodes', () => {
+  it('uses the new preferences of a Pod recreated with the same name', () => {
     const [first, second] = ['eu-1', 'eu-2'].map((zone) =>
       named(podPreferring(prefer(10, inZone(zone)))),
     );
@@ -75,7 +75,7 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(second!, [eu1, eu2]), 'rule 13: now eu-2').toEqual([0, 100]);
   });
 
-  it('scores are rounded down, once, at the end', () => {
+  it('rounds down only once, at the end', () => {
     const outOf = (best: number, other: number) => {
       const pod = podPreferring(prefer(best, inZone('eu-1')), prefer(other, inZone('eu-2')));
       return scoreNodeAffinity(pod, [eu1, eu2]);
@@ -85,7 +85,7 @@ export function scoreNodes(): void {
     expect(outOf(100, 29), 'rule 14: 2900/100 is 29').toEqual([100, 29]);
   });
 
-  it('a preference counts only as a whole, and each one that matches counts', () => {
+  it('counts every preference that matches in full, and no partial matches', () => {
     const euWithDisk = [expression('zone', 'In', 'eu-1'), expression('disk', 'Exists')];
     const twice = [prefer(2, inZone('eu-1')), prefer(2, inZone('eu-1'))];
     const byName = prefer(1, { matchFields: [nodeName('In', 'us-1')] });
@@ -93,13 +93,13 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: sums of 4 and 1').toEqual([100, 25]);
   });
 
-  it('all preferences are added up, also beyond 100', () => {
+  it('adds up all the weights, even past 100', () => {
     const all = [60, 50, 40, 30, 20].map((weight) => prefer(weight, inZone('eu-1')));
     const pod = podPreferring(...all, prefer(100, inZone('us-1')));
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: sums of 200 and 100').toEqual([100, 50]);
   });
 
-  it('nodes with the same sum have the same score, and a small sum can give 0', () => {
+  it('scores equal sums the same, and can round a small sum down to 0', () => {
     const any = prefer(1, term(expression('zone', 'Exists')));
     expect(scoreNodeAffinity(podPreferring(any), [eu1, us1]), 'rule 14: sums of 1 and 1').toEqual([
       100, 100,
@@ -108,18 +108,18 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: sums of 101 and 1').toEqual([100, 0]);
   });
 
-  it('an empty preference adds nothing', () => {
+  it('adds nothing for an empty preference', () => {
     const pod = podPreferring(prefer(50, {}), prefer(10, inZone('eu-1')));
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 6: an empty term').toEqual([100, 0]);
   });
 
-  it('a preference of weight 0 is skipped, even a malformed one', () => {
+  it('skips a preference with weight 0, even a malformed one', () => {
     const malformed = prefer(0, term(expression('zone', 'Equals', 'eu-1')));
     const pod = podPreferring(malformed, prefer(10, inZone('us-1')));
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 15: weight 0').toEqual([0, 100]);
   });
 
-  it('a malformed preference is an error even while others match, and all of them are named', () => {
+  it('throws an error listing every malformed preference, even if others match', () => {
     const pod = podPreferring(
       prefer(10, inZone('eu-1')),
       prefer(0, term(expression('zone', 'Equals', 'eu-1'))),
@@ -145,15 +145,15 @@ export function scoreNodes(): void {
       ).toEqual(wrong);
   });
 
-  it('scoring does not change the Pod or the nodes', () => {
+  it("doesn't modify the Pod or the nodes", () => {
     const pod = podPreferring(prefer(1, inZone('us-1')), prefer(9, inZone('eu-1')));
     const given = [pod, [us1, eu1, eu2]];
-    expect(copyBack(scoreNodeAffinity, ...given).args, 'rule 14: what you were given').toEqual(
+    expect(copyBack(scoreNodeAffinity, ...given).args, 'rule 14: the arguments').toEqual(
       structuredClone(given),
     );
   });
 
-  it('random preferences score what their weights add up to', () => {
+  it('scores random preferences by their total weight', () => {
     const property = fc.property(casesOf(fc.tuple(nodes, preferences), 60), (cases) => {
       const answers = batch(
         scoreNodeAffinity,

@@ -21,34 +21,34 @@ function keepBeside(who: Pod): Pod {
 
 /** Checks what a Pod without init containers requests. */
 export function checkRequests(): void {
-  it('the requests of the containers add up, each resource by itself (rule 6)', () => {
+  it("adds up the containers' requests for each resource (rule 6)", () => {
     expect(podRequest(pod({ cpu: '300m', memory: '1Gi' }, { cpu: '400m', memory: '1Gi' }))).toEqual(
       { cpu: 700, memory: 2 * gi },
     );
     const who = pod({ cpu: '250m', memory: '64Mi' }, { cpu: '1' }, { memory: '1Gi' });
-    expect(podRequest(who), 'Not every container names every resource').toEqual({
+    expect(podRequest(who), 'Not every container requests every resource').toEqual({
       cpu: 1250,
       memory: gi + 64 * mi,
     });
   });
 
-  it('every container counts, also the last of many (rule 6)', () => {
+  it('counts every container in a Pod that has many (rule 6)', () => {
     const twelve = Array.from({ length: 12 }, () => ({ cpu: '1' }));
     expect(podRequest(pod(...twelve)), '12 containers').toEqual({ cpu: 12_000 });
   });
 
-  it('a Pod without requests requests nothing (rule 6)', () => {
+  it('returns no amounts for a Pod with no requests (rule 6)', () => {
     for (const who of [{}, pod(), pod({}), { spec: { containers: [{ name: 'c' }] } }])
       expect(podRequest(who)).toEqual({});
   });
 
-  it('limits do not matter (rule 6)', () => {
+  it('ignores limits (rule 6)', () => {
     const limits = { cpu: '2', memory: '1Gi', 'example.com/gpu': '1' };
     const resources = { requests: { cpu: '1' }, limits };
     expect(podRequest({ spec: { containers: [{ name: 'c', resources }] } })).toEqual({ cpu: 1000 });
   });
 
-  it('cpu is in thousandths, and all other resources are in whole units (rule 7)', () => {
+  it('returns cpu in millicores and everything else in whole units (rule 7)', () => {
     const requests = {
       cpu: '1500m',
       memory: '1Gi',
@@ -63,32 +63,32 @@ export function checkRequests(): void {
     });
   });
 
-  it('amounts are rounded up once, after everything was added (rule 7)', () => {
-    expect(podRequest(pod({ cpu: '100u' })), 'A tenth of a thousandth').toEqual({ cpu: 1 });
-    expect(podRequest(pod({ cpu: '500u' }, { cpu: '500u' })), 'Half a thousandth twice').toEqual({
+  it('rounds up only once, after adding everything (rule 7)', () => {
+    expect(podRequest(pod({ cpu: '100u' })), 'A tenth of a millicore').toEqual({ cpu: 1 });
+    expect(podRequest(pod({ cpu: '500u' }, { cpu: '500u' })), 'Half a millicore, twice').toEqual({
       cpu: 1,
     });
     expect(
       podRequest(pod({ memory: '1500m' }, { memory: '1500m' })),
-      'One and a half bytes twice',
+      'One and a half bytes, twice',
     ).toEqual({ memory: 3 });
   });
 
-  it('ifMissing counts for each container that does not name the resource (rule 8)', () => {
+  it('applies ifMissing to each container that omits the resource (rule 8)', () => {
     const ifMissing = { cpu: '100m', memory: '200Mi' };
     const who = pod({ cpu: '1' }, { memory: '1Gi' }, {});
     expect(podRequest(who, ifMissing)).toEqual({ cpu: 1200, memory: gi + 400 * mi });
     expect(
       podRequest({ spec: { containers: [{ name: 'c' }] } }, ifMissing),
-      'A container without resources',
+      'A container with no resources',
     ).toEqual({ cpu: 100, memory: 200 * mi });
     for (const empty of [pod(), {}])
-      expect(podRequest(empty, ifMissing), 'A Pod without containers').toEqual({});
+      expect(podRequest(empty, ifMissing), 'A Pod with no containers').toEqual({});
     const { cpu = 0 } = podRequest(pod({ cpu: '0' }), { cpu: '100m' });
-    expect(cpu, 'cpu of a container that requests 0').toBe(0);
+    expect(cpu, 'The cpu of a container that requests 0').toBe(0);
   });
 
-  it('the same Pod can be asked about with and without ifMissing (rule 8)', () => {
+  it('handles the same Pod both with and without ifMissing (rule 8)', () => {
     const web = { ...pod({ memory: '1' }), metadata: { name: 'web', uid: 'u1' } };
     attachCalls(() => [
       `const web = ${JSON.stringify(web)}`,
@@ -98,13 +98,15 @@ export function checkRequests(): void {
     const same = keepBeside(web);
     expect(
       [podRequest(same).cpu ?? 0, podRequest(same, { cpu: '100m' }).cpu],
-      'cpu in the two answers',
+      'The cpu in the two results',
     ).toEqual([0, 100]);
   });
 
-  it('podRequest changes neither the Pod nor ifMissing', () => {
+  it("doesn't modify the Pod or ifMissing", () => {
     const who = startingPod([sidecar(), container({ memory: '2' })], { cpu: '1' }, {});
     const before = [{ spec: { ...who.spec!, overhead: { cpu: '1m' } } }, { cpu: '100m' }];
-    expect(copyBack(podRequest, ...before).args, 'Your code changed its arguments').toEqual(before);
+    expect(copyBack(podRequest, ...before).args, 'Your code modified its arguments').toEqual(
+      before,
+    );
   });
 }

@@ -24,7 +24,7 @@ import { expectEach } from './expect-each.ts';
 
 /** Checks which resources of a node are too few for a Pod. */
 export function checkRoom(): void {
-  it('the requests of the Pods on the node and of the new one must fit (rules 1 and 4)', () => {
+  it("reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)", () => {
     const on = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
     expect(insufficientResources(pod({ cpu: '700m' }), on)).toEqual([row('cpu', 700, 3500, 4000)]);
     expect(insufficientResources(pod({ cpu: '400m' }), on)).toEqual([]);
@@ -35,15 +35,15 @@ export function checkRoom(): void {
     ).toEqual([row('example.com/gpu', 1, 1, 1)]);
   });
 
-  it('a Pod fits if it requests exactly the rest (rule 1)', () => {
+  it('accepts a Pod that requests exactly what is left (rule 1)', () => {
     const on = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
     expect(insufficientResources(pod({ cpu: '1', memory: '4Gi' }), on)).toEqual([]);
-    expect(insufficientResources(pod({ cpu: '1001m' }), on), 'A thousandth too much').toEqual([
+    expect(insufficientResources(pod({ cpu: '1001m' }), on), 'One millicore too many').toEqual([
       row('cpu', 1001, 3000, 4000),
     ]);
   });
 
-  it('a resource that the Pod does not request cannot be insufficient (rule 1)', () => {
+  it("never reports a resource that the Pod doesn't request (rule 1)", () => {
     const full = nodeInfo({ cpu: '1', memory: '1Gi' }, pod({ cpu: '2', memory: '4Gi' }));
     expect(insufficientResources(pod(), full)).toEqual([]);
     expect(insufficientResources(pod({ cpu: '0' }), full), 'A request of 0').toEqual([]);
@@ -52,16 +52,17 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('a Pod without requests needs a place, too (rule 2)', () => {
+  it('requires a Pod slot even for a Pod with no requests (rule 2)', () => {
     const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
-    expect(insufficientResources(pod(), one), 'One place is free').toEqual([]);
-    expect(insufficientResources(pod(), two), 'No place is free').toEqual([places(2, 2)]);
-    expect(insufficientResources({}, { node: {}, pods: [] }), 'The node lists no places').toEqual([
-      places(0, 0),
-    ]);
+    expect(insufficientResources(pod(), one), 'One slot is free').toEqual([]);
+    expect(insufficientResources(pod(), two), 'No slots are free').toEqual([places(2, 2)]);
+    expect(
+      insufficientResources({}, { node: {}, pods: [] }),
+      'The node lists no Pod slots',
+    ).toEqual([places(0, 0)]);
   });
 
-  it('all insufficient resources are listed, in order (rules 2 and 3)', () => {
+  it('lists every insufficient resource, in order (rules 2 and 3)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
     expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([
       places(0, 0),
@@ -72,7 +73,7 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('a Pod on the node counts before it has started, and while it is being deleted (rules 2 and 4)', () => {
+  it('counts Pods on the node that are still starting or being deleted (rules 2 and 4)', () => {
     const waiting: Pod = { ...pod({ cpu: '1' }), status: { phase: 'Pending' } };
     const leaving: Pod = {
       ...pod({ cpu: '2' }),
@@ -86,22 +87,22 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('the rules are the same for every kind of Pod (rules 1, 2 and 4)', () => {
+  it('treats every kind of Pod the same (rules 1, 2 and 4)', () => {
     const plain = pod({ cpu: '1' });
     const fill = (who: Pod) => nodeInfo({ cpu: '1', pods: '1' }, who);
     const calls = listKindsOf(plain).flatMap(([words, who]) => [
-      [`On the node is a Pod ${words}`, plain, fill(who)] as const,
-      [`The new one is a Pod ${words}`, who, fill(plain)] as const,
+      [`The node has a Pod ${words}`, plain, fill(who)] as const,
+      [`The new Pod is one ${words}`, who, fill(plain)] as const,
     ]);
     expectEach(insufficientResources, calls, [places(1, 1), row('cpu', 1000, 1000, 1000)]);
   });
 
-  it('a large node counts each of its Pods, to the byte (rules 2 and 4)', () => {
+  it('counts every Pod on a large node, down to the byte (rules 2 and 4)', () => {
     const many = Array.from({ length: 120 }, () => pod({ memory: '1000000001' }));
     const on = nodeInfo({ memory: '120000000120', pods: '250' }, ...many);
     attachCalls(() => [
       `insufficientResources(pod, nodeInfo)
-  The node has 250 places and 120000000120 bytes of memory.
+  The node has 250 Pod slots and 120000000120 bytes of memory.
   Each of its 120 Pods requests 1000000001 bytes, and the new Pod requests 1.`,
     ]);
     expect(insufficientResources(pod({ memory: '1' }), on)).toEqual([
@@ -109,19 +110,19 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('what a node has can change while it runs (rule 5)', () => {
+  it("notices when a node's allocatable resources change (rule 5)", () => {
     const withGpus = (gpus: string): NodeInfo => {
       const { node, pods } = nodeInfo({ 'example.com/gpu': gpus });
       return { node: { metadata: { name: 'n1', uid: 'u1' }, ...node }, pods };
     };
     const who = pod({ 'example.com/gpu': '1' });
     expect(insufficientResources(who, withGpus('1')), 'At first').toEqual([]);
-    expect(insufficientResources(who, withGpus('0')), 'The GPU is broken').toEqual([
+    expect(insufficientResources(who, withGpus('0')), 'The GPU has failed').toEqual([
       row('example.com/gpu', 1, 0, 0),
     ]);
   });
 
-  it('each Pod on the node counts with what podRequest says (rule 4)', () => {
+  it('uses podRequest for each Pod on the node (rule 4)', () => {
     const first: Pod = { spec: { ...pod({ cpu: '1' }).spec!, overhead: { cpu: '250m' } } };
     const second = startingPod([container({ cpu: '2' })], { cpu: '500m' });
     const third = pod({ cpu: '100m' }, { cpu: '200m' });
@@ -130,7 +131,7 @@ export function checkRoom(): void {
     expect(insufficientResources(pod({ cpu: '4' }), on)).toEqual([row('cpu', 4000, used, 4000)]);
   });
 
-  it('a Pod that was made again under its name can request something else (rule 4)', () => {
+  it('uses the new requests of a Pod recreated with the same name (rule 4)', () => {
     const web = (cpu: string): Pod => ({ ...pod({ cpu }), metadata: { name: 'web-0' } });
     const used = ['1', '3'].map((cpu) => {
       const on = nodeInfo({ cpu: '4' }, web(cpu));
@@ -139,18 +140,18 @@ export function checkRoom(): void {
     expect(used, '`used` before and after').toEqual([1000, 3000]);
   });
 
-  it('the request of each Pod on the node is rounded by itself (rule 4)', () => {
+  it('rounds the request of each Pod on the node separately (rule 4)', () => {
     const on = nodeInfo({ cpu: '2m' }, pod({ cpu: '100u' }), pod({ cpu: '100u' }));
     expect(insufficientResources(pod({ cpu: '1m' }), on)).toEqual([row('cpu', 1, 2, 2)]);
   });
 
-  it('allocatable counts, and not the capacity of the node (rule 5)', () => {
+  it("uses the node's allocatable resources, not its capacity (rule 5)", () => {
     const status = { allocatable: { pods: '110', cpu: '1' }, capacity: { pods: '110', cpu: '8' } };
     const on: NodeInfo = { node: { status }, pods: [] };
     expect(insufficientResources(pod({ cpu: '2' }), on)).toEqual([row('cpu', 2000, 0, 1000)]);
   });
 
-  it('a node has nothing of a resource that it does not list (rule 5)', () => {
+  it("treats a resource that the node doesn't list as 0 (rule 5)", () => {
     const status = { allocatable: { pods: '110' }, capacity: { 'example.com/gpu': '1' } };
     const on: NodeInfo = { node: { status }, pods: [] };
     expect(insufficientResources(pod({ 'example.com/gpu': '1' }), on)).toEqual([
@@ -158,18 +159,18 @@ export function checkRoom(): void {
     ]);
   });
 
-  it('a node can have more Pods than places (rule 2)', () => {
+  it('handles a node with more Pods than slots (rule 2)', () => {
     const on = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
     expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([places(2, 1)]);
   });
 
-  it('a request of 0 fits, also for a resource that is not ordinary (rule 1)', () => {
+  it('accepts a request of 0 for an extended resource too (rule 1)', () => {
     const on = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
     expect(insufficientResources(pod({ 'example.com/gpu': '0' }), on)).toEqual([]);
-    expect(insufficientResources(pod(), on), 'The new Pod does not name the GPU').toEqual([]);
+    expect(insufficientResources(pod(), on), "The new Pod doesn't mention the GPU").toEqual([]);
   });
 
-  it('each resource has its own sum, and any name (rules 3 and 4)', () => {
+  it('keeps a separate total for each resource, whatever its name (rules 3 and 4)', () => {
     const [gpu, pages] = ['example.com/gpu', 'hugepages-2Mi'];
     const on = nodeInfo(
       { cpu: '4', [gpu]: '2', [pages]: '4' },
@@ -181,23 +182,23 @@ export function checkRoom(): void {
     expect(sortRows(rows), 'In any order').toEqual([row(gpu, 1, 2, 2), row(pages, 2, 3, 4)]);
   });
 
-  it('the new Pod counts with what podRequest says (rule 4)', () => {
+  it('uses podRequest for the new Pod (rule 4)', () => {
     const { spec } = startingPod([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
     const who: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
     const tooMuch = row('cpu', cpuOf(who), 0, 500);
     expect(insufficientResources(who, nodeInfo({ cpu: '500m' }))).toEqual([tooMuch]);
   });
 
-  it('a Pod on the node that requests nothing uses nothing (rule 4)', () => {
+  it('counts a Pod on the node that has no requests as using nothing (rule 4)', () => {
     const all = { cpu: '1', memory: '1Gi' };
     expect(insufficientResources(pod(all), nodeInfo(all, pod({})))).toEqual([]);
   });
 
-  it('the defaults of the score do not count here (rule 4)', () => {
+  it("doesn't apply the scoring defaults when checking the fit (rule 4)", () => {
     expect(insufficientResources(pod({}, {}), nodeInfo({ cpu: '1m', memory: '1Mi' }))).toEqual([]);
   });
 
-  it('the filter gives all reasons (rule 3)', () => {
+  it('reports every reason through filterResources (rule 3)', () => {
     const on = nodeInfo({ pods: '1', cpu: '1' }, pod({ cpu: '1' }));
     expect(filterResources(pod({ memory: '1Gi', cpu: '1m' }), on)).toEqual({
       code: 'Unschedulable',
@@ -209,15 +210,15 @@ export function checkRoom(): void {
     });
   });
 
-  it('neither the Pod nor the node is changed', () => {
+  it("doesn't modify the Pod or the node", () => {
     const before = [pod({ cpu: '2' }), nodeInfo({ cpu: '1' }, pod({ cpu: '1' }), pod({}))];
     expect(
       copyBack(insufficientResources, ...before).args,
-      'Your code changed its arguments',
+      'Your code modified its arguments',
     ).toEqual(before);
   });
 
-  it('random Pods and nodes', () => {
+  it('handles random Pods and nodes', () => {
     const property = fc.property(anyPlainCases, (cases) => {
       const answers = batch(
         insufficientResources,

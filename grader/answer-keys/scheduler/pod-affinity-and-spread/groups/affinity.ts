@@ -9,30 +9,30 @@ export function checkAffinity(): void {
   const db = pod('app=db');
   const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
 
-  it('the whole zone of the other Pod is open, and no other zone (rules 2 and 3)', () => {
+  it("accepts every node in the other Pod's zone, and no others (rules 2 and 3)", () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'zone=1'), node('c', 'zone=2')];
     expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
   });
 
-  it('a Pod without terms can go to every node (rule 3)', () => {
+  it('accepts every node for a Pod with no terms (rule 3)', () => {
     const choosy = pod('app=db', { affinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', choosy), node('b', '')];
     expect(askAffinity(pod('app=web'), nodes)).toEqual({ a: fits, b: fits });
-    expect(askAffinity({}, nodes), 'A Pod without labels and spec').toEqual({ a: fits, b: fits });
+    expect(askAffinity({}, nodes), 'A Pod with no labels or spec').toEqual({ a: fits, b: fits });
   });
 
-  it('if the topology key is the host name, it must be the same node (rule 2)', () => {
+  it('requires the same node if the topology key is the hostname (rule 2)', () => {
     const who = pod('app=web', { affinity: [term('app=db', 'host')] });
     const nodes = [node('a', 'zone=1,host=a', db), node('b', 'zone=1,host=b')];
     expect(askAffinity(who, nodes)).toEqual({ a: fits, b: breaksAffinity });
   });
 
-  it('a node without the label is refused, even if the other Pod is on it (rule 3)', () => {
+  it('rejects a node without the label, even if the other Pod is on it (rule 3)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'rack=1', db), node('c', '')];
     expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity, c: breaksAffinity });
   });
 
-  it('a Pod counts only if all terms match it (rule 1)', () => {
+  it('counts a Pod only if it matches all the terms (rule 1)', () => {
     const who = pod('', { affinity: [term('app=db', 'zone'), term('tier=back', 'zone')] });
     const nodes = [
       node('a', 'zone=1', db, pod('tier=back')),
@@ -41,7 +41,7 @@ export function checkAffinity(): void {
     expect(askAffinity(who, nodes)).toEqual({ a: breaksAffinity, b: fits });
   });
 
-  it('the node must be in the right domain for each term (rule 2)', () => {
+  it('requires the right domain for every term (rule 2)', () => {
     const who = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
     const nodes = [
       node('a', 'zone=1,rack=2', db),
@@ -59,7 +59,7 @@ export function checkAffinity(): void {
     });
   });
 
-  it('for each term it can be a different Pod that counts (rule 2)', () => {
+  it('lets a different Pod satisfy each term (rule 2)', () => {
     const who = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
     const nodes = [
       node('a', 'zone=1,rack=1', db),
@@ -69,7 +69,7 @@ export function checkAffinity(): void {
     expect(askAffinity(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
-  it('a Pod in another namespace counts only if the term means that namespace (rule 1)', () => {
+  it('counts a Pod in another namespace only if the term covers that namespace (rule 1)', () => {
     const nodes = [
       node('a', 'zone=1', pod('app=db', { namespace: 'bank' })),
       node('b', 'zone=2', db),
@@ -79,7 +79,7 @@ export function checkAffinity(): void {
     const who = pod('app=web', { affinity: [term('app=db', 'zone', toRed)] });
     expect(
       askAffinity(who, nodes, { bank: { team: 'red' } }),
-      'The term selects namespaces of the red team, and only bank is one',
+      "The term selects the red team's namespaces, and bank is the only one",
     ).toEqual({ a: fits, b: breaksAffinity });
     const toListed = [term('app=db', 'zone', { ...toRed, namespaces: ['bank'] })];
     expect(
@@ -88,17 +88,17 @@ export function checkAffinity(): void {
     ).toEqual({ a: fits, b: fits });
   });
 
-  it('a label with an empty value is a domain, too (rule 2)', () => {
+  it('treats a label with an empty value as a domain (rule 2)', () => {
     const nodes = [node('a', 'zone=', db), node('b', 'zone='), node('c', '')];
     expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
   });
 
-  it('a Pod that is being deleted still counts (rule 1)', () => {
+  it('counts a Pod that is being deleted (rule 1)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true })), node('b', 'zone=2')];
     expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity });
   });
 
-  it('the filter changes neither the Pod nor the cluster', () => {
+  it("doesn't modify the Pod or the cluster", () => {
     const who = pod('app=web', {
       affinity: [term('app=db', 'zone'), term('app', 'host')],
       antiAffinity: [term('app=cache', 'zone'), term('app=cache', 'host')],

@@ -18,7 +18,7 @@ export function checkAntiAffinityOfOthers(): void {
   const web = pod('app=web');
   const fromWeb = pod('app=db', { antiAffinity: [term('app=web', 'zone')] });
 
-  it('a Pod on a node keeps the new one out of its whole zone (rule 8)', () => {
+  it('lets a placed Pod keep the new one out of its whole zone (rule 8)', () => {
     const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=1'), node('c', 'zone=2')];
     expect(askAffinity(web, nodes)).toEqual({
       a: breaksAntiAffinityOfOthers,
@@ -27,13 +27,16 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
-  it('it keeps out only the Pods that its term means (rule 8)', () => {
+  it("keeps out only the Pods that the placed Pod's term matches (rule 8)", () => {
     const nodes = [node('a', 'zone=1', fromWeb)];
     expect(askAffinity(pod('app=cache'), nodes)).toEqual({ a: fits });
-    expect(askAffinity(pod('app=db'), nodes), 'A Pod like itself').toEqual({ a: fits });
+    expect(
+      askAffinity(pod('app=db'), nodes),
+      'A Pod with the same labels as the placed one',
+    ).toEqual({ a: fits });
   });
 
-  it('it keeps out a Pod that has terms of its own, too (rule 8)', () => {
+  it('keeps out a new Pod that has terms of its own (rule 8)', () => {
     const fromCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=2')];
     expect(askAffinity(fromCache, nodes), 'There is no cache').toEqual({
@@ -42,12 +45,12 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
-  it('on a node without the label, it keeps no Pod out (rule 8)', () => {
+  it("ignores the term of a Pod whose node doesn't have the label (rule 8)", () => {
     const nodes = [node('a', '', fromWeb), node('b', 'zone=1'), node('c', '')];
     expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
-  it('each of its terms counts, with its own topology key (rule 8)', () => {
+  it("applies each of a placed Pod's terms with its own topology key (rule 8)", () => {
     const strict = pod('', { antiAffinity: [term('app=x', 'zone'), term('app=web', 'rack')] });
     const nodes = [
       node('a', 'zone=1,rack=1', strict),
@@ -61,39 +64,45 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
-  it('the Pod on the node is the owner of the term, so the term means its namespace (rule 8)', () => {
+  it("defaults a placed Pod's term to that Pod's namespace (rule 8)", () => {
     const inBank = (more: Partial<PodAffinityTerm>) =>
       node(
         ...(['a', 'zone=1'] as const),
         pod('', { namespace: 'bank', antiAffinity: [term('app=web', 'zone', more)] }),
       );
-    expect(askAffinity(web, [inBank({})]), 'The term means bank').toEqual({ a: fits });
-    expect(askAffinity(web, [inBank({ namespaces: ['shop'] })]), 'The term means shop').toEqual({
+    expect(askAffinity(web, [inBank({})]), 'The term covers bank').toEqual({ a: fits });
+    expect(askAffinity(web, [inBank({ namespaces: ['shop'] })]), 'The term covers shop').toEqual({
       a: breaksAntiAffinityOfOthers,
     });
     const toRed = [inBank({ namespaceSelector: selector('team=red') })];
-    expect(askAffinity(web, toRed, { shop: { team: 'red' } }), 'shop is of the red team').toEqual({
+    expect(
+      askAffinity(web, toRed, { shop: { team: 'red' } }),
+      'shop belongs to the red team',
+    ).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
-    expect(askAffinity(web, toRed, { bank: { team: 'red' } }), 'bank is of the red team').toEqual({
+    expect(
+      askAffinity(web, toRed, { bank: { team: 'red' } }),
+      'bank belongs to the red team',
+    ).toEqual({
       a: fits,
     });
   });
 
-  it('a Pod that is being deleted still keeps others out (rule 8)', () => {
+  it('applies the terms of a Pod that is being deleted (rule 8)', () => {
     const going = pod('', { ending: true, antiAffinity: [term('app=web', 'zone')] });
     expect(askAffinity(web, [node('a', 'zone=1', going)])).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
   });
 
-  it('the affinity of Pods on the nodes does not bind the new one (rule 8)', () => {
+  it('ignores the affinity terms of placed Pods (rule 8)', () => {
     const toCache = pod('app=db', { affinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', toCache), node('b', 'zone=2')];
     expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits });
   });
 
-  it('if the terms of the new Pod refuse the node, too, that is the answer (rule 9)', () => {
+  it("reports the new Pod's own terms first if they also reject the node (rule 9)", () => {
     const fromDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
     expect(askAffinity(fromDb, [node('a', 'zone=1', fromWeb)]), 'Both want to be apart').toEqual({
       a: breaksAntiAffinity,
@@ -107,7 +116,7 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
-  it('the order of the reasons does not depend on the order of the Pods (rule 9)', () => {
+  it('returns the same reason whatever order the Pods are in (rule 9)', () => {
     const fromCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=1', pod('app=cache'))];
     expect(askAffinity(fromCache, nodes)).toEqual({ a: breaksAntiAffinity, b: breaksAntiAffinity });
@@ -117,20 +126,23 @@ export function checkAntiAffinityOfOthers(): void {
     });
   });
 
-  it('the first Pod of a group is kept out, too (rules 4 and 8)', () => {
+  it('keeps out even the first Pod of a group (rules 4 and 8)', () => {
     const first = pod('app=web', { affinity: [term('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', pod('app=cache'), fromWeb), node('b', 'zone=2')];
     expect(askAffinity(first, nodes)).toEqual({ a: breaksAntiAffinityOfOthers, b: fits });
   });
 
-  it('after a term whose label its node lacks, its other terms still count (rules 7 and 8)', () => {
+  it("still applies a placed Pod's other terms when its node lacks one term's label (rules 7 and 8)", () => {
     const strict = pod('', { antiAffinity: [term('app=web', 'rack'), term('app=web', 'zone')] });
-    expect(askAffinity(web, [node('a', 'zone=', strict)]), 'The value of zone is empty').toEqual({
+    expect(
+      askAffinity(web, [node('a', 'zone=', strict)]),
+      'The zone label has an empty value',
+    ).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
   });
 
-  it('random Pods get the right answer on random nodes', () => {
+  it('handles random Pods and nodes', () => {
     const answers = {
       affinity: breaksAffinity,
       'anti-affinity': breaksAntiAffinity,

@@ -7,7 +7,7 @@ export function checkAntiAffinity(): void {
   const db = pod('app=db');
   const fromDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
 
-  it('the whole zone of the other Pod is refused, and no other zone (rule 6)', () => {
+  it("rejects every node in the other Pod's zone, and no others (rule 6)", () => {
     const nodes = [
       ...[node('a', 'zone=10', db), node('b', 'zone=10')],
       ...[node('c', 'zone=1'), node('d', 'zone=100')],
@@ -20,12 +20,12 @@ export function checkAntiAffinity(): void {
     });
   });
 
-  it('a node without the label is open, even if the other Pod is on it (rule 7)', () => {
+  it('accepts a node without the label, even if the other Pod is on it (rule 7)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', '', db), node('c', 'rack=1')];
     expect(askAffinity(fromDb, nodes)).toEqual({ a: breaksAntiAffinity, b: fits, c: fits });
   });
 
-  it('one matching term is enough, each with its own topology key (rule 6)', () => {
+  it("rejects the node if any term matches, using that term's topology key (rule 6)", () => {
     const who = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=cache', 'zone')] });
     const nodes = [
       node('a', 'zone=1,rack=1', db),
@@ -45,23 +45,23 @@ export function checkAntiAffinity(): void {
     });
   });
 
-  it('after a term whose label the node lacks, the other terms still count (rule 7)', () => {
+  it("still applies the other terms when the node lacks one term's label (rule 7)", () => {
     const who = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=db', 'zone')] });
     expect(askAffinity(who, [node('a', 'zone=1', db)])).toEqual({ a: breaksAntiAffinity });
   });
 
-  it('a Pod in another namespace counts only if the term means that namespace (rule 6)', () => {
+  it('counts a Pod in another namespace only if the term covers that namespace (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { namespace: 'bank' })), node('b', 'zone=2')];
     expect(askAffinity(fromDb, nodes)).toEqual({ a: fits, b: fits });
     const fromRed = { namespaceSelector: selector('team=red') };
     const who = pod('app=web', { antiAffinity: [term('app=db', 'zone', fromRed)] });
     expect(
       askAffinity(who, nodes, { bank: { team: 'red' } }),
-      'The term selects namespaces of the red team, and bank is one',
+      "The term selects the red team's namespaces, which include bank",
     ).toEqual({ a: breaksAntiAffinity, b: fits });
   });
 
-  it('a Pod of another namespace counts, even if it has the same name (rule 6)', () => {
+  it('counts a Pod in another namespace even if it has the same name (rule 6)', () => {
     const fromShop = { namespaces: ['shop'] };
     const who = pod('app=web', {
       name: 'web-0',
@@ -72,12 +72,12 @@ export function checkAntiAffinity(): void {
     expect(askAffinity(who, nodes)).toEqual({ a: breaksAntiAffinity, b: fits });
   });
 
-  it('a Pod that is being deleted still counts (rule 6)', () => {
+  it('counts a Pod that is being deleted (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true }))];
     expect(askAffinity(fromDb, nodes)).toEqual({ a: breaksAntiAffinity });
   });
 
-  it('a label with an empty value is a domain, too (rules 6 and 7)', () => {
+  it('treats a label with an empty value as a domain (rules 6 and 7)', () => {
     const nodes = [node('a', 'zone=', pod('app=cache'), db), node('b', 'zone='), node('c', '')];
     expect(askAffinity(fromDb, nodes)).toEqual({
       a: breaksAntiAffinity,
@@ -86,7 +86,7 @@ export function checkAntiAffinity(): void {
     });
   });
 
-  it('the first Pod of a group must stay away, too (rules 4 and 6)', () => {
+  it('applies anti-affinity to the first Pod of a group too (rules 4 and 6)', () => {
     const who = pod('app=web', {
       affinity: [term('app=web', 'zone')],
       antiAffinity: [term('app=db', 'zone')],
@@ -97,7 +97,7 @@ export function checkAntiAffinity(): void {
     });
   });
 
-  it('a Pod that matches its own term does not keep itself out (rule 6)', () => {
+  it("doesn't let a Pod that matches its own term keep itself out (rule 6)", () => {
     const who = pod('app=db', { antiAffinity: [term('app=db', 'zone')] });
     expect(askAffinity(who, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
       a: breaksAntiAffinity,
@@ -105,7 +105,7 @@ export function checkAntiAffinity(): void {
     });
   });
 
-  it('if affinity refuses the node, too, that is the answer (rule 9)', () => {
+  it('reports affinity first if it also rejects the node (rule 9)', () => {
     const who = pod('app=web', {
       affinity: [term('app=cache', 'zone')],
       antiAffinity: [term('app=db', 'host')],

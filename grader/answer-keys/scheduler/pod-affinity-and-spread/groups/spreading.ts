@@ -12,7 +12,7 @@ export function checkSpreading(): void {
     pod('app=web', { spread: constraints.map((each) => spread(...each)) });
   const byZone = spreadBy(['app=web', 'zone']);
 
-  it('the zone with more Pods is refused, the one with fewer is open (rule 12)', () => {
+  it('rejects the fuller zone and accepts the emptier one (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=1', web), node('c', 'zone=2', web)];
     expect(askSpread(byZone, nodes), 'Zones with 2 and 1 Pods').toEqual({
       a: breaksSpread,
@@ -21,17 +21,17 @@ export function checkSpreading(): void {
     });
   });
 
-  it('if all zones have the same number of Pods, all are open (rule 12)', () => {
+  it('accepts every zone if they all have the same number of Pods (rule 12)', () => {
     const nodes = [node('a', 'zone=1', ...webs(3)), node('b', 'zone=2', ...webs(3))];
     expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: fits });
   });
 
-  it('a zone without Pods is the emptiest, with 0 (rule 12)', () => {
+  it('uses a minimum of 0 when a zone has no Pods (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2', web), node('c', 'zone=3')];
     expect(askSpread(byZone, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
   });
 
-  it('maxSkew says how far a zone can get ahead, with the new Pod in it (rule 12)', () => {
+  it('lets a zone get at most maxSkew ahead, counting the new Pod (rule 12)', () => {
     const nodes = [
       node('a', 'zone=1', ...webs(2)),
       node('b', 'zone=2', ...webs(1)),
@@ -49,7 +49,7 @@ export function checkSpreading(): void {
     expect(open(4), about(4)).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('the counts are compared as numbers, and a zone can have any name (rule 12)', () => {
+  it('compares counts as numbers, and allows any zone name (rule 12)', () => {
     const names = ['1', '10', '', 'eu'];
     const nodes = names.map((name, i) => node(`zone-${name}`, `zone=${name}`, ...webs(9 + i)));
     const answers = [fits, breaksSpread, breaksSpread, breaksSpread];
@@ -58,28 +58,30 @@ export function checkSpreading(): void {
     );
   });
 
-  it('a node without the label is refused (rule 11)', () => {
+  it('rejects a node without the label (rule 11)', () => {
     const nodes = [node('a', 'rack=1'), node('b', 'zone=2')];
     expect(askSpread(byZone, nodes)).toEqual({ a: lacksSpreadLabel, b: fits });
-    expect(askSpread(byZone, [node('a', '')]), 'No node has it').toEqual({ a: lacksSpreadLabel });
+    expect(askSpread(byZone, [node('a', '')]), 'No node has the label').toEqual({
+      a: lacksSpreadLabel,
+    });
   });
 
-  it('a Pod that does not match its own constraint adds nothing (rule 12)', () => {
+  it("adds nothing for a new Pod that doesn't match its own constraint (rule 12)", () => {
     const cache = pod('app=cache', { spread: [spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', ...webs(2)), node('b', 'zone=2', web), node('c', 'zone=3')];
     expect(askSpread(cache, nodes)).toEqual({ a: breaksSpread, b: fits, c: fits });
   });
 
-  it('only Pods that match the selector count (rule 12)', () => {
+  it('counts only Pods that match the selector (rule 12)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db'), pod('')), node('b', 'zone=2', web)];
     expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
-  it('if there is only one domain, it is the emptiest (rules 12 and 13)', () => {
+  it('treats a lone domain as the emptiest (rules 12 and 13)', () => {
     expect(askSpread(byZone, [node('a', 'zone=1', ...webs(3))])).toEqual({ a: fits });
   });
 
-  it('a constraint without a selector matches no Pod, and an empty selector matches all (rule 12)', () => {
+  it('matches no Pods with a missing selector, and all Pods with an empty one (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web, pod('')), node('b', 'zone=2')];
     const { labelSelector: _, ...bare } = spread('app', 'zone');
     expect(askSpread(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
@@ -92,14 +94,14 @@ export function checkSpreading(): void {
     ).toEqual({ a: breaksSpread, b: fits });
   });
 
-  it('a Pod without constraints, or only with ScheduleAnyway, can go to every node (rule 10)', () => {
+  it('accepts every node if the Pod has no constraints, or only ScheduleAnyway ones (rule 10)', () => {
     const soft = spreadBy(['app=web', 'zone', { whenUnsatisfiable: 'ScheduleAnyway' }]);
     const nodes = [node('a', 'zone=1', ...webs(5)), node('b', 'zone=2'), node('c', '')];
     for (const who of [web, {}, soft])
       expect(askSpread(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
-  it('all constraints must hold (rule 10)', () => {
+  it('requires every constraint to be satisfied (rule 10)', () => {
     const both = spreadBy(['app=web', 'zone'], ['app=web', 'host']);
     const nodes = [
       node('a', 'zone=1,host=a', ...webs(2)),
@@ -115,7 +117,7 @@ export function checkSpreading(): void {
     });
   });
 
-  it('the first constraint that refuses gives the answer (rule 10)', () => {
+  it('reports the first constraint that rejects the node (rule 10)', () => {
     const nodes = [
       node('a', 'zone=1,rack=1', ...webs(2)),
       node('b', 'zone=2,rack=2'),
@@ -135,27 +137,27 @@ export function checkSpreading(): void {
     });
   });
 
-  it('with fewer domains than minDomains, the emptiest counts as 0 (rule 13)', () => {
+  it('uses a minimum of 0 if there are fewer domains than minDomains (rule 13)', () => {
     const nodes = [node('a', 'zone=1', ...webs(2)), node('b', 'zone=2', ...webs(1))];
     const atLeast = (minDomains: number) =>
       spreadBy(['app=web', 'zone', { maxSkew: 2, minDomains }]);
-    expect(askSpread(atLeast(3), nodes), 'There are 2 zones, minDomains is 3').toEqual({
+    expect(askSpread(atLeast(3), nodes), 'There are 2 zones, and minDomains is 3').toEqual({
       a: breaksSpread,
       b: fits,
     });
-    expect(askSpread(atLeast(2), nodes), 'There are 2 zones, minDomains is 2').toEqual({
+    expect(askSpread(atLeast(2), nodes), 'There are 2 zones, and minDomains is 2').toEqual({
       a: fits,
       b: fits,
     });
   });
 
-  it('minDomains is about domains, not about nodes (rule 13)', () => {
+  it('compares minDomains with the number of domains, not nodes (rule 13)', () => {
     const who = spreadBy(['app=web', 'zone', { minDomains: 2 }]);
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=1', web)];
     expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread });
   });
 
-  it('the filter changes neither the Pod nor the cluster', () => {
+  it("doesn't modify the Pod or the cluster", () => {
     const who = spreadBy(['app=web', 'zone', { maxSkew: 5 }], ['app=web', 'host']);
     const [b, a] = ['b', 'a'].map((name) => pod('app=web', { name }));
     const nodes = [node('b', 'zone=2,host=b', b!, a!), node('a', 'zone=1,host=a', web)];

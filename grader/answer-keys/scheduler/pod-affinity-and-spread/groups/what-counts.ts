@@ -11,7 +11,7 @@ export function checkWhatCounts(): void {
   const web = pod('app=web');
   const byZone = pod('app=web', { spread: [spread('app=web', 'zone')] });
 
-  it('Pods in other namespaces do not count (rule 14)', () => {
+  it("doesn't count Pods in other namespaces (rule 14)", () => {
     for (const namespace of ['bank', 'shop2', 'sho', 'default']) {
       const other = pod('app=web', { namespace });
       const nodes = [node('a', 'zone=1', other, other), node('b', 'zone=2', web)];
@@ -19,13 +19,13 @@ export function checkWhatCounts(): void {
     }
   });
 
-  it('Pods that are being deleted do not count (rule 14)', () => {
+  it("doesn't count Pods that are being deleted (rule 14)", () => {
     const going = pod('app=web', { ending: true });
     const nodes = [node('a', 'zone=1', going, going), node('b', 'zone=2', web)];
     expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
-  it('a node without the label of one constraint does not count for the others (rule 15)', () => {
+  it("ignores a node for every constraint if it lacks one constraint's label (rule 15)", () => {
     const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'host')] });
     const nodes = [
       node('a', 'zone=1,host=a', web),
@@ -35,11 +35,11 @@ export function checkWhatCounts(): void {
     ];
     expect(
       askSpread(who, nodes),
-      'Without c and d, which have no host, zones 1 and 2 have one Pod each',
+      'Ignoring c and d, which have no host label, zones 1 and 2 have one Pod each',
     ).toEqual({ a: fits, b: fits, c: lacksSpreadLabel, d: lacksSpreadLabel });
   });
 
-  it('a node without the label of the third constraint does not count, either (rule 15)', () => {
+  it("ignores a node that lacks the third constraint's label (rule 15)", () => {
     const more = ['host', 'rack'].map((key) => spread('app=web', key, { maxSkew: 9 }));
     const who = pod('app=web', { spread: [spread('app=web', 'zone'), ...more] });
     const nodes = [
@@ -47,30 +47,30 @@ export function checkWhatCounts(): void {
       node('b', 'zone=2,host=b,rack=x'),
       node('c', 'zone=2,host=c', web),
     ];
-    expect(askSpread(who, nodes), 'Without c, which has no rack, zone 2 is empty').toEqual({
+    expect(askSpread(who, nodes), 'Ignoring c, which has no rack label, zone 2 is empty').toEqual({
       a: breaksSpread,
       b: fits,
       c: lacksSpreadLabel,
     });
   });
 
-  it('a node without the label of a ScheduleAnyway constraint counts (rule 15)', () => {
+  it("counts a node that lacks only a ScheduleAnyway constraint's label (rule 15)", () => {
     const soft = spread('app=web', 'host', { whenUnsatisfiable: 'ScheduleAnyway' });
     const who = pod('app=web', { spread: [soft, spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2,host=b')];
     expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
-  it('a zone in which no node counts is no domain for minDomains (rules 13 and 15)', () => {
+  it("doesn't count a zone toward minDomains if none of its nodes count (rules 13 and 15)", () => {
     const byBoth = [spread('app=web', 'zone', { minDomains: 2 }), spread('app=web', 'host')];
     const nodes = [node('a', 'zone=1,host=a', web), node('b', 'zone=2')];
     expect(
       askSpread(pod('app=web', { spread: byBoth }), nodes),
-      'Without b, which has no host, there is one zone, and minDomains is 2',
+      'Ignoring b, which has no host label, there is one zone, and minDomains is 2',
     ).toEqual({ a: breaksSpread, b: lacksSpreadLabel });
   });
 
-  it('the namespace that counts is that of the new Pod (rule 14)', () => {
+  it("counts Pods in the new Pod's namespace (rule 14)", () => {
     const who = pod('app=web', { namespace: 'bank', spread: [spread('app=web', 'zone')] });
     const nodes = [
       node('a', 'zone=1', web, web),
@@ -79,7 +79,7 @@ export function checkWhatCounts(): void {
     expect(askSpread(who, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
-  it('a zone without a node that counts has 0 Pods (rules 10 and 15)', () => {
+  it('treats a zone as having 0 Pods if none of its nodes count (rules 10 and 15)', () => {
     const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'rack')] });
     const nodes = [node('a', 'zone=1', web, web), node('b', 'zone=2')];
     expect(askSpread(who, nodes), 'No node has a rack').toEqual({
@@ -88,7 +88,7 @@ export function checkWhatCounts(): void {
     });
   });
 
-  it('each constraint has its own maxSkew and minDomains (rules 12 and 13)', () => {
+  it("uses each constraint's own maxSkew and minDomains (rules 12 and 13)", () => {
     const who = pod('app=web', {
       spread: [spread('app=web', 'zone', { maxSkew: 9, minDomains: 3 }), spread('app=web', 'host')],
     });
@@ -96,7 +96,7 @@ export function checkWhatCounts(): void {
     expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
-  it('each constraint counts with its own selector (rule 12)', () => {
+  it("uses each constraint's own selector (rule 12)", () => {
     const who = pod('app=web,tier=front', {
       spread: [spread('app=web', 'zone'), spread('tier=front', 'host')],
     });
@@ -108,7 +108,7 @@ export function checkWhatCounts(): void {
     expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
   });
 
-  it('random Pods get the right answer on random nodes', () => {
+  it('handles random Pods and nodes', () => {
     const answers = { label: lacksSpreadLabel, skew: breaksSpread } as const;
     const property = fc.property(anyCases(spreadPod), (cases) => {
       expectAnswers(filterTopologySpread, cases, (...situation) => {

@@ -11,7 +11,7 @@ import { expectEach } from './expect-each.ts';
 
 /** Checks on which node Pods must go. */
 export function checkChoice(): void {
-  it('the fewest violations win (rule 11)', () => {
+  it('picks the candidate with the fewest violations (rule 11)', () => {
     const one = candidate('n1', [pod('a', 10)], 1);
     const none = candidate('n2', [pod('b', 90), pod('c', 90)], 0);
     expect(pickNode([one, none])?.nodeName).toBe(none.nodeName);
@@ -20,7 +20,7 @@ export function checkChoice(): void {
     expect(pickNode([two, one])?.nodeName).toBe(one.nodeName);
   });
 
-  it('the lowest priority of the most important victim wins (rule 12)', () => {
+  it('picks the candidate whose most important victim has the lowest priority (rule 12)', () => {
     const high = candidate('n1', [pod('a', 50)]);
     const low = candidate('n2', [pod('b', 10), pod('c', 10), pod('d', 10)]);
     expect(pickNode([high, low])?.nodeName, 'Three unimportant victims are better').toBe(
@@ -29,13 +29,13 @@ export function checkChoice(): void {
     expect(pickNode([low, high])?.nodeName).toBe(low.nodeName);
   });
 
-  it('then the smallest sum of the priorities wins (rule 13)', () => {
+  it('breaks a tie by the smallest sum of priorities (rule 13)', () => {
     const more = candidate('n1', [pod('a', 50), pod('b', 40)]);
     const less = candidate('n2', [pod('c', 50), pod('d', 10)]);
     expect(pickNode([more, less])?.nodeName).toBe(less.nodeName);
   });
 
-  it('a victim with a negative priority adds to the sum, too (rule 13)', () => {
+  it('increases the sum even for a victim with a negative priority (rule 13)', () => {
     const two = candidate('n1', [pod('a', 50), pod('b', -10)]);
     const one = candidate('n2', [pod('c', 50)]);
     expect(pickNode([two, one])?.nodeName, 'Fewer victims are better').toBe(one.nodeName);
@@ -43,7 +43,7 @@ export function checkChoice(): void {
     expect(pickNode([lowest, one])?.nodeName).toBe(one.nodeName);
   });
 
-  it('every kind of victim adds to the sum (rule 13)', () => {
+  it('includes every kind of victim in the sum (rule 13)', () => {
     const cases = listKindsOf(pod('b', 10)).map(([words, b]) =>
       preferSecond(
         `b is a Pod ${words}`,
@@ -54,17 +54,17 @@ export function checkChoice(): void {
     expectEach(pickNode, cases);
   });
 
-  it('the best candidate can be the last of many (rule 12)', () => {
+  it('finds the best candidate at the end of a long array (rule 12)', () => {
     const many = Array.from({ length: 110 }, (_, i) =>
       candidate(`n${i + 1}`, [pod(`a${i + 1}`, 110 - i)]),
     );
     attachCalls(() => [
-      'pickNode(candidates)\n  Each of n1 to n110 has one victim. The priorities go down from 110 to 1.',
+      'pickNode(candidates)\n  n1 to n110 have one victim each, with priorities from 110 down to 1.',
     ]);
     expect(pickNode(many)?.nodeName).toBe('n110');
   });
 
-  it('then the victim that was started last goes (rule 14)', () => {
+  it('breaks a remaining tie by the most recently started victim (rule 14)', () => {
     const old = candidate('n1', [started('a', 10, 5)]);
     const recent = candidate('n2', [started('b', 10, 30)]);
     expect(pickNode([old, recent])?.nodeName).toBe(recent.nodeName);
@@ -74,13 +74,13 @@ export function checkChoice(): void {
     );
   });
 
-  it('only the most important victim is asked for its time (rule 14)', () => {
+  it('compares the start times of only the most important victims (rule 14)', () => {
     const one = candidate('n1', [started('a', 10, 20), started('b', 5, 21)]);
     const two = candidate('n2', [started('c', 10, 10), started('d', 5, 59)]);
     expect(pickNode([two, one])?.nodeName).toBe(one.nodeName);
   });
 
-  it('every difference counts, however small or large it is (rules 11 to 14)', () => {
+  it('respects every difference, however small or large (rules 11 to 14)', () => {
     const [low, high] = [-2_000_000_000, 1_000_000_000];
     const withPriorities = (...all: number[]) => all.map((each, i) => pod(`web${i}`, each));
     const since = (startTime: string, creationTimestamp: string) => [
@@ -93,7 +93,7 @@ export function checkChoice(): void {
         withPriorities(high, high),
         withPriorities(high, low, low),
       ],
-      'Rule 14: one victim has run for 30 days longer, though it was created later': [
+      'Rule 14: one victim has been running 30 days longer, though it was created later': [
         since('2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'),
         since('2026-01-31T00:00:00Z', '2025-12-31T00:00:00Z'),
       ],
@@ -107,21 +107,21 @@ export function checkChoice(): void {
         ),
       ),
       preferSecond(
-        'Rule 11: two violations or one',
+        'Rule 11: two violations versus one',
         nameVictims(candidate('n1', withPriorities(10, 10), 2)),
         nameVictims(candidate('n2', withPriorities(50), 1)),
       ),
     ]);
   });
 
-  it('priorities can be 0, negative or absent (rules 12 and 13)', () => {
+  it('handles priorities that are 0, negative or absent (rules 12 and 13)', () => {
     expectSecondWins([
       ['Rule 12: -10 is lower than -5', [pod('a', -5)], [pod('b', -10), pod('c', -10)]],
       ['Rule 12: -1 is lower than 0', [pod('a', 0)], [pod('b', -1), pod('c', -1)]],
-      ['Rule 12: a Pod without a priority has 0', [pod('a', 1)], [pod('b'), pod('c')]],
+      ['Rule 12: a Pod with no priority counts as 0', [pod('a', 1)], [pod('b'), pod('c')]],
       ['Rule 12: 9 is lower than 10', [pod('a', 10)], [pod('b', 9), pod('c', 9)]],
       [
-        'Rule 13: a victim with the priority 0 adds to the sum',
+        'Rule 13: a victim with priority 0 still increases the sum',
         [pod('a', 0), pod('b', 0)],
         [pod('c', 0)],
       ],
@@ -138,7 +138,7 @@ export function checkChoice(): void {
     ]);
   });
 
-  it('a later rule decides only if the earlier ones find no difference (rules 12 to 14)', () => {
+  it('applies a later rule only if the earlier ones tie (rules 12 to 14)', () => {
     expectSecondWins([
       ['Rule 12 comes before rule 14', [started('a', 50, 30)], [started('b', 10, 5)]],
       [
@@ -152,34 +152,34 @@ export function checkChoice(): void {
         [started('d', 50, 30), pod('e', 30), pod('f', 10)],
       ],
       [
-        'Rule 14: only the first victim counts, even if the second has its priority',
+        'Rule 14: only the first victim counts, even if the second has the same priority',
         [started('a', 10, 5), started('b', 10, 50)],
         [started('c', 10, 20), started('d', 10, 21)],
       ],
       [
-        'Rule 14: a less important victim has run for the longest time',
+        'Rule 14: a less important victim has been running the longest',
         [started('a', 10, 10), started('b', 5, 9)],
         [started('c', 10, 20), started('d', 5, 1)],
       ],
     ]);
   });
 
-  it('with equal violations, the other rules decide (rules 11 and 12)', () => {
+  it('falls back to the other rules when the violations are equal (rules 11 and 12)', () => {
     const [high, low] = [candidate('n1', [pod('a', 50)], 1), candidate('n2', [pod('b', 10)], 1)];
     expect(pickNode([high, low])?.nodeName).toBe(low.nodeName);
   });
 
-  it('each candidate is compared with the best one so far (rules 11 to 15)', () => {
+  it('compares each candidate with the best one so far (rules 11 to 15)', () => {
     const ask = (...priorities: number[]) =>
       pickNode(priorities.map((each, i) => candidate(`n${i + 1}`, [pod(`a${i + 1}`, each)])))
         ?.nodeName;
     expect(ask(30, 10, 20), 'The best one is in the middle').toBe('n2');
-    expect(ask(10, 30, 20), 'The best one is the first').toBe('n1');
-    expect(ask(30, 10, 10), 'The last two are equal').toBe('n2');
-    expect(ask(30), 'There is only one').toBe('n1');
+    expect(ask(10, 30, 20), 'The best one is first').toBe('n1');
+    expect(ask(30, 10, 10), 'The last two are tied').toBe('n2');
+    expect(ask(30), 'There is only one candidate').toBe('n1');
   });
 
-  it('a candidate that has lost by one rule does not win by a later one (rules 11 and 12)', () => {
+  it("doesn't let a candidate that lost on one rule win on a later one (rules 11 and 12)", () => {
     const all = [
       candidate('n1', [pod('a', 50)]),
       candidate('n2', [pod('b', 10)], 1),
@@ -188,23 +188,23 @@ export function checkChoice(): void {
     expect(pickNode(all)?.nodeName).toBe('n3');
   });
 
-  it('if all are equal, the first one wins (rule 15)', () => {
+  it('picks the first candidate if they all tie (rule 15)', () => {
     const [one, two] = [candidate('n2', [pod('a', 10)]), candidate('n1', [pod('b', 10)])];
     expect(pickNode([one, two])?.nodeName).toBe(one.nodeName);
     expect(pickNode([two, one])?.nodeName).toBe(two.nodeName);
   });
 
-  it('without candidates, there is no answer (rule 15)', () => {
+  it('returns undefined if there are no candidates (rule 15)', () => {
     expect(pickNode([])).toBeUndefined();
   });
 
-  it('the list of candidates is not changed', () => {
+  it("doesn't modify the array of candidates", () => {
     const victims = [pod('a', 20), pod('b', 50), pod('c', 10)];
     const before = [[candidate('n1', victims), candidate('n2', [pod('d', 10)])]];
-    expect(copyBack(pickNode, ...before).args, 'Your code changed its arguments').toEqual(before);
+    expect(copyBack(pickNode, ...before).args, 'Your code modified its arguments').toEqual(before);
   });
 
-  it('random candidates', () => {
+  it('handles random candidates', () => {
     const property = fc.property(anyCases, (cases) => {
       const answers = batch(
         pickNode,
@@ -213,7 +213,7 @@ export function checkChoice(): void {
       for (const [i, candidates] of cases.entries()) {
         const answer = answers[i]!;
         if ('error' in answer) throw answer.error;
-        expect(answer.value, 'The candidate that hurts least').toEqual(leastOf(candidates));
+        expect(answer.value, 'The least disruptive candidate').toEqual(leastOf(candidates));
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -13,17 +13,17 @@ import { expectEach } from './expect-each.ts';
 export function checkProtection(): void {
   const webs = [labeled('web1'), labeled('web2'), labeled('web3')];
 
-  it('a budget protects all Pods after those that may go (rules 4 to 6)', () => {
+  it('protects every Pod once the allowed disruptions are used up (rules 4 to 6)', () => {
     expect(namesOf(findProtected(webs, [budget('web', 1)]))).toEqual(['web2', 'web3']);
     expect(namesOf(findProtected(webs, [budget('web', 0)]))).toEqual(['web1', 'web2', 'web3']);
     expect(namesOf(findProtected(webs, [budget('web', 3)]))).toEqual([]);
   });
 
-  it('a budget whose status is not written yet allows nothing (rule 4)', () => {
+  it("allows no disruptions if the budget's status isn't set yet (rule 4)", () => {
     expect(namesOf(findProtected([labeled('web1')], [budget('web')]))).toEqual(['web1']);
   });
 
-  it('only disruptionsAllowed says how many may go (rule 4)', () => {
+  it('reads the allowance only from disruptionsAllowed (rule 4)', () => {
     const { metadata, spec, status } = budget('web', 1);
     const disruptedPods = { web0: '2026-01-01T10:00:00Z' };
     const busy = {
@@ -36,19 +36,19 @@ export function checkProtection(): void {
     expect(namesOf(findProtected([labeled('web1')], [fresh])), 'No status').toEqual(['web1']);
   });
 
-  it('each call begins with the whole budget (rule 4)', () => {
+  it('starts each call with the full budget (rule 4)', () => {
     const same = keepBeside(budget('web', 1));
     attachCalls(() => [
-      'findProtected([web1], [budget]), twice. The budget says that one Pod may go.',
+      'findProtected([web1], [budget]), twice. The budget allows one disruption.',
     ]);
     const ask = () => namesOf(findProtected([labeled('web1')], [same]));
     expect(
       [ask(), ask()],
-      'The test asks twice. The list has the protected Pods of each call',
+      'The test makes two calls. These are the protected Pods from each',
     ).toEqual([[], []]);
   });
 
-  it('every kind of Pod takes from a budget that covers it (rules 5 and 6)', () => {
+  it('counts every kind of Pod against a budget that covers it (rules 5 and 6)', () => {
     const cases = listKindsOf(moveTo('default', labeled('web1'))).map(([words, web]) => ({
       why: `A Pod ${words}`,
       args: [[web], [moveTo(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
@@ -59,19 +59,19 @@ export function checkProtection(): void {
     expectEach(findProtected, cases);
   });
 
-  it('only Pods that a budget covers take from it (rule 5)', () => {
+  it('counts a Pod only against budgets that cover it (rule 5)', () => {
     const pods = [labeled('web1'), labeled('db1'), labeled('web2'), labeled('db2')];
     expect(namesOf(findProtected(pods, [budget('web', 1)]))).toEqual(['web2']);
     expect(findProtected([labeled('db1')], [budget('web', 0)])).toEqual([]);
   });
 
-  it('each budget counts for itself (rule 5)', () => {
+  it('tracks each budget separately (rule 5)', () => {
     const pods = [labeled('web1'), labeled('db1'), labeled('web2'), labeled('db2')];
     const budgets = [budget('web', 2), budget('db', 1)];
     expect(namesOf(findProtected(pods, budgets))).toEqual(['db2']);
   });
 
-  it('a Pod takes from all budgets that cover it, even from the last one (rules 5 and 6)', () => {
+  it('counts a Pod against every budget that covers it, including the last (rules 5 and 6)', () => {
     const all: PodDisruptionBudget = {
       ...budget('all', 1),
       spec: { selector: { matchExpressions: [{ key: 'app', operator: 'Exists' }] } },
@@ -81,7 +81,7 @@ export function checkProtection(): void {
     expect(namesOf(findProtected(pods, [all, budget('web', 0)]))).toEqual(['web1', 'db1']);
   });
 
-  it('budgets of the same name in two namespaces are two budgets (rules 4 and 5)', () => {
+  it('distinguishes budgets with the same name in different namespaces (rules 4 and 5)', () => {
     const pods = [moveTo('dev', labeled('web1')), moveTo('prod', labeled('web2'))];
     const ask = (dev: number, prod: number) =>
       namesOf(
@@ -90,11 +90,11 @@ export function checkProtection(): void {
           moveTo('prod', budget('web', prod)),
         ]),
       );
-    expect(ask(1, 1), 'Each budget allows one Pod').toEqual([]);
+    expect(ask(1, 1), 'Each budget allows one disruption').toEqual([]);
     expect(ask(0, 2), 'The budget in dev allows none').toEqual(['web1']);
   });
 
-  it('Pods of the same name in two namespaces are two Pods (rule 6)', () => {
+  it('distinguishes Pods with the same name in different namespaces (rule 6)', () => {
     const pods = ['dev', 'prod'].map((namespace) => moveTo(namespace, labeled('web1')));
     const found = findProtected(pods, [moveTo('prod', budget('web', 0))]);
     expect(
@@ -103,7 +103,7 @@ export function checkProtection(): void {
     ).toEqual(['prod']);
   });
 
-  it('of two budgets for the same Pods, the smaller one decides (rules 5 and 6)', () => {
+  it('applies the smaller of two budgets that cover the same Pods (rules 5 and 6)', () => {
     const second = (allowed: number) => ({
       ...budget('web', allowed),
       metadata: { name: 'web-too' },
@@ -119,7 +119,7 @@ export function checkProtection(): void {
       ).toEqual(['web2', 'web3']);
   });
 
-  it('the Pods are taken and given in their order, whatever their priorities and names are (rule 5)', () => {
+  it('processes and returns the Pods in order, whatever their priorities and names (rule 5)', () => {
     const pods = [
       labeled('web3', 10),
       labeled('web2', 20),
@@ -130,19 +130,19 @@ export function checkProtection(): void {
     expect(namesOf(found)).toEqual(['web2', 'db1', 'web1']);
   });
 
-  it('without budgets, no Pod is protected (rule 6)', () => {
+  it('protects no Pods if there are no budgets (rule 6)', () => {
     expect(findProtected(webs, [])).toEqual([]);
     expect(findProtected([], [budget('web', 0)])).toEqual([]);
   });
 
-  it('neither the Pods nor the budgets are changed', () => {
+  it("doesn't modify the Pods or the budgets", () => {
     const before = [webs, [budget('web', 1), budget('db', 0)]];
-    expect(copyBack(findProtected, ...before).args, 'Your code changed its arguments').toEqual(
+    expect(copyBack(findProtected, ...before).args, 'Your code modified its arguments').toEqual(
       before,
     );
   });
 
-  it('random Pods and budgets', () => {
+  it('handles random Pods and budgets', () => {
     const property = fc.property(anyCases, (cases) => {
       const answers = batch(
         findProtected,

@@ -29,18 +29,18 @@ export function checkVictims(): void {
     quickRooms = runBeside(selectVictims, makeRooms);
   });
 
-  it('the Pods that must go are victims, and all others stay (rules 7 to 10)', () => {
+  it('picks only the Pods that have to go as victims (rules 7 to 10)', () => {
     const on = nodeInfo('n1', pod('batch', 10), pod('db', 500), pod('web', 50));
     expect(shorten(selectVictims(shop, on, [], room(2)))).toEqual(victims('batch'));
     expect(shorten(selectVictims(shop, on, [], room(1)))).toEqual(victims('web', 'batch'));
   });
 
-  it('a Pod with the same or a higher priority cannot go (rule 7)', () => {
+  it('never picks a Pod with the same or a higher priority (rule 7)', () => {
     const on = nodeInfo('n1', pod('db', 500), pod('other', 100));
     expect(shorten(selectVictims(shop, on, [], room(1)))).toBeUndefined();
   });
 
-  it('a Pod without a priority has 0 (rule 7)', () => {
+  it('defaults a missing priority to 0 (rule 7)', () => {
     const plain = nodeInfo('n1', pod('web'));
     const below = nodeInfo('n1', pod('web', -1));
     expect(shorten(selectVictims(pod('shop', 1), plain, [], room(0)))).toEqual(victims('web'));
@@ -48,82 +48,85 @@ export function checkVictims(): void {
     expect(shorten(selectVictims(pod('shop'), below, [], room(0)))).toEqual(victims('web'));
   });
 
-  it('without Pods of a lower priority there is no answer, even if the new Pod fits (rule 7)', () => {
+  it('returns undefined if there are no lower-priority Pods, even if the new Pod fits (rule 7)', () => {
     for (const on of [nodeInfo('n1', pod('db', 500)), nodeInfo('n1')])
       expect(shorten(selectVictims(shop, on, [], room(5)))).toBeUndefined();
   });
 
-  it('if all Pods can stay, the list of victims is empty (rule 10)', () => {
+  it('returns no victims if every Pod can stay (rule 10)', () => {
     const on = nodeInfo('n1', labeled('web', 50), labeled('db', 10));
     expect(shorten(selectVictims(shop, on, [budget('db', 0)], room(2)))).toEqual(victims());
   });
 
-  it('priorities are numbers, and can be 0 or negative (rules 9 and 10)', () => {
+  it('compares priorities as numbers, including 0 and negative ones (rules 9 and 10)', () => {
     const on = nodeInfo('n1', pod('a', -5), pod('b', 9), pod('c', -10), pod('d', 0), pod('e', 10));
     expect(shorten(selectVictims(shop, on, [], room(1)))).toEqual(victims('b', 'd', 'a', 'c'));
   });
 
-  it('if the new Pod does not fit without them, nobody goes (rule 8)', () => {
+  it("returns undefined if removing every lower-priority Pod isn't enough (rule 8)", () => {
     const on = nodeInfo('n1', pod('db', 500), pod('web', 50));
     expect(shorten(selectVictims(shop, on, [], room(0)))).toBeUndefined();
   });
 
-  it('the most important Pod is put back first (rule 9)', () => {
+  it('reprieves the most important Pod first (rule 9)', () => {
     const on = nodeInfo('n1', pod('batch', 10), pod('web', 50), pod('job', 20));
     expect(shorten(selectVictims(shop, on, [], room(1)))).toEqual(victims('job', 'batch'));
   });
 
-  it('a smaller Pod can stay after a larger one had to go (rule 9)', () => {
+  it('reprieves a smaller Pod after a larger one has become a victim (rule 9)', () => {
     const on = nodeInfo('n1', pod('large', 50), pod('small', 10), pod('medium', 20));
     const fits = room(3, { large: 4, medium: 2 });
     expect(shorten(selectVictims(shop, on, [], fits))).toEqual(victims('large'));
   });
 
-  it('of equal priorities, the Pod that has run longer is put back first (rule 9)', () => {
+  it('reprieves the longer-running Pod first if priorities are equal (rule 9)', () => {
     const on = nodeInfo('n1', started('new', 10, 30), started('old', 10, 5), pod('newest', 10));
     expect(shorten(selectVictims(shop, on, [], room(2)))).toEqual(victims('newest'));
     expect(shorten(selectVictims(shop, on, [], room(1)))).toEqual(victims('new', 'newest'));
   });
 
-  it('protected Pods are put back before more important ones (rule 9)', () => {
+  it('reprieves protected Pods before more important ones (rule 9)', () => {
     const on = nodeInfo('n1', labeled('web', 50), labeled('db', 10));
     const answer = selectVictims(shop, on, [budget('db', 0)], room(1));
     expect(shorten(answer)).toEqual(victims('web'));
   });
 
-  it('a protected Pod is put back once, and takes its room once (rule 9)', () => {
+  it("reprieves a protected Pod only once, so that it isn't counted twice (rule 9)", () => {
     const on = nodeInfo('n1', labeled('db', 90), labeled('web', 50), labeled('job', 20));
     const answer = selectVictims(shop, on, [budget('db', 0)], room(2));
     expect(shorten(answer), 'There is room for two, and db is protected').toEqual(victims('job'));
   });
 
-  it('the most important Pods use up the budget (rule 9)', () => {
+  it('uses up the budget on the most important Pods (rule 9)', () => {
     const on = nodeInfo('n1', labeled('web1', 10), labeled('web2', 50), labeled('db', 20));
     const answer = selectVictims(shop, on, [budget('web', 1)], room(1));
-    expect(shorten(answer), 'Only web1 is protected, because web2 takes what may go').toEqual(
-      victims('web2', 'db'),
-    );
+    expect(
+      shorten(answer),
+      'Only web1 is protected, because web2 uses up the allowed disruption',
+    ).toEqual(victims('web2', 'db'));
   });
 
-  it('the victims are in order, and the protected ones are counted (rule 10)', () => {
+  it('sorts the victims and counts the protected ones (rule 10)', () => {
     const on = nodeInfo('n1', labeled('db', 10), labeled('web', 50), labeled('job', 20));
     const answer = selectVictims(shop, on, [budget('db', 0), budget('job', 0)], room(0));
     expect(shorten(answer)).toEqual({ ...victims('web', 'job', 'db'), violations: 2 });
   });
 
-  it('of the protected Pods, too, the most important one is put back first (rule 9)', () => {
+  it('reprieves the most important of the protected Pods first (rule 9)', () => {
     const on = nodeInfo('n1', labeled('web1', 10), labeled('web2', 50));
     const answer = selectVictims(shop, on, [budget('web', 0)], room(1));
     expect(shorten(answer)).toEqual({ ...victims('web1'), violations: 1 });
   });
 
-  it('a Pod that cannot go takes nothing from a budget (rule 9)', () => {
+  it("doesn't count a Pod against a budget if it can't be a victim (rule 9)", () => {
     const on = nodeInfo('n1', labeled('web1', 500), labeled('web2', 50));
     const answer = selectVictims(shop, on, [budget('web', 1)], room(1));
-    expect(shorten(answer), 'web1 cannot go, so web2 is not protected').toEqual(victims('web2'));
+    expect(shorten(answer), "web1 can't be a victim, so web2 isn't protected").toEqual(
+      victims('web2'),
+    );
   });
 
-  it('a victim stays protected, even if the Pod that used up the budget can stay (rule 10)', () => {
+  it('counts a violation even if the Pod that used up the budget is reprieved (rule 10)', () => {
     const on = nodeInfo('n1', labeled('web1', 50), labeled('web2', 10));
     const answer = selectVictims(shop, on, [budget('web', 1)], room(1, { web2: 2 }));
     expect(shorten(answer), 'web2 is protected, but too large').toEqual({
@@ -132,19 +135,19 @@ export function checkVictims(): void {
     });
   });
 
-  it('of victims with equal priorities, the one that has run longer comes first (rule 10)', () => {
+  it('lists the longer-running victim first if priorities are equal (rule 10)', () => {
     const old = started('old', 10, 5);
     const web = { ...started('web', 10, 30), metadata: labeled('web').metadata! };
     const answer = selectVictims(shop, nodeInfo('n1', web, old), [budget('web', 0)], room(0));
     expect(shorten(answer)).toEqual({ ...victims('old', 'web'), violations: 1 });
   });
 
-  it('a Pod that is being deleted already can be a victim, too (rule 7)', () => {
+  it('can pick a Pod that is already being deleted (rule 7)', () => {
     const on = nodeInfo('n1', leaving(pod('old', 10)));
     expect(shorten(selectVictims(shop, on, [], room(0)))).toEqual(victims('old'));
   });
 
-  it('only its priority says whether a Pod can go (rules 7 and 8)', () => {
+  it('decides whether a Pod can be a victim by its priority alone (rules 7 and 8)', () => {
     const fits = room(0);
     const ask = (why: string, who: Pod, pods: Pod[], expected: Candidate | undefined) => ({
       why: `${why}. The new Pod needs the whole node`,
@@ -168,7 +171,7 @@ export function checkVictims(): void {
     ]);
   });
 
-  it('Pods of the same name in two namespaces are two Pods (rules 7 to 10)', () => {
+  it('distinguishes Pods with the same name in different namespaces (rules 7 to 10)', () => {
     const web = (namespace: string, priority: number) =>
       moveTo(namespace, labeled('web', priority));
     const on = nodeInfo('n1', web('prod', 500), web('test', 20), web('dev', 10));
@@ -181,26 +184,26 @@ export function checkVictims(): void {
     expect(answer?.violations, 'Only web in dev is protected').toBe(1);
   });
 
-  it('a large Pod can have many victims (rule 9)', () => {
+  it('picks many victims for a large Pod (rule 9)', () => {
     const pods = Array.from({ length: 30 }, (_, i) => pod(`web${i}`, i));
     attachCalls(() => [
-      'selectVictims(shop, nodeInfo, [], fits)\n  The node has 30 Pods of lower priorities. shop fits beside 5 of them.',
+      'selectVictims(shop, nodeInfo, [], fits)\n  The node has 30 lower-priority Pods. shop fits alongside 5 of them.',
     ]);
     const answer = selectVictims(shop, nodeInfo('n1', ...pods), [], quickRooms[5]!);
-    expect(answer?.victims.length, 'How many victims').toBe(25);
+    expect(answer?.victims.length, 'The number of victims').toBe(25);
   });
 
-  it('neither the node nor the budgets are changed', () => {
+  it("doesn't modify the node or the budgets", () => {
     const before = [
       shop,
       nodeInfo('n1', pod('batch', 10), pod('web', 50), pod('job', 20)),
       [budget('web', 0)],
     ];
     const { args } = copyBack(selectVictims, ...before, room(1));
-    expect(args.slice(0, 3), 'Your code changed its arguments').toEqual(before);
+    expect(args.slice(0, 3), 'Your code modified its arguments').toEqual(before);
   });
 
-  it('random nodes', () => {
+  it('handles random nodes', () => {
     const rooms = makeRooms();
     const property = fc.property(casesOf(anyNode, 60), (nodes) => {
       const cases = nodes.map(({ pods, freeCpus, disruptionsAllowed }) => {
@@ -219,7 +222,7 @@ export function checkVictims(): void {
         const got = 'value' in answer ? shorten(answer.value as Candidate | undefined) : answer;
         if (deepEqual(got, expected)) continue;
         // Asked alone, so that a learner reads one case with its calls of `fits`.
-        const why = `Beside shop, the node has room for ${freeCpus} CPUs`;
+        const why = `With shop on it, the node has ${freeCpus} CPUs left for other Pods`;
         expect(shorten(selectVictims(shop, on, budgets, fits)), why).toEqual(expected);
         expect(got, why).toEqual(expected);
       }

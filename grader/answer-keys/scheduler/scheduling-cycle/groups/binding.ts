@@ -4,7 +4,7 @@ import { placed, World } from '../world.ts';
 
 /** Checks that each assumed Pod is bound once. */
 export function checkBinding(): void {
-  it('the Pods are bound in the order in which they were assumed, each once (rule 11)', () => {
+  it('binds each Pod once, in the order they were assumed (rule 11)', () => {
     const world = new World([]);
     world.addNodes('n1');
     world.addPods(0, 'b', 'a', 'dev/b');
@@ -17,27 +17,27 @@ export function checkBinding(): void {
       placed('dev/b', 'n1'),
       undefined,
     ]);
-    expect(world.bindings, 'The calls of `bind`').toEqual(['b to n1', 'a to n1', 'dev/b to n1']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['b to n1', 'a to n1', 'dev/b to n1']);
   });
 
-  it('each Pod is bound to its own node (rule 11)', () => {
+  it('binds each Pod to its own node (rule 11)', () => {
     const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web', 'dev/web');
     for (const now of [5, 5]) world.schedule(now);
     for (const now of [6, 6]) world.bind(now);
-    expect(world.bindings, 'The calls of `bind`').toEqual(['web to n1', 'dev/web to n2']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['web to n1', 'dev/web to n2']);
   });
 
-  it('if no Pod is assumed, there is nothing to bind (rule 11)', () => {
+  it('binds nothing if no Pod is assumed (rule 11)', () => {
     const world = new World([]);
     world.addNodes('n1');
     world.addPods(0, 'a');
     expect(world.bind(0)).toBeUndefined();
-    expect(world.bindings, 'The calls of `bind`').toEqual([]);
+    expect(world.bindings, 'The calls to `bind`').toEqual([]);
   });
 
-  it('a Pod whose node is gone is bound all the same: the apiserver decides (rule 11)', () => {
+  it('binds a Pod even if its node is gone, and lets the apiserver decide (rule 11)', () => {
     const world = new World([]);
     world.addNodes('n1');
     world.addPods(0, 'a');
@@ -46,23 +46,23 @@ export function checkBinding(): void {
     expect(world.bind(1)).toEqual(placed('a', 'n1'));
   });
 
-  it('a bound Pod stays on its node and is not tried again (rule 12)', () => {
+  it("keeps a bound Pod on its node and doesn't retry it (rule 12)", () => {
     const world = new World([room(1)]);
     world.addNodes('n1');
     world.addPods(0, 'a');
     world.schedule(0);
     world.bind(2);
     world.changePod(pod('a'), 3);
-    expect(world.listPlaces(), 'After older news of the Pod, without its node').toEqual({
+    expect(world.listPlaces(), 'After a stale update that shows the Pod without its node').toEqual({
       n1: ['a'],
     });
     expect(world.schedule(600_000)).toBeUndefined();
     world.changePod(pod('a', { nodeName: 'n1' }), 600_001);
     expect(world.bind(600_002)).toBeUndefined();
-    expect(world.bindings, 'The calls of `bind`').toEqual(['a to n1']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['a to n1']);
   });
 
-  it('a Pod that was made again under its name is bound again, to its new node (rule 11)', () => {
+  it('binds a Pod recreated with the same name to its new node (rule 11)', () => {
     const world = new World([]);
     for (const [now, nodeName] of ['n1', 'n2'].entries()) {
       world.addNodes(nodeName);
@@ -72,10 +72,10 @@ export function checkBinding(): void {
       world.deletePod('db-0');
       world.deleteNode(nodeName);
     }
-    expect(world.bindings, 'The calls of `bind`').toEqual(['db-0 to n1', 'db-0 to n2']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['db-0 to n1', 'db-0 to n2']);
   });
 
-  it('a Pod that meanwhile has a node, has ended or is deleted is not bound (rule 11)', () => {
+  it("doesn't bind a Pod that has since been placed, finished or deleted (rule 11)", () => {
     const world = new World([]);
     world.addNodes('n1');
     world.addPods(0, 'taken', 'gone', 'ended', 'a');
@@ -85,7 +85,7 @@ export function checkBinding(): void {
     world.deletePod('gone');
     world.changePod({ ...pod('ended'), status: { phase: 'Succeeded' } }, 6);
     expect([7, 7].map((now) => world.bind(now))).toEqual([placed('a', 'n1'), undefined]);
-    expect(world.bindings, 'The calls of `bind`').toEqual(['a to n1']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['a to n1']);
     expect(world.listPlaces()).toEqual({ n1: ['a'], n2: ['taken'] });
   });
 }

@@ -13,7 +13,7 @@ import { failed, placed, thrownBy, unschedulable, World } from '../world.ts';
 export function checkFailedAttempts(): void {
   const full = '0/1 nodes are available: 1 Too many pods.';
 
-  it('a Pod that no node can take waits until there is room (rule 8)', () => {
+  it("holds back a Pod that doesn't fit anywhere until there is room (rule 8)", () => {
     const world = new World([room(1)]);
     world.addNodes('n1');
     world.changePod(pod('old', { nodeName: 'n1' }));
@@ -21,10 +21,10 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(0)).toEqual(unschedulable('dev/web', full));
     expect(world.schedule(60_000), 'A minute later, nothing has happened').toBeUndefined();
     world.deletePod('old');
-    expect(world.schedule(60_000), 'The Pod old is gone').toEqual(placed('dev/web', 'n1'));
+    expect(world.schedule(60_000), 'The Pod named old is gone').toEqual(placed('dev/web', 'n1'));
   });
 
-  it('it waits for the events of the plugins that refused it, and for no others (rule 8)', () => {
+  it('waits only for events that matter to the plugins that rejected the Pod (rule 8)', () => {
     const world = new World([label, room(0)]);
     world.changeNode('n1', { for: 'other' });
     world.addPods(0, 'web');
@@ -33,21 +33,24 @@ export function checkFailedAttempts(): void {
     );
     world.changePod(pod('old', { nodeName: 'n1' }), 1);
     world.deletePod('old');
-    expect(world.schedule(5000), 'Only Room waits for Pods that go').toBeUndefined();
+    expect(world.schedule(5000), 'Only Room waits for Pod deletions').toBeUndefined();
     world.changeNode('n1', { for: 'web' });
-    expect(world.schedule(5000), 'Label waits for nodes that change').toEqual(
+    expect(world.schedule(5000), 'Label waits for node changes').toEqual(
       unschedulable('web', full),
     );
     world.changeNode('n1', { for: 'web', more: 'yes' });
-    expect(world.schedule(60_000), 'In the last attempt, only Room refused').toBeUndefined();
+    expect(
+      world.schedule(60_000),
+      'Only Room rejected the Pod in the last attempt',
+    ).toBeUndefined();
     world.changePod(pod('old', { nodeName: 'n1' }), 60_001);
     world.deletePod('old');
-    expect(world.schedule(60_002), 'Room waits for Pods that go').toEqual(
+    expect(world.schedule(60_002), 'Room waits for Pod deletions').toEqual(
       unschedulable('web', full),
     );
   });
 
-  it('of several plugins that refused it, each one counts (rule 8)', () => {
+  it('records every plugin that rejected the Pod (rule 8)', () => {
     const world = new World([label, room(0)]);
     world.changeNode('n1', { for: 'other' });
     world.addNodes('n2', 'n3');
@@ -57,14 +60,14 @@ export function checkFailedAttempts(): void {
     );
     world.changePod(pod('old', { nodeName: 'n2' }), 1);
     world.deletePod('old');
-    expect(world.schedule(1000), 'Room refused n2 and n3').toMatchObject({
+    expect(world.schedule(1000), 'Room rejected n2 and n3').toMatchObject({
       reason: 'Unschedulable',
     });
     world.changeNode('n1', { for: 'other', more: 'yes' });
-    expect(world.schedule(3000), 'Label refused n1').toMatchObject({ reason: 'Unschedulable' });
+    expect(world.schedule(3000), 'Label rejected n1').toMatchObject({ reason: 'Unschedulable' });
   });
 
-  it('the last of many plugins that refused it counts, too (rule 8)', () => {
+  it('records the last of many plugins that rejected the Pod (rule 8)', () => {
     const refuse = (name: string, ...events: SchedulingEvent[]): SchedulerPlugin => ({
       name: `Refuses ${name}`,
       events,
@@ -80,30 +83,30 @@ export function checkFailedAttempts(): void {
     );
   });
 
-  it('without any node, the Pod is tried again after its back-off (rule 8)', () => {
+  it('retries the Pod after its back-off if there are no nodes (rule 8)', () => {
     const world = new World([room(1)]);
     world.addPods(0, 'web');
     const sorry = unschedulable('web', 'no nodes available to schedule pods');
     expect([50, 1049, 1050].map((now) => world.schedule(now))).toEqual([sorry, undefined, sorry]);
   });
 
-  it('a Pod is tried again however often it has failed (rule 8)', () => {
+  it('keeps retrying a Pod however often it has failed (rule 8)', () => {
     const world = new World([]);
     world.addPods(0, 'web');
     world.repeatCycle(40);
     world.addNodes('n1');
-    expect(world.schedule(400_000), 'At last there is a node').toEqual(placed('web', 'n1'));
+    expect(world.schedule(400_000), 'A node finally appears').toEqual(placed('web', 'n1'));
   });
 
-  it('`now` can be a time of a real clock, which needs more than 32 bits (rule 8)', () => {
+  it('accepts a real timestamp for `now`, which needs more than 32 bits (rule 8)', () => {
     const start = 1_800_000_000_000;
     const world = new World([]);
     world.addPods(start, 'web');
     world.schedule(start);
-    expect(world.schedule(start + 999), 'The back-off takes a second').toBeUndefined();
+    expect(world.schedule(start + 999), 'The back-off lasts one second').toBeUndefined();
   });
 
-  it('if a plugin fails, the Pod is tried again after its back-off (rule 9)', () => {
+  it('retries the Pod after its back-off if a plugin fails (rule 9)', () => {
     const broken: SchedulerPlugin = {
       name: 'Disk',
       filter: () => ({ code: 'Error', reasons: ['no answer', 'timeout'] }),
@@ -125,7 +128,7 @@ export function checkFailedAttempts(): void {
     }
   });
 
-  it('if a plugin fails for one node, it does not matter that others are feasible (rule 9)', () => {
+  it('fails the attempt if a plugin fails on one node, even if others are feasible (rule 9)', () => {
     const by: Record<string, Status> = {
       n1: no('full'),
       n3: { code: 'Error', reasons: ['timeout'] },
@@ -137,7 +140,7 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(0)).toEqual(failed('web', 'running "Disk" filter plugin: timeout'));
   });
 
-  it('after a failed plugin, the Pod waits for no event, even if another node was refused (rule 9)', () => {
+  it('waits for no event after a plugin fails, even if another node was rejected (rule 9)', () => {
     const disk: SchedulerPlugin = {
       name: 'Disk',
       events: [],
@@ -151,7 +154,7 @@ export function checkFailedAttempts(): void {
     expect(world.schedule(1000), 'After its back-off').toMatchObject({ reason: 'SchedulerError' });
   });
 
-  it('the message counts each reason of each node (rule 8)', () => {
+  it('counts every reason from every node in the message (rule 8)', () => {
     const world = new World([{ name: 'Full', filter: () => no('No cpu', 'No memory') }]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web');
@@ -160,7 +163,7 @@ export function checkFailedAttempts(): void {
     );
   });
 
-  it('any other error is a bug, and is thrown (rule 10)', () => {
+  it('lets any other error propagate (rule 10)', () => {
     for (const bug of [new RangeError('a bug'), new ApiError({ code: 500, message: 'a bug' })]) {
       const filter = () => {
         throw bug;
@@ -172,15 +175,17 @@ export function checkFailedAttempts(): void {
     }
   });
 
-  it('a Pod that comes back is tried after one that has waited longer (rules 5 and 8)', () => {
+  it('tries a requeued Pod after one that has waited longer (rules 5 and 8)', () => {
     const world = new World([]);
     world.addPods(0, 'a', 'b');
     world.schedule(5);
     world.addNodes('n1');
-    expect(world.schedule(2000), 'b has waited since 1, and a since 5').toEqual(placed('b', 'n1'));
+    expect(world.schedule(2000), 'b has been waiting since time 1, and a since time 5').toEqual(
+      placed('b', 'n1'),
+    );
   });
 
-  it('a Pod that waits lets the others pass (rule 8)', () => {
+  it("doesn't let a waiting Pod block the others (rule 8)", () => {
     const world = new World([label]);
     world.changeNode('n1', { for: 'small' });
     world.changePod(pod('big', { priority: 9 }), 0);

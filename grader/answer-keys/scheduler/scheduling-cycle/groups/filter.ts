@@ -14,7 +14,7 @@ export function checkFilter(): void {
     filter: (_pod, { node }) => new Map(Object.entries(by)).get(node.metadata?.name ?? '') ?? fits,
   });
 
-  it('a node is feasible if no plugin refuses it (rules 1 and 2)', () => {
+  it('lists a node as feasible if no plugin rejects it (rules 1 and 2)', () => {
     const nodes = empty('n1', 'n2', 'n3');
     const plugins = [answers('A', { n1: no('a') }), answers('B', {})];
     expect(filterNodes(plugins, web, nodes)).toEqual({
@@ -23,7 +23,7 @@ export function checkFilter(): void {
     });
   });
 
-  it('a refusal says which plugin refused which node, in the order of the nodes (rule 2)', () => {
+  it('records which plugin rejected which node, in node order (rule 2)', () => {
     const never: Status = { code: 'UnschedulableAndUnresolvable', reasons: ['x', 'y'] };
     const plugins = [answers('A', { n3: no('a') }), answers('B', { n1: never })];
     expect(filterNodes(plugins, web, empty('n1', 'n2', 'n3')).refusals).toEqual([
@@ -32,7 +32,7 @@ export function checkFilter(): void {
     ]);
   });
 
-  it('a node can have any name, and there can be many (rules 1 and 2)', () => {
+  it('handles many nodes with arbitrary names (rules 1 and 2)', () => {
     const full = ['constructor', '10', '9', 'node-1'];
     const names = ['node-10', 'node-2', 'node', 'n', '1', '2', ...full, ...objectNames.slice(0, 6)];
     const plugin = answers('A', Object.fromEntries(full.map((name) => [name, no(name)])));
@@ -42,20 +42,20 @@ export function checkFilter(): void {
     expect(refusals.map(({ nodeName }) => nodeName)).toEqual(full);
   });
 
-  it('all feasible nodes are listed, also in a large cluster (rule 2)', () => {
+  it('lists every feasible node, even in a large cluster (rule 2)', () => {
     attachCalls(() => ['filterNodes([], web, nodes), with 120 nodes']);
     const { feasible } = filterNodes([], web, empty(...nameNodes(120)));
-    expect(feasible.length, 'How many nodes are feasible').toBe(120);
+    expect(feasible.length, 'The number of feasible nodes').toBe(120);
   });
 
-  it('the code decides, whatever the reasons and the weight of the plugin are (rule 1)', () => {
+  it("goes by the status code, whatever the reasons and the plugin's weight (rule 1)", () => {
     const plugin = { ...answers('A', { n1: no() }), weight: 0 };
     expect(filterNodes([plugin], web, empty('n1')).refusals).toEqual([
       { nodeName: 'n1', plugin: 'A', status: no() },
     ]);
   });
 
-  it('the plugins after the first refusal are not asked (rule 1)', () => {
+  it('skips the remaining plugins after the first rejection (rule 1)', () => {
     const asked: string[] = [];
     const second: SchedulerPlugin = {
       name: 'Second',
@@ -66,21 +66,21 @@ export function checkFilter(): void {
     };
     const plugins = [answers('First', { n1: no('first') }), second];
     const { refusals } = filterNodes(plugins, web, empty('n1', 'n2'));
-    expect(asked, 'The nodes about which the second plugin was asked').toEqual(['n2']);
+    expect(asked, 'The nodes that the second plugin was called for').toEqual(['n2']);
     expect(refusals.map(({ plugin }) => plugin)).toEqual(['First', 'Second']);
   });
 
-  it('a plugin without a filter refuses no node (rule 2)', () => {
+  it('treats a plugin with no filter as accepting every node (rule 2)', () => {
     const nodes = empty('n1', 'n2');
     const all = { feasible: nodes, refusals: [] };
     expect(filterNodes([likes('Likes', {})], web, nodes)).toEqual(all);
     expect(filterNodes([], web, nodes), 'No plugins').toEqual(all);
     const { feasible } = filterNodes([likes('Likes', {}), room(0)], web, nodes);
-    expect(feasible, 'The next plugin refuses all').toEqual([]);
+    expect(feasible, 'The next plugin rejects every node').toEqual([]);
     expect(filterNodes([room(1)], web, []), 'No nodes').toEqual({ feasible: [], refusals: [] });
   });
 
-  it('each plugin can see all nodes (rule 1)', () => {
+  it('passes all the nodes to each plugin (rule 1)', () => {
     const seen: unknown[] = [];
     const nodes = empty('n1', 'n2');
     const filter: SchedulerPlugin['filter'] = (_pod, nodeInfo, nodeInfos) => {
@@ -88,7 +88,7 @@ export function checkFilter(): void {
       return nodeInfo.node.metadata?.name === 'n1' ? no('not here') : fits;
     };
     filterNodes([{ name: 'A', filter }], web, nodes);
-    expect(seen, 'The second and third argument of `filter`').toEqual([
+    expect(seen, 'The second and third arguments to `filter`').toEqual([
       [nodes[0], nodes],
       [nodes[1], nodes],
     ]);

@@ -5,24 +5,24 @@ import { placed, World } from '../world.ts';
 
 /** Checks that the next Pod gets a node, and counts there at once. */
 export function checkOneAttempt(): void {
-  it('the Pod is assumed on the best of the feasible nodes (rules 6 and 7)', () => {
+  it('assumes the Pod on the best feasible node (rules 6 and 7)', () => {
     const world = new World([room(1), likes('Likes', { n1: 100, n2: 10, n3: 50 })]);
     world.addNodes('n1', 'n2', 'n3');
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(placed('web', 'n3'));
     expect(world.listPlaces()).toEqual({ n1: ['old'], n2: [], n3: ['web'] });
-    expect(world.bindings, 'Calls of `bind` before bindOne').toEqual([]);
+    expect(world.bindings, 'Calls to `bind` before bindOne').toEqual([]);
   });
 
-  it('the best node can be the last of many (rules 5 and 6)', () => {
+  it('finds the best node at the end of a long array (rules 5 and 6)', () => {
     const world = new World([likes('LikesTheLast', { n120: 1 })]);
     world.addNodes(...nameNodes(120));
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(placed('web', 'n120'));
   });
 
-  it('one plugin can both filter and score (rule 6)', () => {
+  it('lets one plugin both filter and score (rule 6)', () => {
     const both = { ...room(1), ...likes('FiltersAndLikesN2', { n2: 50 }) };
     const world = new World([both, likes('LikesN1Less', { n1: 10 })]);
     world.addNodes('n1', 'n2');
@@ -30,7 +30,7 @@ export function checkOneAttempt(): void {
     expect(world.schedule(0)).toEqual(placed('web', 'n2'));
   });
 
-  it('only plugins refuse a node, and they see all Pods on it (rule 5)', () => {
+  it('leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)', () => {
     const deletionTimestamp = '2026-01-01T00:00:00Z';
     const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
     world.addNodes('n1');
@@ -41,18 +41,18 @@ export function checkOneAttempt(): void {
       'unschedulable and being deleted',
     );
     world.addPods(0, 'web');
-    expect(world.schedule(0), 'Room refuses n1, and no plugin refuses n2').toEqual(
+    expect(world.schedule(0), 'Room rejects n1, and no plugin rejects n2').toEqual(
       placed('web', 'n2'),
     );
   });
 
-  it('if no Pod is active, there is nothing to do (rule 5)', () => {
+  it('returns undefined if no Pod is active (rule 5)', () => {
     const world = new World([]);
     world.addNodes('n1');
     expect(world.schedule(0)).toBeUndefined();
   });
 
-  it('an assumed Pod takes room from the next one (rule 7)', () => {
+  it('counts an assumed Pod when placing the next one (rule 7)', () => {
     const world = new World([room(1)]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'a', 'b');
@@ -65,7 +65,7 @@ export function checkOneAttempt(): void {
     ]);
   });
 
-  it('the queue says which Pod is next: the one with the highest priority (rule 5)', () => {
+  it('takes the highest-priority Pod from the queue first (rule 5)', () => {
     const world = new World([]);
     world.addNodes('n1');
     world.addPods(0, 'usual');
@@ -78,7 +78,7 @@ export function checkOneAttempt(): void {
     ]);
   });
 
-  it('if one node is feasible, no plugin is asked for scores (rule 6)', () => {
+  it('skips scoring if only one node is feasible (rule 6)', () => {
     const world = new World([room(1), likes('Broken', { n1: 999, n2: 999 })]);
     world.addNodes('n1', 'n2');
     world.changePod(pod('old', { nodeName: 'n1' }));
@@ -86,7 +86,7 @@ export function checkOneAttempt(): void {
     expect(world.schedule(0), 'A score of 999 would be an error').toEqual(placed('web', 'n2'));
   });
 
-  it('a plugin that scores can see the other nodes, too (rule 6)', () => {
+  it('passes the other nodes to score plugins too (rule 6)', () => {
     const seen: unknown[] = [];
     const counts: SchedulerPlugin = {
       name: 'Counts',
@@ -100,10 +100,10 @@ export function checkOneAttempt(): void {
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'web');
     world.schedule(0);
-    expect(seen, 'How many feasible nodes, and how many nodes').toEqual([[2, 3]]);
+    expect(seen, 'The number of feasible nodes, and of all nodes').toEqual([[2, 3]]);
   });
 
-  it('each Pod gets new scores, which count the assumed Pods (rules 6 and 7)', () => {
+  it('rescores for each Pod, taking assumed Pods into account (rules 6 and 7)', () => {
     const emptiest: SchedulerPlugin = {
       name: 'LikesFewPods',
       score: (_pod, feasible) => feasible.map(({ pods }) => 50 - 10 * pods.length),
@@ -117,7 +117,7 @@ export function checkOneAttempt(): void {
     ]);
   });
 
-  it('chance decides among equal nodes (rules 4 and 6)', () => {
+  it('breaks ties between nodes at random (rules 4 and 6)', () => {
     const world = new World([]);
     const names = Array.from({ length: 12 }, (_, i) => `p${i}`);
     world.addNodes('n1', 'n2');
@@ -126,7 +126,7 @@ export function checkOneAttempt(): void {
     const used = Object.entries(world.listPlaces()).filter(([, pods]) => pods.length > 0);
     expect(
       used.map(([name]) => name),
-      'The nodes of 12 Pods',
+      'The nodes picked for 12 Pods',
     ).toEqual(['n1', 'n2']);
   });
 }

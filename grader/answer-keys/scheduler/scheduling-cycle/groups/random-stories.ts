@@ -7,7 +7,7 @@ import { World } from '../world.ts';
 
 /** Finds what the fixed cases have missed. */
 export function checkRandomStories(): void {
-  it('random stories of a small cluster (rules 1 to 14)', () => {
+  it('handles random scenarios in a small cluster (rules 1 to 14)', () => {
     fc.assert(
       fc.property(story, ({ steps, codes }) => {
         const expected = new World(plugins, refusing(codes), Reference);

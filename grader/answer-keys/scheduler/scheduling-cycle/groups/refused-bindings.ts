@@ -15,23 +15,23 @@ export function checkRefusedBindings(): void {
     return (name: string) => (refusals-- > 0 ? taken(name) : undefined);
   };
 
-  it('the node is free again, and the Pod is tried again after its back-off (rule 13)', () => {
+  it('frees the node and retries the Pod after its back-off (rule 13)', () => {
     const world = new World([room(1)], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'dev/a');
     world.schedule(0);
     expect(world.bind(5)).toEqual(failed('dev/a', taken('dev/a').message));
     expect(world.listPlaces()).toEqual({ n1: [] });
-    expect(world.bind(6), 'The Pod is not assumed any more').toBeUndefined();
+    expect(world.bind(6), 'The Pod is no longer assumed').toBeUndefined();
     expect([1004, 1005].map((now) => world.schedule(now))).toEqual([
       undefined,
       placed('dev/a', 'n1'),
     ]);
     expect(world.bind(1006)).toEqual(placed('dev/a', 'n1'));
-    expect(world.bindings, 'The calls of `bind`').toEqual(['dev/a to n1', 'dev/a to n1']);
+    expect(world.bindings, 'The calls to `bind`').toEqual(['dev/a to n1', 'dev/a to n1']);
   });
 
-  it('the next attempt can choose another node (rules 7 and 13)', () => {
+  it('can pick a different node on the next attempt (rules 7 and 13)', () => {
     const nodeName: SchedulerPlugin = {
       name: 'NodeName',
       filter: ({ spec }, { node }) =>
@@ -47,7 +47,7 @@ export function checkRefusedBindings(): void {
     expect(world.schedule(5000), 'n1 is full, and n2 is new').toEqual(placed('a', 'n2'));
   });
 
-  it('the next attempt can choose the same node (rules 6 and 13)', () => {
+  it('can pick the same node on the next attempt (rules 6 and 13)', () => {
     const world = new World([likes('LikesN1', { n1: 100 })], refuseOnce());
     world.addNodes('n1', 'n2');
     world.addPods(0, 'a');
@@ -56,15 +56,15 @@ export function checkRefusedBindings(): void {
     expect(world.schedule(5000), 'n1 still has the highest score').toEqual(placed('a', 'n1'));
   });
 
-  it('a Pod is tried again however often its binding was refused (rule 13)', () => {
+  it('keeps retrying a Pod however often its binding is rejected (rule 13)', () => {
     const world = new World([], taken);
     world.addNodes('n1');
     world.addPods(0, 'a');
     world.repeatCycle(20);
-    expect(world.bindings.length, 'Calls of `bind`').toBe(20);
+    expect(world.bindings.length, 'Calls to `bind`').toBe(20);
   });
 
-  it('the free place helps a Pod that found no room (rule 13)', () => {
+  it("retries a Pod that didn't fit once the slot is freed (rule 13)", () => {
     const world = new World([room(1)], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'a', 'b');
@@ -74,7 +74,7 @@ export function checkRefusedBindings(): void {
     expect(world.schedule(1002)).toEqual(placed('b', 'n1'));
   });
 
-  it('each refusal is a failed attempt, so the back-off grows (rule 13)', () => {
+  it('counts each rejection as a failed attempt, so the back-off grows (rule 13)', () => {
     const world = new World([label], taken);
     world.addNodes('n1');
     world.addPods(0, 'a');
@@ -85,7 +85,7 @@ export function checkRefusedBindings(): void {
     expect([2999, 3000].map((now) => world.schedule(now))).toEqual([undefined, placed('a', 'n1')]);
   });
 
-  it('every error of the apiserver is a refusal, not only a conflict (rule 13)', () => {
+  it('treats every apiserver error as a rejection, not just a conflict (rule 13)', () => {
     const codes = [400, 401, 403, 404, 422, 429, 500, 503, 504];
     let error: ApiError;
     const world = new World([], () => error);
@@ -95,13 +95,13 @@ export function checkRefusedBindings(): void {
     for (const [i, code] of codes.entries()) {
       error = new ApiError({ code, message: `error ${code}` });
       expect(world.bind(i * 10_000)).toEqual(failed('a', error.message));
-      expect(world.bindings.length, 'Calls of `bind`, one for each `bindOne`').toBe(i + 1);
-      expect(world.listPlaces(), 'The Pod is not on its node').toEqual({ n1: [] });
+      expect(world.bindings.length, 'Calls to `bind`, one for each `bindOne`').toBe(i + 1);
+      expect(world.listPlaces(), "The Pod isn't on its node").toEqual({ n1: [] });
       expect(world.schedule((i + 1) * 10_000), 'After its back-off').toEqual(placed('a', 'n1'));
     }
   });
 
-  it('any other error is a bug, and is thrown (rule 14)', () => {
+  it('lets any other error propagate (rule 14)', () => {
     const world = new World([], () => new RangeError('a bug'));
     world.addNodes('n1');
     world.addPods(0, 'a');
@@ -109,7 +109,7 @@ export function checkRefusedBindings(): void {
     expect(thrownBy(() => world.bind(0))).toBe('RangeError: a bug');
   });
 
-  it('a Pod that comes back is bound after those that were assumed in between (rules 11 and 13)', () => {
+  it('binds a requeued Pod after those that were assumed in the meantime (rules 11 and 13)', () => {
     const world = new World([], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'a', 'b');
@@ -119,7 +119,7 @@ export function checkRefusedBindings(): void {
     world.addPods(4, 'c');
     for (const now of [5, 1003]) world.schedule(now);
     for (const now of [1004, 1004, 1004]) world.bind(now);
-    expect(world.bindings, 'The calls of `bind`').toEqual([
+    expect(world.bindings, 'The calls to `bind`').toEqual([
       'a to n1',
       'b to n1',
       'c to n1',
@@ -127,7 +127,7 @@ export function checkRefusedBindings(): void {
     ]);
   });
 
-  it('a story: a Deployment grows beyond its cluster, and a node is added', () => {
+  it('handles a Deployment that outgrows its cluster until a node is added', () => {
     const world = new World([room(2)]);
     world.addNodes('n1');
     world.addPods(0, 'w1', 'w2', 'w3', 'w4');
@@ -146,7 +146,7 @@ export function checkRefusedBindings(): void {
       placed('w4', 'n2'),
     ]);
     for (const now of [1011, 1011]) world.bind(now);
-    expect(world.bindings, 'The calls of `bind`').toEqual([
+    expect(world.bindings, 'The calls to `bind`').toEqual([
       'w1 to n1',
       'w2 to n1',
       'w3 to n2',
@@ -154,7 +154,7 @@ export function checkRefusedBindings(): void {
     ]);
   });
 
-  it('a story: another scheduler was faster', () => {
+  it('handles another scheduler getting there first', () => {
     const world = new World([room(1)], (name) => (name === 'a' ? taken(name) : undefined));
     world.addNodes('n1');
     world.addPods(0, 'a');

@@ -19,17 +19,17 @@ export function checkScoreAndPick(): void {
     return callAll(Array.from({ length: times }, () => ({ on: pickNode, args })));
   };
 
-  it('the score of a node is the sum over all plugins, each with its weight (rule 3)', () => {
+  it('sums the weighted scores from all plugins (rule 3)', () => {
     const plugins = [likes('A', { n1: 10, n2: 100 }, 3), room(1), likes('B', { n1: 7 }, 2)];
     expect(score(plugins, 'n1', 'n2', 'n3')).toEqual(listScores({ n1: 44, n2: 300, n3: 0 }));
   });
 
-  it('without a weight it is 1, and a weight of 0 counts nothing (rule 3)', () => {
+  it('defaults the weight to 1, and respects a weight of 0 (rule 3)', () => {
     expect(score([likes('A', { n1: 10 })], 'n1'), 'No weight').toEqual(listScores({ n1: 10 }));
     expect(score([likes('A', { n1: 10 }, 0)], 'n1'), 'Weight 0').toEqual(listScores({ n1: 0 }));
   });
 
-  it('the scores are in the order of the nodes, whatever their names are (rule 3)', () => {
+  it("returns the scores in node order, whatever the nodes' names (rule 3)", () => {
     const by = new Map([
       ['node-10', 7],
       ['constructor', 8],
@@ -52,11 +52,11 @@ export function checkScoreAndPick(): void {
     );
   });
 
-  it('if no plugin scores, every node has 0 (rule 3)', () => {
+  it('scores every node 0 if no plugin has a score function (rule 3)', () => {
     expect(score([room(1)], 'n1', 'n2')).toEqual(listScores({ n1: 0, n2: 0 }));
   });
 
-  it('a plugin scores the feasible nodes, and can see all nodes (rule 3)', () => {
+  it('has each plugin score the feasible nodes, and passes it all the nodes (rule 3)', () => {
     const seen: unknown[][] = [];
     const plugin: SchedulerPlugin = {
       name: 'A',
@@ -66,27 +66,27 @@ export function checkScoreAndPick(): void {
       },
     };
     score([plugin], 'n1', 'n2');
-    expect(seen, 'The second and third argument of `score`').toEqual([
+    expect(seen, 'The second and third arguments to `score`').toEqual([
       [empty('n1', 'n2'), empty('n1', 'n2', 'full')],
     ]);
   });
 
-  it('the highest score wins, wherever it stands (rule 4)', () => {
+  it('picks the highest score wherever it is in the array (rule 4)', () => {
     expect(pick({ a: 3, b: 1, c: 2 })).toBe('a');
     expect(pick({ a: 1, b: 3, c: 2 })).toBe('b');
     expect(pick({ a: 9, b: 1000, c: 10_000 })).toBe('c');
     expect(pick({ only: 0 })).toBe('only');
   });
 
-  it('if several nodes have the highest score, each of them can win (rule 4)', () => {
+  it('can pick any of the nodes that tie for the highest score (rule 4)', () => {
     const best = [...'abcdefghijkl'];
     const scores = { low: 999, ...Object.fromEntries(best.map((name) => [name, 1000])) };
     const picks = pickOften(scores, 150);
     const picked = [...new Set(picks)].sort().join(' ');
-    expect(picked, 'The nodes picked in 150 turns').toBe(best.join(' '));
+    expect(picked, 'The nodes picked over 150 calls').toBe(best.join(' '));
   });
 
-  it('if several nodes have the highest score, each is equally likely (rule 4)', () => {
+  it('picks each tied node with equal probability (rule 4)', () => {
     const scores = { low: 4, lower: 3, 'also-low': 4, low2: 4, a: 5, b: 5, c: 5 };
     const picks = pickOften(scores, 350);
     const third = 'about 117 times';
@@ -95,11 +95,14 @@ export function checkScoreAndPick(): void {
       return times > 82 && times < 152 ? third : `${times} times`;
     };
     const counts = { a: count('a'), b: count('b'), c: count('c') };
-    expect(counts, 'How often each was picked').toEqual({ a: third, b: third, c: third });
+    expect(counts, 'How often each node was picked').toEqual({ a: third, b: third, c: third });
   });
 
-  it('only `random` decides: the same numbers give the same choice (rule 4)', () => {
+  it('uses only `random`, so the same numbers lead to the same pick (rule 4)', () => {
     const choices = Array.from({ length: 6 }, () => pick({ a: 1, b: 1, c: 1, d: 1 }, 7));
-    expect(new Set(choices).size, 'Different choices in 6 runs with the same numbers').toBe(1);
+    expect(
+      new Set(choices).size,
+      'The number of different picks in 6 runs with the same numbers',
+    ).toBe(1);
   });
 }

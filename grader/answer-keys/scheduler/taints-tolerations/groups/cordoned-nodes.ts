@@ -10,14 +10,14 @@ export function checkCordonedNodes(): void {
   const refused = refuse('node(s) were unschedulable');
   const key = 'node.kubernetes.io/unschedulable';
 
-  it('a cordoned node refuses a Pod, and an ordinary node does not (rule 8)', () => {
+  it('rejects a cordoned node and accepts an ordinary one (rule 8)', () => {
     expect(filterUnschedulable(pod(), cordoned)).toEqual(refused);
-    expect(filterUnschedulable({}, cordoned), 'A Pod without a spec').toEqual(refused);
+    expect(filterUnschedulable({}, cordoned), 'A Pod with no spec').toEqual(refused);
     for (const on of [{}, { spec: {} }, { spec: { unschedulable: false } }])
       expect(filterUnschedulable(pod(), on)).toEqual(fits);
   });
 
-  it('a Pod can come if it tolerates the taint for cordoned nodes (rule 8)', () => {
+  it('accepts a Pod that tolerates the unschedulable taint (rule 8)', () => {
     for (const toleration of [
       { key, operator: 'Exists', effect: 'NoSchedule' },
       { key, effect: 'NoSchedule' },
@@ -26,7 +26,7 @@ export function checkCordonedNodes(): void {
       expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(fits);
   });
 
-  it('a toleration for another taint does not help (rule 8)', () => {
+  it('rejects a Pod that tolerates only some other taint (rule 8)', () => {
     for (const toleration of [
       { key, operator: 'Exists', effect: 'NoExecute' },
       { key, value: 'true', effect: 'NoSchedule' },
@@ -35,7 +35,7 @@ export function checkCordonedNodes(): void {
       expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(refused);
   });
 
-  it('even a Pod of a DaemonSet in kube-system needs the toleration (rule 8)', () => {
+  it('requires the toleration even for a DaemonSet Pod in kube-system (rule 8)', () => {
     const owner = { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid: 'u1' };
     const metadata = {
       namespace: 'kube-system',
@@ -47,13 +47,13 @@ export function checkCordonedNodes(): void {
     ).toEqual(refused);
   });
 
-  it('after kubectl uncordon, the node is open again (rule 8)', () => {
+  it('accepts the node again after kubectl uncordon (rule 8)', () => {
     const metadata = { name: 'node-1' };
     expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'Cordoned').toEqual(refused);
     expect(filterUnschedulable(pod(), { spec: {}, metadata }), 'Uncordoned').toEqual(fits);
   });
 
-  it('a Pod that was made again under its name can tolerate less (rule 8)', () => {
+  it('uses the new tolerations of a Pod recreated with the same name (rule 8)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
     const answers = pods.map((each) =>
       filterUnschedulable({ ...each, metadata: { name: 'web-0' } }, cordoned),
@@ -61,29 +61,27 @@ export function checkCordonedNodes(): void {
     expect(answers, 'Before and after').toEqual([fits, refused]);
   });
 
-  it('the taints of the node do not matter (rule 9)', () => {
+  it("ignores the node's taints (rule 9)", () => {
     const on = node(`${key}:NoSchedule`, 'dedicated=db:NoSchedule');
-    expect(filterUnschedulable(pod(), on), 'The node has taints, but is not cordoned').toEqual(
-      fits,
-    );
+    expect(filterUnschedulable(pod(), on), "The node has taints but isn't cordoned").toEqual(fits);
     const both: Node = {
       spec: { unschedulable: true, taints: [taint('dedicated=db:NoSchedule')] },
     };
-    expect(filterUnschedulable(pod(), both), 'The node is cordoned, too').toEqual(refused);
+    expect(filterUnschedulable(pod(), both), 'The node is also cordoned').toEqual(refused);
     expect(
       filterUnschedulable(pod({ key, operator: 'Exists' }), both),
-      'The Pod tolerates the taint for cordoned nodes, but not the other one',
+      'The Pod tolerates the unschedulable taint, but not the other one',
     ).toEqual(fits);
   });
 
-  it('the filter changes neither the Pod nor the node', () => {
+  it("doesn't modify the Pod or the node", () => {
     const before = [
       pod({ key: 'b' }, { key: 'a' }),
       { spec: { unschedulable: true, taints: [taint('a:NoSchedule')] } },
     ];
     expect(
       copyBack(filterUnschedulable, ...before).args,
-      'Your code changed its arguments',
+      'Your code modified its arguments',
     ).toEqual(before);
   });
 }

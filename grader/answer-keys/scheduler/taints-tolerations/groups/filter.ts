@@ -7,18 +7,18 @@ import { fits, node, pod, refuseFor, taint } from '../objects.ts';
 
 /** Checks which nodes refuse a Pod because of their taints, and the reason. */
 export function checkFilter(): void {
-  it('a taint with NoSchedule or NoExecute refuses a Pod that does not tolerate it (rule 6)', () => {
+  it('rejects a node with an untolerated NoSchedule or NoExecute taint (rule 6)', () => {
     const refused = refuseFor('dedicated: db');
     expect(filterTaints(pod(), node('dedicated=db:NoSchedule'))).toEqual(refused);
     expect(filterTaints(pod(), node('dedicated=db:NoExecute'))).toEqual(refused);
     for (const who of [{}, { spec: { containers: [] } }])
       expect(
         filterTaints(who, node('dedicated=db:NoSchedule')),
-        'The Pod has no list of tolerations',
+        'The Pod has no tolerations field',
       ).toEqual(refused);
   });
 
-  it('a node without taints refuses no Pod (rule 6)', () => {
+  it('accepts a node with no taints (rule 6)', () => {
     const pods = [{}, pod(), pod({ key: 'dedicated', operator: 'Exists' })];
     const calls = [{}, { spec: {} }, node()].flatMap((on) =>
       pods.map((who) => ({ on: filterTaints, args: [who, on] })),
@@ -26,7 +26,7 @@ export function checkFilter(): void {
     for (const answer of callAll(calls)) expect(answer).toEqual(fits);
   });
 
-  it('one toleration that fits is enough (rule 6)', () => {
+  it('needs only one matching toleration for a taint (rule 6)', () => {
     const who = pod({ key: 'other', operator: 'Exists' }, { key: 'dedicated', value: 'db' });
     expect(filterTaints(who, node('dedicated=db:NoSchedule'))).toEqual(fits);
     expect(filterTaints(who, node('dedicated=web:NoSchedule'))).toEqual(
@@ -38,21 +38,21 @@ export function checkFilter(): void {
     );
   });
 
-  it('every taint needs a toleration (rule 6)', () => {
+  it('requires a toleration for every taint (rule 6)', () => {
     const on = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
     expect(filterTaints(pod({ key: 'dedicated', value: 'db' }), on)).toEqual(refuseFor('gpu: '));
     const both = pod({ key: 'dedicated', value: 'db' }, { key: 'gpu', operator: 'Exists' });
     expect(filterTaints(both, on)).toEqual(fits);
   });
 
-  it('two taints with the same key both need a toleration (rule 6)', () => {
+  it('requires both of two taints with the same key to be tolerated (rule 6)', () => {
     const on = node('out:NoSchedule', 'out:NoExecute');
     const half = pod({ key: 'out', operator: 'Exists', effect: 'NoSchedule' });
     expect(filterTaints(half, on)).toEqual(refuseFor('out: '));
     expect(filterTaints(pod({ key: 'out', operator: 'Exists' }), on)).toEqual(fits);
   });
 
-  it('one toleration must fit as a whole, and it can fit several taints (rule 6)', () => {
+  it('matches each toleration as a whole, and lets it cover several taints (rule 6)', () => {
     const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
     expect(filterTaints(halves, node('a=1:NoSchedule'))).toEqual(refuseFor('a: 1'));
     const on = node('a=1:NoSchedule', 'constructor:NoExecute');
@@ -60,13 +60,13 @@ export function checkFilter(): void {
     expect(filterTaints(pod({ key: 'a', value: '1' }), on)).toEqual(refuseFor('constructor: '));
   });
 
-  it('taints with any other effect refuse no Pod (rule 6)', () => {
+  it('ignores taints with any other effect (rule 6)', () => {
     expect(filterTaints(pod(), node('old:PreferNoSchedule'))).toEqual(fits);
     expect(filterTaints(pod(), node('old:NoSleep')), 'An unknown effect').toEqual(fits);
     expect(filterTaints(pod(), node('old:')), 'An empty effect').toEqual(fits);
   });
 
-  it('the reason names the first taint that refuses the Pod, in the order of the node (rule 7)', () => {
+  it("names the node's first untolerated taint in the reason (rule 7)", () => {
     const on = node('old:PreferNoSchedule', 'a=1:NoSchedule', 'b=2:NoExecute', 'c=3:NoSchedule');
     expect(filterTaints(pod(), on)).toEqual(refuseFor('a: 1'));
     expect(filterTaints(pod({ key: 'a', operator: 'Exists' }), on)).toEqual(refuseFor('b: 2'));
@@ -74,7 +74,7 @@ export function checkFilter(): void {
     expect(filterTaints(aAndB, on)).toEqual(refuseFor('c: 3'));
   });
 
-  it('the reason has nothing after the space if the taint has no value (rule 7)', () => {
+  it('puts nothing after the space if the taint has no value (rule 7)', () => {
     expect(filterTaints(pod(), node('node.kubernetes.io/not-ready:NoSchedule'))).toEqual(
       refuseFor('node.kubernetes.io/not-ready: '),
     );
@@ -83,7 +83,7 @@ export function checkFilter(): void {
     );
   });
 
-  it('the times in a taint and in a toleration do not matter (rules 5 and 6)', () => {
+  it('ignores the time fields in taints and tolerations (rules 5 and 6)', () => {
     const key = 'node.kubernetes.io/not-ready';
     const on = {
       spec: { taints: [{ ...taint(`${key}:NoExecute`), timeAdded: '2025-01-01T00:00:00Z' }] },
@@ -93,7 +93,7 @@ export function checkFilter(): void {
     expect(filterTaints(who, on), 'The toleration has tolerationSeconds').toEqual(fits);
   });
 
-  it('a node that was made again under its name can have other taints (rule 6)', () => {
+  it('uses the new taints of a node recreated with the same name (rule 6)', () => {
     const nodes = [node('old:NoSchedule'), node()];
     const answers = nodes.map((each) =>
       filterTaints(pod(), { ...each, metadata: { name: 'node-1' } }),
@@ -101,7 +101,7 @@ export function checkFilter(): void {
     expect(answers, 'Before and after').toEqual([refuseFor('old: '), fits]);
   });
 
-  it('a Pod that was made again under its name can tolerate less (rule 6)', () => {
+  it('uses the new tolerations of a Pod recreated with the same name (rule 6)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
     const answers = pods.map((each) =>
       filterTaints({ ...each, metadata: { name: 'web-0' } }, node('old:NoSchedule')),
@@ -109,26 +109,26 @@ export function checkFilter(): void {
     expect(answers, 'Before and after').toEqual([fits, refuseFor('old: ')]);
   });
 
-  it('spec.unschedulable does not matter (rule 9)', () => {
+  it('ignores spec.unschedulable (rule 9)', () => {
     expect(filterTaints(pod(), { spec: { unschedulable: true } })).toEqual(fits);
     const key = 'node.kubernetes.io/unschedulable';
     const both = { spec: { unschedulable: true, taints: [taint(`${key}:NoSchedule`)] } };
-    expect(filterTaints(pod(), both), 'The cordoned node has a taint, too').toEqual(
+    expect(filterTaints(pod(), both), 'The cordoned node also has a taint').toEqual(
       refuseFor(`${key}: `),
     );
   });
 
-  it('the filter changes neither the Pod nor the node', () => {
+  it("doesn't modify the Pod or the node", () => {
     const before = [
       pod({ key: 'b', operator: 'Exists' }, { key: 'a' }),
       node('c:NoSchedule', 'b:NoExecute', 'a=1:NoSchedule'),
     ];
-    expect(copyBack(filterTaints, ...before).args, 'Your code changed its arguments').toEqual(
+    expect(copyBack(filterTaints, ...before).args, 'Your code modified its arguments').toEqual(
       before,
     );
   });
 
-  it('random Pods and nodes', () => {
+  it('handles random Pods and nodes', () => {
     const property = fc.property(anyCases, (cases) => {
       const answers = batch(
         filterTaints,

@@ -11,25 +11,25 @@ export function checkScore(): void {
   const slow = 'slow:PreferNoSchedule';
   const far = 'far:PreferNoSchedule';
 
-  it('a node with more taints has a lower score (rules 10 and 11)', () => {
+  it('gives a lower score to a node with more taints (rules 10 and 11)', () => {
     expect(scoreTaints(pod(), [node(), node(old), node(old, slow)])).toEqual([100, 50, 0]);
     expect(
       scoreTaints(pod(), [node(old, slow), node(old), node()]),
-      'The same nodes in the other order',
+      'The same nodes in reverse order',
     ).toEqual([0, 50, 100]);
   });
 
-  it('if no node has such taints, all score 100 (rule 11)', () => {
+  it('scores every node 100 if none has a PreferNoSchedule taint (rule 11)', () => {
     expect(scoreTaints(pod(), [node(), {}, { spec: {} }])).toEqual([100, 100, 100]);
-    expect(scoreTaints({}, [node()]), 'A Pod without a spec').toEqual([100]);
+    expect(scoreTaints({}, [node()]), 'A Pod with no spec').toEqual([100]);
   });
 
-  it('the node with the most taints scores 0, even if it has only one (rule 11)', () => {
+  it('scores the node with the most taints 0, even if it has only one (rule 11)', () => {
     expect(scoreTaints(pod(), [node(), node(old)])).toEqual([100, 0]);
     expect(scoreTaints(pod(), [node(old)]), 'The only node').toEqual([0]);
   });
 
-  it('the share is rounded down before it is subtracted from 100 (rule 11)', () => {
+  it('rounds the fraction down before subtracting it from 100 (rule 11)', () => {
     expect(scoreTaints(pod(), [node(old), node(old, slow, far)]), '100 − 33 and 100 − 100').toEqual(
       [67, 0],
     );
@@ -39,7 +39,7 @@ export function checkScore(): void {
     ).toEqual([34, 0]);
   });
 
-  it('there can be many nodes, and a count can have two digits (rules 11 and 12)', () => {
+  it('handles many nodes and two-digit counts (rules 11 and 12)', () => {
     const nodes = Array.from({ length: 12 }, (_, i) =>
       node(...Array.from({ length: i + 1 }, (_, each) => `old-${each}:PreferNoSchedule`)),
     );
@@ -47,7 +47,7 @@ export function checkScore(): void {
     expect(scoreTaints(pod(), nodes), 'The nodes have 1 to 12 taints').toEqual(scores);
   });
 
-  it('tolerated taints do not count (rule 10)', () => {
+  it("doesn't count tolerated taints (rule 10)", () => {
     const who = pod(
       { key: 'old', operator: 'Exists', effect: 'PreferNoSchedule' },
       { key: 'slow' },
@@ -57,7 +57,7 @@ export function checkScore(): void {
     ]);
   });
 
-  it('a Pod that was made again under its name can tolerate less (rule 10)', () => {
+  it('uses the new tolerations of a Pod recreated with the same name (rule 10)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
     const answers = pods.map((each) =>
       scoreTaints({ ...each, metadata: { name: 'web-0' } }, [node(old), node()]),
@@ -68,14 +68,14 @@ export function checkScore(): void {
     ]);
   });
 
-  it('a toleration with another effect does not help, and one without an effect does (rule 10)', () => {
+  it('applies a toleration with no effect, but not one with a different effect (rule 10)', () => {
     const strict = pod({ key: 'old', operator: 'Exists', effect: 'NoSchedule' });
     expect(scoreTaints(strict, [node(), node(old)])).toEqual([100, 0]);
     const general = pod({ key: 'old', operator: 'Exists' });
     expect(scoreTaints(general, [node(), node(old)])).toEqual([100, 100]);
   });
 
-  it('a taint that two tolerations fit is left out once (rule 10)', () => {
+  it('skips a taint only once when two tolerations match it (rule 10)', () => {
     const who = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
     expect(
       scoreTaints(who, [node(old, slow), node(far, slow), node()]),
@@ -83,41 +83,41 @@ export function checkScore(): void {
     ).toEqual([50, 0, 100]);
   });
 
-  it('the highest count has no tolerated taints, and equal counts score the same (rule 11)', () => {
+  it('leaves tolerated taints out of the highest count, and scores equal counts the same (rule 11)', () => {
     const who = pod({ key: 'old' }, { key: 'slow' });
     expect(scoreTaints(who, [node(old, slow, far), node(far)]), 'The counts are 1 and 1').toEqual([
       0, 0,
     ]);
   });
 
-  it('a toleration without a key helps, and one for another value does not (rule 10)', () => {
+  it('applies a toleration with no key, but not one with a different value (rule 10)', () => {
     const nodes = [node('old=1:PreferNoSchedule'), node('old=2:PreferNoSchedule')];
     expect(scoreTaints(pod({ value: '1' }), nodes)).toEqual([100, 0]);
   });
 
-  it('taints with any other effect do not count (rule 10)', () => {
+  it("doesn't count taints with any other effect (rule 10)", () => {
     const hard = node('a:NoSchedule', 'b:NoExecute', 'c:NoSchedule');
     expect(scoreTaints(pod(), [hard, node(old), node()])).toEqual([100, 0, 100]);
   });
 
-  it('the taints count even on a node that a filter refuses (rule 10)', () => {
+  it('counts taints even on a node that a filter would reject (rule 10)', () => {
     const cordoned = { spec: { ...node(old, slow).spec, unschedulable: true } };
     const nodes = [node(), node(old, 'a:NoSchedule'), cordoned];
     expect(scoreTaints(pod(), nodes), 'The counts are 0, 1 and 2').toEqual([100, 50, 0]);
   });
 
-  it('without nodes there are no scores (rule 12)', () => {
+  it('returns no scores if there are no nodes (rule 12)', () => {
     expect(scoreTaints(pod(), [])).toEqual([]);
   });
 
-  it('the score changes neither the Pod nor the nodes', () => {
+  it("doesn't modify the Pod or the nodes", () => {
     const before = [pod({ key: 'b' }, { key: 'a' }), [node(old, slow), node(), node(slow, far)]];
-    expect(copyBack(scoreTaints, ...before).args, 'Your code changed its arguments').toEqual(
+    expect(copyBack(scoreTaints, ...before).args, 'Your code modified its arguments').toEqual(
       before,
     );
   });
 
-  it('random Pods and nodes', () => {
+  it('handles random Pods and nodes', () => {
     const property = fc.property(anyCases, (cases) => {
       const answers = batch(
         scoreTaints,

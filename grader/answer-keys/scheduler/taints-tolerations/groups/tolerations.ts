@@ -9,7 +9,7 @@ export function checkTolerations(): void {
   const tolerates = (toleration: Toleration, text: string) =>
     toleratesTaint(toleration, taint(text));
 
-  it('Equal needs the same key, value and effect (rules 1 and 2)', () => {
+  it('requires the same key, value and effect with Equal (rules 1 and 2)', () => {
     const toleration: Toleration = {
       key: 'dedicated',
       operator: 'Equal',
@@ -22,7 +22,7 @@ export function checkTolerations(): void {
     expect(tolerates(toleration, 'dedicated=db:NoExecute'), 'The effects differ').toBe(false);
   });
 
-  it('a missing or empty operator means Equal, not Exists (rule 2)', () => {
+  it('treats a missing or empty operator as Equal, not Exists (rule 2)', () => {
     const toleration: Toleration = { key: 'dedicated', value: 'db' };
     for (const each of [toleration, { ...toleration, operator: '' }]) {
       expect(tolerates(each, 'dedicated=db:NoSchedule')).toBe(true);
@@ -30,9 +30,9 @@ export function checkTolerations(): void {
     }
   });
 
-  it('Exists does not look at the value (rule 3)', () => {
+  it('ignores the value with Exists (rule 3)', () => {
     const toleration: Toleration = { key: 'gpu', operator: 'Exists', effect: 'NoSchedule' };
-    expect(tolerates(toleration, 'gpu:NoSchedule'), 'A taint without a value').toBe(true);
+    expect(tolerates(toleration, 'gpu:NoSchedule'), 'A taint with no value').toBe(true);
     expect(tolerates(toleration, 'gpu=a100:NoSchedule'), 'A taint with a value').toBe(true);
     expect(
       tolerates({ ...toleration, value: 'h100' }, 'gpu=a100:NoSchedule'),
@@ -40,7 +40,7 @@ export function checkTolerations(): void {
     ).toBe(true);
   });
 
-  it('Exists still needs the key and the effect (rule 1)', () => {
+  it('still requires the same key and effect with Exists (rule 1)', () => {
     const toleration: Toleration = { key: 'gpu', operator: 'Exists', effect: 'NoSchedule' };
     expect(tolerates(toleration, 'fpga:NoSchedule'), 'The keys differ').toBe(false);
     expect(tolerates(toleration, 'gpu:NoExecute'), 'The effects differ').toBe(false);
@@ -48,27 +48,27 @@ export function checkTolerations(): void {
     expect(tolerates(stronger, 'gpu:NoSchedule'), 'The effects differ').toBe(false);
   });
 
-  it('keys and values must be equal as a whole (rules 1 and 2)', () => {
+  it('requires keys and values to match exactly (rules 1 and 2)', () => {
     const key = 'node.kubernetes.io';
     expect(
       tolerates({ key, operator: 'Exists' }, `${key}/not-ready:NoSchedule`),
-      'The key of the taint is longer',
+      "The taint's key is longer",
     ).toBe(false);
     expect(
       tolerates({ key: 'disk', value: 'ssd' }, 'disk=ssd2:NoSchedule'),
-      'The value of the taint is longer',
+      "The taint's value is longer",
     ).toBe(false);
     expect(
       tolerates({ key: 'disk', value: 'ssd' }, 'disk=SSD:NoSchedule'),
-      'The value of the taint has capital letters',
+      "The taint's value has capital letters",
     ).toBe(false);
     expect(
       tolerates({ key: 'disk', value: 'ssd' }, 'Disk=ssd:NoSchedule'),
-      'The key of the taint has a capital letter',
+      "The taint's key has a capital letter",
     ).toBe(false);
   });
 
-  it('an empty effect fits every effect (rule 1)', () => {
+  it("matches any effect if the toleration's effect is empty (rule 1)", () => {
     for (const effect of ['NoSchedule', 'PreferNoSchedule', 'NoExecute']) {
       expect(tolerates({ key: 'old', operator: 'Exists' }, `old:${effect}`), effect).toBe(true);
       expect(
@@ -78,7 +78,7 @@ export function checkTolerations(): void {
     }
   });
 
-  it('an empty key with Exists fits every key, but only with its own effect (rule 1)', () => {
+  it('matches any key with an empty key and Exists, but still checks the effect (rule 1)', () => {
     expect(tolerates({ operator: 'Exists' }, 'dedicated=db:NoExecute')).toBe(true);
     expect(tolerates({ key: '', operator: 'Exists' }, 'old:NoSchedule')).toBe(true);
     const strict: Toleration = { operator: 'Exists', effect: 'NoSchedule' };
@@ -86,20 +86,20 @@ export function checkTolerations(): void {
     expect(tolerates(strict, 'old:NoExecute'), 'The effects differ').toBe(false);
   });
 
-  it('an empty key with Equal still compares the values (rule 2)', () => {
+  it('still compares values with an empty key and Equal (rule 2)', () => {
     expect(tolerates({ value: 'db' }, 'dedicated=db:NoSchedule')).toBe(true);
     expect(tolerates({ value: 'db' }, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
   });
 
-  it('a missing value equals an empty one, and no other (rule 2)', () => {
-    expect(tolerates({ key: 'old' }, 'old:NoSchedule'), 'Both have no value').toBe(true);
+  it('treats a missing value as equal only to an empty one (rule 2)', () => {
+    expect(tolerates({ key: 'old' }, 'old:NoSchedule'), 'Neither has a value').toBe(true);
     expect(
       tolerates({ key: 'old', value: '' }, 'old:NoSchedule'),
-      'The value of the toleration is empty, and the taint has none',
+      "The toleration's value is empty, and the taint has none",
     ).toBe(true);
     expect(
       tolerates({ key: 'old' }, 'old=:NoSchedule'),
-      'The toleration has no value, and that of the taint is empty',
+      "The toleration has no value, and the taint's is empty",
     ).toBe(true);
     expect(
       tolerates({ key: 'old' }, 'old=yes:NoSchedule'),
@@ -107,7 +107,7 @@ export function checkTolerations(): void {
     ).toBe(false);
   });
 
-  it('any other operator tolerates nothing (rule 4)', () => {
+  it('tolerates nothing with any other operator (rule 4)', () => {
     const operators = ['exists', 'EXISTS', 'equal', 'In', 'DoesNotExist'];
     const answers = callAll(
       operators.map((operator) => ({
@@ -118,12 +118,12 @@ export function checkTolerations(): void {
     for (const [i, operator] of operators.entries()) expect(answers[i], operator).toBe(false);
   });
 
-  it('an unknown operator tolerates nothing, even without a key and a value (rule 4)', () => {
+  it('tolerates nothing with an unknown operator, even with no key or value (rule 4)', () => {
     expect(tolerates({ operator: 'exists' }, 'old:NoSchedule')).toBe(false);
     expect(tolerates({ key: 'old', operator: 'exists' }, 'old:NoSchedule')).toBe(false);
   });
 
-  it('an empty toleration fits only taints without a value (rules 1 and 2)', () => {
+  it('matches an empty toleration only to taints with no value (rules 1 and 2)', () => {
     expect(tolerates({}, 'old:NoExecute')).toBe(true);
     expect(tolerates({}, 'old=yes:NoExecute'), 'The taint has a value').toBe(false);
     expect(
@@ -132,7 +132,7 @@ export function checkTolerations(): void {
     ).toBe(false);
   });
 
-  it('values are texts, and only the toleration can leave something open (rules 1 and 2)', () => {
+  it('compares values as strings, and allows wildcards only in the toleration (rules 1 and 2)', () => {
     expect(tolerates({ key: 'cores', value: '1' }, 'cores=01:NoSchedule'), '1 is not 01').toBe(
       false,
     );
@@ -142,7 +142,7 @@ export function checkTolerations(): void {
     ).toBe(false);
     expect(
       tolerates({ key: 'team2', operator: 'Exists' }, 'team:NoSchedule'),
-      'The key of the taint is shorter',
+      "The taint's key is shorter",
     ).toBe(false);
     expect(
       tolerates({ key: 'old', effect: 'NoSchedule' }, 'old:PreferNoSchedule'),
@@ -150,7 +150,7 @@ export function checkTolerations(): void {
     ).toBe(false);
   });
 
-  it('tolerationSeconds does not matter, not even 0 (rule 5)', () => {
+  it('ignores tolerationSeconds, even when it is 0 (rule 5)', () => {
     for (const tolerationSeconds of [0, 300])
       for (const effect of ['NoExecute', 'NoSchedule', ''])
         expect(
@@ -158,7 +158,7 @@ export function checkTolerations(): void {
             { operator: 'Exists', effect, tolerationSeconds },
             `old:${effect || 'NoSchedule'}`,
           ),
-          `${tolerationSeconds} seconds, and the effect "${effect}"`,
+          `${tolerationSeconds} seconds, with the effect "${effect}"`,
         ).toBe(true);
   });
 }
