@@ -45,11 +45,6 @@ const ExerciseFactsSchema = v.strictObject({
     v.check((p) => Object.keys(p).length > 0, 'name at least one group'),
   ),
   /**
-   * Former title of a group -> its title today. Saved progress, teachers' marks, old stubs and a school's own suites still use the
-   * former titles, so an entry is never removed.
-   */
-  renamed: v.optional(v.record(v.string(), v.string())),
-  /**
    * Title of a step -> the groups of tests that pass once it is written, both in order. Each step of the stub is one, and the
    * last ones hold the groups that need everything. Absent: each group is a step.
    */
