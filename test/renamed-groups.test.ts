@@ -92,3 +92,11 @@ it("reads a teacher's stored marks under the current title", async () => {
   await course.close();
   expect(marks.at(-1)).toMatchObject({ ...mark, group: 'Event handlers' });
 });
+
+it('pins the seed of every suite, so that rewording a test changes no points', () => {
+  const unpinned = catalog.filter(
+    ({ answerKey }) =>
+      !/^\/\/ @seed \d+$/m.test(readFileSync(join(answerKey, 'suite.test.ts'), 'utf8')),
+  );
+  expect(unpinned.map(({ id }) => id)).toEqual([]);
+});

@@ -1,3 +1,4 @@
+// @seed 644068262
 import { describe } from 'vitest';
 import { checkAgain } from './groups/again.ts';
 import { checkChecks } from './groups/checks.ts';

@@ -1,3 +1,4 @@
+// @seed 1460420652
 import { describe } from 'vitest';
 import { allTogether } from './groups/all-together.ts';
 import { bearerTokens } from './groups/bearer-tokens.ts';

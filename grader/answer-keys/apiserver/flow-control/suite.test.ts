@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each test is some loads, and rules.ts judges them all alike.
+// @seed 1257633778
 import { type PriorityLevel, seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
 import { FlowControl } from '#exercise/apiserver/flow-control';

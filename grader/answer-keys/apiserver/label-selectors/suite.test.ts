@@ -1,3 +1,4 @@
+// @seed 1920956657
 import { describe } from 'vitest';
 import { readKeysAndValues } from './groups/keys-and-values.ts';
 import { matchLabels } from './groups/matching.ts';

@@ -1,3 +1,4 @@
+// @seed 1661644906
 import { describe } from 'vitest';
 import { mergeAnyObject, patchAnyObject } from './groups/any-patch.ts';
 import { deleteEntries } from './groups/deleting-entries.ts';

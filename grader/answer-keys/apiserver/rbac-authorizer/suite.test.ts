@@ -1,3 +1,4 @@
+// @seed 1141796168
 import { describe } from 'vitest';
 import { bindings } from './groups/bindings.ts';
 import { namespaces } from './groups/namespaces.ts';

@@ -1,3 +1,4 @@
+// @seed 2009995105
 import { describe } from 'vitest';
 import { anyHistory } from './groups/any-history.ts';
 import { createAndGet } from './groups/create-and-get.ts';

@@ -1,3 +1,4 @@
+// @seed 915158929
 import { describe } from 'vitest';
 import { readAnyRequest } from './groups/any-request.ts';
 import { readPathNames } from './groups/names.ts';

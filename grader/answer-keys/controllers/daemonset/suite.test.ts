@@ -1,3 +1,4 @@
+// @seed 2043389496
 import { beforeEach, describe } from 'vitest';
 import { forgetCalls } from './ask.ts';
 import { planAnyNodes } from './groups/any-nodes.ts';

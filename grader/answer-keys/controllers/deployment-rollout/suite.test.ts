@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each is a step.
+// @seed 600345600
 
 import { testFencePosts } from './groups/fence-posts.ts';
 import { testGrowing } from './groups/growing.ts';

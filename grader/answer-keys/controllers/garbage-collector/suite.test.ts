@@ -1,3 +1,4 @@
+// @seed 808597398
 import { describe } from 'vitest';
 import { testAbsentOwners } from './groups/absent-owners.ts';
 import { testForeground } from './groups/foreground.ts';

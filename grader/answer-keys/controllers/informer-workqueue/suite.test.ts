@@ -1,4 +1,5 @@
 // The groups of the suite, in the order of the brief.
+// @seed 1549238792
 import { describe } from 'vitest';
 import { checkAnyHistory } from './groups/follow-any-history.ts';
 import { checkFirstList, checkWatch } from './groups/follow-changes.ts';

@@ -1,3 +1,4 @@
+// @seed 587380831
 import { describe } from 'vitest';
 import { testCountingOnce } from './groups/counting-once.ts';
 import { testHowManyPods } from './groups/how-many-pods.ts';

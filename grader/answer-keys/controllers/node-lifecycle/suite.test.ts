@@ -1,3 +1,4 @@
+// @seed 2108726149
 import { describe } from 'vitest';
 import { evictionTaints } from './groups/eviction-taints.ts';
 import { heartbeats } from './groups/heartbeats.ts';

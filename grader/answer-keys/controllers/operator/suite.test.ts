@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each test is some stories, and rules.ts judges them all alike.
+// @seed 945784191
 import { seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
 import {

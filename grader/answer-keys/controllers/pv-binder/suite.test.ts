@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each is a step.
+// @seed 285665639
 
 import { testBestFit } from './groups/best-fit.ts';
 import { testDeletedClaims } from './groups/deleted-claims.ts';

@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each file's are in a function: what is imported for its effect alone is left out of a bundle.
+// @seed 481199715
 
 import { testCounting } from './groups/counting.ts';
 import { testCreating } from './groups/creating.ts';

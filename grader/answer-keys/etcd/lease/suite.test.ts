@@ -1,4 +1,5 @@
 // The groups of the suite, in the order of the brief.
+// @seed 2138316544
 import { describe } from 'vitest';
 import { checkLessorCalls, checkStoreCalls } from './groups/follow-any-history.ts';
 import { checkGrant, checkTimeToLive } from './groups/grant-leases.ts';

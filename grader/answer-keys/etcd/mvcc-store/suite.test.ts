@@ -1,3 +1,4 @@
+// @seed 1996298470
 import { describe } from 'vitest';
 import { testCompaction } from './groups/compaction.ts';
 import { testDeleting } from './groups/deleting.ts';

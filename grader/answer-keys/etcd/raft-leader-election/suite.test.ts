@@ -1,3 +1,4 @@
+// @seed 1994327796
 import { describe } from 'vitest';
 import { clusters } from './groups/clusters.ts';
 import { leading } from './groups/leading.ts';

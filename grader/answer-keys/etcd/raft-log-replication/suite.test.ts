@@ -1,3 +1,4 @@
+// @seed 240492879
 import { describe } from 'vitest';
 import { clusters } from './groups/clusters.ts';
 import { committing } from './groups/committing.ts';

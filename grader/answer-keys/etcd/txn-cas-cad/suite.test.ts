@@ -1,3 +1,4 @@
+// @seed 756611225
 import { describe } from 'vitest';
 import { testClaims } from './groups/claims.ts';
 import { testCompareAndSwap } from './groups/compare-and-swap.ts';

@@ -1,4 +1,5 @@
 // The groups of the suite, in the order of the brief.
+// @seed 1799361162
 import { describe } from 'vitest';
 import { checkCancel, checkInTime, checkTooLate } from './groups/end-watchers.ts';
 import { checkAnyHistory } from './groups/follow-any-history.ts';

@@ -1,3 +1,4 @@
+// @seed 1150082260
 import { describe } from 'vitest';
 import { filterNodes } from './groups/filter.ts';
 import { refuseMalformedSelectors } from './groups/malformed-selectors.ts';

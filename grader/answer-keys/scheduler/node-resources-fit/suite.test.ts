@@ -1,3 +1,4 @@
+// @seed 1243603397
 import { describe } from 'vitest';
 import { checkInitContainers } from './groups/init-containers.ts';
 import { checkRequests } from './groups/requests.ts';

@@ -1,3 +1,4 @@
+// @seed 183070303
 import { describe } from 'vitest';
 import { checkAffinity } from './groups/affinity.ts';
 import { checkAntiAffinity } from './groups/anti-affinity.ts';

@@ -1,3 +1,4 @@
+// @seed 1175856329
 import { describe } from 'vitest';
 import { checkChoice } from './groups/choice.ts';
 import { checkPermission } from './groups/permission.ts';

@@ -1,3 +1,4 @@
+// @seed 672797745
 import { describe } from 'vitest';
 import { checkBinding } from './groups/binding.ts';
 import { checkFailedAttempts } from './groups/failed-attempts.ts';

@@ -1,3 +1,4 @@
+// @seed 1890619049
 import { describe } from 'vitest';
 import { checkCordonedNodes } from './groups/cordoned-nodes.ts';
 import { checkFilter } from './groups/filter.ts';

@@ -1,3 +1,4 @@
+// @seed 654878553
 import { describe, expect, it } from 'vitest';
 import { chooseNode, type NodeLoad } from '#exercise/start/warm-up';
 import { attachCalls, callAll, copyBack } from '#suite';
