@@ -40,7 +40,8 @@ export function isSameIgnoringComments(one: string, other: string): boolean {
   return isSameCode(removeComments(one), removeComments(other));
 }
 
-function removeComments(code: string): string {
+/** Replaces each comment with a space. */
+export function removeComments(code: string): string {
   return code.replace(pieces, (piece) => (/^\/[/*]/.test(piece) ? ' ' : piece));
 }
 

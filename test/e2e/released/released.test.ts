@@ -1,10 +1,11 @@
-// A file that has passed in a released version passes for ever. `released.txt` lists the references and accepted solutions of
-// those versions by git's hash of their text, so the test needs no history.
+// A file that passed in a released version must pass forever. `released.txt` lists the reference and accepted solutions of those
+// versions by their git hash, so the test needs no history. If only a file's comments have changed, its line ends with a hash of its code.
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { type Exercise, readCatalog, secretFiles } from '../../../exercises/catalog.ts';
+import { removeComments } from '../../../exercises/code-tokens.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { Grader } from '../../../grader/engine/grader.ts';
 import type { ResultRecord } from '../../../grader/verdict/record.ts';
@@ -16,7 +17,8 @@ afterAll(() => grader.close());
 const released = readFileSync(join(import.meta.dirname, 'released.txt'), 'utf8')
   .trim()
   .split('\n')
-  .map((line) => line.split(' ') as [hash: string, path: string]);
+  .map((line) => line.split(' ') as [hash: string, path: string, codeHash?: string])
+  .map(([hash, path, codeHash]) => [path, hash, codeHash] as const);
 
 function findExercise(path: string): Exercise {
   return catalog.find(({ id }) => path.startsWith(`grader/answer-keys/${id}/`))!;
@@ -27,12 +29,17 @@ function hashAsGit(path: string): string {
   return createHash('sha1').update(`blob ${bytes.length}\0`).update(bytes).digest('hex');
 }
 
-function findSolution({ answerKey }: Exercise, hash: string): string | undefined {
+function hashCode(path: string): string {
+  const code = removeComments(readFileSync(path, 'utf8')).replace(/\s+/g, ' ').trim();
+  return createHash('sha1').update(code).digest('hex');
+}
+
+function findSolution({ answerKey }: Exercise, hash: string, codeHash?: string): string | undefined {
   const others = [secretFiles.accepted, 'released']
     .filter((folder) => existsSync(join(answerKey, folder)))
     .flatMap((folder) => readdirSync(join(answerKey, folder)).map((name) => `${folder}/${name}`));
   return [secretFiles.reference, ...others].find(
-    (file) => hashAsGit(join(answerKey, file)) === hash,
+    (file) => hashAsGit(join(answerKey, file)) === hash || hashCode(join(answerKey, file)) === codeHash,
   );
 }
 
@@ -40,12 +47,15 @@ function grade(exercise: Exercise, file: string): Promise<ResultRecord> {
   return grader.grade({ exercise, root: exercise.answerKey, file, owner: 'author', patience: 200 });
 }
 
-it.each(released)('%s, released as %s, passes', async (hash, path) => {
+it.each(released)('%s, released as %s, passes', async (path, hash, codeHash) => {
   const exercise = findExercise(path);
-  const file = findSolution(exercise, hash);
-  const keep = `${path} has changed. Keep its released text in ${exercise.answerKey}/released/: git show ${hash}`;
-  expect(file, keep).toBeDefined();
-  const { status, problem, tests } = await grade(exercise, file!);
+  const file = findSolution(exercise, hash, codeHash);
+  if (file === undefined)
+    expect.unreachable(
+      `${path} has changed. Save the output of \`git show ${hash}\` in ${exercise.answerKey}/released/. ` +
+        `If only comments changed, add ${hashCode(join(courseRoot, path))} to its line in released.txt instead.`,
+    );
+  const { status, problem, tests } = await grade(exercise, file);
   const failed = tests.filter((test) => test.status !== 'passed');
   expect({ problem, failed: failed.map(({ id, message }) => `${id}: ${message}`), status }).toEqual(
     { problem: null, failed: [], status: 'passed' },
@@ -54,7 +64,7 @@ it.each(released)('%s, released as %s, passes', async (hash, path) => {
 
 it.each([
   ['apiserver/rbac-authorizer', 'reference-9298a763.ts', "['*/']"],
-  ['apiserver/request-info', 'a-pattern-for-the-path-9298a763.ts', 'reads no field selector'],
+  ['apiserver/request-info', 'a-pattern-for-the-path-9298a763.ts', 'ignores the field selector'],
   ['controllers/operator', 'reference-fab300bd.ts', 'to UDP'],
 ])('in %s, %s gets advice, and the reference gets none', async (id, name, advice) => {
   const exercise = catalog.find((each) => each.id === id)!;
