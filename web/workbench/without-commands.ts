@@ -8,6 +8,7 @@ const keys: Readonly<Record<string, string>> = { types: '`T`', trace: '`t`' };
 function reword(text: string, isTranslated = false): string {
   const nameKey = (key: string) => (isTranslated ? say('controls.key', { key }) : `The ${key} key`);
   return text
+    .replace(/Run `npx course (types|trace)\b[^`]*`/g, (_, command) => `Press ${keys[command]}`)
     .replace(/`npx course (types|trace)\b[^`]*`/g, (_, command) => nameKey(keys[command]!))
     .replace(/"npx course grade ([^"]+)"/g, 'the verdict for $1');
 }
