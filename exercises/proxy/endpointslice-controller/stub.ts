@@ -38,7 +38,7 @@ import {
 
 export { type AddressType, endpointPorts, sliceLabels };
 
-/** What the controller works with. */
+/** The controller's dependencies. */
 export interface EndpointSliceDependencies {
   readonly client: Client;
   readonly services: Informer<Service>;
@@ -47,44 +47,44 @@ export interface EndpointSliceDependencies {
   readonly endpointSlices: Informer<EndpointSlice>;
   readonly queue: WorkQueue;
   readonly expectations: Expectations;
-  /** The real one is given 100. */
+  /** The real controller uses 100. */
   readonly maxEndpointsPerSlice: number;
 }
 
-/** A Pod behind a Service: how it is listed, and on which ports you can reach it. */
+/** A Pod behind a Service: its endpoint, and the ports it can be reached on. */
 export interface Target {
   readonly ports: readonly EndpointPort[];
   readonly endpoint: Endpoint;
 }
 
-/** Slices to `create`, to `update` (as they should be) and to `delete` (as they were), each list in any order. */
+/** Slices to `create`, `update` (desired version) and `delete` (old version). Each array can be in any order. */
 export type Changes = SliceChanges;
 
-/** What `keepPods` finds out. Each slice that exists is in one of the first three lists. All are in any order. */
+/** The result of `keepPods`. Every existing slice is in one of the first three arrays. Order doesn't matter. */
 interface Kept {
-  /** Slices to write, as they should be. */
+  /** Slices to write, in their desired version. */
   readonly update: readonly Stored<EndpointSlice>[];
-  /** Slices that are right as they are. */
+  /** Slices that are already correct. */
   readonly untouched: readonly Stored<EndpointSlice>[];
-  /** Slices in which no Pod is left, as they were. */
+  /** Slices with no Pods left, in their old version. */
   readonly delete: readonly Stored<EndpointSlice>[];
-  /** Pods that are in no slice yet. */
+  /** Pods that aren't in any slice yet. */
   readonly newPods: readonly Endpoint[];
 }
 
 /**
- * Whether a Pod is in the slices at all.
+ * Returns whether a Pod belongs in the slices at all.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/util/controller_utils.go, ShouldPodBeInEndpoints.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/util/controller_utils.go
  */
 export function isListed(pod: Pod): boolean {
-  // TODO step 1, Which Pods (rule 1).
+  // TODO step 1, Listed Pods (rule 1).
   throw new NotImplemented('step 1: isListed');
 }
 
 /**
- * What a slice says about the state of a Pod.
+ * Returns the conditions that a slice reports for a Pod.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/utils.go
@@ -95,8 +95,8 @@ function conditionsOf(pod: Stored<Pod>, service: Stored<Service>): Required<Endp
 }
 
 /**
- * Finds out which Pods stay in which slice. `existing` are the slices, `endpoints` are the Pods that there are now.
- * A slice without endpoints would look like `empty`.
+ * Works out which Pods stay in which slice. `existing` holds the slices, and `endpoints` holds the current Pods.
+ * `empty` is what a slice with no endpoints would look like.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, steps 1 and 2.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
@@ -106,12 +106,12 @@ function keepPods(
   endpoints: readonly Endpoint[],
   empty: EndpointSlice,
 ): Kept {
-  // TODO step 3, Pods that stay (rules 5 to 7).
+  // TODO step 3, Existing Pods (rules 5 to 7).
   throw new NotImplemented('step 3: keepPods');
 }
 
 /**
- * Finds a slice for each new Pod. A slice can have `max` endpoints.
+ * Finds a slice for each new Pod. A slice holds at most `max` endpoints.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping, step 3.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
@@ -126,7 +126,7 @@ function placePods(
 }
 
 /**
- * Updates slices that would be deleted to what new ones would be. `unused` are to be deleted, `create` to be created.
+ * Turns deletions and creations into updates. `unused` holds the slices to delete, and `create` those to create.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, finalize.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
@@ -139,9 +139,9 @@ function reuseSlices(
   throw new NotImplemented('step 5: reuseSlices');
 }
 
-// Given: what calls your functions.
+// Provided: everything below is already written.
 
-/** How a Pod is listed in slices of one family. `node` is where it runs, if that is known. */
+/** Returns a Pod's endpoint for slices of one address family. `node` is the Pod's node, if known. */
 export function endpointOf(
   pod: Stored<Pod>,
   service: Stored<Service>,
@@ -151,7 +151,7 @@ export function endpointOf(
   return { ...podEndpoint(pod, service, family, node), conditions: conditionsOf(pod, service) };
 }
 
-/** Distributes the Pods over the slices of one set of ports. */
+/** Distributes the Pods across the slices for one set of ports. */
 export function packSlices(
   existing: readonly Stored<EndpointSlice>[],
   endpoints: readonly Endpoint[],
@@ -165,8 +165,8 @@ export function packSlices(
 }
 
 /**
- * All that must be written for one family. Pods with different ports need different slices. A Service without Pods has one
- * empty slice. Slices of an older Service with the same name are deleted.
+ * Plans all writes for one address family. Pods with different ports need different slices. A Service with no Pods has one
+ * empty slice. Slices that belong to an older Service with the same name are deleted.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/reconciler.go, reconcileByAddressType.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/endpointslice/reconciler.go
@@ -201,7 +201,7 @@ export function planSlices(
 }
 
 /**
- * Keeps the slices of each Service as its Pods are.
+ * Keeps each Service's slices in sync with its Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/endpointslice/endpointslice_controller.go, syncService.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/endpointslice/endpointslice_controller.go
@@ -219,16 +219,16 @@ export class EndpointSliceController implements Controller {
     const { namespace, name } = splitKey(key);
     const service = services.get(namespace, name);
     if (!service) expectations.forget(key);
-    // Asked before the slices are listed: one that arrives in between is missing in the list, yet would count as seen.
+    // Check before listing the slices. One that arrived in between would count as seen but be missing from the list.
     if (!service || !hasSelector(service) || !expectations.satisfied(key)) return undefined;
     const lostNodes = new Set<string>();
     writeSlices(this.#given, service, this.#planAll(service, lostNodes));
-    // Thrown after the writes, so that the Service is looked at again later.
+    // Throw after the writes, so that the Service is retried later.
     for (const node of lostNodes) throw notFound(apiResources.nodes, node);
     return undefined;
   }
 
-  /** What must be written for all families. Slices of a family that the Service no longer has are deleted. */
+  /** Plans the writes for all address families. Slices of a family that the Service no longer has are deleted. */
   #planAll(service: Stored<Service>, lostNodes: Set<string>): Changes {
     const { endpointSlices, maxEndpointsPerSlice } = this.#given;
     const slices = endpointSlices
@@ -251,7 +251,7 @@ export class EndpointSliceController implements Controller {
     };
   }
 
-  /** The Pods that the Service selects. One on a Node that the cache does not have is left out, and its Node noted. */
+  /** Returns the Pods that the Service selects. If a Pod's Node isn't in the cache, skips the Pod and records the Node. */
   #findTargets(service: Stored<Service>, family: AddressType, lostNodes: Set<string>): Target[] {
     const { pods, nodes } = this.#given;
     const selected = pods

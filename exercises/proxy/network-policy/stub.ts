@@ -9,10 +9,10 @@ import {
   type StringMap,
 } from 'course/kit';
 
-/** Ingress is what comes into a Pod, and Egress is what leaves it. */
+/** Ingress is traffic into a Pod, and Egress is traffic out of it. */
 export type Direction = 'Ingress' | 'Egress';
 
-/** One end of a connection: a Pod, or only an address. */
+/** One end of a connection: a Pod, or just an address. */
 export interface End {
   /** An IPv4 address, such as `10.244.1.7`. */
   readonly ip: string;
@@ -22,13 +22,13 @@ export interface End {
   readonly namespaceLabels?: StringMap;
 }
 
-/** A new connection. If the client called a Service, `to` and `port` are already those of the chosen Pod. */
+/** A new connection. If the client connected to a Service, `to` and `port` already refer to the chosen Pod. */
 export interface Connection {
   readonly from: End;
   readonly to: End;
   /** `TCP`, `UDP` or `SCTP`. */
   readonly protocol: string;
-  /** The port at `to`. */
+  /** The destination port. */
   readonly port: number;
 }
 
@@ -37,15 +37,15 @@ export type Verdict =
   | { readonly allowed: true }
   | {
       readonly allowed: false;
-      /** Egress if it cannot leave `from`, and Ingress if it cannot enter `to`. */
+      /** Egress if the connection can't leave `from`, or Ingress if it can't enter `to`. */
       readonly direction: Direction;
       /** The names of the policies that isolate that Pod in this direction. */
       readonly isolatedBy: readonly string[];
     };
 
 /**
- * Does `policy` isolate `pod` in this direction? An isolated Pod has only the connections that a rule allows.
- * `matchesLabelSelector(selector, labels)` of the kit compares a selector with labels.
+ * Returns whether `policy` isolates `pod` in this direction. An isolated Pod only gets the connections that a rule allows.
+ * The kit's `matchesLabelSelector(selector, labels)` checks labels against a selector.
  *
  * Upstream: kubernetes v1.32, staging/src/k8s.io/api/networking/v1/types.go, NetworkPolicySpec.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/staging/src/k8s.io/api/networking/v1/types.go
@@ -56,8 +56,8 @@ export function isolates(policy: NetworkPolicy, pod: Pod, direction: Direction):
 }
 
 /**
- * Does one item of a rule's `from` or `to` match this end? `policyNamespace` is the namespace of the rule's policy.
- * `isInNetwork('10.1.2.3', '10.0.0.0/8')` of the kit says whether an address is in a range.
+ * Returns whether an item in a rule's `from` or `to` matches this end. `policyNamespace` is the policy's namespace.
+ * The kit's `isInNetwork('10.1.2.3', '10.0.0.0/8')` checks whether an address is in a range.
  *
  * Upstream: the same file, NetworkPolicyPeer and IPBlock.
  */
@@ -67,7 +67,7 @@ export function matchesPeer(peer: NetworkPolicyPeer, end: End, policyNamespace: 
 }
 
 /**
- * Does one item of a rule's `ports` match this connection?
+ * Returns whether an item in a rule's `ports` matches this connection.
  *
  * Upstream: the same file, NetworkPolicyPort.
  */
@@ -77,7 +77,7 @@ export function matchesPort(item: NetworkPolicyPort, connection: Connection): bo
 }
 
 /**
- * Decides about a new connection. `policies` are those of all namespaces, and each has a name and a namespace.
+ * Allows or denies a new connection. `policies` comes from all namespaces, and each has a name and a namespace.
  *
  * Upstream: kubernetes v1.32, test/e2e/network/netpol/network_policy.go.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/test/e2e/network/netpol/network_policy.go

@@ -12,38 +12,38 @@ import {
   sha256,
 } from 'course/kit';
 
-/** The node that the rules are for. */
+/** The node that the iptables rules are for. */
 export interface ProxyNode {
   readonly name: string;
-  /** The network of all Pods of the cluster, such as `10.0.0.0/8`. */
+  /** The network that contains all Pods in the cluster, such as `10.0.0.0/8`. */
   readonly clusterCIDR: string;
 }
 
-/** The endpoints of one port that may get connections: of the whole cluster, and of this node alone. */
+/** The endpoints of one port that may get connections, across the whole cluster and on this node only. */
 export interface Usable {
   readonly cluster: readonly EndpointInfo[];
   readonly local: readonly EndpointInfo[];
 }
 
 /**
- * Those endpoints that get connections.
+ * Returns the endpoints that should get new connections.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/topology.go, CategorizeEndpoints.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/topology.go
  */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): EndpointInfo[] {
-  // TODO step 1, Which endpoints (rule 1).
+  // TODO step 1, Usable endpoints (rule 1).
   throw new NotImplemented('step 1: usableEndpoints');
 }
 
-/** The rules of the chain `SEP` of one endpoint, for the table `nat`. */
+/** Returns the iptables rules of one endpoint's `SEP` chain, for the `nat` table. */
 export function endpointRules(port: ServicePortInfo, endpoint: EndpointInfo): string[] {
-  // TODO step 2, One endpoint (rules 2 and 3).
+  // TODO step 2, DNAT to an endpoint (rules 2 and 3).
   throw new NotImplemented('step 2: endpointRules');
 }
 
 /**
- * The rules of a `chain` that sends each packet to one of the endpoints, for the table `nat`.
+ * Returns the iptables rules of a `chain` that sends each packet to one of the endpoints, for the `nat` table.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, writeServiceToEndpointRules.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
@@ -53,26 +53,28 @@ export function balancingRules(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],
 ): string[] {
-  // TODO step 3, One of several (rules 4 and 5).
+  // TODO step 3, Load balancing (rules 4 and 5).
   throw new NotImplemented('step 3: balancingRules');
 }
 
-/** The rules for packets to the cluster IP. */
+/** Returns the iptables rules for packets sent to the cluster IP. */
 export function clusterIPRules(port: ServicePortInfo, usable: Usable, node: ProxyNode): ProxyRules {
   // TODO step 4, The cluster IP (rules 6 to 8).
   throw new NotImplemented('step 4: clusterIPRules');
 }
 
-/** The rules for packets to the node port and to external addresses. */
+/** Returns the iptables rules for packets sent to the node port or an external address. */
 export function externalRules(port: ServicePortInfo, usable: Usable, node: ProxyNode): ProxyRules {
-  // TODO step 6, Only on this node (rules 12 and 13). Leave this line for now.
+  // TODO step 6, Preserving the client IP (rules 12 and 13). Leave this line for now.
   if (port.externalPolicy === 'Local') throw new NotImplemented('step 6: externalRules');
-  // TODO step 5, From outside (rules 9 to 11).
+  // TODO step 5, External traffic (rules 9 to 11).
   throw new NotImplemented('step 5: externalRules');
 }
 
+// Provided: everything below is already written.
+
 /**
- * Given: the name of a chain, such as `KUBE-SVC-XPGD46QRK7WJZT7O`. `address` is that of an endpoint, for `SEP` only.
+ * Returns a chain's name, such as `KUBE-SVC-XPGD46QRK7WJZT7O`. `address` is an endpoint's address, for `SEP` only.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, portProtoHash and servicePortEndpointChainName.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
@@ -86,13 +88,13 @@ export function chainName(
   return `KUBE-${prefix}-${hash.slice(0, 16)}`;
 }
 
-/** What a packet from outside is sent to: the chain of `nat` that looks for it, and the options that match it. */
+/** Where an external packet is addressed: the `nat` chain that checks for it, and the options that match it. */
 interface Destination {
   readonly chain: 'KUBE-SERVICES' | 'KUBE-NODEPORTS';
   readonly match: string;
 }
 
-/** Given: all external destinations of a port; none for a port that only has a cluster IP. */
+/** Returns a port's external destinations. A port with only a cluster IP has none. */
 function externalDestinations(port: ServicePortInfo): Destination[] {
   const to = `-p ${port.protocol} --dport`;
   const addresses = port.externalIPs.map((ip): Destination => {
@@ -103,7 +105,7 @@ function externalDestinations(port: ServicePortInfo): Destination[] {
   return [...addresses, { chain: 'KUBE-NODEPORTS', match }];
 }
 
-/** Given: all that `iptables-restore` needs to know on one node. */
+/** Returns the complete input for `iptables-restore` on one node. */
 export function iptablesRules(
   services: readonly Service[],
   slices: readonly EndpointSlice[],
@@ -118,7 +120,7 @@ export function iptablesRules(
   });
 }
 
-/** Given: your rules for one port, put together. A chain that nobody jumps to is left out. */
+/** Combines your iptables rules for one port, leaving out any chain that nothing jumps to. */
 function portRules(
   port: ServicePortInfo,
   endpoints: readonly EndpointInfo[],

@@ -6,19 +6,19 @@ export const mutants: Mutant[] = [
     name: 'lists-pods-that-have-failed',
     find: "status?.phase === 'Succeeded' || status?.phase === 'Failed'",
     replace: "status?.phase === 'Succeeded'",
-    fails: ['Which Pods > a Pod that has ended is not listed, all others are'],
+    fails: ['Listed Pods > a Pod that has ended is not listed, all others are'],
   },
   {
     name: 'lists-running-pods-only',
     find: "status?.phase === 'Succeeded' || status?.phase === 'Failed'",
     replace: "status?.phase !== 'Running'",
-    fails: ['Which Pods > a Pod that has ended is not listed, all others are'],
+    fails: ['Listed Pods > a Pod that has ended is not listed, all others are'],
   },
   {
     name: 'lists-pods-without-an-address',
     find: '  return (status?.podIPs ?? []).length > 0;',
     replace: '  return true;',
-    fails: ['Which Pods > a Pod without an address is not listed'],
+    fails: ['Listed Pods > a Pod without an address is not listed'],
   },
   {
     name: 'drops-pods-that-are-being-deleted',
@@ -27,7 +27,7 @@ export const mutants: Mutant[] = [
     replace: `export function isListed({ metadata, status }: Pod): boolean {
   if (metadata?.deletionTimestamp) return false;
 `,
-    fails: ['Which Pods > a Pod that is not ready, or is being deleted, is listed'],
+    fails: ['Listed Pods > a Pod that is not ready, or is being deleted, is listed'],
   },
   {
     name: 'ready-while-being-deleted',
@@ -75,34 +75,34 @@ export const mutants: Mutant[] = [
     find: `    else if (deepEqual(next, slice)) untouched.push(slice);
 `,
     replace: '',
-    fails: ['Pods that stay > a slice that is right is not written'],
+    fails: ['Existing Pods > a slice that is right is not written'],
   },
   {
     name: 'changes-are-not-noticed',
     find: 'deepEqual(next, slice)',
     replace: 'kept.length === slice.endpoints.length',
-    fails: ['Pods that stay > a Pod that has changed is updated where it is'],
+    fails: ['Existing Pods > a Pod that has changed is updated where it is'],
   },
   {
     name: 'keeps-pods-as-they-were',
     find: 'const kept = listed.flatMap(({ targetRef }) => take(newPods, targetRef?.name));',
     replace:
       'const kept = listed.filter(({ targetRef }) => take(newPods, targetRef?.name).length);',
-    fails: ['Pods that stay > a Pod that has changed is updated where it is'],
+    fails: ['Existing Pods > a Pod that has changed is updated where it is'],
   },
   {
     name: 'a-pod-in-two-slices-stays-in-both',
     find: `  map.delete(key);
 `,
     replace: '',
-    fails: ['Pods that stay > a Pod in two slices stays in one of them'],
+    fails: ['Existing Pods > a Pod in two slices stays in one of them'],
   },
   {
     name: 'an-emptied-slice-stays',
     find: `if (kept.length === 0) emptied.push(slice);
     else if`,
     replace: 'if',
-    fails: ['Pods that stay > a slice in which no Pod is left is deleted'],
+    fails: ['Existing Pods > a slice in which no Pod is left is deleted'],
   },
   {
     name: 'loses-the-resource-version',
@@ -111,7 +111,7 @@ export const mutants: Mutant[] = [
     const { resourceVersion: _, ...named } = metadata;
     const next = rewriteSlice({ ...rest, metadata: named as typeof metadata }, { ...empty, endpoints: kept });`,
     fails: [
-      'Pods that stay > a slice with other labels is written, and keeps its name and resourceVersion',
+      'Existing Pods > a slice with other labels is written, and keeps its name and resourceVersion',
     ],
   },
   {
@@ -119,7 +119,7 @@ export const mutants: Mutant[] = [
     find: 'rewriteSlice(slice, { ...empty, endpoints: kept })',
     replace: '{ ...slice, endpoints: kept }',
     fails: [
-      'Pods that stay > a slice with other labels is written, and keeps its name and resourceVersion',
+      'Existing Pods > a slice with other labels is written, and keeps its name and resourceVersion',
     ],
   },
   {
@@ -211,7 +211,7 @@ export const mutants: Mutant[] = [
     find: 'take(newPods, targetRef?.name));',
     replace:
       'take(newPods, [...newPods.keys()].find((name) => name!.startsWith(targetRef?.name ?? ""))));',
-    fails: ['Pods that stay > Pods can have names that begin or end alike'],
+    fails: ['Existing Pods > Pods can have names that begin or end alike'],
   },
   {
     name: 'compares-addresses-and-conditions-alone',
@@ -219,7 +219,7 @@ export const mutants: Mutant[] = [
     replace:
       'deepEqual({ ...next, endpoints: next.endpoints.map((each) => [each.addresses, each.conditions]) }, { ...slice, endpoints: slice.endpoints.map((each) => [each.addresses, each.conditions]) })',
     fails: [
-      'Pods that stay > a new Pod with the name of an old one is written, even if it has the same address',
+      'Existing Pods > a new Pod with the name of an old one is written, even if it has the same address',
     ],
   },
   {
@@ -257,13 +257,13 @@ export const mutants: Mutant[] = [
     name: 'lists-only-pods-with-one-address',
     find: '?? []).length > 0',
     replace: '?? []).length === 1',
-    fails: ['Which Pods > a Pod with two addresses, or with that of its node, is listed'],
+    fails: ['Listed Pods > a Pod with two addresses, or with that of its node, is listed'],
   },
   {
     name: 'leaves-out-pods-in-the-network-of-their-node',
     find: 'isListed({ status }: Pod): boolean {',
     replace: 'isListed({ status, spec }: Pod): boolean { if (spec?.hostNetwork) return false;',
-    fails: ['Which Pods > a Pod with two addresses, or with that of its node, is listed'],
+    fails: ['Listed Pods > a Pod with two addresses, or with that of its node, is listed'],
   },
   {
     name: 'without-a-cluster-ip-all-pods-are-ready',
@@ -275,7 +275,7 @@ export const mutants: Mutant[] = [
     name: 'compares-slices-as-json-texts',
     find: 'deepEqual(next, slice)',
     replace: 'JSON.stringify(next) === JSON.stringify(slice)',
-    fails: ['Pods that stay > a slice that is right is not written'],
+    fails: ['Existing Pods > a slice that is right is not written'],
   },
   {
     name: 'compares-reused-slices-as-json-texts',

@@ -8,39 +8,39 @@ import {
 
 export { comparisons, serviceBucket, sourceBucket };
 
-/** How a virtual server chooses: round robin, weighted round robin, least connection, source hash. */
+/** How a virtual server picks a real server: round robin, weighted round robin, least connection or source hash. */
 export type Scheduler = 'rr' | 'wrr' | 'lc' | 'sh';
 
-/** One of the servers behind a virtual server; for kube-proxy, an endpoint of the Service. */
+/** One of the servers behind a virtual server. For kube-proxy, it's one of the Service's endpoints. */
 export interface RealServer {
-  /** Address and port, for example `10.244.1.7:8080`. It is only compared; in tests it is often just a letter. */
+  /** Address and port, such as `10.244.1.7:8080`. It's only ever compared, so tests often use a single letter. */
   readonly address: string;
-  /** A whole number. 0 means: no new connections. */
+  /** An integer. A server with weight 0 gets no new connections. */
   readonly weight: number;
-  /** Connections in the table that have not ended. */
+  /** The number of connections in the table that haven't ended. */
   readonly activeConn: number;
-  /** Connections in the table that have ended and are still remembered. */
+  /** The number of connections that have ended but are still in the table. */
   readonly inactiveConn: number;
 }
 
-/** What kube-proxy can ask of the kernel for one virtual server. Upstream: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
+/** The kernel operations that kube-proxy uses on one virtual server. Upstream: kubernetes pkg/proxy/ipvs/util/ipvs.go, Interface. */
 export interface RealServers {
-  /** A new array each time. */
+  /** Returns a new array each time. */
   readonly realServers: readonly RealServer[];
   addRealServer(address: string, weight: number): void;
   updateRealServer(address: string, weight: number): void;
   deleteRealServer(address: string): void;
 }
 
-/** A TCP packet to the virtual server's address. */
+/** A TCP packet sent to the virtual server's address. */
 export interface Packet {
   /** The client's address and port, for example `10.244.2.3:41000`. */
   readonly client: string;
-  /** SYN opens a connection, FIN ends it. */
+  /** SYN opens a connection, and FIN ends it. */
   readonly flag?: 'SYN' | 'FIN';
 }
 
-/** What is remembered of a client. */
+/** A client's entry in the connection table. */
 interface Connection {
   /** The address of the real server. */
   readonly server: string;
@@ -48,14 +48,14 @@ interface Connection {
   active: boolean;
 }
 
-/** One address and port of a Service, and the real servers behind it. Upstream: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
+/** A Service's address and port, with the real servers behind it. Upstream: linux net/netfilter/ipvs/ip_vs_core.c, ip_vs_in_hook. */
 export class VirtualServer implements RealServers {
   readonly #scheduler: Scheduler;
-  /** The list in its order. */
+  /** The list of servers, in order. */
   readonly #servers: { readonly address: string; weight: number }[] = [];
-  /** By client. A server that is deleted and added again finds its connections here. */
+  /** Keyed by client. If a server is deleted and added again, its connections are still here. */
   readonly #connections = new Map<string, Connection>();
-  /** The place of the last choice in `#servers`. -1 is before the front of the list. */
+  /** The index in `#servers` of the last server picked. -1 means just before the front of the list. */
   #last = -1;
   readonly #weighted = new WeightedRoundRobin();
 
@@ -63,7 +63,7 @@ export class VirtualServer implements RealServers {
     this.#scheduler = scheduler;
   }
 
-  /** Round robin: the address of the server whose turn it is; undefined if none takes new connections. */
+  /** Round robin: returns the address of the next server in turn, or undefined if none accepts new connections. */
   #nextInTurn(): string | undefined {
     const { length } = this.#servers;
     const turns = this.#servers.map((_, i) => (this.#last + 1 + i) % length);
@@ -73,7 +73,7 @@ export class VirtualServer implements RealServers {
     return this.#servers[place]!.address;
   }
 
-  /** The address of the real server that gets this packet; undefined if none does. */
+  /** Returns the address of the real server that gets this packet, or undefined if none does. */
   receive({ client, flag }: Packet): string | undefined {
     const connection = this.#connections.get(client);
     if (!connection) return flag === 'SYN' ? this.#open(client) : undefined;
@@ -87,17 +87,17 @@ export class VirtualServer implements RealServers {
     return server.address;
   }
 
-  /** Least connection: the address of the cheapest server; undefined if none takes new connections. */
+  /** Least connection: returns the cheapest server's address, or undefined if none accepts new connections. */
   #leastConnections(): string | undefined {
     const cost = ({ activeConn, inactiveConn }: RealServer) => activeConn * 256 + inactiveConn;
     const open = this.realServers.filter(({ weight }) => weight > 0);
-    // Sorting keeps the order of equals, so the first in the list wins.
+    // The sort is stable, so the first server in the list wins a tie.
     return open.sort((a, b) => cost(a) - cost(b))[0]?.address;
   }
 
-  // Given: the rest of the class.
+  // Provided: the rest of this class is already written.
 
-  /** Chooses a server for a new connection, and remembers it. */
+  /** Picks a server for a new connection and remembers the choice. */
   #open(client: string): string | undefined {
     const server = this.#choose(client);
     if (server !== undefined) this.#connections.set(client, { server, active: true });
@@ -111,12 +111,12 @@ export class VirtualServer implements RealServers {
     return this.#weighted.choose(this.#servers);
   }
 
-  /** The kernel's timer for this client's connection has run out. */
+  /** Called when the kernel's timer for this client's connection expires. */
   expire(client: string): void {
     this.#connections.delete(client);
   }
 
-  /** The list in its order, with the weights and the connections counted. */
+  /** The servers in order, with their weights and connection counts. */
   get realServers(): RealServer[] {
     const connections = [...this.#connections.values()];
     return this.#servers.map(({ address, weight }) => {
@@ -126,20 +126,20 @@ export class VirtualServer implements RealServers {
     });
   }
 
-  /** Puts a server at the front of the list. Its address is not in the list yet. */
+  /** Adds a server at the front of the list. Its address must not be in the list yet. */
   addRealServer(address: string, weight: number): void {
     this.#servers.unshift({ address, weight });
     if (this.#last >= 0) this.#last += 1;
     this.#weighted.restart(this.#servers);
   }
 
-  /** Changes the weight. The place in the list stays. */
+  /** Changes a server's weight without moving it in the list. */
   updateRealServer(address: string, weight: number): void {
     this.#servers.find((server) => server.address === address)!.weight = weight;
     this.#weighted.restart(this.#servers);
   }
 
-  /** Its connections stay in the table. */
+  /** Deletes a server. Its connections stay in the table. */
   deleteRealServer(address: string): void {
     const place = this.#servers.findIndex((server) => server.address === address);
     this.#servers.splice(place, 1);
@@ -149,7 +149,7 @@ export class VirtualServer implements RealServers {
 }
 
 /**
- * Brings the list of real servers to these endpoints, as kube-proxy does after each change and once a minute.
+ * Makes the list of real servers match these endpoints, as kube-proxy does after each change and once a minute.
  *
  * Upstream: kubernetes pkg/proxy/ipvs/proxier.go, syncEndpoint; graceful_termination.go, GracefulDeleteRS.
  */

@@ -8,10 +8,10 @@ import {
   type StringMap,
 } from 'course/kit';
 
-/** Ingress is what comes into a Pod, and Egress is what leaves it. */
+/** Ingress is traffic into a Pod, and Egress is traffic out of it. */
 export type Direction = 'Ingress' | 'Egress';
 
-/** One end of a connection: a Pod, or only an address. */
+/** One end of a connection: a Pod, or just an address. */
 export interface End {
   /** An IPv4 address, such as `10.244.1.7`. */
   readonly ip: string;
@@ -21,13 +21,13 @@ export interface End {
   readonly namespaceLabels?: StringMap;
 }
 
-/** A new connection. If the client called a Service, `to` and `port` are already those of the chosen Pod. */
+/** A new connection. If the client connected to a Service, `to` and `port` already refer to the chosen Pod. */
 export interface Connection {
   readonly from: End;
   readonly to: End;
   /** `TCP`, `UDP` or `SCTP`. */
   readonly protocol: string;
-  /** The port at `to`. */
+  /** The destination port. */
   readonly port: number;
 }
 
@@ -36,13 +36,13 @@ export type Verdict =
   | { readonly allowed: true }
   | {
       readonly allowed: false;
-      /** Egress if it cannot leave `from`, and Ingress if it cannot enter `to`. */
+      /** Egress if the connection can't leave `from`, or Ingress if it can't enter `to`. */
       readonly direction: Direction;
       /** The names of the policies that isolate that Pod in this direction. */
       readonly isolatedBy: readonly string[];
     };
 
-/** A policy isolates the Pods that it selects in its own namespace, in the directions that it is about. */
+/** A policy isolates the Pods it selects in its own namespace, in the directions it covers. */
 export function isolates(policy: NetworkPolicy, pod: Pod, direction: Direction): boolean {
   if (policy.metadata!.namespace !== pod.metadata!.namespace) return false;
   const { podSelector, policyTypes, egress } = policy.spec!;
@@ -51,7 +51,7 @@ export function isolates(policy: NetworkPolicy, pod: Pod, direction: Direction):
   return direction === 'Ingress' || Boolean(egress?.length);
 }
 
-/** The two selectors of one peer must both match. A missing selector is not the same as an empty one. */
+/** Both of a peer's selectors must match. A missing selector isn't the same as an empty one. */
 export function matchesPeer(peer: NetworkPolicyPeer, end: End, policyNamespace: string): boolean {
   const { ipBlock, namespaceSelector, podSelector = {} } = peer;
   if (ipBlock) {
@@ -66,7 +66,7 @@ export function matchesPeer(peer: NetworkPolicyPeer, end: End, policyNamespace: 
   return isInNamespace && matchesLabelSelector(podSelector, labels);
 }
 
-/** A port is always one of the destination, so the destination says what a name means. */
+/** A port always refers to the destination, so the destination defines what a name means. */
 export function matchesPort(item: NetworkPolicyPort, connection: Connection): boolean {
   const { protocol = 'TCP', port, endPort } = item;
   if (protocol !== connection.protocol) return false;
@@ -85,7 +85,7 @@ function hasNamedPort(wanted: string, connection: Connection): boolean {
   );
 }
 
-/** A connection must leave its source, and then enter its destination. */
+/** A connection must be allowed out of its source, and then into its destination. */
 export function decide(policies: readonly NetworkPolicy[], connection: Connection): Verdict {
   if (connection.from.ip === connection.to.ip) return { allowed: true };
   for (const direction of ['Egress', 'Ingress'] as const) {
@@ -112,7 +112,7 @@ function allows(policy: NetworkPolicy, connection: Connection, direction: Direct
   );
 }
 
-/** In a rule, a list without items sets no limit. */
+/** In a rule, an empty array matches everything. */
 function isEmptyOrHas<T>(list: readonly T[] | undefined, matches: (item: T) => boolean): boolean {
   return !list?.length || list.some(matches);
 }

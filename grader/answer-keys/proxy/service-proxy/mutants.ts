@@ -1,13 +1,13 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: what is found is source text of the reference
 import type { Mutant } from '../../../author/mutant.ts';
 
-const used = 'Which endpoints > ';
-const one = 'One endpoint > ';
-const several = 'One of several > ';
+const used = 'Usable endpoints > ';
+const one = 'DNAT to an endpoint > ';
+const several = 'Load balancing > ';
 const clusterIP = 'The cluster IP > ';
-const outside = 'From outside > ';
-const here = 'Only on this node > ';
-const whole = 'Only on this node > ';
+const outside = 'External traffic > ';
+const here = 'Preserving the client IP > ';
+const whole = 'Preserving the client IP > ';
 
 export const mutants: Mutant[] = [
   {

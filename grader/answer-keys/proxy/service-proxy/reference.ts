@@ -67,13 +67,13 @@ export function clusterIPRules(
   const chain = chainName(isLocal ? 'SVL' : 'SVC', port);
   const nat = [
     `-A KUBE-SERVICES ${to} -j ${chain}`,
-    // Not in KUBE-SERVICES: that list is gone through for every new connection, whatever it is for.
+    // Keep this out of KUBE-SERVICES, which every new connection goes through, wherever it's headed.
     `-A ${chain} ${to} ! -s ${clusterCIDR} -j KUBE-MARK-MASQ`,
   ];
   return { nat, filter: [] };
 }
 
-/** Nobody anywhere: the client shall know at once. Somebody, but not here: silence, as from a node that is not there. */
+/** With no endpoints at all, tell the client immediately. If they're all elsewhere, stay silent, like an absent node. */
 function refusal({ cluster }: Usable): 'REJECT' | 'DROP' {
   return cluster.length === 0 ? 'REJECT' : 'DROP';
 }

@@ -6,7 +6,7 @@ import { pack } from '../pack.ts';
 
 /** Pods that stay. */
 export function testKeeping(): void {
-  describe('Pods that stay', () => {
+  describe('Existing Pods', () => {
     it('a Pod that is gone leaves its slice, and no other slice is written', () => {
       const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'd')], 'acd');
       expect(told(changes), 'Rule 6: b is gone').toEqual(['update s with a, c']);

@@ -6,7 +6,7 @@ import { type PodWish, pod, web } from '../objects.ts';
 
 /** Which Pods, Conditions. */
 export function testListing(): void {
-  describe('Which Pods', () => {
+  describe('Listed Pods', () => {
     const areListed = (...pods: Parameters<typeof isListed>[0][]) =>
       askEach(
         isListed,

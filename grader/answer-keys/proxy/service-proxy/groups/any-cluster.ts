@@ -80,7 +80,7 @@ const cluster: fc.Arbitrary<Cluster> = fc
 
 /** Only on this node: what the rules of the brief say, read off the list of endpoints without any chain. */
 export function testAnyCluster(): void {
-  describe('Only on this node', () => {
+  describe('Preserving the client IP', () => {
     for (const internal of ['Cluster', 'Local'] as const)
       for (const external of ['Cluster', 'Local'] as const)
         it(`internalPolicy ${internal} and externalPolicy ${external} work together (rules 6 to 13)`, () => {

@@ -132,7 +132,7 @@ export function testDestinations(): void {
   const toNodePort = { to: '192.168.0.2:30080' };
   const externalIPs = { externalIPs: ['1.2.3.4', '5.6.7.8'] };
 
-  describe('From outside', () => {
+  describe('External traffic', () => {
     it('the node port leads to any endpoint, always masqueraded', () => {
       const rules = rulesOf(externalRules, everywhere, nodePort);
       expectEnds(
@@ -178,7 +178,7 @@ export function testDestinations(): void {
     });
   });
 
-  describe('Only on this node', () => {
+  describe('Preserving the client IP', () => {
     const local = { ...nodePort, ...externalIPs, externalPolicy: 'Local' } as const;
     const endsWith = (outside: string) => ({
       pod: ['to SVC'],

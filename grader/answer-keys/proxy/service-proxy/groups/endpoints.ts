@@ -26,7 +26,7 @@ function tellConditions(endpoint: EndpointInfo): string {
 
 /** Which endpoints, One endpoint, One of several. */
 export function testEndpoints(): void {
-  describe('Which endpoints', () => {
+  describe('Usable endpoints', () => {
     /** Expects those endpoints to be used, counted from 1. */
     const expectUsed = (states: readonly string[], used: readonly number[], why = 'Rule 1') => {
       const addressOf = (number: number) => `10.180.0.${number}:80`;
@@ -69,7 +69,7 @@ export function testEndpoints(): void {
     });
   });
 
-  describe('One endpoint', () => {
+  describe('DNAT to an endpoint', () => {
     const sticky = { affinitySeconds: 60 };
 
     /** The rules of an endpoint, to whose chain every packet is sent, whatever its name. */
@@ -141,7 +141,7 @@ export function testEndpoints(): void {
     });
   });
 
-  describe('One of several', () => {
+  describe('Load balancing', () => {
     const addresses = (count: number) =>
       Array.from({ length: count }, (_, i) => `10.180.0.${i + 1}:80`);
     /** Rule 5 is not about shares: if chance decides, it only matters that each can come. */

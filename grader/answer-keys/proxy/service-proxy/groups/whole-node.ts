@@ -12,7 +12,7 @@ const web: Plan = {
 
 /** Only on this node, where all rules come together. */
 export function testWholeNode(): void {
-  describe('Only on this node', () => {
+  describe('Preserving the client IP', () => {
     it('every Service has its own way', () => {
       const db: Plan = { name: 'db', clusterIP: '172.30.0.42', endpoints: '10.180.0.7 here' };
       const gone: Plan = {
