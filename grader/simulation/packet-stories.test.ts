@@ -7,13 +7,13 @@ const packets = 'proxy/service-proxy';
 
 describe('the simulation of a packet', () => {
   it('goes from the list of all Services at random to one Pod, and counts what that costs', async () => {
-    const told = await play(await stage.open(packets), 1, /under ipvs/i, 'services', 'services');
+    const told = await play(await stage.open(packets), 1, /with IPVS/i, 'services', 'services');
     expectInOrder(
       told,
       /^KUBE-SERVICES, rule 3 of 6, fits: to 10\.96\.0\.7, port 80/,
       /^KUBE-SVC-\w+, rule 2 of 4, at random: 33% go to KUBE-SEP-\w+ \(a\)/,
       /^KUBE-SEP-\w+, rule 2 of 2: the destination becomes 10\.244\.\d\.\d:8080/,
-      /^It leaves for .* 33% of such packets go there/,
+      /^The packet is sent to .* 33% of such packets go there/,
       /^Under ipvs, the same packet goes to c/,
     );
     const counts = told.filter((sentence) => sentence.startsWith('To find web'));
@@ -28,13 +28,13 @@ describe('the simulation of a packet', () => {
     const own = await play(
       await stage.open(packets),
       1,
-      ...['sender', 'pod-b', 'pod-c', /^It leaves for/],
+      ...['sender', 'pod-b', 'pod-c', /^The packet is sent to/],
     );
     expect(own).toContainEqual(
       expect.stringMatching(/^KUBE-SEP-\w+, .* from 10\.244\.1\.4\. .*marked/),
     );
     expect(own.at(-1)).toBe(
-      'It leaves for 10.244.1.4:8080: a on n1, which answers. All such packets go there.',
+      'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     );
     const outside = sentencesOf(
       await stage.simulator.give([
@@ -48,42 +48,44 @@ describe('the simulation of a packet', () => {
   });
 
   it('refuses when no Pod is ready, under ipvs as well', async () => {
-    const unready = ['pod-a', 'pod-a', 'pod-b', 'pod-c', /^Under ipvs/] as const;
+    const unready = ['pod-a', 'pod-a', 'pod-b', 'pod-c', /^With IPVS/] as const;
     const told = await play(await stage.open(packets), 1, ...unready, 'crowd');
     expect(told.slice(-5)).toEqual([
-      'The table filter has a rule in KUBE-SERVICES that fits: to 10.96.0.7, port 80. It says REJECT.',
-      'The sender gets an error at once.',
-      'Under ipvs, web has no server, so the same packet is refused.',
-      'With iptables, all 30 connections are refused.',
-      'With ipvs, all 30 connections are refused.',
+      'In the filter table, a rule in KUBE-SERVICES matches: to 10.96.0.7, port 80. The target is REJECT.',
+      'The client gets an error immediately.',
+      'With IPVS, web has no servers, so the same packet is rejected.',
+      'With iptables, all 30 connections are rejected.',
+      'With IPVS, all 30 connections are rejected.',
     ]);
   });
 
   it('drops what comes from outside when only Pods on this node may get it and there is none', async () => {
     const outside = ['sender', 'sender', 'sender', 'policy'] as const;
-    const told = await play(await stage.open(packets), 1, ...outside, /^It leaves for/);
+    const told = await play(await stage.open(packets), 1, ...outside, /^The packet is sent to/);
     expect(told.slice(-2)).toEqual([
-      'POSTROUTING: the packet is not marked, so its source stays.',
-      'It leaves for 10.244.1.4:8080: a on n1, which answers. All such packets go there.',
+      'POSTROUTING: the packet is not marked, so it keeps its source.',
+      'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     ]);
     await stage.simulator.give([{ do: 'choose', id: 'pod-a' }]);
     const dropped = sentencesOf(await stage.simulator.give(steps(6)));
-    expect(dropped).toContain('The sender gets no answer and waits.');
+    expect(dropped).toContain('The client gets no reply and keeps waiting.');
   });
 
   it('goes by old rules when kube-proxy is stopped, and by new ones when it is back', async () => {
     const played = await stage.open(packets);
     const gone = ['pod-b', 'pod-c', 'proxy', 'pod-a'];
-    const told = await play(played, 2, ...gone, /^It leaves for/, 'proxy', /^The sender/);
+    const told = await play(played, 2, ...gone, /^The packet is sent to/, 'proxy', /^The client/);
     expect(told).toContain(
-      'It leaves for 10.244.1.4:8080: a on n1, which is gone, but the rules do not know it. All such packets go there.',
+      'The packet is sent to 10.244.1.4:8080: a on n1, which is gone, but the rules are stale. All such packets go there.',
     );
-    expect(told.at(-1)).toBe('The sender gets an error at once.');
+    expect(told.at(-1)).toBe('The client gets an error immediately.');
   });
 
   it('shares out 30 connections at random unevenly, in turn evenly', async () => {
     const told = await play(await stage.open(packets), 1, 'crowd');
-    expect(told.at(-1)).toBe('ipvs, taking turns, shares out 30 connections: a 10, b 10, c 10.');
+    expect(told.at(-1)).toBe(
+      'Using round robin, IPVS distributes 30 connections: a 10, b 10, c 10.',
+    );
     const shares = told
       .at(-2)!
       .match(/(?<=: .*)\d+/g)!
@@ -111,8 +113,8 @@ describe('the simulation of a packet', () => {
       await playSpoilt('(1 / left).toFixed(10)', '(0.9).toFixed(10)', /^KUBE-SVC-/),
     ).toContainEqual(expect.stringMatching(/at random: 90% go to KUBE-SEP-\w+ \(a\)/));
     expect(
-      await playSpoilt('port.port}`;\n  if', 'port.port + 1}`;\n  if', /leaves for/),
-    ).toContain('It leaves for 10.96.0.7:80. No Pod of web is there.');
+      await playSpoilt('port.port}`;\n  if', 'port.port + 1}`;\n  if', /is sent to/),
+    ).toContain('The packet is sent to 10.96.0.7:80. No web Pod has that address.');
     expect(await playSpoilt('-j DNAT --to-destination', '-j DNAT --to')).toEqual([
       expect.stringMatching(/cannot use what your code returned \(IptablesError: line \d+: /),
       expect.stringMatching(/^The last call was/),

@@ -11,16 +11,16 @@ async function changesAfter(...choices: string[]): Promise<string[]> {
 describe('the simulation of network policies shows what its lesson says', () => {
   it('one peer lets the backup in, and two peers let the chat in, too', async () => {
     expect(await changesAfter('db-from-web', 'backup-and', 'backup-or')).toEqual([
-      'Now closed: from ops/backup, ops/chat, kube-system/dns and internet to shop/db.',
-      'Now open: from ops/backup to shop/db.',
-      'Now open: from ops/chat to shop/db.',
+      'Now blocked: from ops/backup, ops/chat, kube-system/dns and internet to shop/db.',
+      'Now allowed: from ops/backup to shop/db.',
+      'Now allowed: from ops/chat to shop/db.',
     ]);
   });
 
   it('a policy for egress cuts off DNS until a rule allows it', async () => {
     expect(await changesAfter('web-to-db', 'web-to-dns')).toEqual([
-      'Now closed: from shop/web to ops/backup, ops/chat, kube-system/dns and internet.',
-      'Now open: from shop/web to kube-system/dns.',
+      'Now blocked: from shop/web to ops/backup, ops/chat, kube-system/dns and internet.',
+      'Now allowed: from shop/web to kube-system/dns.',
     ]);
   });
 });

@@ -263,8 +263,8 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       unfinished('step 2'),
       stub([usable, 'return endpoints.filter((each) => each.ready);']),
     ],
-    ['gives-every-endpoint-the-same-dice', /25 % to .* 42 % to/],
-    ['sends-to-the-port-of-the-service', /100 % to port 18080/],
+    ['gives-every-endpoint-the-same-dice', /25% to .* 42% to/],
+    ['sends-to-the-port-of-the-service', /100% to port 18080/],
     ['always-drops', /refuse at once/],
   ]),
 ];

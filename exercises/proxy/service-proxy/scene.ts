@@ -36,10 +36,10 @@ export const scene: Scene = {
   listens: { 'proxy/service-proxy': ['iptablesRules'] },
   async play(stage) {
     drawCounts(stage);
-    await stage.step('The scene creates a Service that has no Pods yet.', createServiceCommand);
+    await stage.step('The scene creates a Service with no Pods yet.', createServiceCommand);
     const address = await createService(stage);
     const empty = await showRules(stage, address, []);
-    await stage.step('The scene gives the Service one Pod.', createWebCommand(1));
+    await stage.step('The scene adds one Pod to the Service.', createWebCommand(1));
     await stage.cluster.create('deployments', webDeployment(1));
     await showRules(stage, address, await awaitReady(stage, 1));
     await scaleWeb(stage, replicas);
@@ -47,8 +47,7 @@ export const scene: Scene = {
     const full = await showRules(stage, address, pods);
     await sendRequests(stage, address);
     return (
-      judge(empty, full, pods) ??
-      'Your rules now carry the connections to the Services in your cluster.'
+      judge(empty, full, pods) ?? 'Your iptables rules now route Service traffic in your cluster.'
     );
   },
 };
@@ -91,7 +90,7 @@ function traceShares(rules: string, address: string, pods: readonly Stored<Pod>[
 }
 
 function tellShares(shares: Shares): string {
-  return [...shares].map(([place, share]) => `${Math.round(share)} % ${place}`).join(', ');
+  return [...shares].map(([place, share]) => `${Math.round(share)}% ${place}`).join(', ');
 }
 
 async function sendRequests(stage: Stage, address: string): Promise<void> {
@@ -106,19 +105,19 @@ async function sendRequests(stage: Stage, address: string): Promise<void> {
     counts.set(pod, (counts.get(pod) ?? 0) + 1);
     if (sent > 3) continue;
     const call = { from: you, to: pod ? shortName(pod) : 'you', label: `request ${sent}` };
-    stage.seen(`${pod ? shortName(pod) : 'Nobody'} answers request ${sent}.`, {
+    stage.seen(`${pod ? shortName(pod) : 'Nothing'} responds to request ${sent}.`, {
       ...call,
       mine: true,
     });
   }
-  stage.seen(`${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got an answer.`);
+  stage.seen(`${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got a response.`);
 }
 
 /** `counts` has the answers of each Pod, and under undefined the requests that got none. */
 function drawCounts(stage: Stage, counts?: ReadonlyMap<string | undefined, number>): void {
   stage.draw((plain) => {
     const lost = counts?.get(undefined);
-    const note = lost ? `${lost} without an answer` : 'for the Service web';
+    const note = lost ? `${lost} got no response` : 'for Service web';
     return {
       ...mapPods(plain, (pod) => ({
         ...pod,
@@ -136,9 +135,12 @@ function judge(empty: Shares, full: Shares, pods: readonly Stored<Pod>[]): Misma
   const shareOf = ({ metadata }: Stored<Pod>) => full.get(`to ${shortName(metadata.name)}`) ?? 0;
   if (pods.some((pod) => Math.abs(shareOf(pod) - even) > leeway))
     return {
-      wanted: `${even} % of the requests at port ${podPort} of each Pod`,
-      came: `your rules make it ${tellShares(full)}`,
+      wanted: `${even}% of the requests to reach each Pod on port ${podPort}`,
+      came: `your rules send ${tellShares(full)}`,
     };
   if (empty.has('refused')) return undefined;
-  return { wanted: 'a Service without Pods to refuse at once', came: 'its client waits in vain' };
+  return {
+    wanted: 'a Service with no Pods to reject connections immediately',
+    came: 'its client is left waiting',
+  };
 }

@@ -12,7 +12,7 @@ const asked: readonly [simulation: string, ...labels: string[]][] = [
   ['etcd/raft-log-replication', 'stop node 3', 'cut node 3 off from all others'],
   ['scheduler/node-resources-fit', 'delete Pod a on node-1', 'halve the request of Pod d'],
   ['scheduler/taints-tolerations', 'delete db-3 on b', 'double the request of web-6'],
-  ['proxy/service-proxy', 'open 30 such connections', 'stop kube-proxy', 'take a away'],
+  ['proxy/service-proxy', 'open 30 connections like this', 'stop kube-proxy', 'remove Pod a'],
   ['kubelet/compute-pod-actions', 'let app hang', 'kill the sandbox'],
   ['controllers/statefulset', 'cut the node of db-1 off', 'want one Pod fewer'],
 ];

@@ -21,18 +21,18 @@ function intoDb(...from: NetworkPolicyPeer[]): NetworkPolicySpec {
 }
 
 export const offers: readonly Offer[] = [
-  offer('db-from-web', 'db accepts the Pods web', intoDb(pods('web'))),
+  offer('db-from-web', 'db accepts connections from web', intoDb(pods('web'))),
   offer(
     'backup-and',
-    'db accepts one peer: namespace ops and Pods backup',
+    'db accepts one peer: backup Pods in the ops namespace',
     intoDb({ ...namespace('ops'), ...pods('backup') }),
   ),
   offer(
     'backup-or',
-    'db accepts two peers: namespace ops, or Pods backup',
+    'db accepts two peers: the ops namespace, or backup Pods',
     intoDb(namespace('ops'), pods('backup')),
   ),
-  offer('web-to-db', 'web can connect to the Pods db', {
+  offer('web-to-db', 'web can connect to the db Pods', {
     ...pods('web'),
     policyTypes: ['Egress'],
     egress: [{ to: [pods('db')] }],
@@ -47,7 +47,7 @@ export const offers: readonly Offer[] = [
       },
     ],
   }),
-  offer('deny-ingress', 'all Pods of shop are isolated for ingress', {
+  offer('deny-ingress', 'all Pods in shop are isolated for ingress', {
     podSelector: {},
     policyTypes: ['Ingress'],
   }),

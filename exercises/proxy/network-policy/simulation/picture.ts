@@ -17,7 +17,7 @@ export function drawTable(verdictOf: (call: Call) => Verdict, added: readonly Of
   return [
     line(span('from \\ to'.padEnd(nameWidth), 'dim'), span(heads.join(''), 'strong')),
     ...hosts.map(row),
-    line(span('EGRESS: stopped at the client. INGRESS: stopped at the server.', 'dim')),
+    line(span('EGRESS: blocked at the client. INGRESS: blocked at the server.', 'dim')),
     line(span(added.length > 0 ? 'Policies in shop' : 'There are no policies.', 'strong')),
     ...added.map(({ name, says }) => line(span(name.padEnd(nameWidth), 'accent'), says)),
   ];

@@ -33,7 +33,7 @@ export class PolicyWorld implements SimulationRun {
     const call = usualCalls[this.turn++ % usualCalls.length]!;
     const [from, to] = call;
     this.sentences = [
-      `A packet from ${from.name} is for ${to.name}, ${to.protocol} port ${to.port}.`,
+      `${from.name} sends a packet to ${to.name} on ${to.protocol} port ${to.port}.`,
       tellVerdict(call, this.verdictOf(call)),
     ];
   }
@@ -56,11 +56,11 @@ export class PolicyWorld implements SimulationRun {
     );
     const changes = [
       ...tellCalls(
-        'Now closed',
+        'Now blocked',
         changed.filter((call) => !this.verdictOf(call).allowed),
       ),
       ...tellCalls(
-        'Now open',
+        'Now allowed',
         changed.filter((call) => this.verdictOf(call).allowed),
       ),
     ];
@@ -99,7 +99,7 @@ function tellVerdict([from, to]: Call, verdict: Verdict): string {
   if (verdict.allowed) return 'The connection is allowed.';
   const { name } = verdict.direction === 'Egress' ? from : to;
   const isolated = `${name} is isolated for ${verdict.direction.toLowerCase()} by ${listNames(verdict.isolatedBy)}`;
-  return `The packet is dropped, because ${isolated}, and no rule matches.`;
+  return `The packet is dropped because ${isolated}, and no rule matches.`;
 }
 
 /** One sentence for each server, or for each client if that makes fewer sentences. */

@@ -40,8 +40,8 @@ export class KubeProxy {
   /** What it does about a change, as a sentence. */
   get news(): string {
     return this.isRunning
-      ? 'kube-proxy writes the rules again.'
-      : 'kube-proxy is stopped, and the rules stay as they are.';
+      ? 'kube-proxy rewrites the rules.'
+      : 'kube-proxy is stopped, so the rules are not updated.';
   }
 
   /** The way of one first packet past the rules, drawn from all that are possible. */

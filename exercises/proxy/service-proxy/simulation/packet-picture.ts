@@ -61,7 +61,7 @@ function shortenChainName(text: string): string {
 }
 
 function podTable(canvas: Canvas, { cluster, tally, isProxyRunning }: PacketScene): void {
-  canvas.put(1, 0, 'Pods of web         state    iptables  ipvs', 'dim');
+  canvas.put(1, 0, 'web Pods            state    iptables  IPVS', 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
     const at = 1 + index;
     const { iptables, ipvs } = tally.of(endpointOf(pod));
@@ -78,7 +78,7 @@ function podTable(canvas: Canvas, { cluster, tally, isProxyRunning }: PacketScen
 
 function costTable(canvas: Canvas, { costs, cluster }: PacketScene): void {
   const columns = [...costs].sort(([one], [other]) => one - other);
-  canvas.put(costColumn, 0, 'to find it among', 'dim');
+  canvas.put(costColumn, 0, 'Services', 'dim');
   for (const [row, { label }] of modes.entries()) canvas.put(costColumn, 1 + row, label, 'dim');
   for (const [index, [size, cost]] of columns.entries()) {
     const tone = size === cluster.services ? 'strong' : 'plain';

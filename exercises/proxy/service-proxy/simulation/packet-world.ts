@@ -49,7 +49,7 @@ export class PacketWorld implements SimulationRun {
     this.costs = new SearchCosts(ipvs);
     this.proxy.sync(this.cluster);
     this.said = [
-      `The node ${node.name} has rules for ${this.cluster.services} Services. One of them is web, with the cluster IP ${web.clusterIP} and the node port ${web.nodePort}. Its Pods are a on this node, b on n2 and c on n3.`,
+      `Node ${node.name} has rules for ${this.cluster.services} Services. One of them is web, with cluster IP ${web.clusterIP} and node port ${web.nodePort}. Its Pods are a on this node, b on n2 and c on n3.`,
     ];
     this.open(this.connection);
   }

@@ -19,20 +19,20 @@ export function readerChoices({ call, cluster, isProxyRunning }: ReaderView): Ch
     { id: 'sender', label: senderLabels[otherSender(call, cluster).sender] },
     offer(
       'destination',
-      `call the ${isPort ? 'node port' : 'cluster IP'}`,
-      call.sender === 'outside' && 'From outside, no route leads to a cluster IP.',
+      `connect to the ${isPort ? 'node port' : 'cluster IP'}`,
+      call.sender === 'outside' && 'There is no route to a cluster IP from outside.',
     ),
-    { id: 'crowd', label: `open ${crowd} such connections` },
-    { id: 'proxy', label: isProxyRunning ? 'stop kube-proxy' : 'start kube-proxy again' },
+    { id: 'crowd', label: `open ${crowd} connections like this` },
+    { id: 'proxy', label: isProxyRunning ? 'stop kube-proxy' : 'restart kube-proxy' },
     ...clusterChanges(cluster).map(({ id, label }) => ({ id, label })),
   ];
 }
 
 const senderLabels: Readonly<Record<Sender, string>> = {
-  shop: 'call from the Pod shop',
-  a: 'call from a, a Pod of web itself',
-  node: 'call from the node itself',
-  outside: 'call from outside the cluster',
+  shop: 'connect from the Pod shop',
+  a: "connect from web's own Pod a",
+  node: 'connect from the node itself',
+  outside: 'connect from outside the cluster',
 };
 
 /** The same call by whoever is next. */

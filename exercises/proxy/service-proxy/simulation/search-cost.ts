@@ -19,8 +19,8 @@ export interface SearchCost {
 export const modes: readonly { readonly mode: keyof SearchCost; readonly label: string }[] = [
   { mode: 'userspace', label: 'userspace rules' },
   { mode: 'iptables', label: 'iptables rules' },
-  { mode: 'ipvs', label: 'ipvs entries' },
-  { mode: 'nftables', label: 'nftables look-ups' },
+  { mode: 'ipvs', label: 'IPVS entries' },
+  { mode: 'nftables', label: 'nftables lookups' },
 ];
 
 /** The lists in which all Services have their rules. */
@@ -76,8 +76,8 @@ function addressOfService({ spec }: Service): string {
 
 function costSentence(services: number, destination: Destination, cost: SearchCost): string {
   const { userspace, iptables, ipvs, nftables } = cost;
-  const as = userspace === iptables ? 'as many' : userspace;
+  const as = userspace === iptables ? 'just as many' : userspace;
   const entries = `${ipvs} ${ipvs === 1 ? 'entry' : 'entries'}`;
-  const lookUps = `${nftables} ${nftables === 1 ? 'look-up' : 'look-ups'}`;
-  return `To find web by its ${destinations[destination].words} among ${services} Services, iptables looks at ${iptables} rules, ipvs at ${entries} of a table, nftables needs ${lookUps}. Userspace looks at ${as} rules and then copies every byte.`;
+  const lookUps = `${nftables} ${nftables === 1 ? 'lookup' : 'lookups'}`;
+  return `To find web by its ${destinations[destination].words} among ${services} Services, iptables checks ${iptables} rules, IPVS checks ${entries} in a table, and nftables needs ${lookUps}. Userspace checks ${as} rules and then copies every byte.`;
 }

@@ -25,10 +25,9 @@ export function crowdSentence(
   const shares = pods
     .map((pod) => ({ pod, count: goals.filter((goal) => goal === endpointOf(pod)).length }))
     .filter(({ count }) => count > 0)
-    .map(
-      ({ pod, count }) => `${pod.name}${pod.state === 'gone' ? ', which is gone,' : ''} ${count}`,
-    );
-  if (shares.length === 0) return `With ${mode}, all ${goals.length} connections are refused.`;
-  const way = mode === 'iptables' ? 'iptables, at random, shares' : 'ipvs, taking turns, shares';
-  return `${way} out ${goals.length} connections: ${shares.join(', ')}.`;
+    .map(({ pod, count }) => `${pod.name}${pod.state === 'gone' ? ' (gone)' : ''} ${count}`);
+  if (shares.length === 0)
+    return `With ${mode === 'ipvs' ? 'IPVS' : mode}, all ${goals.length} connections are rejected.`;
+  const way = mode === 'iptables' ? 'Picking at random, iptables' : 'Using round robin, IPVS';
+  return `${way} distributes ${goals.length} connections: ${shares.join(', ')}.`;
 }

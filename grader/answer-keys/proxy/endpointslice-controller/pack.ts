@@ -28,7 +28,7 @@ export function tellPacking(
   return [
     `packSlices(existing, endpoints, empty, ${max})`,
     ...slices.map((slice) => `  slice ${slice.metadata.name} lists ${listPods(slice.endpoints)}`),
-    `  Pods now: ${listPods(now)}`,
+    `  Current Pods: ${listPods(now)}`,
   ].join('\n');
 }
 
@@ -47,7 +47,7 @@ export function plan(
         ({ metadata, ports, endpoints }) =>
           `  slice ${metadata.name} ${on(ports)} lists ${listPods(endpoints)}`,
       ),
-      `  Pods now: ${pods.join(', ') || 'none'}`,
+      `  Current Pods: ${pods.join(', ') || 'none'}`,
     ].join('\n'),
   ]);
   return planSlices(web(), 'IPv4', targets, slices, 4);

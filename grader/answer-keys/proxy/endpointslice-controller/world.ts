@@ -98,7 +98,7 @@ export class World {
     return this.cluster.takeWrites().map(({ verb, key, body, refused }) => {
       const name = verb === 'create' ? undefined : key.replace(/^default\//, '');
       const what = tellWrite(verb, body as object as EndpointSlice, name);
-      return refused === undefined ? what : `${what}, refused with ${refused}`;
+      return refused === undefined ? what : `${what}, rejected with ${refused}`;
     });
   }
 

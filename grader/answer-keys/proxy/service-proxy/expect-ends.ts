@@ -52,7 +52,7 @@ export function expectShares(
   });
   const each = (value: string) => Object.fromEntries(addresses.map((address) => [address, value]));
   const received = { ...each('0%'), ...Object.fromEntries(shares) };
-  expect(received, `${why}. The share of the packets that each one gets`).toEqual(each(share));
+  expect(received, `${why}. The share of packets that each endpoint gets`).toEqual(each(share));
 }
 
 const senderNames = { pod: 'a Pod', node: 'the node', outside: 'outside' } as const;
@@ -77,7 +77,7 @@ function failAt(sent: Sent, expected: readonly string[], why: Why, what: string)
 }
 
 const neverReached =
-  'The packet never reaches your rule with KUBE-MARK-MASQ, because an earlier rule of the same chain sends it away';
+  'The packet never reaches your iptables rule for KUBE-MARK-MASQ, because an earlier one in the same chain sends it elsewhere';
 
 /** Did the packet leave a chain before it came to that chain's rule for masquerading? */
 function missesMasquerading({ rules, ways }: Sent): boolean {

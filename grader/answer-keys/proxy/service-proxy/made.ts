@@ -48,7 +48,7 @@ export function restored(rules: ProxyRules | string): Restored {
     return parseIptables(typeof rules === 'string' ? rules : restoreInput(rules));
   } catch (error) {
     if (!(error instanceof IptablesError)) throw error;
-    return `iptables-restore refuses: ${error.problem}: ${error.text}`;
+    return `iptables-restore rejects: ${error.problem}: ${error.text}`;
   }
 }
 
@@ -66,8 +66,11 @@ export function tellEndpoints(endpoints: readonly EndpointInfo[]): string {
 }
 
 function tellRules(rules: Made): string[] {
-  if (!('nat' in rules)) return [listed('Your rules', rules)];
-  return [listed('Your rules in nat', rules.nat), listed('Your rules in filter', rules.filter)];
+  if (!('nat' in rules)) return [listed('Your iptables rules', rules)];
+  return [
+    listed('Your iptables rules in nat', rules.nat),
+    listed('Your iptables rules in filter', rules.filter),
+  ];
 }
 
 function listed(title: string, rules: readonly string[]): string {

@@ -60,7 +60,7 @@ export function tellPlan({ name, clusterIP, endpoints, ports, ...wishes }: Plan)
 
 /** Such as `port 80, tcp, of the Pod 8080, nodePort 30080`. */
 function tellPort({ port, protocol = 'TCP', target, nodePort }: PlannedPort): string {
-  const ofPod = target ? `, of the Pod ${target}` : '';
+  const ofPod = target ? `, Pod port ${target}` : '';
   return `port ${port}, ${protocol.toLowerCase()}${ofPod}${nodePort ? `, nodePort ${nodePort}` : ''}`;
 }
 

@@ -117,7 +117,7 @@ function evened(ways: readonly PacketOutcome[]): readonly PacketOutcome[] {
 function walkOf(way: PacketOutcome): string[] {
   const carriedOut = way.steps.filter(({ unmet }) => unmet === undefined);
   return [
-    `A packet from ${way.source} ends ${named(tellOutcome(way))}.`,
+    `Result for a packet from ${way.source}: ${named(tellOutcome(way))}.`,
     ...carriedOut.map(tellStep),
   ];
 }

@@ -31,13 +31,13 @@ export function clusterChanges(cluster: Cluster): ClusterChange[] {
       id: 'services',
       label: `run ${size} Services`,
       cluster: { ...cluster, services: size },
-      sentence: `There are ${size} Services now.`,
+      sentence: `There are now ${size} Services.`,
     },
     {
       id: 'policy',
       label: `externalTrafficPolicy: ${policy}`,
       cluster: { ...cluster, externalPolicy: policy },
-      sentence: `With externalTrafficPolicy: ${policy}, ${allowed} can get connections from outside.`,
+      sentence: `With externalTrafficPolicy: ${policy}, ${allowed} can receive external connections.`,
     },
   ];
 }
@@ -46,14 +46,17 @@ function podChange(cluster: Cluster, pod: WebPod): ClusterChange {
   const { name } = pod;
   const state = nextAfter(podStates, pod.state);
   const { label, sentence } = {
-    ready: { label: `let ${name} get ready`, sentence: `${name} is ready, and its slice says so.` },
+    ready: {
+      label: `make Pod ${name} ready`,
+      sentence: `${name} is now ready, and its slice has been updated.`,
+    },
     gone: {
-      label: `take ${name} away`,
+      label: `remove Pod ${name}`,
       sentence: `${name} is gone, and so is its entry in the slice.`,
     },
     'not ready': {
-      label: `bring ${name} back`,
-      sentence: `${name} is back, but not ready yet. Its slice lists it and says so.`,
+      label: `bring Pod ${name} back`,
+      sentence: `${name} is back but not ready yet, and its slice lists it as not ready.`,
     },
   }[state];
   const pods = cluster.pods.map((each) => (each === pod ? { ...pod, state } : each));

@@ -5,7 +5,7 @@ import type { WebPod } from './web-pods.ts';
 /** Who calls web. */
 export const senders = {
   shop: { address: '10.244.1.9', words: 'the Pod shop on this node' },
-  a: { address: '10.244.1.4', words: 'the Pod a of web' },
+  a: { address: '10.244.1.4', words: "web's own Pod a" },
   node: { address: node.address, words: 'the node itself' },
   outside: { address: '203.0.113.7', words: 'a machine outside the cluster' },
 } as const;
@@ -60,5 +60,5 @@ export function addressOf(destination: Destination): string {
 
 export function connectionSentence({ number, sender, destination }: Connection): string {
   const { words, address } = senders[sender];
-  return `Connection ${number}: ${words} (${address}) calls the ${destinations[destination].words} of web, ${addressOf(destination)}.`;
+  return `Connection ${number}: ${words} (${address}) connects to web's ${destinations[destination].words}, ${addressOf(destination)}.`;
 }

@@ -20,7 +20,7 @@ export function arrival(outcome: PacketOutcome, pods: readonly WebPod[]): Passag
       place: 'nowhere',
       condition,
       effect: 'no Pod',
-      sentence: `It leaves for ${goal}. No Pod of web is there.`,
+      sentence: `The packet is sent to ${goal}. No web Pod has that address.`,
     };
   const { name, nodeName, state } = pod;
   const share = probability > 0.999 ? 'All' : `${percent(probability)} of`;
@@ -28,25 +28,27 @@ export function arrival(outcome: PacketOutcome, pods: readonly WebPod[]): Passag
     outcome: state === 'ready' ? 'fits' : 'ends',
     place: `Pod ${name} on ${nodeName}`,
     condition,
-    effect: state === 'ready' ? 'answers' : state,
-    sentence: `It leaves for ${goal}: ${name} on ${nodeName}, ${ends[state]}. ${share} such packets go there.`,
+    effect: state === 'ready' ? 'responds' : state,
+    sentence: `The packet is sent to ${goal}: ${name} on ${nodeName}, ${ends[state]}. ${share} such packets go there.`,
   };
 }
 
 const ends: Readonly<Record<PodState, string>> = {
-  ready: 'which answers',
-  'not ready': 'which is not ready, but the rules do not know it',
-  gone: 'which is gone, but the rules do not know it',
+  ready: 'which responds',
+  'not ready': 'which is not ready, but the rules are stale',
+  gone: 'which is gone, but the rules are stale',
 };
 
 function refusal(verdict: 'REJECT' | 'DROP'): Passage {
   const isTold = verdict === 'REJECT';
   return {
     outcome: 'ends',
-    place: 'the sender',
-    condition: isTold ? 'is told at once' : 'waits',
+    place: 'the client',
+    condition: isTold ? 'gets an error' : 'waits',
     effect: 'no connection',
-    sentence: isTold ? 'The sender gets an error at once.' : 'The sender gets no answer and waits.',
+    sentence: isTold
+      ? 'The client gets an error immediately.'
+      : 'The client gets no reply and keeps waiting.',
   };
 }
 
@@ -60,19 +62,19 @@ export function ipvsPassage(
   if (!pod)
     return {
       outcome: 'ends',
-      place: 'under ipvs',
+      place: 'with IPVS',
       condition: 'no server',
       effect: 'no connection',
-      sentence: 'Under ipvs, web has no server, so the same packet is refused.',
+      sentence: 'With IPVS, web has no servers, so the same packet is rejected.',
     };
-  const passage = { place: 'under ipvs', condition: 'next in turn', effect: `Pod ${pod.name}` };
-  const sentence = `Under ipvs, the same packet goes to ${pod.name}, which is next in turn`;
+  const passage = { place: 'with IPVS', condition: 'next in turn', effect: `Pod ${pod.name}` };
+  const sentence = `With IPVS, the same packet goes to ${pod.name}, which is next in turn`;
   const isLost = sender === 'outside' && externalPolicy === 'Local' && pod.nodeName !== node.name;
   return isLost
     ? {
         ...passage,
         outcome: 'ends',
-        sentence: `${sentence}. Its answer does not come back this way, and the sender discards it.`,
+        sentence: `${sentence}. Its reply bypasses this node, so the client discards it.`,
       }
     : { ...passage, outcome: 'fits', sentence: `${sentence}.` };
 }

@@ -25,9 +25,9 @@ export function rulePassage(rules: IptablesRules, step: PacketStep): Passage | u
   return {
     outcome: 'passed by',
     place,
-    condition: 'no rule is left',
-    effect: 'back',
-    sentence: `${place}: no rule is left that fits. The packet goes back.`,
+    condition: 'no more rules',
+    effect: 'return',
+    sentence: `${place}: no more rules match, so the packet returns to the previous chain.`,
   };
 }
 
@@ -53,7 +53,7 @@ function ruleSentence(
   if (dice !== undefined)
     return `, at random: ${percent(dice)}${isRest ? ' of the rest' : ''} go to ${effect}. This packet does${unmet ? ' not' : ''}.`;
   if (effect === marking)
-    return `, fits: ${condition}. The packet is marked: its source will be replaced (SNAT).`;
+    return `, matches: ${condition}. The packet is marked, so that its source will be rewritten (SNAT).`;
   if (rule.target?.kind === 'DNAT') return `: the destination becomes ${effect} (DNAT).`;
-  return `, fits: ${condition}. ${rule.target?.kind === 'jump' ? 'On to' : 'It says'} ${effect}.`;
+  return `, matches: ${condition}. ${rule.target?.kind === 'jump' ? 'The packet jumps to' : 'The target is'} ${effect}.`;
 }

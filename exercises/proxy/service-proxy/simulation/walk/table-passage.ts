@@ -13,22 +13,22 @@ export function tablePassage(steps: readonly PacketStep[]): Passage {
   if (table === 'filter')
     return {
       ...passage,
-      condition: 'no rule against it',
-      effect: 'can pass',
-      sentence: 'The table filter lets the packet pass.',
+      condition: 'no rule blocks it',
+      effect: 'allowed',
+      sentence: 'The filter table lets the packet through.',
     };
   if (!acts.some(({ rule }) => rule.target!.kind === 'MASQUERADE'))
     return {
       ...passage,
       condition: 'not marked',
-      effect: 'source stays',
-      sentence: `${chain}: the packet is not marked, so its source stays.`,
+      effect: 'source kept',
+      sentence: `${chain}: the packet is not marked, so it keeps its source.`,
     };
   return {
     ...passage,
     condition: 'marked',
     effect: `from ${node.address}`,
-    sentence: `${chain}: the packet is marked, so its source becomes ${node.address}, the node itself. The answer will come back this way.`,
+    sentence: `${chain}: the packet is marked, so its source becomes ${node.address}, the node's own address. The reply will return through this node.`,
   };
 }
 
@@ -39,6 +39,6 @@ function tellRefusal({ table, chain, rule }: PacketStep): Passage {
     place: `${table} ${chain}`,
     condition,
     effect,
-    sentence: `The table ${table} has a rule in ${chain} that fits: ${condition}. It says ${effect}.`,
+    sentence: `In the ${table} table, a rule in ${chain} matches: ${condition}. The target is ${effect}.`,
   };
 }

@@ -35,7 +35,7 @@ export const anyPods: fc.Arbitrary<AnyPods> = fc
 /** `Slices: [a, b], [c]. Pods now: a, c (not ready). At most 3 in a slice.` */
 export function describePods({ max, slices, now }: AnyPods): string {
   const listed = slices.map((each) => `[${listPods(endpoints(each))}]`).join(', ');
-  return `Slices: ${listed || 'none'}. Pods now: ${listPods(endpoints(now))}. At most ${max} in a slice.`;
+  return `Slices: ${listed || 'none'}. Current Pods: ${listPods(endpoints(now))}. At most ${max} per slice.`;
 }
 
 /** Its slices, called `s0`, `s1` and so on. */

@@ -4,22 +4,22 @@ import { copyBack } from '#suite';
 import { empty, endpoints, podsOf, reverseFields, thin, thinSlice, told } from '../objects.ts';
 import { pack } from '../pack.ts';
 
-/** Pods that stay. */
+/** Existing Pods. */
 export function testKeeping(): void {
   describe('Existing Pods', () => {
-    it('a Pod that is gone leaves its slice, and no other slice is written', () => {
+    it('removes a deleted Pod from its slice and writes no other slice', () => {
       const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'd')], 'acd');
       expect(told(changes), 'Rule 6: b is gone').toEqual(['update s with a, c']);
     });
 
-    it('a Pod that has changed is updated where it is', () => {
+    it("updates a changed Pod in the slice it's already in", () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'c')], 'aBc');
-      expect(told(changes), 'Rule 5: b is not ready now').toEqual([
+      expect(told(changes), 'Rule 5: b is no longer ready').toEqual([
         'update s with a, b (not ready)',
       ]);
     });
 
-    it('each slice is looked at, whatever has happened to those before it', () => {
+    it('handles every slice, whatever happened to the earlier ones', () => {
       const slices = [
         thinSlice('s', 'a'),
         thinSlice('t', 'bc'),
@@ -39,35 +39,35 @@ export function testKeeping(): void {
       ]);
     });
 
-    it('a slice that is right is not written', () => {
+    it("doesn't write a slice that is already correct", () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'cD')], 'cDab');
-      expect(told(changes), 'Rule 7: the same Pods, in another order').toEqual([]);
+      expect(told(changes), 'Rule 7: the same Pods, in a different order').toEqual([]);
       const stored = pack([reverseFields(thinSlice('s', 'ab'))], 'ab');
-      expect(told(stored), 'Rule 7: s has its fields in another order').toEqual([]);
+      expect(told(stored), 'Rule 7: s has its fields in a different order').toEqual([]);
     });
 
-    it('each Pod keeps its place among the others', () => {
+    it('keeps the Pods of a slice in order', () => {
       const { update } = pack([thinSlice('s', 'abc')], 'cbA');
       const received = update.map((slice) => slice.endpoints);
       expect(received, 'Rule 5: a, b, c, as in the slice').toEqual([endpoints('Abc')]);
     });
 
-    it('a Pod is known by its name, even if its address is another', () => {
+    it('identifies a Pod by name, even if its address has changed', () => {
       const moved = { ...thin('a'), addresses: ['10.1.0.9'], targetRef: { name: 'a', uid: 'new' } };
       const { update, create } = pack([thinSlice('s', 'a')], [moved]);
-      expect(create, 'Rule 5: the Pod a stays in its slice').toEqual([]);
+      expect(create, 'Rule 5: Pod a stays in its slice').toEqual([]);
       const received = update.map((slice) => slice.endpoints);
-      expect(received, 'Rule 5: with its new address').toEqual([[moved]]);
+      expect(received, 'Rule 5: Pod a must have its new address').toEqual([[moved]]);
     });
 
-    it('a new Pod with the name of an old one is written, even if it has the same address', () => {
+    it("writes a new Pod that reuses an old one's name, even at the same address", () => {
       const born = (uid: string) => ({ ...thin('a'), targetRef: { name: 'a', uid } });
       const { update } = pack([thinSlice('s', [born('old')])], [born('new')]);
       const received = update.map((slice) => slice.endpoints);
-      expect(received, 'Rules 5 and 7: the uid of the Pod a is new').toEqual([[born('new')]]);
+      expect(received, 'Rules 5 and 7: Pod a has a new uid').toEqual([[born('new')]]);
     });
 
-    it('a Pod can have a name that every object has', () => {
+    it('handles a Pod named after a built-in property, such as toString', () => {
       const pods = ['constructor', '__proto__'].map((name) => thin(name));
       const existing = [thinSlice('s', pods), thinSlice('t', [thin('toString'), thin('b')])];
       const { update, ...others } = pack(existing, [...pods, thin('b')]);
@@ -78,12 +78,14 @@ export function testKeeping(): void {
       ).toEqual(['b']);
     });
 
-    it('an address without a Pod leaves the slice', () => {
+    it("removes an address that doesn't belong to a Pod", () => {
       const existing = [thinSlice('s', [...endpoints('a'), { addresses: ['10.9.9.9'] }])];
-      expect(told(pack(existing, 'a')), 'Rule 6: it has no targetRef').toEqual(['update s with a']);
+      expect(told(pack(existing, 'a')), 'Rule 6: the address has no targetRef').toEqual([
+        'update s with a',
+      ]);
     });
 
-    it('a slice in which no Pod is left is deleted', () => {
+    it('deletes a slice that has no Pods left', () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'c')], 'c');
       expect(changes, 'Rule 6: a and b are gone').toEqual({
         create: [],
@@ -91,10 +93,10 @@ export function testKeeping(): void {
         delete: [thinSlice('s', 'ab')],
       });
       const before = [thinSlice('s', ''), thinSlice('t', 'c')];
-      expect(told(pack(before, 'c')), 'Rule 6: s had no Pods before').toEqual(['delete s']);
+      expect(told(pack(before, 'c')), 'Rule 6: s was already empty').toEqual(['delete s']);
     });
 
-    it('Pods can have names that begin or end alike', () => {
+    it('tells apart Pods whose names share a prefix or suffix', () => {
       const [one, ten, mine] = ['web-1', 'web-10', 'my-web-1'].map((name) => thin(name));
       const existing = [one, ten, mine].map((each, i) => thinSlice(`s${i}`, [each!]));
       for (const [i, gone] of ['web-1', 'web-10', 'my-web-1'].entries()) {
@@ -103,22 +105,22 @@ export function testKeeping(): void {
       }
     });
 
-    it('a Pod in two slices stays in one of them', () => {
+    it('keeps a Pod that is listed twice in only one slice', () => {
       const { update } = pack([thinSlice('s', 'ab'), thinSlice('t', 'bc')], 'abc');
       expect(update.length, 'Rule 5: one slice loses b. The number of slices to update').toBe(1);
-      expect(podsOf(update[0]!), 'Rule 5: a or c is left').toMatch(/^[ac]$/);
+      expect(podsOf(update[0]!), 'Rule 5: only a or c is left').toMatch(/^[ac]$/);
     });
 
-    it('a slice with other labels is written, and keeps its name and resourceVersion', () => {
+    it('updates a slice whose labels differ, keeping its name and resourceVersion', () => {
       const old = thinSlice('s', 'a', { of: 'web', team: 'a' });
       const { update } = pack([old, thinSlice('t', 'b')], 'ab');
-      expect(update, 'Rule 7: empty has no label team').toEqual([thinSlice('s', 'a')]);
+      expect(update, 'Rule 7: empty has no team label').toEqual([thinSlice('s', 'a')]);
     });
 
-    it('the arguments are not changed', () => {
+    it("doesn't modify its arguments", () => {
       const given = [[thinSlice('s', 'ab'), thinSlice('t', 'cd')], endpoints('dAc'), empty, 4];
       const { args } = copyBack(packSlices, ...structuredClone(given));
-      expect(args, 'Your code changed its arguments').toEqual(given);
+      expect(args, 'Your code modified its arguments').toEqual(given);
     });
   });
 }

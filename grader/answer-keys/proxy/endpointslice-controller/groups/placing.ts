@@ -12,59 +12,65 @@ import { pack, tellPacking } from '../pack.ts';
 /** New Pods. */
 export function testPlacing(): void {
   describe('New Pods', () => {
-    it('without a slice, new Pods make a new one', () => {
+    it('creates a slice for new Pods when there is none', () => {
       const { create } = pack([], 'ab');
       expect(
         create.map((each) => podsOf(each)),
         'Rule 10',
       ).toEqual(['a, b']);
-      expect({ ...create[0], endpoints: [] }, 'Rule 10: it is like empty').toEqual(empty);
+      expect(
+        { ...create[0], endpoints: [] },
+        'Rule 10: apart from its Pods, the new slice must match empty',
+      ).toEqual(empty);
     });
 
-    it('each new slice gets as many as it can have', () => {
+    it('fills each new slice as far as possible', () => {
       const { create } = pack([], 'abcdefghij');
       const sizes = create.map((slice) => slice.endpoints.length).sort();
-      expect(sizes, 'Rule 10: 10 Pods, at most 4 in a slice').toEqual([2, 4, 4]);
+      expect(sizes, 'Rule 10: 10 Pods, at most 4 per slice').toEqual([2, 4, 4]);
       const many = pack([], 'abcdefghijklmnopqrstuvwxyz', 2);
-      expect(many.create.length, 'Rule 10: 26 Pods, at most 2 in a slice').toBe(13);
+      expect(many.create.length, 'Rule 10: 26 Pods, at most 2 per slice').toBe(13);
     });
 
-    it('a slice that is written anyway takes the new Pods', () => {
+    it('adds new Pods to a slice that has to be written anyway', () => {
       const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'cde')], 'acdef');
-      expect(told(changes), 'Rule 8: s loses b, so f costs no write there').toEqual([
+      expect(told(changes), 'Rule 8: s loses b, so adding f costs no extra write').toEqual([
         'update s with a, f',
       ]);
     });
 
-    it('the fullest of the written slices is filled first', () => {
+    it('fills the fullest of the updated slices first', () => {
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdef')];
       expect(told(pack(slices, 'Acdei')), 'Rule 8: t keeps 3 Pods, s keeps 1').toEqual([
         'update s with a (not ready)',
         'update t with c, d, e, i',
       ]);
       const sizes = pack(slices, 'Acdeij').update.map((slice) => slice.endpoints.length);
-      expect(sizes.sort(), 'Rule 8: t has room for one, the other goes into s').toEqual([2, 4]);
+      expect(sizes.sort(), 'Rule 8: t has room for one Pod, and the other goes into s').toEqual([
+        2, 4,
+      ]);
     });
 
-    it('Pods that are not ready, or are being deleted, need their room, too', () => {
+    it('counts unready and terminating Pods toward the limit', () => {
       const conditions = { ready: false, serving: true, terminating: true };
       const leaving = endpoints('cde').map((each) => ({ ...each, conditions }));
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cde')];
       const { update } = pack(slices, [...endpoints('a'), ...leaving, ...endpoints('fg')]);
       const sizes = update.map((slice) => `${slice.metadata.name}: ${slice.endpoints.length}`);
-      const why = 'Rule 8: c, d and e are being deleted, and f and g are new. Pods in each slice';
+      const why =
+        'Rule 8: c, d and e are being deleted, and f and g are new. The number of Pods in each slice';
       expect(sizes.sort(), why).toEqual(['s: 2', 't: 4']);
     });
 
-    it('a slice that is deleted is not filled', () => {
+    it("doesn't fill a slice that is being deleted", () => {
       const changes = pack([thinSlice('s', 'a'), thinSlice('t', 'bc')], 'bCd');
-      expect(told(changes), 'Rule 8: only slices in update').toEqual([
+      expect(told(changes), 'Rule 8: only the slices in update are filled').toEqual([
         'delete s',
         'update t with b, c (not ready), d',
       ]);
     });
 
-    it('what the written slices cannot take goes on to the others', () => {
+    it('places the remaining Pods elsewhere once the updated slices are full', () => {
       const slices = [thinSlice('s', 'abc'), thinSlice('t', 'de')];
       const sizes = (pods: string) => countChanges(pack(slices, pods));
       const why = 'Rules 8 to 10: s must be written anyway. The sizes of the slices to write';
@@ -74,7 +80,7 @@ export function testPlacing(): void {
       expect(sizes('Abcdefghij'), why).toEqual({ create: [4], update: [4], deleted: 0 });
     });
 
-    it('a slice that is written anyway comes before a fuller one, and is written even if it is full', () => {
+    it("prefers an updated slice to a fuller untouched one, and writes it even if it's full", () => {
       const slices = [thinSlice('s', 'a'), thinSlice('t', 'bcd'), thinSlice('u', 'efgh')];
       expect(told(pack(slices, 'AbcdEfghI')), 'Rule 8: s and u have changed').toEqual([
         'update s with a (not ready), i (not ready)',
@@ -82,56 +88,56 @@ export function testPlacing(): void {
       ]);
     });
 
-    it('no Pod is lost or listed twice, and no new slice is empty', () => {
+    it('never loses or duplicates a Pod, and never creates an empty slice', () => {
       for (const [pods, max, slices] of [
         ['abcdefgh', 4, 2],
         ['abc', 1, 3],
         ['abcde', 4, 2],
       ] as const) {
         const changes = pack([], pods, max);
-        expect(listAfterwards([], changes), 'Rule 10: all Pods in new slices').toBe(
+        expect(listAfterwards([], changes), 'Rule 10: the Pods listed in the new slices').toBe(
           listPods(endpoints(pods)),
         );
         expect(changes.create.length, 'Rule 10: the number of new slices').toBe(slices);
       }
     });
 
-    it('new Pods do not go into a slice whose Pods are all gone', () => {
+    it("doesn't add new Pods to a slice whose Pods are all gone", () => {
       expect(told(pack([thinSlice('s', 'ab')], 'c')), 'Rules 6 and 10').toEqual([
         'create a slice with c',
         'delete s',
       ]);
     });
 
-    it('other new Pods go together into the fullest untouched slice with room for all', () => {
+    it('puts the remaining Pods into the fullest untouched slice with room for them all', () => {
       const slices = [thinSlice('s', 'a'), thinSlice('t', 'bc'), thinSlice('u', 'def')];
-      expect(told(pack(slices, 'abcdefgh')), 'Rule 9: g and h fit into s and t').toEqual([
+      expect(told(pack(slices, 'abcdefgh')), 'Rule 9: g and h fit into either s or t').toEqual([
         'update t with b, c, g, h',
       ]);
-      expect(told(pack(slices, 'abcdefg')), 'Rule 9: g fits into all').toEqual([
+      expect(told(pack(slices, 'abcdefg')), 'Rule 9: g fits into any slice').toEqual([
         'update u with d, e, f, g',
       ]);
     });
 
-    it('if no slice has room for all, a new slice is one write instead of two', () => {
+    it('creates one slice rather than updating two when no slice has room for all', () => {
       const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'def')], 'abcdefgh');
-      expect(told(changes), 'Rule 10: s and t have room for one each').toEqual([
+      expect(told(changes), 'Rule 10: s and t each have room for one Pod').toEqual([
         'create a slice with g, h',
       ]);
     });
 
-    it('after each new slice, the rest can fit into an untouched one', () => {
+    it('looks for an untouched slice with room again after creating each slice', () => {
       const { create, update } = pack([thinSlice('s', 'ab'), thinSlice('t', 'c')], 'abcdefghi');
       const sizes = create.map((slice) => slice.endpoints.length);
-      expect(sizes, 'Rule 10: 4 of the 6 new Pods make a slice').toEqual([4]);
+      expect(sizes, 'Rule 10: 4 of the 6 new Pods fill a new slice').toEqual([4]);
       const names = update.map(({ metadata }) => metadata.name);
       expect(names, 'Rule 9: the other 2 fit into s').toEqual(['s']);
     });
 
-    it('a slice that is too full keeps its Pods and gets no more', () => {
+    it('lets an overfull slice keep its Pods but adds no more', () => {
       const { create, update } = pack([thinSlice('s', 'abcde')], 'Abcdef', 2);
       const received = [...create, ...update].map((each) => podsOf(each)).sort();
-      expect(received, 'Rules 5 and 8: 5 Pods, at most 2 in a slice now').toEqual([
+      expect(received, 'Rules 5 and 8: 5 Pods, but the limit is now 2 per slice').toEqual([
         'a (not ready), b, c, d, e',
         'f',
       ]);
@@ -142,7 +148,7 @@ export function testPlacing(): void {
       ).toEqual(['a (not ready), b, c, d, e']);
     });
 
-    it('a slice of another time can have more than 100 Pods', () => {
+    it('handles an older slice with more than 100 Pods', () => {
       const [one] = endpoints('a');
       const many = Array.from({ length: 150 }, (_, i) => ({
         ...one!,
@@ -157,11 +163,11 @@ export function testPlacing(): void {
       const [written] = after.update;
       expect(
         written?.endpoints.length,
-        'Rules 5 and 8: one Pod has changed, and one is new. The slice has so many Pods',
+        'Rules 5 and 8: one Pod has changed, and one is new. The number of Pods in the slice',
       ).toBe(150);
     });
 
-    it('ten Pods are more than two', () => {
+    it('compares slice sizes as numbers, so that 10 is more than 2', () => {
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdefghijkl')];
       expect(told(pack(slices, 'abcdefghijklm', 12)), 'Rule 9: m fits into both').toEqual([
         'update t with c, d, e, f, g, h, i, j, k, l, m',
@@ -174,14 +180,14 @@ export function testPlacing(): void {
       expect(told(changes), 'Rule 8: m fits into both, and both must be written').toEqual(both);
     });
 
-    it('the arguments are not changed', () => {
+    it("doesn't modify its arguments", () => {
       const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cd'), thinSlice('u', 'efg')];
       const given = [slices, endpoints('Acdefghijkl'), empty, 4];
       const { args } = copyBack(packSlices, ...structuredClone(given));
-      expect(args, 'Your code changed its arguments').toEqual(given);
+      expect(args, 'Your code modified its arguments').toEqual(given);
     });
 
-    it('whatever the Pods: few writes, and each Pod in one slice', () => {
+    it('keeps writes low and lists each Pod exactly once, for random Pods', () => {
       const property = fc.property(casesOf(anyPods, 60), (cases) => {
         const questions = cases.map((one) => [existing(one), endpoints(one.now), empty, one.max]);
         for (const [i, changes] of askEach(packSlices, questions).entries()) {
@@ -191,7 +197,7 @@ export function testPlacing(): void {
             predictSizes(one),
           );
           const listed = listAfterwards(existing(one), changes);
-          expect(listed, 'Rules 5 to 10: all Pods that are listed afterwards').toBe(
+          expect(listed, 'Rules 5 to 10: the Pods that end up listed').toBe(
             listPods(endpoints(one.now)),
           );
         }

@@ -34,16 +34,16 @@ type Slices = Parameters<typeof planSlices>[3];
 /** Reuse. */
 export function testReuse(): void {
   describe('Reuse', () => {
-    it('a slice whose ports no Pod has any more is used for those that are needed', () => {
+    it('reuses a slice whose ports are no longer in use', () => {
       const changes = plan(targets('c', on9090), [slice('s', 'ab')]);
-      expect(changes, 'Rule 11: one update, instead of a new slice and a deleted one').toEqual({
+      expect(changes, 'Rule 11: one update instead of a creation and a deletion').toEqual({
         create: [],
         update: [slice('s', 'c', { ports: on9090 })],
         delete: [],
       });
     });
 
-    it('new slices that are left over are created', () => {
+    it('creates the new slices that are left over', () => {
       const { create, update } = plan(targets('abcdef', on9090), [slice('s', 'a')]);
       const why = 'Rules 11 and 13: 6 Pods need two slices, and one can be reused';
       expect({ created: create.length, updated: update.length }, why).toEqual({
@@ -53,7 +53,7 @@ export function testReuse(): void {
       expect(podsOf(...create, ...update), why).toBe('a, b, c, d, e, f');
     });
 
-    it('each unused slice is used if there are enough new ones', () => {
+    it('reuses every unused slice if there are enough new ones', () => {
       const changes = plan(targets('abcdefgh', on9090), [slice('s', 'a'), slice('t', 'b')]);
       expect(countChanges(changes), 'Rule 11: 8 Pods need two slices, and two are unused').toEqual({
         create: [],
@@ -62,7 +62,7 @@ export function testReuse(): void {
       });
     });
 
-    it('unused slices that are left over are deleted', () => {
+    it('deletes the unused slices that are left over', () => {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'ef')];
       const changes = plan(targets('ghi'), slices);
       expect(changes.create, 'Rule 11').toEqual([]);
@@ -72,57 +72,64 @@ export function testReuse(): void {
       ).toEqual(['g, h, i']);
       expect(changes.delete, 'Rule 13: the other two are not needed').toHaveLength(2);
       const names = [...changes.update, ...changes.delete].map(({ metadata }) => metadata.name);
-      expect(names.sort(), 'Rules 11 and 13: each slice is in one list').toEqual(['s', 't', 'u']);
+      expect(names.sort(), 'Rules 11 and 13: each slice is in exactly one array').toEqual([
+        's',
+        't',
+        'u',
+      ]);
     });
 
-    it('with nothing to create, all unused slices are deleted', () => {
+    it('deletes all unused slices when there is nothing to create', () => {
       const slices = [slice('s', 'a'), slice('t', 'b', { ports: on9090 })];
       expect(told(plan(targets('a'), slices)), 'Rule 13: no Pod serves on 9090').toEqual([
         'delete t',
       ]);
     });
 
-    it('without Pods, one slice becomes the empty one', () => {
+    it('turns one slice into the empty slice when there are no Pods', () => {
       const changes = plan([], [slice('s', 'a')]);
-      expect(told(changes), 'Rule 11: planSlices wants one empty slice').toEqual([
+      expect(told(changes), 'Rule 11: planSlices asks for one empty slice').toEqual([
         'update s with no Pods and no ports',
       ]);
     });
 
-    it('a slice that is already like the new one is not written', () => {
+    it("doesn't write a slice that already matches the new one", () => {
       const none = { ports: [] };
-      const why = 'Rule 12: s is the empty slice already';
+      const why = 'Rule 12: s is already the empty slice';
       expect(told(plan([], [slice('s', '', none)])), why).toEqual([]);
       const stored = plan([], [reverseFields(slice('s', '', none))]);
-      expect(told(stored), `${why}, with its fields in another order`).toEqual([]);
+      expect(told(stored), `${why}, with its fields in a different order`).toEqual([]);
       const two = plan([], [slice('s', '', none), slice('t', '', none)]);
-      expect(countChanges(two), 'Rules 12 and 13: one stays, one is deleted').toEqual({
+      expect(
+        countChanges(two),
+        'Rules 12 and 13: one slice stays, and the other is deleted',
+      ).toEqual({
         create: [],
         update: [],
         deleted: 1,
       });
       const labels = { ...webLabels, team: 'a' };
       const other = plan([], [slice('s', '', { ports: [], labels })]);
-      expect(told(other), 'Rule 12: s has another label').toEqual([
+      expect(told(other), 'Rule 12: s has a different label').toEqual([
         'update s with no Pods and no ports',
       ]);
     });
 
-    it('the arguments are not changed', () => {
+    it("doesn't modify its arguments", () => {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'e', { ports: on9090 })];
       const given = [web(), 'IPv4', targets('fghij'), slices, 4];
       const { args } = copyBack(planSlices, ...structuredClone(given));
-      expect(args, 'Your code changed its arguments').toEqual(given);
+      expect(args, 'Your code modified its arguments').toEqual(given);
     });
 
-    it('of 250 Pods one breaks, and one slice of three is written', () => {
+    it('writes only one of three slices when one of 250 Pods fails', () => {
       const pods = Array.from({ length: 250 }, (_, i) => pod(`p${i}`));
       const world = new World(EndpointSliceController, {
         services: [web()],
         pods,
         nodesStay: true,
       });
-      expect(world.sync(), 'Rule 10: at most 100 in a slice').toHaveLength(3);
+      expect(world.sync(), 'Rule 10: at most 100 Pods per slice').toHaveLength(3);
       world.cluster.server.place('pods', pod('p7', { ready: 'False' }));
       expect(world.step(), 'Rule 7: the other two are untouched').toHaveLength(1);
       expect(world.step(), 'Rule 7: nothing has changed').toEqual([]);
@@ -130,7 +137,7 @@ export function testReuse(): void {
       expect(ready.length, 'Rule 3').toBe(249);
     });
 
-    it('an update from an old cache is refused', () => {
+    it('keeps the resourceVersion, so that an update from a stale cache is rejected', () => {
       const world = new World(EndpointSliceController, {
         services: [web()],
         slices: [slice('s', 'a')],
@@ -140,12 +147,12 @@ export function testReuse(): void {
       const stored = server.get('endpointslices', 'default', 's');
       server.update('endpointslices', { ...stored, endpoints: [] });
       expect(world.sync(), 'Rule 11: rewriteSlice keeps the old resourceVersion').toEqual([
-        'update s with b, refused with 409',
+        'update s with b, rejected with 409',
         'throws 409',
       ]);
     });
 
-    it('whatever the Pods: once all is written, nothing is left to write', () => {
+    it('has nothing left to write on a second run, for random Pods', () => {
       const property = fc.property(casesOf(anyPods, 60), (cases) => {
         const before = cases.map((one) => existing(one, slice));
         const ask = (slices: readonly Slices[]) =>
@@ -156,8 +163,8 @@ export function testReuse(): void {
         const changes = ask(before);
         const again = ask(before.map((slices, i) => applyChanges(slices, changes[i]!)));
         for (const [i, one] of cases.entries()) {
-          const story = `${describePods(one)} Every second Pod serves on 9090.`;
-          const why = `Rules 7 and 12: the same call again changes nothing. ${story}`;
+          const story = `${describePods(one)} Every other Pod serves on 9090.`;
+          const why = `Rules 7 and 12: repeating the call must change nothing. ${story}`;
           expect(countChanges(again[i]!), why).toEqual({ create: [], update: [], deleted: 0 });
         }
       });

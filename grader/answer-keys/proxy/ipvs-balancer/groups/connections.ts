@@ -13,7 +13,7 @@ export function testConnections(): void {
     /** The list is b, a. */
     const two = 'add a 1, add b 1';
 
-    it('a connection stays with its server', () => {
+    it('keeps a connection on its server', () => {
       const received = play('rr', `${two}, SYN 1-2, ACK 2, ACK 1, ACK 1`);
       expect(received, 'Rule 3: port 1 went to b, and port 2 to a').toEqual([
         'b',
@@ -24,19 +24,19 @@ export function testConnections(): void {
       ]);
     });
 
-    it('a SYN that is repeated changes nothing', () => {
+    it('ignores a repeated SYN for an active connection', () => {
       const received = play('rr', `${two}, SYN 1, SYN 1, SYN 2`);
       expect(received, 'Rule 3: the connection has not ended').toEqual(['b', 'b', 'a']);
     });
 
-    it('with weight 0 a server keeps its connections and gets no new ones', () => {
+    it('keeps existing connections on a server with weight 0, but sends it no new ones', () => {
       const received = play('rr', `${two}, SYN 1, update b 0, SYN 2-3, ACK 1, FIN 1`);
       expect(received, 'Rule 3: port 1 stays with b').toEqual(['b', 'a', 'a', 'b', 'b']);
     });
 
-    it('after a FIN the packets still go to the same server', () => {
+    it('keeps sending packets to the same server after a FIN', () => {
       const received = play('rr', `${two}, SYN 1, FIN 1, ACK 1, FIN 1, expire 1, ACK 1`);
-      expect(received, 'Rule 4: until the connection expires').toEqual([
+      expect(received, 'Rule 4: packets go there until the connection expires').toEqual([
         'b',
         'b',
         'b',
@@ -45,27 +45,27 @@ export function testConnections(): void {
       ]);
     });
 
-    it('after a FIN a connection counts as ended', () => {
+    it('counts a connection as ended after a FIN', () => {
       const story = `${two}, SYN 1-5, ACK 3, FIN 1, ACK 1, FIN 2`;
-      expect(countAfter(story), 'Rule 4: one of b and one of a has ended').toEqual({
+      expect(countAfter(story), 'Rule 4: a and b each have one ended connection').toEqual({
         b: '2 active, 1 ended',
         a: '1 active, 1 ended',
       });
       const repeated = countAfter(`${two}, SYN 1, FIN 1, FIN 1`);
-      expect(repeated, 'Rule 4: a FIN that is repeated changes nothing').toEqual({
+      expect(repeated, 'Rule 4: a repeated FIN changes nothing').toEqual({
         b: '0 active, 1 ended',
         a: '0 active, 0 ended',
       });
       const leaving = countAfter(`${two}, SYN 1, update b 0, FIN 1`);
-      expect(leaving, 'Rule 4: also if b has the weight 0').toEqual({
+      expect(leaving, 'Rule 4: a FIN ends the connection even if b has weight 0').toEqual({
         b: '0 active, 1 ended',
         a: '0 active, 0 ended',
       });
     });
 
-    it('a SYN after the FIN opens a new connection', () => {
+    it('opens a new connection for a SYN after a FIN', () => {
       const story = `${two}, SYN 1, FIN 1, SYN 1`;
-      expect(play('rr', `${story}, ACK 1`), 'Rule 5: it is the turn of a').toEqual([
+      expect(play('rr', `${story}, ACK 1`), 'Rule 5: a is next in turn').toEqual([
         'b',
         'b',
         'a',
@@ -77,14 +77,14 @@ export function testConnections(): void {
       });
     });
 
-    it('a SYN for a server with weight 0 opens a new connection', () => {
+    it('opens a new connection for a SYN whose server has weight 0', () => {
       const received = play('rr', `${two}, SYN 1, update b 0, SYN 1, ACK 1`);
-      expect(received, 'Rule 5: b should leave').toEqual(['b', 'a', 'a']);
+      expect(received, 'Rule 5: b is draining').toEqual(['b', 'a', 'a']);
     });
 
-    it('if no server can be chosen, the old connection is deleted all the same', () => {
+    it('deletes the old connection even if no server can be picked', () => {
       const received = play('rr', 'add a 1, SYN 1, FIN 1, update a 0, SYN 1, ACK 1');
-      expect(received, 'Rule 5: a has weight 0, and the client is unknown now').toEqual([
+      expect(received, 'Rule 5: a has weight 0, and the client is now unknown').toEqual([
         'a',
         'a',
         undefined,
@@ -92,25 +92,33 @@ export function testConnections(): void {
       ]);
     });
 
-    it('the first packet for a deleted server deletes its connection', () => {
+    it('deletes a connection on its first packet after the server is deleted', () => {
       const ack = play('rr', `${two}, SYN 1, delete b, ACK 1, add b 1, ACK 1`);
-      expect(ack, 'Rule 6: also if b is added again later').toEqual(['b', undefined, undefined]);
+      expect(ack, 'Rule 6: the connection stays deleted even if b is added back later').toEqual([
+        'b',
+        undefined,
+        undefined,
+      ]);
       const fin = play('rr', `${two}, SYN 1, delete b, FIN 1, add b 1, ACK 1`);
-      expect(fin, 'Rule 6: also if the first packet is a FIN').toEqual(['b', undefined, undefined]);
+      expect(fin, 'Rule 6: this applies even if the first packet is a FIN').toEqual([
+        'b',
+        undefined,
+        undefined,
+      ]);
       const syn = play('rr', `${two}, SYN 1, delete b, SYN 1, ACK 1`);
       expect(syn, 'Rule 6: a SYN opens a new connection').toEqual(['b', 'a', 'a']);
     });
 
-    it('a server that is added again in time finds its connections', () => {
+    it("keeps a server's connections if it's added back before their next packet", () => {
       const received = play('rr', `${two}, SYN 1, delete b, add b 1, ACK 1`);
-      expect(received, 'Rule 3: b is in the list when the packet comes').toEqual(['b', 'b']);
+      expect(received, 'Rule 3: b is in the list when the packet arrives').toEqual(['b', 'b']);
     });
 
-    it('a connection that has ended follows the same rules', () => {
+    it('applies the same rules to a connection that has ended', () => {
       const ended = `${two}, SYN 1, FIN 1`;
       expect(
         play('rr', `${ended}, update b 0, ACK 1, FIN 1`),
-        'Rules 3 and 4: b has the weight 0',
+        'Rules 3 and 4: b has weight 0',
       ).toEqual(['b', 'b', 'b', 'b']);
       expect(
         play('rr', `${ended}, delete b, ACK 1, add b 1, ACK 1`),
@@ -124,37 +132,37 @@ export function testConnections(): void {
       ]);
     });
 
-    it('a SYN deletes the old connection, even if no server is left', () => {
+    it('deletes the old connection on a SYN, even if no server is left', () => {
       const deleted = play('rr', 'add a 1, SYN 1, delete a, SYN 1, add a 1, ACK 1');
-      expect(deleted, 'Rule 6: the client is unknown when a is back').toEqual([
+      expect(deleted, 'Rule 6: the client is unknown by the time a comes back').toEqual([
         'a',
         undefined,
         undefined,
       ]);
       const leaving = play('rr', 'add a 1, SYN 1, update a 0, SYN 1, ACK 1');
-      expect(leaving, 'Rule 5: also if the connection has not ended').toEqual([
+      expect(leaving, 'Rule 5: this applies even if the connection is still active').toEqual([
         'a',
         undefined,
         undefined,
       ]);
     });
 
-    it('a new connection can go to the same server, and has not ended', () => {
+    it('treats a new connection as active, even if it goes to the same server', () => {
       expect(countAfter('add a 1, SYN 1, FIN 1, SYN 1'), 'Rule 5').toEqual({
         a: '1 active, 0 ended',
       });
     });
 
-    it('only the weight 0 matters, and only as long as the server has it', () => {
-      expect(play('rr', 'add a 1, add b 3, SYN 1, SYN 1'), 'Rule 3: b has the weight 3').toEqual([
+    it('treats only weight 0 as draining, and only while the server has it', () => {
+      expect(play('rr', 'add a 1, add b 3, SYN 1, SYN 1'), 'Rule 3: b has weight 3').toEqual([
         'b',
         'b',
       ]);
       const back = play('rr', `${two}, SYN 1, update b 0, ACK 1, update b 2, SYN 1`);
-      expect(back, 'Rule 3: b has the weight 2 at the end').toEqual(['b', 'b', 'b']);
+      expect(back, 'Rule 3: b ends up with weight 2').toEqual(['b', 'b', 'b']);
     });
 
-    it('a packet changes only the connection of its own client', () => {
+    it('changes only the connection of the client that sent the packet', () => {
       const story = 'add a 1, SYN 10.1.0.1:1, SYN 10.1.0.2:1, FIN 10.1.0.1:1';
       expect(countAfter(story), 'Rule 4').toEqual({ a: '1 active, 1 ended' });
       const other = play('rr', 'add a 1, SYN 1-2, delete a, ACK 1, add a 1, ACK 2');
@@ -166,22 +174,22 @@ export function testConnections(): void {
       ]);
     });
 
-    it('servers can have addresses that begin alike', () => {
+    it('tells apart servers whose addresses share a prefix', () => {
       const story = 'add 10.4.0.7:8080 1, add 10.4.0.7:80 1, SYN 1, delete 10.4.0.7:80, ACK 1';
-      const why = 'Rule 6: the server with the port 80 is deleted, not the one with 8080';
+      const why = 'Rule 6: the server on port 80 is deleted, not the one on 8080';
       expect(play('rr', story), why).toEqual(['10.4.0.7:80', undefined]);
     });
 
-    it('whatever happens', () => {
+    it('routes every packet correctly in random scenarios', () => {
       const property = fc.property(casesOf(anyStory, 50), (stories) => {
         for (const [i, { answers, connections }] of playAll('rr', stories).entries()) {
           const story = stories[i]!;
           attachCalls(() => [tellPlay('rr', story, answers)]);
           const reference = new Reference('rr');
-          expect(answers, 'Rules 1 to 6: who gets each packet').toEqual(
+          expect(answers, 'Rules 1 to 6: which server gets each packet').toEqual(
             listAnswers(reference, story),
           );
-          const why = 'Rules 4 to 6: the connections of each server at the end';
+          const why = 'Rules 4 to 6: the final connection counts of each server';
           expect(connections, why).toEqual(countConnections(reference.realServers));
         }
       });

@@ -19,26 +19,26 @@ function writesFor(servers: readonly Facts[], ...endpoints: string[]): string[] 
 /** kube-proxy. */
 export function testKubeProxy(): void {
   describe('kube-proxy', () => {
-    it('new endpoints are added with weight 1', () => {
+    it('adds new endpoints with weight 1', () => {
       const received = writesFor([{ address: 'a', activeConn: 1 }], 'a', 'b');
-      expect(received, 'Rule 9: a is in the list, b is not').toEqual(["addRealServer('b', 1)"]);
+      expect(received, 'Rule 9: a is in the list, but b is not').toEqual(["addRealServer('b', 1)"]);
     });
 
-    it('new endpoints are added in the order of toSorted()', () => {
+    it('adds new endpoints in toSorted() order', () => {
       const received = writesFor([], '10.0.0.9:80', '10.0.0.1:80', '10.0.0.10:80');
-      expect(received, 'Rule 9: in the order of texts').toEqual([
+      expect(received, 'Rule 9: addresses are sorted as strings').toEqual([
         "addRealServer('10.0.0.10:80', 1)",
         "addRealServer('10.0.0.1:80', 1)",
         "addRealServer('10.0.0.9:80', 1)",
       ]);
     });
 
-    it('an endpoint with any weight but 0 is left alone', () => {
+    it("leaves an endpoint alone if its weight isn't 0", () => {
       const received = writesFor([{ address: 'a', weight: 3 }, { address: 'b' }], 'a', 'b');
-      expect(received, 'Rule 10: a has the weight 3, and b has 1').toEqual([]);
+      expect(received, 'Rule 10: a has weight 3, and b has weight 1').toEqual([]);
     });
 
-    it('an endpoint that was about to leave is deleted and added again', () => {
+    it('deletes and re-adds an endpoint that was draining', () => {
       const leaving = { address: 'b', weight: 0, activeConn: 1 };
       expect(writesFor([leaving], 'c', 'b', 'a'), 'Rule 10: b has weight 0').toEqual([
         "addRealServer('a', 1)",
@@ -48,7 +48,7 @@ export function testKubeProxy(): void {
       ]);
     });
 
-    it('a server that is no endpoint any more is deleted after the new ones are added', () => {
+    it('deletes a former endpoint only after adding the new ones', () => {
       const received = writesFor([{ address: 'a' }], 'b');
       expect(received, 'Rule 11: a has no connections').toEqual([
         "addRealServer('b', 1)",
@@ -56,20 +56,20 @@ export function testKubeProxy(): void {
       ]);
     });
 
-    it('a server goes even if its address is the beginning of an endpoint', () => {
+    it("deletes a server even if its address is a prefix of an endpoint's", () => {
       const received = writesFor([{ address: '10.0.0.1:80' }], '10.0.0.1:8080');
       expect(received, 'Rules 9 and 11: only the port is different').toEqual([
         "addRealServer('10.0.0.1:8080', 1)",
         "deleteRealServer('10.0.0.1:80')",
       ]);
       const reverse = writesFor([{ address: '10.0.0.1:8080' }], '10.0.0.1:80');
-      expect(reverse, 'Rules 9 and 11: the other way round').toEqual([
+      expect(reverse, 'Rules 9 and 11: the other way around').toEqual([
         "addRealServer('10.0.0.1:80', 1)",
         "deleteRealServer('10.0.0.1:8080')",
       ]);
     });
 
-    it('a server with connections gets weight 0, even if all of them have ended', () => {
+    it('sets weight 0 on a server with connections, even if they have all ended', () => {
       const why = 'Rule 12: a has a connection';
       expect(writesFor([{ address: 'a', activeConn: 1 }]), why).toEqual([
         "updateRealServer('a', 0)",
@@ -78,10 +78,12 @@ export function testKubeProxy(): void {
         "updateRealServer('a', 0)",
       ]);
       const both = writesFor([{ address: 'a', activeConn: 1, inactiveConn: 1 }]);
-      expect(both, 'Rule 12: a has one of each').toEqual(["updateRealServer('a', 0)"]);
+      expect(both, 'Rule 12: a has one active and one ended connection').toEqual([
+        "updateRealServer('a', 0)",
+      ]);
     });
 
-    it('each of several servers leaves in its own way', () => {
+    it('drains or deletes each of several servers as needed', () => {
       const servers = [
         ...['a', 'b', 'c'].map((address, i) => ({ address, weight: i + 1, activeConn: 1 })),
         ...['d', 'e'].map((address) => ({ address })),
@@ -93,21 +95,21 @@ export function testKubeProxy(): void {
         "updateRealServer('b', 0)",
         "updateRealServer('c', 0)",
       ];
-      const why = 'Rules 11 and 12: a, b and c have connections, d and e have none';
+      const why = 'Rules 11 and 12: a, b and c have connections, while d and e have none';
       expect(writesFor(servers).sort(), why).toEqual(expected);
     });
 
-    it('a weight that is 0 is not written again', () => {
+    it("doesn't set the weight again if it's already 0", () => {
       const received = writesFor([{ address: 'a', weight: 0, activeConn: 1 }]);
-      expect(received, 'Rule 12: a has the weight 0 already').toEqual([]);
+      expect(received, 'Rule 12: a already has weight 0').toEqual([]);
     });
 
-    it('after its last connection a server is deleted', () => {
+    it('deletes a server once its last connection is gone', () => {
       const received = writesFor([{ address: 'a', weight: 0 }]);
-      expect(received, 'Rule 11: a has no connection any more').toEqual(["deleteRealServer('a')"]);
+      expect(received, 'Rule 11: a has no connections left').toEqual(["deleteRealServer('a')"]);
     });
 
-    it('a rollout cuts no connection, and no new one goes to a Pod that leaves', () => {
+    it('breaks no connections during a rollout, and sends no new ones to a draining Pod', () => {
       const web = new VirtualServer('rr');
       const open = (client: string) => web.receive({ client, flag: 'SYN' });
       syncEndpoints(web, ['old-1', 'old-2']);
@@ -117,11 +119,11 @@ export function testKubeProxy(): void {
       const during = [open('10.1.0.1:3'), open('10.1.0.1:4')];
       expect(during, 'Rules 1 and 12: old-2 has weight 0').toEqual(['new-1', 'old-1']);
       const old = web.receive({ client: '10.1.0.1:1' });
-      expect(old, 'Rule 3: the old connection goes on').toBe('old-2');
+      expect(old, 'Rule 3: the old connection continues').toBe('old-2');
       web.expire('10.1.0.1:1');
       syncEndpoints(web, ['new-1', 'old-1']);
       const after = web.realServers.map(({ address }) => address);
-      expect(after, 'Rule 11: old-2 has no connection any more').toEqual(['new-1', 'old-1']);
+      expect(after, 'Rule 11: old-2 has no connections left').toEqual(['new-1', 'old-1']);
     });
   });
 }

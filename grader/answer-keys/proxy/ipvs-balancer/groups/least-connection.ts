@@ -7,7 +7,7 @@ export function testLeastConnection(): void {
     /** The list is c, b, a. */
     const three = 'add a 1, add b 1, add c 1';
 
-    it('the server with the fewest connections, or the first of several in the list', () => {
+    it('picks the server with the fewest connections, or the first in the list in a tie', () => {
       const received = play('lc', `${three}, SYN 1-4, expire 3, expire 2, SYN 5-6`);
       expect(received, 'Rule 7: at the end, c has 2 connections, and b and a have none').toEqual([
         'c',
@@ -19,26 +19,32 @@ export function testLeastConnection(): void {
       ]);
     });
 
-    it('a server with weight 0 is passed over, other weights make no difference', () => {
+    it('skips servers with weight 0 and ignores other weights', () => {
       const received = play('lc', 'add a 1, add b 9, add c 0, SYN 1-4');
       expect(received, 'Rule 8: a weighs 1, b 9, c 0').toEqual(['b', 'a', 'b', 'a']);
     });
 
-    it('if no server can be chosen, the connection goes nowhere', () => {
+    it('returns undefined if no server can be picked', () => {
       expect(play('lc', 'SYN 1, add a 0, SYN 2'), 'Rule 8: an empty list; weight 0').toEqual([
         undefined,
         undefined,
       ]);
     });
 
-    it('a connection that has ended costs less than an open one', () => {
+    it('counts an ended connection as less than an active one', () => {
       const received = play('lc', `${three}, SYN 1-3, FIN 2, SYN 4`);
-      expect(received, 'Rule 7: b has only one that has ended').toEqual(['c', 'b', 'a', 'b', 'b']);
+      expect(received, 'Rule 7: b has just one connection, which has ended').toEqual([
+        'c',
+        'b',
+        'a',
+        'b',
+        'b',
+      ]);
     });
 
-    it('a connection that has ended costs more than none', () => {
+    it('counts an ended connection as more than none', () => {
       const received = play('lc', `${three}, SYN 1-2, FIN 1, FIN 2, SYN 3`);
-      expect(received, 'Rule 7: c and b have one that has ended, a has none').toEqual([
+      expect(received, 'Rule 7: c and b each have one ended connection, and a has none').toEqual([
         'c',
         'b',
         'c',
@@ -47,9 +53,9 @@ export function testLeastConnection(): void {
       ]);
     });
 
-    it('a connection that is replaced does not count any more', () => {
+    it('no longer counts a connection that has been replaced', () => {
       const received = play('lc', 'add a 1, add b 1, SYN 1-3, FIN 3, SYN 3');
-      expect(received, 'Rule 5: without it, a and b have one each').toEqual([
+      expect(received, 'Rule 5: without the old connection, a and b have one each').toEqual([
         'b',
         'a',
         'b',
@@ -58,9 +64,9 @@ export function testLeastConnection(): void {
       ]);
     });
 
-    it('hundreds of open connections are not too many', () => {
+    it('handles hundreds of active connections', () => {
       const received = play('lc', 'add a 1, SYN 1-400, add b 1, SYN 401-403');
-      expect(received.slice(-4), 'Rule 7: a has 400, and b has fewer').toEqual([
+      expect(received.slice(-4), 'Rule 7: a has 400 connections, and b has fewer').toEqual([
         'a',
         'b',
         'b',
@@ -68,10 +74,10 @@ export function testLeastConnection(): void {
       ]);
     });
 
-    it('256 that have ended cost as much as an open one', () => {
+    it('counts 256 ended connections as one active one', () => {
       const ended = Array.from({ length: 255 }, (_, i) => `SYN ${i + 1}, FIN ${i + 1}`).join(', ');
       const story = `add a 1, SYN 999, ${ended}, add b 1, SYN 1000-1002, FIN 1002, SYN 1003`;
-      const why = 'Rule 7: a has one that is open, and 255 that have ended, then 256';
+      const why = 'Rule 7: a has one active connection and 255 ended ones, then 256';
       expect(play('lc', story).slice(-5), why).toEqual(['b', 'b', 'a', 'a', 'b']);
     });
   });

@@ -4,36 +4,36 @@ import { play } from '../play.ts';
 /** Round robin. */
 export function testRoundRobin(): void {
   describe('Round robin', () => {
-    it('each server in its turn, from the front of the list', () => {
+    it('picks each server in turn, starting at the front of the list', () => {
       const received = play('rr', 'add a 1, add b 1, add c 1, SYN 1-5');
       expect(received, 'Rule 1: the list is c, b, a').toEqual(['c', 'b', 'a', 'c', 'b']);
     });
 
-    it('a server with weight 0 is passed over, other weights make no difference', () => {
+    it('skips servers with weight 0 and ignores other weights', () => {
       const received = play('rr', 'add a 5, add b 0, add c 1, SYN 1-4');
       expect(received, 'Rule 1: a weighs 5, b 0, c 1').toEqual(['c', 'a', 'c', 'a']);
     });
 
-    it('one server gets all connections', () => {
+    it('sends every connection to the only available server', () => {
       const received = play('rr', 'add a 1, add b 0, SYN 1-3');
-      expect(received, 'Rule 1: after the end of the list comes the last choice again').toEqual([
+      expect(received, 'Rule 1: the search wraps around to the last server picked').toEqual([
         'a',
         'a',
         'a',
       ]);
     });
 
-    it('several servers with weight 0 are passed over, also at both ends of the list', () => {
+    it('skips several servers with weight 0, even at both ends of the list', () => {
       const received = play('rr', 'add a 0, add b 1, add c 1, add d 0, add e 0, SYN 1-4');
       expect(received, 'Rule 1: the list is e, d, c, b, a').toEqual(['c', 'b', 'c', 'b']);
     });
 
-    it('if no server can be chosen, the connection goes nowhere', () => {
+    it('returns undefined if no server can be picked', () => {
       const received = play('rr', 'SYN 1, add a 0, add b 0, SYN 2');
-      expect(received, 'Rule 2: an empty list; only weights of 0').toEqual([undefined, undefined]);
+      expect(received, 'Rule 2: an empty list; every weight is 0').toEqual([undefined, undefined]);
     });
 
-    it('if no server can be chosen, the last choice stays', () => {
+    it('remembers the last pick if no server can be picked', () => {
       const none = 'update a 0, update b 0, update c 0, SYN 3, update a 1, update b 1, update c 1';
       const received = play('rr', `add a 1, add b 1, add c 1, SYN 1-2, ${none}, SYN 4`);
       expect(received, 'Rule 2: b was the last choice, so a is next').toEqual([

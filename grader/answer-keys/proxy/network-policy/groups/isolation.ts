@@ -14,52 +14,52 @@ export function checkIsolation(): void {
   const forDb = policy('db', { podSelector: app('db'), policyTypes });
   const forAll = policy('all', { policyTypes });
 
-  it('a policy isolates the Pods that it selects, and no others (rule 1)', () => {
+  it('isolates the Pods that the policy selects, and no others (rule 1)', () => {
     for (const direction of ['Ingress', 'Egress'] as const) {
       expect(isolates(forDb, db.pod, direction)).toBe(true);
       expect(isolates(forDb, web.pod, direction)).toBe(false);
     }
   });
 
-  it('a policy isolates no Pod of another namespace (rule 1)', () => {
+  it("doesn't isolate Pods in other namespaces (rule 1)", () => {
     expect(isolates(forDb, testDb.pod, 'Ingress')).toBe(false);
     expect(isolates(forAll, testDb.pod, 'Egress')).toBe(false);
     expect(isolates(policy('all', {}, 'shop-test'), db.pod, 'Ingress')).toBe(false);
     expect(isolates(policy('all', {}, 'shop-test'), testDb.pod, 'Ingress')).toBe(true);
   });
 
-  it('an empty podSelector selects all Pods, even those without labels (rule 1)', () => {
+  it('selects all Pods with an empty podSelector, even those without labels (rule 1)', () => {
     const plain = { metadata: { name: 'plain', namespace: 'shop' } };
     expect(isolates(forAll, web.pod, 'Ingress')).toBe(true);
     expect(isolates(forAll, plain, 'Ingress')).toBe(true);
     expect(isolates(forDb, plain, 'Ingress')).toBe(false);
   });
 
-  it('a podSelector can have expressions (rule 1)', () => {
+  it('supports expressions in podSelector (rule 1)', () => {
     const matchExpressions = [{ key: 'app', operator: 'NotIn', values: ['web'] }];
     const notWeb = policy('not-web', { podSelector: { matchExpressions }, policyTypes });
     expect(isolates(notWeb, db.pod, 'Ingress')).toBe(true);
     expect(isolates(notWeb, web.pod, 'Ingress')).toBe(false);
   });
 
-  it('policyTypes says the directions, even without rules (rule 2)', () => {
+  it('isolates in the directions in policyTypes, even if the policy has no rules (rule 2)', () => {
     expectDirections({ policyTypes: ['Ingress'] }, 'Ingress');
     expectDirections({ policyTypes: ['Egress'] }, 'Egress');
     expectDirections({ policyTypes: ['Egress', 'Ingress'] }, 'Ingress', 'Egress');
   });
 
-  it('rules do not add a direction to policyTypes (rule 2)', () => {
+  it("ignores a direction that has rules but isn't in policyTypes (rule 2)", () => {
     expectDirections({ policyTypes: ['Ingress'], egress: [{}] }, 'Ingress');
     expectDirections({ policyTypes: ['Egress'], ingress: [{}] }, 'Egress');
   });
 
-  it('without policyTypes, a policy always isolates for Ingress (rule 3)', () => {
+  it('always isolates for Ingress when policyTypes is missing (rule 3)', () => {
     expectDirections({}, 'Ingress');
     expectDirections({ ingress: [{}] }, 'Ingress');
     expectDirections({ egress: [{}] }, 'Ingress', 'Egress');
   });
 
-  it('an empty list is the same as a missing one (rule 3)', () => {
+  it('treats an empty array like a missing one (rule 3)', () => {
     expectDirections({ egress: [] }, 'Ingress');
     expectDirections({ policyTypes: [] }, 'Ingress');
     expectDirections({ policyTypes: [], egress: [{}] }, 'Ingress', 'Egress');

@@ -14,37 +14,37 @@ const addresses = (...ips: string[]): End[] => ips.map((ip) => ({ ip }));
 export function checkPeers(): void {
   const plain = { ip: '10.244.3.3', pod: { metadata: { name: 'plain', namespace: 'shop' } } };
 
-  it('a podSelector matches the Pods with these labels (rule 4)', () => {
+  it('matches the Pods whose labels fit the podSelector (rule 4)', () => {
     expectPeer({ podSelector: app('web') }, [web], [db, plain]);
   });
 
-  it('a podSelector alone stays in the namespace of the policy (rule 4)', () => {
+  it("limits a lone podSelector to the policy's namespace (rule 4)", () => {
     expectPeer({ podSelector: app('web') }, [], [testWeb]);
     expectPeer({ podSelector: app('web') }, [testWeb], [web], 'shop-test');
     expectPeer({ podSelector: {} }, [web, db, plain], [testWeb]);
   });
 
-  it('a namespaceSelector alone matches all Pods of these namespaces (rule 5)', () => {
+  it('matches every Pod in the namespaces that a lone namespaceSelector selects (rule 5)', () => {
     expectPeer({ namespaceSelector: team('qa') }, [testWeb, testDb], [web, plain]);
     expectPeer({ namespaceSelector: team('sales') }, [web], [testWeb]);
   });
 
-  it('an empty namespaceSelector matches every namespace (rule 5)', () => {
+  it('matches every namespace with an empty namespaceSelector (rule 5)', () => {
     expectPeer({ namespaceSelector: {} }, [web, testDb, plain], []);
     expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], [db, testDb]);
   });
 
-  it('two selectors in one peer must both match (rule 5)', () => {
+  it('requires both selectors of a peer to match (rule 5)', () => {
     const peer = { namespaceSelector: team('qa'), podSelector: app('web') };
     expectPeer(peer, [testWeb], [testDb, web, db]);
   });
 
-  it('the labels of a Pod and of its namespace are separate (rules 4 and 5)', () => {
+  it("keeps a Pod's labels separate from its namespace's labels (rules 4 and 5)", () => {
     expectPeer({ namespaceSelector: app('web') }, [], [web]);
     expectPeer({ podSelector: team('sales') }, [], [web]);
   });
 
-  it('both selectors can have expressions (rules 4 and 5)', () => {
+  it('supports expressions in both selectors (rules 4 and 5)', () => {
     const not = (key: string, value: string) => ({
       matchExpressions: [{ key, operator: 'NotIn', values: [value] }],
     });
@@ -52,13 +52,13 @@ export function checkPeers(): void {
     expectPeer({ namespaceSelector: not('team', 'qa') }, [web, plain], [testWeb]);
   });
 
-  it('selectors do not match an end without a Pod (rule 6)', () => {
+  it('never matches a selector against an end with no Pod (rule 6)', () => {
     expectPeer({ namespaceSelector: {} }, [], [outside]);
     expectPeer({ podSelector: {} }, [], [outside]);
     expectPeer({ namespaceSelector: {}, podSelector: {} }, [], [outside]);
   });
 
-  it('an ipBlock matches the addresses of its range (rule 7)', () => {
+  it("matches the addresses in an ipBlock's range (rule 7)", () => {
     expectPeer(
       { ipBlock: { cidr: '192.168.16.0/20' } },
       addresses('192.168.16.0', '192.168.31.255'),
@@ -67,7 +67,7 @@ export function checkPeers(): void {
     expectPeer({ ipBlock: { cidr: '0.0.0.0/0', except: [] } }, [outside], []);
   });
 
-  it('each range of except is left out (rule 7)', () => {
+  it('excludes every range in except (rule 7)', () => {
     expectPeer(
       { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16', '10.3.0.4/32'] } },
       addresses('10.2.0.1', '10.3.0.40'),
@@ -75,7 +75,7 @@ export function checkPeers(): void {
     );
   });
 
-  it('an ipBlock matches Pods too, in any namespace (rule 7)', () => {
+  it('matches an ipBlock against Pods too, in any namespace (rule 7)', () => {
     expectPeer({ ipBlock: { cidr: '10.244.1.0/24' } }, [web, testWeb], [db]);
     expectPeer({ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } }, [db], [web]);
   });

@@ -16,49 +16,49 @@ function expectPorts(item: NetworkPolicyPort, matched: string[], others: string[
 export function checkPorts(): void {
   const http = (containerPort: number) => ({ name: 'http', containerPort });
 
-  it('a number matches this port, and no other (rule 9)', () => {
+  it('matches a port number exactly (rule 9)', () => {
     expectPorts({ protocol: 'TCP', port: 80 }, ['TCP 80'], ['TCP 79', 'TCP 81', 'TCP 8080']);
   });
 
-  it('the protocol must be the same (rule 8)', () => {
+  it('requires the same protocol (rule 8)', () => {
     expectPorts({ protocol: 'UDP', port: 53 }, ['UDP 53'], ['TCP 53', 'SCTP 53']);
     expectPorts({ protocol: 'SCTP', port: 53 }, ['SCTP 53'], ['TCP 53', 'UDP 53']);
   });
 
-  it('a missing protocol means TCP (rule 8)', () => {
+  it('defaults the protocol to TCP (rule 8)', () => {
     expectPorts({ port: 53 }, ['TCP 53'], ['UDP 53', 'SCTP 53']);
   });
 
-  it('an item without a port matches all ports of its protocol (rule 8)', () => {
+  it('matches every port for the protocol when port is missing (rule 8)', () => {
     expectPorts({ protocol: 'UDP' }, ['UDP 1', 'UDP 65535'], ['TCP 53']);
     expectPorts({}, ['TCP 80'], ['UDP 80']);
   });
 
-  it('a range includes its first and its last port (rule 9)', () => {
+  it('includes the first and last port of a range (rule 9)', () => {
     const range = { port: 900, endPort: 1100 };
     expectPorts(range, ['TCP 900', 'TCP 1000', 'TCP 1100'], ['TCP 899', 'TCP 1101', 'UDP 1000']);
     expectPorts({ port: 80, endPort: 80 }, ['TCP 80'], ['TCP 81']);
   });
 
-  it('a name means the port that has this name in the Pod (rule 10)', () => {
+  it("resolves a name to the Pod's port with that name (rule 10)", () => {
     const ports = [{ name: 'http-admin', containerPort: 9090 }, http(8080), { containerPort: 80 }];
     expectPorts({ port: 'http' }, ['TCP 8080'], ['TCP 9090', 'TCP 80'], withPorts(db, ports));
     expectPorts({ port: 'http' }, ['TCP 80'], ['TCP 8080'], withPorts(db, [http(80)]));
   });
 
-  it('each container can have the named port (rule 10)', () => {
+  it('looks for a named port in every container (rule 10)', () => {
     const to = withPorts(db, undefined, [http(8080)], [http(8081)]);
     expectPorts({ port: 'http' }, ['TCP 8080', 'TCP 8081'], ['TCP 80'], to);
   });
 
-  it('the named port must have the protocol, too (rule 10)', () => {
+  it('requires a named port to have the right protocol too (rule 10)', () => {
     const to = withPorts(db, [{ name: 'dns', containerPort: 53, protocol: 'UDP' }, http(80)]);
     expectPorts({ protocol: 'UDP', port: 'dns' }, ['UDP 53'], ['TCP 53'], to);
     expectPorts({ port: 'dns' }, [], ['TCP 53', 'UDP 53'], to);
     expectPorts({ protocol: 'UDP', port: 'http' }, [], ['UDP 80'], to);
   });
 
-  it('only the destination says what a name means (rule 10)', () => {
+  it('resolves a name using only the destination Pod (rule 10)', () => {
     const from = withPorts(web, [http(80)]);
     const to = withPorts(db, [http(8080)]);
     expect(matchesPort({ port: 'http' }, connection(from, to, 8080))).toBe(true);

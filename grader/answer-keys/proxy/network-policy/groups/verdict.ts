@@ -58,7 +58,7 @@ export function checkVerdict(): void {
 }
 
 function checkTwoEnds(): void {
-  it('a Pod is open until a policy isolates it (rules 11 and 14)', () => {
+  it('allows connections until a policy isolates the Pod (rules 11 and 14)', () => {
     const closed = [forDb('db', 'Ingress')];
     expect(decide([], connection(web, db))).toEqual(allowed);
     expect(decide(closed, connection(web, db))).toEqual(denied('Ingress', 'db'));
@@ -66,13 +66,13 @@ function checkTwoEnds(): void {
     expect(decide(closed, connection(web, testDb))).toEqual(allowed);
   });
 
-  it('isolation in one direction leaves the other one open (rule 11)', () => {
+  it('leaves the other direction open when one is isolated (rule 11)', () => {
     expect(decide([forDb('db', 'Ingress')], connection(db, web))).toEqual(allowed);
     expect(decide([forDb('db', 'Egress')], connection(web, db))).toEqual(allowed);
     expect(decide([forDb('db', 'Egress')], connection(db, web))).toEqual(denied('Egress', 'db'));
   });
 
-  it('both ends must allow a connection (rule 11)', () => {
+  it('requires both ends to allow a connection (rule 11)', () => {
     const out = (egress: object[]) => policy('out', { policyTypes: ['Egress'], egress });
     const asked = connection(web, db);
     expect(decide([out([{}]), forDb('in', 'Ingress')], asked)).toEqual(denied('Ingress', 'in'));
@@ -80,42 +80,43 @@ function checkTwoEnds(): void {
     expect(decide([out([{}]), forDb('in', 'Ingress', {})], asked)).toEqual(allowed);
   });
 
-  it('if one end is only an address, the other end decides (rule 11)', () => {
+  it('lets the other end decide when one end is just an address (rule 11)', () => {
     const peers = [{ ipBlock: { cidr: '203.0.113.0/24' } }];
     expectBothWays([[{ peers }]], [outside, true], [{ ip: '198.51.100.1' }, false]);
     const all = policy('all', { policyTypes: [...directions] });
     expect(decide([all], connection(outside, { ip: '198.51.100.1' }))).toEqual(allowed);
   });
 
-  it('a Pod can connect to itself (rule 15)', () => {
+  it('allows a Pod to connect to itself (rule 15)', () => {
     const all = [policy('all', { policyTypes: [...directions] })];
     expect(decide(all, connection(db, structuredClone(db)))).toEqual(allowed);
-    expect(decide(all, connection(testDb, db)), 'These Pods only have the same name').toEqual(
-      denied('Ingress', 'all'),
-    );
+    expect(
+      decide(all, connection(testDb, db)),
+      'These are different Pods that share a name',
+    ).toEqual(denied('Ingress', 'all'));
   });
 }
 
 function checkRules(): void {
-  it('a policy without rules allows nothing (rule 12)', () => {
+  it('allows nothing through a policy with no rules (rule 12)', () => {
     expectBothWays([[]], [web, false]);
     const all = [policy('all', { policyTypes: [...directions] })];
     expect(decide(all, connection(outside, db))).toEqual(denied('Ingress', 'all'));
     expect(decide(all, connection(db, outside))).toEqual(denied('Egress', 'all'));
   });
 
-  it('a podSelector means the namespace of the policy that has the rule (rules 4 and 13)', () => {
+  it('limits a podSelector to the namespace of the policy it appears in (rules 4 and 13)', () => {
     expectBothWays([[{ peers: [pods('web')] }]], [web, true], [testWeb, false]);
     const inTest = policy('test', { ingress: [{ from: [pods('web')] }] }, 'shop-test');
     expect(decide([inTest], connection(testWeb, testDb))).toEqual(allowed);
   });
 
-  it('policies add up, and none can forbid what another allows (rule 12)', () => {
+  it('combines policies, so that none can deny what another allows (rule 12)', () => {
     const rules = [[], [{ peers: [pods('web')] }], [{ peers: [pods('cache')] }], []];
     expectBothWays(rules, [web, true], [cache, true], [testWeb, false]);
   });
 
-  it('the rules of a policy for other Pods do not count (rule 12)', () => {
+  it('ignores the rules of a policy that selects other Pods (rule 12)', () => {
     const others = [
       policy('web', { ...pods('web'), ingress: [{}] }),
       policy('test', { ingress: [{}] }, 'shop-test'),
@@ -126,7 +127,7 @@ function checkRules(): void {
       );
   });
 
-  it('rules count only in their direction, and only if policyTypes lists it (rule 12)', () => {
+  it('applies policy rules only in their direction, and only if policyTypes lists it (rule 12)', () => {
     const both = (spec: object) => [policy('db', { policyTypes: [...directions], ...spec })];
     expect(decide(both({ egress: [{}] }), connection(outside, db))).toEqual(
       denied('Ingress', 'db'),
@@ -140,17 +141,17 @@ function checkRules(): void {
     );
   });
 
-  it('one peer of a rule is enough (rule 13)', () => {
+  it('needs only one peer of a policy rule to match (rule 13)', () => {
     const peers = [{ namespaceSelector: team('qa') }, pods('web')];
     expectBothWays([[{ peers }]], [testDb, true], [web, true], [cache, false]);
   });
 
-  it('one port of a rule is enough (rule 13)', () => {
+  it('needs only one port of a policy rule to match (rule 13)', () => {
     const ports = [{ port: 80 }, { port: 443 }];
     expectBothWays([[{ ports }]], [web, true, 80], [outside, true, 443], [web, false, 22]);
   });
 
-  it('the peer and the port must match in the same rule (rule 13)', () => {
+  it('requires the peer and the port to match in the same policy rule (rule 13)', () => {
     const rules = [
       { peers: [pods('web')], ports: [{ port: 80 }] },
       { peers: [pods('cache')], ports: [{ port: 443 }] },
@@ -158,17 +159,17 @@ function checkRules(): void {
     expectBothWays([rules], [web, true, 80], [cache, true, 443], [web, false, 443]);
   });
 
-  it('a missing or empty list in a rule matches everything (rule 13)', () => {
+  it('treats a missing or empty array in a policy rule as matching everything (rule 13)', () => {
     for (const rule of [{}, { peers: [] }, { ports: [] }])
       expectBothWays([[rule]], [testWeb, true], [outside, true, 53, 'UDP']);
   });
 
-  it('except forbids nothing that another peer allows (rules 7 and 13)', () => {
+  it("doesn't let except deny what another peer allows (rules 7 and 13)", () => {
     const block = { ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } };
     expectBothWays([[{ peers: [block, pods('web')] }]], [web, true], [cache, false]);
   });
 
-  it('a named port of an egress rule is a port of the destination (rules 10 and 13)', () => {
+  it('resolves a named port in an egress rule using the destination (rules 10 and 13)', () => {
     const policies = [forDb('db', 'Egress', { ports: [{ port: 'http' }] })];
     const from = withPorts(db, [{ name: 'http', containerPort: 80 }]);
     const to = withPorts(web, [{ name: 'http', containerPort: 8080 }]);
@@ -185,21 +186,23 @@ function checkAnswer(): void {
     forDb('first', 'Ingress'),
   ];
 
-  it('if both checks fail, the answer names Egress (rule 14)', () => {
+  it('reports Egress if both checks fail (rule 14)', () => {
     const policies = [forDb('in', 'Ingress'), policy('out', { policyTypes: ['Egress'] })];
     expect(decide(policies, connection(web, db))).toEqual(denied('Egress', 'out'));
   });
 
-  it('isolatedBy names the policies of the failed check, in their order (rule 14)', () => {
+  it("lists the failed check's policies in isolatedBy, in order (rule 14)", () => {
     expect(decide(several(), connection(web, db))).toEqual(denied('Ingress', 'second', 'first'));
   });
 
-  it('decide changes neither the policies nor the connection', () => {
+  it("doesn't modify the policies or the connection", () => {
     const before = () => [several(), connection(cache, db)];
-    expect(copyBack(decide, ...before()).args, 'Your code changed its arguments').toEqual(before());
+    expect(copyBack(decide, ...before()).args, 'Your code modified its arguments').toEqual(
+      before(),
+    );
   });
 
-  it('random policies and connections', () => {
+  it('decides correctly for random policies and connections', () => {
     const property = fc.property(anyCases, (cases) => {
       for (const [i, answer] of batch(decide, cases).entries()) {
         if ('error' in answer) throw answer.error;

@@ -78,17 +78,17 @@ const cluster: fc.Arbitrary<Cluster> = fc
     return Object.assign(plans, { [fc.toStringMethod]: () => plans.map(tellPlan).join('\n') });
   });
 
-/** Only on this node: what the rules of the brief say, read off the list of endpoints without any chain. */
+/** Preserving the client IP: what the rules of the brief say, read off the list of endpoints without any chain. */
 export function testAnyCluster(): void {
   describe('Preserving the client IP', () => {
     for (const internal of ['Cluster', 'Local'] as const)
       for (const external of ['Cluster', 'Local'] as const)
-        it(`internalPolicy ${internal} and externalPolicy ${external} work together (rules 6 to 13)`, () => {
+        it(`combines internalPolicy ${internal} with externalPolicy ${external} (rules 6 to 13)`, () => {
           for (const plan of examples)
             checkCluster([{ name: 'web', clusterIP: '172.30.0.1', internal, external, ...plan }]);
         });
 
-    it('whatever the Services: every packet ends where the rules say', () => {
+    it('routes every packet as the brief specifies, for random Services', () => {
       fc.assert(fc.property(cluster, checkCluster), { numRuns: 40 });
     });
   });

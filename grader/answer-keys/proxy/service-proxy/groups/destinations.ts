@@ -48,7 +48,7 @@ function rulesOf(
   return restored({ nat: [...nat, ...chains], filter });
 }
 
-/** The cluster IP, From outside, Only on this node. */
+/** The cluster IP, External traffic, Preserving the client IP. */
 export function testDestinations(): void {
   describe('The cluster IP', () => {
     const toAny = {
@@ -62,28 +62,28 @@ export function testDestinations(): void {
       outside: ['to SVL, masqueraded'],
     };
 
-    it('leads to any endpoint, and only Pods keep their address', () => {
+    it('sends packets to any endpoint, and masquerades all but those from Pods', () => {
       expectEnds(
         rulesOf(clusterIPRules, everywhere),
         toAny,
-        byRule('Rule 6', 'Rule 7', 'one endpoint is here, one elsewhere'),
+        byRule('Rule 6', 'Rule 7', 'one endpoint is on this node, and one is elsewhere'),
       );
     });
 
-    it('with the policy Local, it leads to an endpoint on this node', () => {
+    it('sends packets to an endpoint on this node when the policy is Local', () => {
       const local = { internalPolicy: 'Local' } as const;
       const rules = rulesOf(clusterIPRules, everywhere, local);
       expectEnds(rules, toLocal, byRule('Rule 6', 'Rule 7', 'internalPolicy Local'));
-      const why = 'Rule 6: internalPolicy Local, and the one of this node is leaving';
+      const why = 'Rule 6: internalPolicy Local, and the endpoint on this node is terminating';
       expectEnds(rulesOf(clusterIPRules, leavingHere, local), toLocal, why);
     });
 
-    it('the policy for connections from outside does not matter', () => {
+    it('ignores the external traffic policy', () => {
       const rules = rulesOf(clusterIPRules, onlyElsewhere, { externalPolicy: 'Local' });
       expectEnd(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
     });
 
-    it('catches only its own address, port and protocol', () => {
+    it("matches only the Service's own address, port and protocol", () => {
       for (const [usable, rule] of [
         [everywhere, 'Rule 6'],
         [nowhere, 'Rule 8, no endpoints'],
@@ -94,17 +94,17 @@ export function testDestinations(): void {
           [{ to: '172.30.0.41:81' }, 'to 172.30.0.41:81', 'port'],
           [{ protocol: 'udp' }, 'to 172.30.0.41:80', 'protocol'],
         ] as const)
-          expectEnd(send(rules, way), `${rule}: a packet for another ${other}`, [end]);
+          expectEnd(send(rules, way), `${rule}: a packet for a different ${other}`, [end]);
       }
     });
 
-    it('a port can have five digits', () => {
+    it('handles a five-digit port', () => {
       const rules = rulesOf(clusterIPRules, everywhere, { port: 50_051 });
       const to = '172.30.0.41:50051';
       expectEnd(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
     });
 
-    it('works for udp, which DNS needs', () => {
+    it('works for UDP, which DNS needs', () => {
       const udp = { protocol: 'udp' } as const;
       expectEnds(
         rulesOf(clusterIPRules, everywhere, udp),
@@ -115,14 +115,14 @@ export function testDestinations(): void {
       expectEnds(rulesOf(clusterIPRules, nowhere, udp), all('REJECT'), 'Rule 8: udp', udp);
     });
 
-    it('without any endpoint, packets are refused with an answer', () => {
+    it('rejects packets when there are no endpoints', () => {
       for (const internalPolicy of ['Cluster', 'Local'] as const) {
         const rules = rulesOf(clusterIPRules, nowhere, { internalPolicy });
         expectEnds(rules, all('REJECT'), `Rule 8: internalPolicy ${internalPolicy}`);
       }
     });
 
-    it('with the policy Local and all endpoints elsewhere, packets are dropped', () => {
+    it('drops packets when the policy is Local and all endpoints are on other nodes', () => {
       const rules = rulesOf(clusterIPRules, onlyElsewhere, { internalPolicy: 'Local' });
       expectEnds(rules, all('DROP'), 'Rule 8: internalPolicy Local');
     });
@@ -133,7 +133,7 @@ export function testDestinations(): void {
   const externalIPs = { externalIPs: ['1.2.3.4', '5.6.7.8'] };
 
   describe('External traffic', () => {
-    it('the node port leads to any endpoint, always masqueraded', () => {
+    it('sends node port traffic to any endpoint, always masqueraded', () => {
       const rules = rulesOf(externalRules, everywhere, nodePort);
       expectEnds(
         rules,
@@ -143,9 +143,9 @@ export function testDestinations(): void {
       );
     });
 
-    it('each external address leads there, too', () => {
+    it('handles each external address like the node port', () => {
       for (const [wishes, why] of [
-        [{ ...nodePort, ...externalIPs }, 'there is a node port, too'],
+        [{ ...nodePort, ...externalIPs }, 'there is a node port too'],
         [externalIPs, 'there is no node port'],
       ] as const) {
         const rules = rulesOf(externalRules, everywhere, wishes);
@@ -158,21 +158,23 @@ export function testDestinations(): void {
       }
     });
 
-    it('the policy for the cluster IP does not matter', () => {
+    it('ignores the internal traffic policy', () => {
       const wishes = { ...nodePort, internalPolicy: 'Local' } as const;
       const rules = rulesOf(externalRules, onlyElsewhere, wishes);
       const why = 'Rule 10: internalPolicy Local';
       expectEnds(rules, all('to SVC, masqueraded'), why, toNodePort);
     });
 
-    it('without endpoints, all packets are refused', () => {
+    it('rejects all packets when there are no endpoints', () => {
       const rules = rulesOf(externalRules, nowhere, { ...nodePort, ...externalIPs });
       expectEnds(rules, all('REJECT'), 'Rule 11: the node port', toNodePort);
-      expectEnds(rules, { outside: ['REJECT'] }, 'Rule 11: an address', { to: '5.6.7.8:80' });
+      expectEnds(rules, { outside: ['REJECT'] }, 'Rule 11: an external address', {
+        to: '5.6.7.8:80',
+      });
     });
 
-    it('a port with only a cluster IP needs no rule', () => {
-      const why = 'Rule 9: no node port, no external address';
+    it('returns no iptables rules for a port with only a cluster IP', () => {
+      const why = 'Rule 9: no node port and no external address';
       for (const usable of [everywhere, nowhere])
         expect(externalRules(port, usable, node), why).toEqual({ nat: [], filter: [] });
     });
@@ -186,27 +188,32 @@ export function testDestinations(): void {
       outside: [outside],
     });
 
-    it('a packet from outside gets an endpoint on this node and keeps its sender', () => {
+    it('sends an external packet to an endpoint on this node and keeps its source', () => {
       const rules = rulesOf(externalRules, everywhere, local);
       expectEnds(
         rules,
         endsWith('to SVL'),
-        'Rule 12: one endpoint is here, one elsewhere',
+        'Rule 12: one endpoint is on this node, and one is elsewhere',
         toNodePort,
       );
     });
 
-    it('if all endpoints are elsewhere, only packets from outside are dropped', () => {
+    it('drops only external packets when all endpoints are on other nodes', () => {
       const rules = rulesOf(externalRules, onlyElsewhere, local);
-      expectEnds(rules, endsWith('DROP'), 'Rules 12 and 13: the endpoint is elsewhere', toNodePort);
+      expectEnds(
+        rules,
+        endsWith('DROP'),
+        'Rules 12 and 13: the endpoint is on another node',
+        toNodePort,
+      );
     });
 
-    it('the same for an external address', () => {
+    it('applies the Local policy to external addresses too', () => {
       for (const [usable, end, why] of [
-        [everywhere, 'to SVL', 'one is here'],
-        [leavingHere, 'to SVL', 'the one here is leaving'],
-        [onlyElsewhere, 'DROP', 'all are elsewhere'],
-        [nowhere, 'REJECT', 'there is none (rule 11)'],
+        [everywhere, 'to SVL', 'one endpoint is on this node'],
+        [leavingHere, 'to SVL', 'the endpoint on this node is terminating'],
+        [onlyElsewhere, 'DROP', 'all endpoints are on other nodes'],
+        [nowhere, 'REJECT', 'there are no endpoints (rule 11)'],
       ] as const) {
         const rules = rulesOf(externalRules, usable, local);
         expectEnds(rules, { outside: [end] }, `Rules 12 and 13: ${why}`, { to: '1.2.3.4:80' });

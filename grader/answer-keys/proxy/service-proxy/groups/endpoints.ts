@@ -24,7 +24,7 @@ function tellConditions(endpoint: EndpointInfo): string {
   return held.join(', ') || 'none of ready, serving, terminating';
 }
 
-/** Which endpoints, One endpoint, One of several. */
+/** Usable endpoints, DNAT to an endpoint, Load balancing. */
 export function testEndpoints(): void {
   describe('Usable endpoints', () => {
     /** Expects those endpoints to be used, counted from 1. */
@@ -39,31 +39,35 @@ export function testEndpoints(): void {
       ).toEqual(used.map(addressOf));
     };
 
-    it('if one is ready, only ready endpoints are used', () => {
+    it('uses only ready endpoints if there are any', () => {
       expectUsed(['st', 'rs', 's', 'rs', ''], [2, 4]);
       const twelve = Array.from({ length: 12 }, (_, index) => index + 1);
       expectUsed(Array(12).fill('rs'), twelve);
       // A Service with publishNotReadyAddresses has such endpoints.
-      expectUsed(['r', 'st', 'rst', 'rt'], [1, 3, 4], 'Rule 1: ready, whatever else they are');
+      expectUsed(
+        ['r', 'st', 'rst', 'rt'],
+        [1, 3, 4],
+        'Rule 1: ready endpoints are used regardless of their other conditions',
+      );
     });
 
-    it('if none is ready, endpoints that terminate and still serve are used (rule 1)', () => {
+    it('falls back to terminating endpoints that are still serving if none is ready (rule 1)', () => {
       expectUsed(['t', 'st', 's', '', 'st'], [2, 5]);
     });
 
-    it('a Service can have hundreds of endpoints, also several at one IP address', () => {
-      const given = ['300 endpoints: the ports 8080 and 8081 of each of 150 IP addresses'];
+    it('handles hundreds of endpoints, including several at one IP address', () => {
+      const given = ['300 endpoints: ports 8080 and 8081 on each of 150 IP addresses'];
       for (const states of ['rs', 'st']) {
         const all = Array.from({ length: 300 }, (_, i) =>
           endpoint(states, `10.180.0.${Math.floor(i / 2) + 1}:${8080 + (i % 2)}`),
         );
         const used = called('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
-        const why = `Rule 1: all are ${tellConditions(all[0]!)}. How many are used`;
+        const why = `Rule 1: all are ${tellConditions(all[0]!)}. The number of endpoints used`;
         expect(used.length, why).toBe(300);
       }
     });
 
-    it('if there are no such endpoints either, none is used', () => {
+    it('returns no endpoints if none is ready or terminating but serving', () => {
       expectUsed(['t', 's', ''], []);
       expectUsed([], []);
     });
@@ -90,24 +94,24 @@ export function testEndpoints(): void {
       return { rules: restored({ nat, filter: [] }), chain };
     };
 
-    it('the packet gets the address and port of the endpoint', () => {
+    it("rewrites the destination to the endpoint's address and port", () => {
       for (const ip of ['10.180.0.9', '10.180.0.10', senders.pod])
         expectEnd(send(arriving().rules, {}, ip), `Rule 2: from another Pod, ${ip}`, [
           'to 10.180.0.1:80',
         ]);
     });
 
-    it('whatever the protocol', () => {
+    it('works for any protocol', () => {
       const { rules } = arriving({ protocol: 'udp' }, '10.180.0.1:53');
       expectEnd(send(rules, { protocol: 'udp' }), 'Rule 2: udp', ['to 10.180.0.1:53']);
       const { rules: others } = arriving({ protocol: 'sctp' });
       expectEnd(send(others, { protocol: 'sctp' }), 'Rule 2: sctp', ['to 10.180.0.1:80']);
     });
 
-    it('a packet from the endpoint itself is masqueraded', () => {
+    it('masquerades a packet that comes from the endpoint itself', () => {
       for (const [wishes, why] of [
         [{}, 'Rule 2: the packet is from 10.180.0.1'],
-        [sticky, 'Rule 2: the same with affinity'],
+        [sticky, 'Rule 2: the packet is from 10.180.0.1, with affinity'],
       ] as const) {
         const sent = send(arriving(wishes).rules, {}, '10.180.0.1');
         expectEnd(sent, why, ['to 10.180.0.1:80, masqueraded']);
@@ -119,20 +123,23 @@ export function testEndpoints(): void {
       }
     });
 
-    it('with affinity, the client is remembered under the name of the chain', () => {
+    it("remembers the client under the chain's name when affinity is on", () => {
       const listsOf = ({ rules }: ReturnType<typeof arriving>) =>
         waysOf(rules).flatMap(({ remembered }) => remembered);
-      expect(listsOf(arriving()), 'Rule 3: without affinity, on no list').toEqual([]);
+      expect(
+        listsOf(arriving()),
+        'Rule 3: without affinity, the client must not be on any list',
+      ).toEqual([]);
       for (const policy of ['Cluster', 'Local'] as const) {
         const made = arriving({ ...sticky, externalPolicy: policy, internalPolicy: policy });
-        expect(listsOf(made), `Rule 3: both policies ${policy}`).toEqual([made.chain]);
+        expect(listsOf(made), `Rule 3: both policies are ${policy}`).toEqual([made.chain]);
       }
     });
 
-    it('the client is remembered for udp, too, and by an endpoint that terminates', () => {
+    it('remembers the client for UDP and for a terminating endpoint too', () => {
       for (const [protocol, states, why] of [
         ['udp', 'rs', 'udp'],
-        ['tcp', 'st', 'the endpoint terminates, but it still serves'],
+        ['tcp', 'st', 'the endpoint is terminating but still serving'],
       ] as const) {
         const { rules, chain } = arriving({ ...sticky, protocol }, '10.180.0.1:80', states);
         const lists = waysOf(rules, { protocol }).flatMap(({ remembered }) => remembered);
@@ -182,25 +189,27 @@ export function testEndpoints(): void {
       return possibleEndsOf(rules, { protocol, host: { ...host, recent } });
     };
 
-    it('a single endpoint gets everything', () => {
+    it('sends everything to a single endpoint', () => {
       expectEnd(send(balanced(1).rules), 'Rule 4: one endpoint', ['to 10.180.0.1:80']);
     });
 
-    it('each of several gets the same share', () => {
+    it('gives each endpoint an equal share', () => {
       expectShares(send(balanced(3).rules), 'Rule 4: three endpoints', addresses(3), '33.3%');
       expectShares(send(balanced(12).rules), 'Rule 4: twelve endpoints', addresses(12), '8.3%');
       const twoPorts = ['10.180.0.1:8080', '10.180.0.1:8081'];
       expectShares(
         send(balancedOver(twoPorts).rules),
-        'Rule 4: two ports of one address',
+        'Rule 4: two ports at one address',
         twoPorts,
         '50%',
       );
       const ends = possibleEndsOf(balanced(50).rules);
-      expect(ends.length, 'Rule 4: how many of fifty endpoints get packets?').toBe(50);
+      expect(ends.length, 'Rule 4: the number of endpoints, out of fifty, that get packets').toBe(
+        50,
+      );
     });
 
-    it('new clients are shared in the same way with affinity, and in the chain SVL', () => {
+    it('spreads new clients evenly with affinity, and in the SVL chain', () => {
       expectShares(send(balanced(4, 60).rules), 'Rule 4: with affinity', addresses(4), '25%');
       expectShares(
         send(balanced(4, undefined, chains.svl).rules),
@@ -213,42 +222,44 @@ export function testEndpoints(): void {
       ]);
     });
 
-    it('with affinity, a client comes to the same endpoint again', () => {
+    it('sends a returning client to the same endpoint when affinity is on', () => {
       for (const chain of [chains.svc, chains.svl]) {
         const made = balanced(3, 60, chain);
         for (const [which, end] of anyOfThree.entries())
           expect(
             endsAfter(made, which, 59).join(' or '),
-            'Rule 5: where a client goes that was at this endpoint 59 of 60 seconds ago. The rules with --rcheck must come first',
+            'Rule 5: affinity lasts 60 seconds, and the client was at this endpoint 59 seconds ago. The iptables rules with --rcheck must come first',
           ).toBe(end);
       }
       const received = endsAfter(balanced(3, 86_400), 1, 86_399);
-      expect(received, 'Rule 5: a whole day, and one second is left').toEqual([anyOfThree[1]]);
+      expect(received, 'Rule 5: affinity lasts a whole day, and one second is left').toEqual([
+        anyOfThree[1],
+      ]);
     });
 
-    it('affinity also holds for udp, for endpoints that terminate, and for the last of many', () => {
+    it('applies affinity to UDP, to terminating endpoints, and to the last of many', () => {
       for (const [count, wishes, why] of [
         [3, { protocol: 'udp' }, 'udp'],
-        [3, { states: 'st' }, 'all endpoints terminate, but they still serve'],
+        [3, { states: 'st' }, 'all endpoints are terminating but still serving'],
         [12, {}, 'twelve endpoints'],
       ] as const) {
         const made = balancedOver(addresses(count), 60, chains.svc, wishes);
-        const message = `Rule 5: ${why}. The client was at the last one a second ago`;
+        const message = `Rule 5: ${why}. The client was at the last endpoint a second ago`;
         expect(endsAfter(made, count - 1, 1), message).toEqual([`to 10.180.0.${count}:80`]);
       }
     });
 
-    it('after the time of the affinity, a client can come to any endpoint', () => {
+    it('sends a client to any endpoint once its affinity expires', () => {
       const received = endsAfter(balanced(3, 60), 2, 61);
-      expect(received, 'Rule 5: of 60 seconds, 61 have passed').toEqual(anyOfThree);
+      expect(received, 'Rule 5: affinity lasts 60 seconds, and 61 have passed').toEqual(anyOfThree);
     });
 
-    it('affinity is for each client alone', () => {
+    it('tracks affinity separately for each client', () => {
       const received = endsAfter(balanced(3, 60), 1, 1, '10.180.0.8');
-      expect(received, 'Rule 5: only 10.180.0.8 was here').toEqual(anyOfThree);
+      expect(received, 'Rule 5: only 10.180.0.8 has connected before').toEqual(anyOfThree);
     });
 
-    it('without affinity, each connection is for itself', () => {
+    it('balances each connection independently when affinity is off', () => {
       expect(endsAfter(balanced(3), 2, 1), 'Rule 5: no affinitySeconds').toEqual(anyOfThree);
     });
   });

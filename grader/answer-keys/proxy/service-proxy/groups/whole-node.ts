@@ -10,10 +10,10 @@ const web: Plan = {
   endpoints: '10.180.0.1 here, 10.180.2.1 elsewhere',
 };
 
-/** Only on this node, where all rules come together. */
+/** Preserving the client IP, where all rules come together. */
 export function testWholeNode(): void {
   describe('Preserving the client IP', () => {
-    it('every Service has its own way', () => {
+    it('routes each Service separately', () => {
       const db: Plan = { name: 'db', clusterIP: '172.30.0.42', endpoints: '10.180.0.7 here' };
       const gone: Plan = {
         name: 'gone',
@@ -25,13 +25,13 @@ export function testWholeNode(): void {
       for (const [to, ends, why] of [
         ['172.30.0.41:80', ['50% to 10.180.0.1:80', '50% to 10.180.2.1:80'], 'svc1'],
         ['172.30.0.42:80', ['to 10.180.0.7:80'], 'db'],
-        ['192.168.0.2:30081', ['REJECT'], 'the node port of gone'],
+        ['192.168.0.2:30081', ['REJECT'], 'the node port of the Service named gone'],
         ['172.30.0.44:80', ['to 172.30.0.44:80'], 'no such Service'],
       ] as const)
         expectEnd(send(rules, { to }), `${to}: ${why}`, ends);
     });
 
-    it('a rollout: a Pod that leaves gets new connections only if no other is ready', () => {
+    it('uses a terminating Pod during a rollout only if no other Pod is ready', () => {
       for (const [endpoints, end, when] of [
         ['10.180.0.1 here', 'to 10.180.0.1:80', 'before'],
         [
@@ -44,7 +44,7 @@ export function testWholeNode(): void {
         expectEnd(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [end]);
     });
 
-    it('with the policy Local, a Pod that leaves still answers clients from outside', () => {
+    it('still sends external clients to a terminating Pod when the policy is Local', () => {
       const rules = rulesFor({
         ...web,
         nodePort: 30_080,
@@ -60,14 +60,18 @@ export function testWholeNode(): void {
       expectEnds(rules, expected, 'Rules 1, 7 and 12: the node port', { to: '192.168.0.2:30080' });
     });
 
-    it('a client with affinity stays with its endpoint, through the node port too', () => {
+    it('keeps a client with affinity on its endpoint, even through the node port', () => {
       const rules = rulesFor({ ...web, nodePort: 30_080, affinitySeconds: 600 });
       const [first] = waysOf(rules, { from: 'outside' });
       const recent = { [first?.remembered[0] ?? '']: { [senders.outside]: 500 } };
       const back = { from: 'outside', host: { ...host, recent } } as const;
       const same = `to ${first?.destination}:80, masqueraded`;
       for (const to of ['172.30.0.41:80', '192.168.0.2:30080'])
-        expectEnd(send(rules, { ...back, to }), 'Rules 3 and 5: 500 of 600 seconds later', [same]);
+        expectEnd(
+          send(rules, { ...back, to }),
+          'Rules 3 and 5: affinity lasts 600 seconds, and 500 have passed',
+          [same],
+        );
     });
   });
 }
