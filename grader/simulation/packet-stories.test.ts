@@ -10,11 +10,11 @@ describe('the simulation of a packet', () => {
     const told = await play(await stage.open(packets), 1, /with IPVS/i, 'services', 'services');
     expectInOrder(
       told,
-      /^KUBE-SERVICES, rule 3 of 6, fits: to 10\.96\.0\.7, port 80/,
+      /^KUBE-SERVICES, rule 3 of 6, matches: to 10\.96\.0\.7, port 80/,
       /^KUBE-SVC-\w+, rule 2 of 4, at random: 33% go to KUBE-SEP-\w+ \(a\)/,
       /^KUBE-SEP-\w+, rule 2 of 2: the destination becomes 10\.244\.\d\.\d:8080/,
       /^The packet is sent to .* 33% of such packets go there/,
-      /^Under ipvs, the same packet goes to c/,
+      /^With IPVS, the same packet goes to c/,
     );
     const counts = told.filter((sentence) => sentence.startsWith('To find web'));
     expect(counts.map((count) => count.match(/\d+/g)!.map(Number))).toEqual([
@@ -43,7 +43,9 @@ describe('the simulation of a packet', () => {
         ...steps(9),
       ]),
     );
-    expect(outside).toContainEqual(expect.stringMatching(/\(203\.0\.113\.7\) calls the node port/));
+    expect(outside).toContainEqual(
+      expect.stringMatching(/\(203\.0\.113\.7\) connects to web's node port/),
+    );
     expect(outside).toContainEqual(expect.stringMatching(/its source becomes 192\.168\.0\.11/));
   });
 

@@ -51,7 +51,7 @@ export const mutants: Mutant[] = [
     replace: `    const open = this.#servers.filter(({ weight }) => weight > 0);
     if (open.length > 0) this.#last = (this.#last + 1) % open.length;
     return open[this.#last]?.address;`,
-    fails: ['Round robin > servers that come and go do not move the turn'],
+    fails: ['Round robin > keeps its place in the rotation as servers come and go'],
   },
   {
     name: 'chooses-for-every-packet',

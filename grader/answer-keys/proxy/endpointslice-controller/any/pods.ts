@@ -32,7 +32,7 @@ export const anyPods: fc.Arbitrary<AnyPods> = fc
     return { max, slices: slices.filter((listed) => listed !== ''), now };
   });
 
-/** `Slices: [a, b], [c]. Pods now: a, c (not ready). At most 3 in a slice.` */
+/** `Slices: [a, b], [c]. Current Pods: a, c (not ready). At most 3 per slice.` */
 export function describePods({ max, slices, now }: AnyPods): string {
   const listed = slices.map((each) => `[${listPods(endpoints(each))}]`).join(', ');
   return `Slices: ${listed || 'none'}. Current Pods: ${listPods(endpoints(now))}. At most ${max} per slice.`;

@@ -28,19 +28,19 @@ describe('Writing', () => {
     w.cluster.fail({ verb: 'delete', resource: 'endpointslices', nth: 1, error: refusal(404) });
     expect(w.sync().map((line) => line.replace(/ [st]\b/, ''))).toEqual([
       'create a slice with a',
-      'delete, refused with 404',
+      'delete, rejected with 404',
       'delete',
     ]);
   });
 
   it('any other refusal goes through, and nothing more is written', () => {
     const plans = [
-      ['create', ['create a slice with c on port 9090, refused with 500', 'throws 500']],
+      ['create', ['create a slice with c on port 9090, rejected with 500', 'throws 500']],
       [
         'update',
         [
           'create a slice with c on port 9090',
-          'update s with a, b (not ready), refused with 500',
+          'update s with a, b (not ready), rejected with 500',
           'throws 500',
         ],
       ],
@@ -49,7 +49,7 @@ describe('Writing', () => {
         [
           'create a slice with c on port 9090',
           'update s with a, b (not ready)',
-          'delete old, refused with 500',
+          'delete old, rejected with 500',
           'throws 500',
         ],
       ],
@@ -69,7 +69,7 @@ describe('Writing', () => {
     const stored = server.get('endpointslices', 'default', 's');
     server.update('endpointslices', { ...stored, endpoints: [] });
     expect(w.sync(), 'the slice keeps its resourceVersion: 409').toEqual([
-      'update s with b, refused with 409',
+      'update s with b, rejected with 409',
       'throws 409',
     ]);
   });

@@ -36,7 +36,7 @@ export function testRoundRobin(): void {
     it('remembers the last pick if no server can be picked', () => {
       const none = 'update a 0, update b 0, update c 0, SYN 3, update a 1, update b 1, update c 1';
       const received = play('rr', `add a 1, add b 1, add c 1, SYN 1-2, ${none}, SYN 4`);
-      expect(received, 'Rule 2: b was the last choice, so a is next').toEqual([
+      expect(received, 'Rule 2: b was the last pick, so a is next').toEqual([
         'c',
         'b',
         undefined,
@@ -44,9 +44,9 @@ export function testRoundRobin(): void {
       ]);
     });
 
-    it('servers that come and go do not move the turn', () => {
+    it('keeps its place in the rotation as servers come and go', () => {
       const all = 'add a 1, add b 1, add c 1, add d 1, SYN 1-2';
-      const why = 'Rule 1: the last choice was c';
+      const why = 'Rule 1: the last pick was c';
       expect(play('rr', `${all}, add e 1, SYN 3-6`), `${why}, and e is new`).toEqual([
         'd',
         'c',
@@ -72,9 +72,9 @@ export function testRoundRobin(): void {
       ]);
     });
 
-    it('the turn stays right if the last choice is the first in the list, or a later server goes', () => {
+    it('keeps its place when the last pick is first in the list, or a later server is deleted', () => {
       const three = 'add a 1, add b 1, add c 1, SYN 1';
-      const why = 'Rule 1: the last choice was c';
+      const why = 'Rule 1: the last pick was c';
       expect(play('rr', `${three}, add d 1, SYN 2`), `${why}, and d is new`).toEqual(['c', 'b']);
       expect(play('rr', `${three}, delete a, SYN 2`), `${why}, and a is deleted`).toEqual([
         'c',
@@ -82,11 +82,11 @@ export function testRoundRobin(): void {
       ]);
       expect(
         play('rr', `${three}, delete c, add d 1, SYN 2`),
-        'Rule 1: c is deleted, so the turn is at the front',
+        'Rule 1: c is deleted, so the rotation restarts at the front',
       ).toEqual(['c', 'd']);
     });
 
-    it('each of twelve servers has its turn', () => {
+    it('gives each of twelve servers a turn', () => {
       const letters = [...'lkjihgfedcba'];
       const received = play('rr', `${letters.map((each) => `add ${each} 1`).join(', ')}, SYN 1-13`);
       expect(received, 'Rule 1: the list is a to l').toEqual([
