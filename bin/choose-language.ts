@@ -40,8 +40,8 @@ export function findLanguage(tag: string, variable?: string): string {
   const found = pickLanguage([tag], languages);
   if (found) return found;
   throw new UsageError(
-    `The course has no language "${tag}"${variable ? `, which ${variable} names` : ''}.`,
-    `Name one of these: ${languages.join(', ')}. Or ${variable ? 'unset the variable' : 'say auto'}.`,
+    `The course isn't available in "${tag}"${variable ? ` (set by ${variable})` : ''}.`,
+    `Choose one of ${languages.join(', ')}, or ${variable ? 'unset the variable' : 'use auto'}.`,
   );
 }
 

@@ -15,5 +15,8 @@ export function findExercise(catalog: readonly Exercise[], id: string): Exercise
     catalog.map((exercise) => exercise.id),
   );
   const question = near === undefined ? '' : `Did you mean ${near}? `;
-  throw new UsageError(`There is no exercise "${id}".`, `${question}"npx course list" shows all.`);
+  throw new UsageError(
+    `There's no exercise named "${id}".`,
+    `${question}Run "npx course list" to see the exercises.`,
+  );
 }

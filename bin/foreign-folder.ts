@@ -11,7 +11,7 @@ export function tellForeignFolder(folder: string, program: string): string | und
   if (leadsToCourse(folder)) return undefined;
   const workspace = resolve(folder, defaultWorkspace);
   const way = leadsToCourse(workspace)
-    ? `First go to your workspace: ${formatCd(workspace, folder)}`
-    : `Type it in your workspace. Here, type this in its place: node ${quoteWord(program)}`;
-  return `In this folder, \`npx course\` is another package of npm, and not this course.\n${way}\n`;
+    ? `Go to your workspace first: ${formatCd(workspace, folder)}`
+    : `Run it from your workspace, or use this here instead: node ${quoteWord(program)}`;
+  return `In this directory, \`npx course\` runs an unrelated npm package, not this course.\n${way}\n`;
 }

@@ -71,8 +71,8 @@ export function completeClone(
   if (dir === null || (search.flag === undefined && tryFindWorkspace(search))) return null;
   const { workspace, progressFrom } = createWorkspace(dir, courseContents(readExercises()));
   const progressNews = progressFrom
-    ? `Your progress is back. There was a copy in ${progressFrom}.`
-    : 'Your progress is not in git. `npx course grade --all` counts what you have solved.';
+    ? `Restored your progress from the copy in ${progressFrom}.`
+    : "Progress isn't stored in git. Run `npx course grade --all` to get credit for what you've solved.";
   return { workspace, progressNews };
 }
 
@@ -83,7 +83,7 @@ export function completeCloneHere(flag: string | undefined): void {
     const completed = completeClone(search, () => readCatalog(courseRoot));
     if (!completed) return;
     const { workspace, progressNews } = completed;
-    say(`${workspace.dir} came without .course/, which git leaves out. It is complete again.`);
+    say(`${workspace.dir} was missing .course/, which git ignores. It has been recreated.`);
     say(progressNews);
   } catch (error) {
     // Some commands do not need it, for example where the workspace can only be read.
@@ -113,8 +113,8 @@ export function findCurrentExercise({ outline, progress }: LearnerSession): Exer
   const current = currentExercise(outline, progress.read());
   if (current) return current;
   throw new UsageError(
-    'Every exercise has passed, so there is no current one.',
-    'Name one: "npx course list" shows all.',
+    "You've passed every exercise, so there's no current one.",
+    'Specify an exercise. Run "npx course list" to see them.',
   );
 }
 

@@ -21,7 +21,9 @@ function systemLocale(): string {
 export function findScriptTrouble(env: Environment): string | undefined {
   if (env.COURSE_ASCII === '0') return undefined;
   if (knowsOnlyAscii(env))
-    return env.COURSE_ASCII ? 'COURSE_ASCII is set' : 'the locale is not UTF-8';
-  if (env.TERM === 'linux') return 'the Linux console has few letters';
-  return env.TERM === 'dumb' && env.ACCESSIBLE === '1' ? 'TERM=dumb gets only ASCII' : undefined;
+    return env.COURSE_ASCII ? 'COURSE_ASCII is set' : "the locale isn't UTF-8";
+  if (env.TERM === 'linux') return 'the Linux console has a limited character set';
+  return env.TERM === 'dumb' && env.ACCESSIBLE === '1'
+    ? 'TERM=dumb is limited to ASCII'
+    : undefined;
 }

@@ -6,30 +6,27 @@ import { windowsAdvice } from './windows/advice.ts';
 
 /** What a full disk and the like mean, by the codes of the system and of SQLite. */
 const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> = {
-  ENOSPC: ['The disk is full.', 'Free some space'],
-  EDQUOT: ['Your share of the disk is used up.', 'Free some space'],
-  SQLITE_FULL: ['The disk is full.', 'Free some space'],
-  EROFS: ['This disk can only be read.', 'Choose a folder on another disk'],
-  EACCES: ['You are not allowed to use this file.', 'Change its permissions'],
-  EPERM: ['You are not allowed to use this file.', 'Change its permissions'],
-  SQLITE_READONLY: [
-    'The store of the class cannot be written.',
-    'Change its owner or its permissions',
-  ],
-  SQLITE_CANTOPEN: [
-    'The store of the class cannot be opened.',
-    'Change its owner or its permissions',
-  ],
-  SQLITE_IOERR: ['The disk failed.', 'Check the disk, also for free space'],
-  ELOOP: ['This path is a link that leads to itself.', 'Choose another path'],
-  ENAMETOOLONG: ['This name is too long for the disk.', 'Choose a shorter one'],
-  EIO: ['The disk failed.', 'Check the disk'],
+  ENOSPC: ['The disk is full.', 'Free up some space'],
+  EDQUOT: ["You've exceeded your disk quota.", 'Free up some space'],
+  SQLITE_FULL: ['The disk is full.', 'Free up some space'],
+  EROFS: ['This disk is read-only.', 'Choose a directory on another disk'],
+  EACCES: ['Permission denied for this file.', 'Change its permissions'],
+  EPERM: ['Permission denied for this file.', 'Change its permissions'],
+  SQLITE_READONLY: ["Can't write to the class database.", 'Change its owner or permissions'],
+  SQLITE_CANTOPEN: ["Can't open the class database.", 'Change its owner or permissions'],
+  SQLITE_IOERR: ['A disk I/O error occurred.', 'Check the disk and its free space'],
+  ELOOP: ['This path is a symbolic link loop.', 'Choose another path'],
+  ENAMETOOLONG: ['This file name is too long.', 'Choose a shorter one'],
+  EIO: ['A disk I/O error occurred.', 'Check the disk'],
   EMFILE: ['Too many files are open.', 'Close other programs, or raise the limit (ulimit -n)'],
   ENFILE: ['Too many files are open.', 'Close other programs'],
-  ECLUSTER: ['Your cluster could not do this.', 'See what is wrong (npx course cluster status)'],
+  ECLUSTER: [
+    "Your cluster couldn't complete the operation.",
+    'Find out why (npx course cluster status)',
+  ],
   SQLITE_BUSY: [
-    'Another command uses this class, or its folder lies on a network drive, which cannot lock it.',
-    'Wait until the other command has ended; on a network drive, choose an output folder of this computer',
+    "Another command is using this class, or its directory is on a network drive that doesn't support locking.",
+    'Wait for the other command to finish or, on a network drive, choose a local output directory',
   ],
 };
 
@@ -52,6 +49,6 @@ export function tellMachineTrouble(error: unknown): string | undefined {
 function adviseOnRights(path: string): string {
   if (isWindows) return windowsAdvice.heldFile;
   return isInOwnFolder(resolve(path))
-    ? `Give yourself the right to: ${commandForRights(resolve(path))}`
-    : 'Choose a folder that is yours';
+    ? `Fix the permissions with ${commandForRights(resolve(path))}`
+    : 'Choose a directory that you own';
 }

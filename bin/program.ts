@@ -13,13 +13,13 @@ import { pager } from './terminal.ts';
 /** The whole command line. Each command's code is loaded only when it runs. */
 export function courseProgram(endWith: EndWith): Command {
   const program = new Command('course')
-    .description('Learn how Kubernetes works inside by building it.')
+    .description('Learn how Kubernetes works by building it.')
     .version(courseVersion)
     .exitOverride()
-    .showHelpAfterError('(course --help lists the commands)')
+    .showHelpAfterError('(run course --help to list the commands)')
     .addHelpText(
       'after',
-      '\nExit codes: 0 done or passed, 1 not passed, 2 wrong usage, 70 a bug of the course.\nStart with:  npx course launch',
+      '\nExit codes: 0 success, 1 not passed, 2 usage error, 70 internal error.\nTo get started:  npx course launch',
     );
 
   // Git leaves out a part of each workspace. Nobody has to know that, so it is made again before anything looks for it.
@@ -45,7 +45,7 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'init [dir]',
-    'create the workspace, by default my-cluster/; never overwrites',
+    'create a workspace (default: my-cluster/); never overwrites files',
     'npx course init my-cluster',
   )
     .helpGroup(groups.start)
@@ -53,13 +53,13 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'list',
-    'list the lessons and exercises: what is done, and what is next',
+    "list lessons and exercises, with what's done and what's next",
     'npx course list --json',
   )
     .helpGroup(groups.start)
     .addOption(workspace())
-    .option('--all', 'the whole course, also while you are on the short way')
-    .option('--json', 'for programs')
+    .option('--all', "list the full course, even if you're on the core path")
+    .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/list.ts')).list(options));
 
   command('read <lesson>', 'print a lesson', `npx course read etcd/revisions | ${pager}`)
@@ -68,7 +68,7 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'brief <exercise>',
-    'print what an exercise asks for',
+    "print an exercise's brief",
     `npx course brief etcd/mvcc-store | ${pager}`,
   )
     .helpGroup(groups.learn)
@@ -76,28 +76,28 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'guide <exercise>',
-    'print the guide to the real code; read it after your pass',
+    'print a guide to the upstream code, to read after you pass',
     `npx course guide etcd/mvcc-store | ${pager}`,
   )
     .helpGroup(groups.learn)
-    .option('--answer', 'add the answer to its question')
+    .option('--answer', "include the answer to the guide's question")
     .action(async (exercise, options) =>
       (await import('./commands/guide.ts')).guide(exercise, options),
     );
 
   command(
     'types [type-or-exercise]',
-    'print a type or function of the kit, or list those that an exercise imports',
+    "show a type or function from the kit, or list an exercise's imports",
     'npx course types TxnRequest',
   )
     .helpGroup(groups.learn)
     .addOption(workspace())
-    .option('--json', 'for programs')
+    .option('--json', 'print JSON')
     .action(async (name, options) => (await import('./commands/types.ts')).types(name, options));
 
   command(
     'quiz <lesson>',
-    'answer the questions of a lesson, one by one',
+    "take a lesson's quiz, one question at a time",
     'npx course quiz etcd/revisions',
   )
     .helpGroup(groups.learn)
@@ -107,7 +107,7 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'open <exercise>',
-    'open your file of an exercise in your editor',
+    "open an exercise's file in your editor",
     'npx course open etcd/mvcc-store',
   )
     .helpGroup(groups.learn)
@@ -118,28 +118,24 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'grade [exercises...]',
-    'grade your work; without a name, the exercise that you are working on',
+    'grade your work (default: the current exercise)',
     'npx course grade etcd/mvcc-store --watch',
   )
     .helpGroup(groups.learn)
     .addOption(workspace())
-    .option('--all', 'every exercise')
-    .option('--watch', 'grade again on each save, until Ctrl+C')
-    .option('--json', 'print the results for programs; the same as --reporter json')
+    .option('--all', 'grade every exercise')
+    .option('--watch', 'regrade on every save until you press Ctrl+C')
+    .option('--json', 'print JSON (same as --reporter json)')
+    .addOption(new Option('--reporter <form>', 'output format').choices(reporters).default('text'))
+    .option('--unfold', 'show every failure in full, not just the first')
+    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
     .addOption(
-      new Option('--reporter <form>', 'the format of the verdicts')
-        .choices(reporters)
-        .default('text'),
-    )
-    .option('--unfold', 'show every failure in full, not only the first')
-    .option('--seed <n>', 'repeat the random input of an earlier run', wholeNumber)
-    .addOption(
-      new Option('--view <view>', 'the whole record, or what a class can see of it')
+      new Option('--view <view>', "show the full result, or only what's visible in a class")
         .choices(['practice', 'class'])
         .default('practice'),
     )
     .addOption(
-      new Option('--sandbox <how>', 'how strictly your code is isolated')
+      new Option('--sandbox <how>', 'how strictly to isolate your code')
         .choices(['auto', 'required', 'none'])
         .default('auto'),
     )
@@ -149,110 +145,110 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'scene [scene]',
-    'watch your code at work, also before it passes; name a ★ exercise or finale; by default your last ★',
+    'watch your code in action, even before it passes; takes a ★ exercise or finale (default: your latest ★)',
     'npx course scene controllers/replicaset',
   )
     .helpGroup(groups.watch)
     .addOption(workspace())
-    .option('--json', 'for programs: one event on each line')
+    .option('--json', 'print JSON, one event per line')
     .action(async (name, options) =>
       endWith(await (await import('./commands/scene/scene.ts')).scene(name, options)),
     );
 
   command(
     'simulate <exercise>',
-    'play a simulation, and print what happens',
+    'run a simulation and print what happens',
     'npx course simulate etcd/mvcc-store --steps 10 --do 4:delete-web',
   )
     .helpGroup(groups.watch)
     .addOption(workspace())
     .option(
       '--with <exercise>',
-      'play with your own file of this exercise; you can repeat this option; by default all that have passed',
+      'use your solution to this exercise; repeatable (default: all that have passed)',
       collect,
     )
-    .option('--references', 'play with nothing of your own')
-    .option('--seed <n>', 'with another seed, other things happen', wholeNumber, 1)
-    .option('--steps <n>', 'how many steps', wholeNumber, 12)
-    .option(
-      '--do <step:choice>',
-      'make this choice after this step; you can repeat this option',
-      interference,
-    )
-    .option('--pictures', 'draw every moment; a terminal gets the last one anyway')
-    .option('--json', 'for programs')
+    .option('--references', 'use only the reference solutions')
+    .option('--seed <n>', 'random seed; each seed produces different events', wholeNumber, 1)
+    .option('--steps <n>', 'number of steps to run', wholeNumber, 12)
+    .option('--do <step:choice>', 'make a choice after the given step; repeatable', interference)
+    .option('--pictures', 'draw every frame (a terminal always shows the last one)')
+    .option('--json', 'print JSON')
     .action(async (name, options) =>
       endWith(await (await import('./commands/simulate.ts')).simulate(name, options)),
     );
 
   command(
     'story',
-    'play all parts of the course as one cluster, with your own files that have passed',
+    'simulate a whole cluster, using your solutions that have passed',
     'npx course story --with controllers/replicaset --bisect',
   )
     .helpGroup(groups.watch)
     .addOption(workspace())
     .option(
       '--with <exercise...>',
-      'play with your own files of these exercises; by default all that have passed',
+      'use your solutions to these exercises (default: all that have passed)',
     )
-    .option('--references', 'play with nothing of your own')
-    .option('--bisect', 'if the story stops early, find out which of your files is to blame')
-    .option('--seed <n>', 'with another seed, other messages are late', wholeNumber, 1)
-    .option('--pictures', 'draw every moment; a terminal gets the last one anyway')
-    .option('--json', 'for programs')
+    .option('--references', 'use only the reference solutions')
+    .option('--bisect', 'if the story stops early, find which of your files causes it')
+    .option('--seed <n>', 'random seed; each seed delays different messages', wholeNumber, 1)
+    .option('--pictures', 'draw every frame (a terminal always shows the last one)')
+    .option('--json', 'print JSON')
     .action(async (options) => endWith(await (await import('./commands/story.ts')).story(options)));
 
   command(
     'trace <exercise>',
-    'replay a failing test step by step: what happened in your own run',
+    'replay a failing test step by step to see what your code did',
     'npx course trace etcd/raft-leader-election',
   )
     .helpGroup(groups.stuck)
     .addOption(workspace())
-    .option('--test <name>', 'a part of the test’s name; by default the first test that fails')
-    .option('--seed <n>', 'repeat the random input of an earlier run', wholeNumber)
-    .option('--json', 'for programs')
+    .option('--test <name>', 'part of a test name (default: the first failing test)')
+    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
+    .option('--json', 'print JSON')
     .action(async (exercise, options) =>
       endWith(await (await import('./commands/trace.ts')).trace(exercise, options)),
     );
 
   command(
     'debug [exercise]',
-    'run a failing test for your debugger, with breakpoints in your own file',
+    'debug a failing test, with breakpoints in your own file',
     'npx course debug etcd/mvcc-store',
   )
     .helpGroup(groups.stuck)
     .addOption(workspace())
-    .option('--test <name>', 'a part of the test’s name; by default the first test that fails')
-    .option('--seed <n>', 'repeat the random input of an earlier run', wholeNumber)
-    .option('--port <n>', 'where debuggers connect', wholeNumber, exercisePort)
-    .addOption(new Option('--stay', 'wait for Enter at the end').hideHelp())
+    .option('--test <name>', 'part of a test name (default: the first failing test)')
+    .option('--seed <n>', 'reuse the random input from an earlier run', wholeNumber)
+    .option('--port <n>', 'port for the debugger to attach to', wholeNumber, exercisePort)
+    .addOption(new Option('--stay', 'wait for Enter before exiting').hideHelp())
     .action(async (exercise, options) =>
       endWith(await (await import('./commands/debug.ts')).debug(exercise, options)),
     );
 
-  command('built', 'print what you have built, as Markdown for a README', 'npx course built --save')
+  command(
+    'built',
+    "summarize what you've built, as Markdown for a README",
+    'npx course built --save',
+  )
     .helpGroup(groups.watch)
     .addOption(workspace())
-    .option('--save', 'write it to what-i-built.md in your workspace; never overwrites')
+    .option('--save', 'save it as what-i-built.md in your workspace; never overwrites')
     .action(async (options) => (await import('./commands/built.ts')).built(options));
 
   command(
     'hand-in',
-    'make the one file that you upload to your school',
+    'package your work as a single file to submit',
     'npx course hand-in --assignment week-1.json',
   )
     .helpGroup(groups.school)
     .addOption(workspace())
     .option(
       '--assignment <json>',
-      'what your teacher gave you; by default assignment.json in your workspace, else all that you have begun',
+      "the assignment file from your teacher (default: assignment.json in your workspace, or else every exercise you've started)",
     )
-    .option('--from <name>', 'your full name and your id at school; the course remembers it')
+    .option('--from <name>', 'your full name and student ID; saved for next time')
     .option(
       '--out <file>',
-      'file or folder; by default hand-in-TITLE.zip here, or hand-in.zip without an assignment',
+      'output file or directory (default: ./hand-in-TITLE.zip, or ./hand-in.zip without an assignment)',
     )
     .action(async (options) =>
       endWith(await (await import('./commands/hand-in.ts')).handIn(options)),
@@ -260,19 +256,19 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'hint <exercise> [n]',
-    'print the next hint for the first group that fails',
+    'show the next hint for the first failing test group',
     'npx course hint etcd/mvcc-store',
   )
     .helpGroup(groups.stuck)
     .addOption(workspace())
-    .option('--group <title>', 'hints for another group of tests')
+    .option('--group <title>', 'show hints for a different test group')
     .action(async (exercise, n, options) =>
       (await import('./commands/hint.ts')).hint(exercise, n, options),
     );
 
   command(
     'diff <exercise>',
-    'compare your file with the stub, and after a pass also with the reference',
+    'compare your file with the stub and, once you pass, with the reference solution',
     'npx course diff etcd/mvcc-store',
   )
     .helpGroup(groups.stuck)
@@ -283,47 +279,47 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'solution <exercise>',
-    'show the reference after you have passed',
+    "show the reference solution once you've passed",
     'npx course solution etcd/mvcc-store',
   )
     .helpGroup(groups.stuck)
     .addOption(workspace())
-    .option('--unlock', 'for teachers: show it without a pass')
+    .option('--unlock', 'for teachers: show it without passing first')
     .action(async (exercise, options) =>
       (await import('./commands/solution.ts')).solution(exercise, options),
     );
 
   command(
     'reset <exercise>',
-    'put the stub back, after saving your file',
+    'back up your file and restore the stub',
     'npx course reset etcd/mvcc-store',
   )
     .helpGroup(groups.workspace)
     .addOption(workspace())
-    .option('--yes', 'do not ask')
+    .option('--yes', 'skip the confirmation prompt')
     .action(async (exercise, options) =>
       (await import('./commands/reset.ts')).reset(exercise, options),
     );
 
-  command('undo', 'bring back the file that the last reset or update took away', 'npx course undo')
+  command('undo', 'restore the file that the last reset or update replaced', 'npx course undo')
     .helpGroup(groups.workspace)
     .addOption(workspace())
-    .option('--redo', 'take the last undo back')
+    .option('--redo', 'reverse the last undo')
     .action(async (options) => (await import('./commands/undo.ts')).undo(options));
 
   command(
     'update',
-    'bring new course content into your workspace and keep what you wrote; each file is saved first',
+    'merge new course content into your workspace, keeping your work; backs up each file first',
     'npx course update --dry-run',
   )
     .helpGroup(groups.workspace)
     .addOption(workspace())
-    .option('--dry-run', 'say what would happen, change nothing')
+    .option('--dry-run', 'show what would change without changing anything')
     .action(async (options) => (await import('./commands/update.ts')).update(options));
 
   command(
     'language [tag]',
-    'show or choose the language of lessons, briefs and hints; auto follows your locale',
+    'show or set the language of lessons, briefs and hints; auto follows your locale',
     'npx course language zh-CN',
   )
     .helpGroup(groups.workspace)
@@ -334,23 +330,19 @@ export function courseProgram(endWith: EndWith): Command {
 
   command(
     'completion [shell...]',
-    'the script with which your shell completes commands and names: bash, zsh or fish',
+    'print a shell completion script for bash, zsh or fish',
     'npx course completion bash > ~/.course.bash && source ~/.course.bash',
   )
     .helpGroup(groups.workspace)
-    .addOption(new Option('--words', 'what fits at the end of these words').hideHelp())
+    .addOption(new Option('--words', 'list completions for these words').hideHelp())
     .action(async (words, options) =>
       (await import('./commands/completion.ts')).completion(program, words, options),
     );
 
-  command(
-    'doctor',
-    'what was found on this machine, what that means, what to do',
-    'npx course doctor',
-  )
+  command('doctor', 'check your setup and suggest fixes', 'npx course doctor')
     .helpGroup(groups.workspace)
     .addOption(workspace())
-    .option('--json', 'for programs')
+    .option('--json', 'print JSON')
     .action(async (options) => (await import('./commands/doctor.ts')).doctor(options));
 
   addClusterCommands(program, endWith);

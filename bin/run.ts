@@ -36,11 +36,11 @@ function report(error: unknown): ExitCode {
   if (error instanceof UsageError || error instanceof ClassInputError)
     return say(`${error.message}\n${error.fix}`, exitCode.usage);
   if (error instanceof AuthorError)
-    return say(`The course itself has a mistake.\n${error.message}`, exitCode.ourBug);
+    return say(`There's an error in the course content.\n${error.message}`, exitCode.ourBug);
   const trouble = tellMachineTrouble(error);
   if (trouble) return say(trouble, exitCode.usage);
   return say(
-    `This is a bug of the course, sorry. Please report it with the lines below.\n${stackOf(error)}`,
+    `Internal error. Sorry, this is a bug in the course. Please report it and include the lines below.\n${stackOf(error)}`,
     exitCode.ourBug,
   );
 }

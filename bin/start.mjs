@@ -10,7 +10,7 @@ const isBuilt = () =>
 const builder = pathOf('scripts/build-when-old.mjs');
 
 if (!isBuilt() && existsSync(builder)) {
-  console.error('The course is not built yet. This takes about half a minute.');
+  console.error('Building the course for the first time. This takes about 30 seconds.');
   // Its own messages say what to type.
   const { status } = spawnSync(process.execPath, [builder], {
     cwd: pathOf('.'),
@@ -20,7 +20,7 @@ if (!isBuilt() && existsSync(builder)) {
 }
 if (!isBuilt()) {
   console.error(
-    'This copy of the course lacks its program. Install it again from a tarball that `npm pack` has made.',
+    'This copy of the course is missing its compiled program. Reinstall it from a tarball created by `npm pack`.',
   );
   process.exit(2);
 }

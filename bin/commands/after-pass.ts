@@ -64,7 +64,7 @@ export function assignmentText(
 }
 
 function watchLines({ id, hasScene }: Exercise): string[] {
-  if (hasScene) return [`Watch your code at work: npx course scene ${id}`];
+  if (hasScene) return [`Watch your code in action: npx course scene ${id}`];
   return simulationParts(storyId).includes(id)
     ? ['Run your code in your cluster: npx course cluster up']
     : [];
@@ -79,7 +79,7 @@ function endLines({ outline, progress }: LearnerSession): string[] {
   if (!end) return [];
   return [
     `\n${builtWords.ends[end]}.`,
-    'Follow one Pod through your parts: npx course scene finale',
-    'See what you have built: npx course built',
+    'Follow a Pod through your components: npx course scene finale',
+    "See what you've built: npx course built",
   ];
 }

@@ -59,7 +59,7 @@ export async function authorCheck(
   };
   const withLessons = ids.length === 0 || ids.includes(lessonsAlone);
   if (withLessons) {
-    tell('lessons, glossary, quizzes; nothing orphaned', [
+    tell('lessons, glossary, quizzes, orphaned files', [
       ...lessonFindings(catalog),
       ...(await orphans(courseRoot, catalog)),
     ]);
@@ -88,8 +88,8 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
       return new AuthorError(
         path,
         'lesson',
-        `names "${lesson}", which is no lesson`,
-        `write lessons/${lesson} or name another`,
+        `refers to "${lesson}", which isn't a lesson`,
+        `create lessons/${lesson} or use another lesson`,
       );
     });
     const withoutSimulation = straySimulations(lessons, catalog).map(
@@ -97,8 +97,8 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
         new AuthorError(
           lesson.file,
           `simulation "${name}"`,
-          'is of no exercise',
-          `write exercises/${name}/simulation.ts or name another`,
+          "doesn't belong to any exercise",
+          `create exercises/${name}/simulation.ts or use another simulation`,
         ),
     );
     return [

@@ -25,7 +25,7 @@ async function mutateReferences(chosen: readonly Exercise[]): Promise<ExitCode> 
       .map((survivor) => `    grader/answer-keys/${exercise.id}/reference.ts:${survivor}\n`)
       .join('');
     process.stdout.write(
-      `${exercise.id}: ${score.score} % (${score.killed} of ${score.all} killed, ${score.equivalent} equivalent)\n${survivors}`,
+      `${exercise.id}: ${score.score}% (${score.killed} of ${score.all} killed, ${score.equivalent} equivalent)\n${survivors}`,
     );
   }
   return code;
@@ -37,7 +37,7 @@ async function mutateSolutions(chosen: readonly Exercise[]): Promise<ExitCode> {
   for (const exercise of chosen) {
     const survivors = await mutateAccepted(exercise, showProgress(exercise.id));
     if (survivors.length > 0) code = exitCode.notPassed;
-    process.stdout.write(`${exercise.id}: ${countNoun(survivors.length, 'survivor')} to judge\n`);
+    process.stdout.write(`${exercise.id}: ${countNoun(survivors.length, 'survivor')} to review\n`);
     for (const { file, line, name } of survivors)
       process.stdout.write(`    ${file}:${line}  ${JSON.stringify(name)}\n`);
   }

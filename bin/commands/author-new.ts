@@ -17,20 +17,20 @@ export function authorNew(id: string, { lesson, title }: AuthorNewOptions): void
   needsClone();
   if (!/^[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
     throw new UsageError(
-      `"${id}" is no exercise id.`,
-      'Write it as component/exercise in lower-case words, for example etcd/watch.',
+      `"${id}" isn't a valid exercise id.`,
+      'Use the form component/exercise, in lowercase, such as etcd/watch.',
     );
   const last = Math.max(0, ...readCatalog(courseRoot).map(({ order }) => order));
   const files = newExerciseFiles({ id, lesson, title: title ?? titleOf(id), order: last + 10 });
   const taken = files.map(({ path }) => join(courseRoot, path)).find((path) => existsSync(path));
   if (taken)
     throw new UsageError(
-      `${relative(courseRoot, taken)} exists already.`,
-      'Choose another id, or edit what is there.',
+      `${relative(courseRoot, taken)} already exists.`,
+      'Choose another id, or edit the existing files.',
     );
   for (const { path, text } of files) write(join(courseRoot, path), text);
   printText(
-    `${files.map(({ path }) => `made ${path}`).join('\n')}\n\nNext: write the brief, then the suite, the reference, the mutants. Then:\n  npx course author check ${id}\n  npx course author check ${id} --record   # writes what learners see of each mutant: read it\n`,
+    `${files.map(({ path }) => `created ${path}`).join('\n')}\n\nNext, write the brief, the suite, the reference solution and the mutants. Then run:\n  npx course author check ${id}\n  npx course author check ${id} --record   # records the feedback for each mutant; review it\n`,
   );
 }
 

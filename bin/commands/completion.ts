@@ -47,8 +47,8 @@ function scriptOf([shell, ...more]: readonly string[]): string {
     return completionScript(known, [process.execPath, join(courseRoot, 'dist', 'course.js')]);
   throw new UsageError(
     shell === undefined
-      ? 'No shell was named.'
-      : `There is no script for ${[shell, ...more].join(' ')}.`,
-    `Name one of ${shells.join(', ')}: npx course completion bash`,
+      ? 'No shell specified.'
+      : `There's no completion script for ${[shell, ...more].join(' ')}.`,
+    `Choose one of ${shells.join(', ')}. For example: npx course completion bash`,
   );
 }

@@ -67,15 +67,15 @@ function pickTest(record: ResultRecord, wanted: string | undefined): TestResult 
     const failing = chooseFailing(record);
     if (!failing)
       printText(
-        `Every test passes, so none is run for a debugger. To follow one, name it: --test "${record.tests[0]!.name}"\n\n`,
+        `All tests pass, so there's no failing test to debug. To step through one anyway, add --test "${record.tests[0]!.name}"\n\n`,
       );
     return failing;
   }
   const test = chooseTest(record, wanted);
   if (test) return test;
   throw new UsageError(
-    `No test of ${record.exercise} has "${wanted}" in its name.`,
-    `These are there:\n${record.tests.map(({ id }) => `  ${id}`).join('\n')}`,
+    `No test in ${record.exercise} matches "${wanted}".`,
+    `Available tests:\n${record.tests.map(({ id }) => `  ${id}`).join('\n')}`,
   );
 }
 
@@ -91,8 +91,8 @@ async function runAgain({ session, exercise, record, test, door }: SecondRun): P
   const stop = new AbortController();
   const end = () => stop.abort();
   process.once('SIGINT', end).once('SIGTERM', end);
-  printText(`This test runs for your debugger:\n  ${test.id}\n\n${tellHowToConnect(door.port)}\n`);
-  door.onDebugger(() => printText('A debugger is connected.\n'));
+  printText(`Debugging this test:\n  ${test.id}\n\n${tellHowToConnect(door.port)}\n`);
+  door.onDebugger(() => printText('Debugger connected.\n'));
   try {
     await debugTest({
       exercise,
@@ -103,14 +103,14 @@ async function runAgain({ session, exercise, record, test, door }: SecondRun): P
       door,
       signal: stop.signal,
     });
-    printText(stop.signal.aborted ? '\nStopped.\n\n' : 'The test is over.\n\n');
+    printText(stop.signal.aborted ? '\nStopped.\n\n' : 'The test has finished.\n\n');
   } finally {
     process.off('SIGINT', end).off('SIGTERM', end);
   }
 }
 
 async function waitForEnter(): Promise<void> {
-  printText('\nPress Enter to go back to the course.');
+  printText('\nPress Enter to return to the course.');
   await once(process.stdin, 'data');
   process.stdin.destroy();
 }

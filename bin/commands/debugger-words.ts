@@ -2,35 +2,35 @@ import { UsageError } from '../usage-error.ts';
 
 /** What somebody does to connect a debugger at this port. */
 export function tellHowToConnect(port: number): string {
-  return `Waiting for a debugger at 127.0.0.1:${port}. Ctrl+C ends it.
-  VS Code    choose "Attach to a waiting test" under Run and Debug; next time, F5 does all of this
+  return `Waiting for a debugger on 127.0.0.1:${port}. Press Ctrl+C to stop.
+  VS Code    choose "Attach to a waiting test" under Run and Debug; next time, just press F5
   Chrome     open chrome://inspect, Configure, add localhost:${port}
   terminal   node inspect 127.0.0.1:${port}
-To stop at a line, write \`debugger;\` there and start this command again.
+To pause at a line, add \`debugger;\` there and run this command again.
 `;
 }
 
 /** The same for a living cluster. */
 export function clusterDebuggerText(port: number): string {
-  return `Debuggers can connect at 127.0.0.1:${port}, now or later:
+  return `You can attach a debugger to 127.0.0.1:${port} at any time:
   VS Code    choose "Attach to my cluster" under Run and Debug
   Chrome     open chrome://inspect, Configure, add localhost:${port}
   terminal   node inspect 127.0.0.1:${port}
-A breakpoint in your files stops the whole cluster, and kubectl waits.
+A breakpoint in your files pauses the whole cluster, so kubectl will wait.
 `;
 }
 
 /** For a cluster that runs, but not for debuggers. */
 export const downFirst =
-  'A debugger can only come to a cluster that was started for it: `npx course cluster down`, then `up --debug` again.\n';
+  "The cluster wasn't started in debug mode. To attach a debugger, run `npx course cluster down`, then `up --debug` again.\n";
 
 /** For an error of opening this port. */
 export function orPortTaken(port: number): (error: NodeJS.ErrnoException) => never {
   return (error) => {
     if (error.code !== 'EADDRINUSE' && error.code !== 'EACCES') throw error;
     throw new UsageError(
-      `Port ${port} cannot be used: ${error.code === 'EACCES' ? 'this computer does not allow it' : 'another program has it, perhaps another debugger'}.`,
-      `End that program, or choose another port: --port ${port + 10}`,
+      `Can't listen on port ${port}: ${error.code === 'EACCES' ? 'permission denied' : 'another program is using it, possibly another debugger'}.`,
+      `Stop that program, or choose another port: --port ${port + 10}`,
     );
   };
 }

@@ -22,7 +22,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
     { before: `stub ${file}`, after: `yours ${file}` },
     paintDiffLine,
   );
-  printPainted(changes || `${file} is still the stub.\n`);
+  printPainted(changes || `${file} is identical to the stub.\n`);
   if (!hasPassed(progress.read(), exercise.id)) return;
   const against = diffWithText(workspace, exercise, referenceText(exercise));
   const reference = unifiedText(
@@ -30,7 +30,7 @@ export async function diff(id: string, options: DiffOptions): Promise<void> {
     { before: `reference ${file}`, after: `yours ${file}` },
     paintDiffLine,
   );
-  printPainted(`\n${reference || 'Your file is the same as the reference.\n'}`);
+  printPainted(`\n${reference || 'Your file is identical to the reference solution.\n'}`);
 }
 
 function paintDiffLine(kind: DiffLine['kind'], line: string): string {

@@ -8,37 +8,47 @@ export async function podsFinding(): Promise<DoctorFinding> {
   const name = 'pods';
   const { walls, failure } = await examinePods();
   if (failure)
-    return { name, state: 'bad', found: `a Pod did not start: ${failure}`, advice: mend(failure) };
-  const found = `a Pod started and answered. ${walls.says}`;
+    return {
+      name,
+      state: 'bad',
+      found: `a Pod failed to start: ${failure}`,
+      advice: mend(failure),
+    };
+  const found = `a Pod started and responded. ${walls.says}`;
   return { name, state: walls.found ? 'good' : 'note', found, advice: walls.advice };
 }
 
 function mend(failure: string): string {
   if (/ENOSPC|EDQUOT|EROFS|EACCES|EPERM/.test(failure))
-    return 'give Pods a folder that takes files: export XDG_STATE_HOME="$(mktemp -d)"';
+    return 'give Pods a writable directory: export XDG_STATE_HOME="$(mktemp -d)"';
   if (/EAGAIN|ENOMEM|EMFILE|did not answer/.test(failure))
-    return 'close other programs, then try it again: npx course doctor';
-  return 'use a Node from https://nodejs.org, which needs few files of the system: nvm install --lts';
+    return 'close other programs, then try again: npx course doctor';
+  return 'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts';
 }
 
 /** Whether a Service can have its own address and port 80 on this computer. */
 export function servicesFinding(): DoctorFinding {
   const name = 'services';
   const instead =
-    'In npx course cluster shell, curl finds them all the same. For other programs, npx course cluster status names the port';
+    'Inside npx course cluster shell, curl still reaches them. For other programs, look up the port with npx course cluster status';
   if (process.platform !== 'linux') {
-    const found = `Services get ports of 127.0.0.1, because this computer has no other address of its own. ${instead}`;
+    const found = `Services use ports on 127.0.0.1, because this computer has no other loopback address. ${instead}`;
     return { name, state: 'note', found, advice: null };
   }
   const lowest = findLowestPort();
   if (lowest <= 80)
-    return { name, state: 'good', found: 'they have their own addresses and ports', advice: null };
+    return {
+      name,
+      state: 'good',
+      found: 'Services get their own addresses and ports',
+      advice: null,
+    };
   return {
     name,
     state: 'note',
-    found: `Services with a port below ${lowest} get another one, because only root can have these. ${instead}`,
+    found: `Services with a port below ${lowest} are moved to another port, because only root can bind low ports. ${instead}`,
     advice:
-      'if you want port 80 itself, allow it until the next boot: sudo sysctl net.ipv4.ip_unprivileged_port_start=80',
+      'to use port 80 itself, allow it until the next reboot: sudo sysctl net.ipv4.ip_unprivileged_port_start=80',
   };
 }
 

@@ -62,15 +62,15 @@ async function clusterFindings(canStartBoxes: boolean): Promise<DoctorFinding[]>
     await tool(
       'kubectl',
       ['version', '--client'],
-      `it drives your own cluster; without it, npx course cluster get shows the tables. Get it: ${missingKubectl() ?? 'install it again'}`,
+      `you need it to control your cluster, though npx course cluster get can list objects without it. To install it: ${missingKubectl() ?? 'reinstall kubectl'}`,
     ),
+    await tool('etcdctl', ['version'], `the etcd lessons need it: ${adviseInstall(['etcdctl'])}`),
     await tool(
-      'etcdctl',
-      ['version'],
-      `the lessons about etcd need it: ${adviseInstall(['etcdctl'])}`,
+      'curl',
+      ['--version'],
+      `the lessons use it to send requests to Services: ${adviseInstall(['curl'])}`,
     ),
-    await tool('curl', ['--version'], `lessons call Services with it: ${adviseInstall(['curl'])}`),
-    await tool('dig', ['-v'], `the lesson about DNS needs it: ${adviseInstall(['dig'])}`),
+    await tool('dig', ['-v'], `the DNS lesson needs it: ${adviseInstall(['dig'])}`),
   ];
 }
 
@@ -108,10 +108,10 @@ async function grading(): Promise<DoctorFinding> {
   try {
     const { status, problem, sandbox, durationMs } = await tryGrading();
     if (status === 'passed') {
-      const found = `a right answer passed in ${durationMs} ms, in the box "${sandbox}"`;
+      const found = `a reference solution passed in ${durationMs} ms (sandbox: ${sandbox})`;
       return { name, state: 'good', found, advice: null };
     }
-    const [what, fix] = (problem?.message ?? 'a right answer did not pass').split('\n');
+    const [what, fix] = (problem?.message ?? 'a reference solution failed').split('\n');
     return { name, state: 'bad', found: what!, advice: fix ?? null };
   } catch (error) {
     const [what, fix] = (tellMachineTrouble(error) ?? String(error)).split('\n');
@@ -142,10 +142,10 @@ function temporaryFolder(): DoctorFinding {
     }
     return { name, state: 'good', found: tmpdir(), advice: null };
   } catch (error) {
-    const found = `${tmpdir()} takes no files (${(error as Error).message})`;
+    const found = `can't write to ${tmpdir()} (${(error as Error).message})`;
     const advice = isWindows
       ? windowsAdvice.temporaryFolder
-      : 'use another folder: mkdir -p ~/tmp && export TMPDIR=~/tmp';
+      : 'use another directory: mkdir -p ~/tmp && export TMPDIR=~/tmp';
     return { name, state: 'bad', found, advice };
   }
 }
@@ -166,13 +166,13 @@ async function types(): Promise<DoctorFinding> {
     ? {
         name: 'type checker',
         state: 'good',
-        found: 'TypeScript was found: type errors are shown beside each verdict',
+        found: 'TypeScript found: verdicts include type errors',
         advice: null,
       }
     : {
         name: 'type checker',
         state: 'note',
-        found: 'no TypeScript was found: verdicts come without type errors',
+        found: "TypeScript not found: verdicts won't include type errors",
         advice: 'npm install --global typescript',
       };
 }
@@ -183,7 +183,7 @@ function workspaceFinding(flag?: string): DoctorFinding {
     const { dir } = findWorkspace({ from: process.cwd(), flag });
     const unwritable = findUnwritable(statePath(dir));
     if (!unwritable) return { name, state: 'good', found: dir, advice: null };
-    const found = `${unwritable} cannot be written to, so your progress is not kept`;
+    const found = `${unwritable} isn't writable, so your progress won't be saved`;
     return { name, state: 'bad', found, advice: commandForRights(unwritable, dir) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -212,6 +212,6 @@ function terminal(): DoctorFinding {
     name: 'terminal',
     state: small ? 'note' : 'good',
     found: size,
-    advice: small ? 'enlarge it to 80x24 or more' : null,
+    advice: small ? 'resize it to at least 80x24' : null,
   };
 }

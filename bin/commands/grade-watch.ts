@@ -27,7 +27,7 @@ export async function gradeOnSaves(
   const show = (text: string, print = printPainted) => {
     const { stdout } = process;
     if (stdout.isTTY && !isInBackground(stdout.fd)) stdout.write(clearScreen);
-    print(`${text}\n${paint('quiet', `Watching ${path}. Ctrl+C ends.`)}\n`);
+    print(`${text}\n${paint('quiet', `Watching ${path}. Press Ctrl+C to stop.`)}\n`);
   };
   const showRecord = (record: ResultRecord) =>
     options.reporter === 'json'

@@ -47,7 +47,7 @@ function chooseExercises(
   { all, watch, reporter }: GradeCommandOptions,
 ): Exercise[] {
   if (all && ids.length > 0)
-    throw new UsageError(`Both --all and ${ids.join(' ')} were given.`, 'Leave one of them out.');
+    throw new UsageError(`You can't combine --all with ${ids.join(' ')}.`, 'Use one or the other.');
   const exercises = all
     ? [...session.catalog]
     : ids.length > 0
@@ -56,18 +56,18 @@ function chooseExercises(
   if (watch && reporter === 'lines') return exercises;
   if (watch && exercises.length > 1)
     throw new UsageError(
-      `--watch takes one exercise, but ${exercises.length} were given.`,
-      'Name the one you work on.',
+      `--watch takes one exercise, but got ${exercises.length}.`,
+      "Specify the one you're working on.",
     );
   if (watch && reporter !== 'text' && reporter !== 'json')
     throw new UsageError(
-      `--watch was given with --reporter ${reporter}.`,
+      `--watch doesn't support --reporter ${reporter}.`,
       'Use text, json or lines.',
     );
   if (reporter === 'exercism' && exercises.length > 1)
     throw new UsageError(
-      `--reporter exercism takes one exercise, but ${exercises.length} were given.`,
-      'Name one.',
+      `--reporter exercism takes one exercise, but got ${exercises.length}.`,
+      'Specify just one.',
     );
   return exercises;
 }

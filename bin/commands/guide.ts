@@ -16,7 +16,7 @@ export async function guide(name: string, options: { readonly answer?: boolean }
   if (!found)
     throw new UsageError(
       `${exercise.id} has no guide.`,
-      `These exercises have one: ${listGuided(catalog).join(', ')}.`,
+      `Exercises with a guide: ${listGuided(catalog).join(', ')}.`,
     );
   const offer = `To see the answer: \`npx course guide ${exercise.id} --answer\``;
   const { language } = readTextFile(exercise, 'guide', wanted);

@@ -39,10 +39,10 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const begun = wanted.filter((exercise) => isBegun(workspace, exercise));
   if (begun.length === 0)
     throw new UsageError(
-      `You have not begun ${assignment ? `any exercise of "${assignment.title}"` : 'an exercise'} in ${workspace.dir}.`,
+      `You haven't started any exercise${assignment ? ` from "${assignment.title}"` : ''} in ${workspace.dir}.`,
       assignment
-        ? `It asks for ${wanted.map(({ id }) => id).join(', ')}.`
-        : 'Begin with: npx course launch',
+        ? `The assignment covers ${wanted.map(({ id }) => id).join(', ')}.`
+        : 'To get started, run: npx course launch',
     );
   const path = chooseTarget(options.out, `${nameFile(assignment)}.zip`);
   const from = await findSignature(workspace, options.from);
@@ -59,9 +59,9 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     notes: { [handInNote]: text },
     now,
   });
-  printText(`${text}\nUpload this one file, as it is:\n  ${path}\n`);
+  printText(`${text}\nUpload this file as is:\n  ${path}\n`);
   printText(
-    `${from ? 'To change the name in it' : 'To put your name into it'}: npx course hand-in --from "NAME, ID"\n`,
+    `${from ? 'To change the name on it' : 'To add your name'}: npx course hand-in --from "NAME, ID"\n`,
   );
   return exitCode.done;
 }
@@ -79,11 +79,12 @@ async function findAssignment(
 function chooseTarget(out: string | undefined, name: string): string {
   const given = resolve(out ?? '.');
   const path = isFolder(given) || out?.endsWith('/') ? join(given, name) : given;
-  if (isFolder(path)) throw new UsageError(`${path} is a folder.`, 'Give --out another name.');
+  if (isFolder(path))
+    throw new UsageError(`${path} is a directory.`, 'Pass a different name to --out.');
   if (isFolder(dirname(path))) return path;
   throw new UsageError(
-    `There is no folder ${dirname(path)}, so the archive cannot be written there.`,
-    'Create this folder, or give --out another path.',
+    `Can't write the archive, because the directory ${dirname(path)} doesn't exist.`,
+    'Create it, or pass a different path to --out.',
   );
 }
 

@@ -53,7 +53,7 @@ function chooseLadder(
   const failing = ladders.find(({ group }) => !groupPassed(tests, group));
   if (failing) return failing;
   throw new UsageError(
-    `Every group of ${exercise.id} passed when it was last graded.`,
+    `Every test group in ${exercise.id} passed the last time it was graded.`,
     'To see hints anyway, add --group TITLE.',
   );
 }
@@ -62,8 +62,8 @@ function findLadder(ladders: readonly HintLadder[], asked: string): HintLadder {
   const found = ladders.find(({ group }) => group.toLowerCase() === asked.toLowerCase());
   if (found) return found;
   throw new UsageError(
-    `There is no group "${asked}".`,
-    `The groups are: ${ladders.map(({ group }) => group).join(', ')}.`,
+    `There's no test group named "${asked}".`,
+    `Available groups: ${ladders.map(({ group }) => group).join(', ')}.`,
   );
 }
 
@@ -71,8 +71,8 @@ function parseRung(wanted: string, { group, rungs }: HintLadder): number {
   const number = Number(wanted);
   if (Number.isInteger(number) && number >= 1 && number <= rungs.length) return number;
   throw new UsageError(
-    `There is no hint "${wanted}" for ${group}.`,
-    `Give a number from 1 to ${rungs.length}, or none for the next one.`,
+    `There's no hint "${wanted}" for ${group}.`,
+    `Use a number from 1 to ${rungs.length}, or omit it to get the next hint.`,
   );
 }
 
@@ -89,7 +89,7 @@ function rungText(
 ): string {
   const style = pageStyle();
   const more =
-    rung < rungs.length ? `The next one: ${next}` : 'That was the last one for this group.';
+    rung < rungs.length ? `Next hint: ${next}` : 'That was the last hint for this group.';
   const setting = printedSetting(style, wording);
   const text = withNotice(typesetAll(parseMarkdown(rungs[rung - 1]!), setting), setting);
   const title = line(`${group}, hint ${rung} of ${rungs.length}`);

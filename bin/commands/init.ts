@@ -15,11 +15,11 @@ export function init(dir: string = defaultWorkspace): void {
   );
   const lines = [
     created.length > 0
-      ? `Made ${countNoun(created.length, 'file')} in ${workspace.dir}:`
-      : `${workspace.dir} is complete already.`,
+      ? `Created ${countNoun(created.length, 'file')} in ${workspace.dir}:`
+      : `${workspace.dir} is already set up.`,
     ...created.map((file) => `  ${file}`),
-    ...(kept.length > 0 ? [`Left as they were: ${kept.join(', ')}`] : []),
-    ...(progressFrom ? [`Your progress is back. There was a copy in ${progressFrom}.`] : []),
+    ...(kept.length > 0 ? [`Left unchanged: ${kept.join(', ')}`] : []),
+    ...(progressFrom ? [`Restored your progress from the copy in ${progressFrom}.`] : []),
     '',
     `Next: npx course launch${nextFolder(workspace.dir)}`,
   ];

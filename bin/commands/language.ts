@@ -24,20 +24,20 @@ export async function language(
   const choice = chooseLanguage(readLanguageSetting(workspace));
   const all = listLanguages(courseRoot).map(nameLanguage).join(', ');
   printText(
-    `${tellChoice(choice)}\nLanguages: ${all}. To choose: npx course language TAG, or auto\n`,
+    `${tellChoice(choice)}\nAvailable languages: ${all}. To switch: npx course language TAG (or auto)\n`,
   );
 }
 
 const reasons: Readonly<Record<LanguageChoice['source'], string>> = {
-  variable: 'COURSE_LANGUAGE says so, which goes before the setting',
-  setting: 'your workspace says so',
-  locale: 'the course follows your locale',
+  variable: 'COURSE_LANGUAGE is set, which overrides the workspace setting',
+  setting: "that's your workspace setting",
+  locale: 'it follows your locale',
 };
 
 function tellChoice({ language, source, trouble }: LanguageChoice): string {
-  const stands = `The texts are in ${nameLanguage(language)}, because ${trouble ?? reasons[source]}.`;
+  const stands = `The course is shown in ${nameLanguage(language)}, because ${trouble ?? reasons[source]}.`;
   return trouble
-    ? `${stands}\nIf your terminal can show other scripts, set COURSE_ASCII=0.`
+    ? `${stands}\nIf your terminal can display non-Latin characters, set COURSE_ASCII=0.`
     : stands;
 }
 

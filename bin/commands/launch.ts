@@ -25,7 +25,9 @@ export async function launch({ workspace }: LaunchOptions): Promise<ExitCode> {
   const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
   const course = await courseOutline(courseRoot, languageHere(workspace));
   const { outline } = found ? await followAssignment(course, found.dir) : course;
-  const why = isTerminal ? 'This terminal cannot draw (TERM=dumb)' : 'There is no terminal here';
+  const why = isTerminal
+    ? "This terminal can't display the UI (TERM=dumb)"
+    : 'No terminal detected';
   const progress = found ? openProgress(found).read() : noProgress;
   printText(stepsText(why, outline, progress, Boolean(found)));
   return exitCode.done;
@@ -47,15 +49,15 @@ function stepsText(
     .filter(({ items }) => items.length > 0);
   const { assignment } = outline;
   const assigned = assignment?.leads ? [assignment] : [];
-  const parts = [...assigned, { title: 'The short way', items: shortWay(outline) }, ...rest].map(
+  const parts = [...assigned, { title: 'The core path', items: shortWay(outline) }, ...rest].map(
     ({ title, items }) =>
       [
         title,
         ...items.map((item) => `  ${isDone(item, progress) ? '✓' : ' '} ${stepText(item)}`),
       ].join('\n'),
   );
-  const first = hasWorkspace ? [] : ['Make your workspace first:\n    npx course init'];
-  return `${[`${why}, so this is the course as plain commands.`, ...first, ...parts].join('\n\n')}\n`;
+  const first = hasWorkspace ? [] : ['Create your workspace first:\n    npx course init'];
+  return `${[`${why}, so here is the course as a list of commands.`, ...first, ...parts].join('\n\n')}\n`;
 }
 
 function stepText(item: OutlineItem): string {

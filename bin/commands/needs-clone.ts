@@ -7,7 +7,7 @@ import { UsageError } from '../usage-error.ts';
 export function needsClone(): void {
   if (existsSync(join(courseRoot, 'tsconfig.json'))) return;
   throw new UsageError(
-    `${courseRoot} is an installed copy of the course, without the sources that authors work on.`,
-    'Work in a clone of its repository.',
+    `${courseRoot} is an installed copy of the course and doesn't include the sources that authors need.`,
+    'Run this command in a clone of the repository.',
   );
 }

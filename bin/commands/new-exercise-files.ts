@@ -48,7 +48,7 @@ export function newExerciseFiles({ id, lesson, title, order }: NewExercise): New
 
 const brief = (title: string) => `# ${title}
 
-What to build, in two sentences: the one idea that the reader understands afterwards.
+In two sentences, say what to build and the one idea that it teaches.
 
 **Greeting** (step 1: \`greet\`)
 
@@ -56,25 +56,25 @@ What to build, in two sentences: the one idea that the reader understands afterw
 greet('etcd')   // 'hello, etcd'
 \`\`\`
 
-1. The name is greeted as it is written.
+1. Use the name exactly as written.
 
 ## Out of scope
 
-What is not asked for.
+What the learner doesn't need to implement.
 
 ## Upstream source
 
-The upstream file that does this, as a link to the file at its tag.`;
+Link to the upstream file that implements this, pinned to a tag.`;
 
 const hints = `## Greeting
 
-1. Which rule of the brief is this about?
+1. Which rule in the brief covers this?
 2. Where does the name go?
 3. Return \`hello, \${name}\`.`;
 
 const stub = `import { NotImplemented } from 'course/kit';
 
-/** Greets. Shapes, units and errors of the arguments and the result. */
+/** Returns a greeting. Describe the shapes, units and errors of the arguments and the result here. */
 export function greet(name: string): string {
   // TODO step 1, Greeting (rule 1).
   throw new NotImplemented('step 1: greet');
@@ -84,12 +84,12 @@ const suite = (id: string) => `import { describe, expect, it } from 'vitest';
 import { greet } from '#exercise/${id}';
 
 describe('Greeting', () => {
-  it('greets the name as it is written', () => {
+  it('uses the name exactly as written', () => {
     expect(greet('etcd')).toBe('hello, etcd');
   });
 });`;
 
-const reference = `/** Greets. */
+const reference = `/** Returns a greeting. */
 export function greet(name: string): string {
   return \`hello, \${name}\`;
 }`;
@@ -101,6 +101,6 @@ export const mutants: Mutant[] = [
     name: 'shouts-the-name',
     find: 'hello, \${name}',
     replace: 'hello, \${name.toUpperCase()}',
-    fails: ['Greeting > greets the name as it is written'],
+    fails: ['Greeting > uses the name exactly as written'],
   },
 ];`;

@@ -43,10 +43,10 @@ export function outlineText(
       ? []
       : corePathLines(outline, mark, paint);
   const end = [
-    `✓ done  > next${isWhole ? `  ${star} the short way, which builds the main parts of a cluster` : ''}`,
+    `✓ done  > next${isWhole ? `  ${star} the core path, which builds a cluster's main components` : ''}`,
     ...(leads ? [] : [wayText(outline, progress)]),
-    ...(due ? [`Next: ${builtWords.endTitles[due]}. npx course launch shows it.`] : []),
-    isWhole ? 'More to do: npx course cluster goal' : 'The whole course: npx course list --all',
+    ...(due ? [`Next: ${builtWords.endTitles[due]}. Run npx course launch to see it.`] : []),
+    isWhole ? 'More practice: npx course cluster goal' : 'The full course: npx course list --all',
   ];
   return `${[...parts, assigned, end]
     .filter((lines) => lines.length > 0)

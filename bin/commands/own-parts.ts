@@ -32,15 +32,15 @@ export function chooseOwnParts(
   const parts = simulationParts(simulation.id);
   const search = { from: process.cwd(), flag: workspace, courseVersion };
   if (references && named)
-    throw new UsageError('--references and --with do not work together.', 'Use one of them.');
+    throw new UsageError("You can't combine --references with --with.", 'Use one or the other.');
   if (references) return { own: [], root: null };
   if (named) {
     const own = named.map((name) => findExercise(catalog, name).id);
     const stranger = own.find((id) => !parts.includes(id));
     if (stranger !== undefined)
       throw new UsageError(
-        `${stranger} is not used in ${simulation.called}.`,
-        `These are used: ${parts.join(', ')}.`,
+        `${stranger} isn't used in ${simulation.called}.`,
+        `Choose from: ${parts.join(', ')}.`,
       );
     return { own: [...new Set(own)], root: findWorkspace(search).dir };
   }

@@ -34,7 +34,7 @@ export function printSimulation(
   if (brief) printText(`\n${more}`);
 }
 
-const withoutOwn = 'With --references, the simulation plays without your own files.';
+const withoutOwn = 'To run the simulation without your own files, add --references.';
 
 /** Says why a part cannot play: a mistake in the learner's file is no wrong usage. Throws UsageError, and what is something else. */
 export function tellMissingPart(error: unknown): void {

@@ -36,7 +36,7 @@ export async function quiz(id: string, { answers, workspace }: QuizOptions): Pro
   if (questionsOf(lesson).length === 0)
     throw new UsageError(
       `The lesson ${lesson.id} has no questions.`,
-      '"npx course list" shows all lessons.',
+      'Run "npx course list" to see the lessons.',
     );
   const style = pageStyle();
   if (answers || !process.stdin.isTTY || !process.stdout.isTTY) {
@@ -69,7 +69,9 @@ async function askAll(
     if (question.choices[choice]!.correct) right += 1;
     printPainted(`\n${answerText(question, choice, style)}\n`);
   }
-  printText(`${right} of ${questions.length} right. "npx course quiz ${lesson.id}" asks again.\n`);
+  printText(
+    `${right} of ${questions.length} correct. To try again: npx course quiz ${lesson.id}\n`,
+  );
 }
 
 /** Asks until the answer is a letter of the question. */
@@ -79,6 +81,6 @@ async function choiceFor({ choices }: Question, ask: Ask): Promise<number> {
     const answer = (await ask(`Your answer (${letters.join(', ')}): `)).trim().toLowerCase();
     const choice = letters.indexOf(answer);
     if (choice >= 0) return choice;
-    printText(`"${answer}" is not one of the choices.\n`);
+    printText(`"${answer}" isn't one of the choices.\n`);
   }
 }

@@ -45,9 +45,7 @@ export function earlyText(
     tests.find((test) => test.status === 'timed-out') ??
     tests.findLast((test) => test.status === 'failed')!;
   const what =
-    status === 'failed'
-      ? `failed. ${message}`.trim()
-      : 'ran out of time. Look for an endless loop.';
+    status === 'failed' ? `failed. ${message}`.trim() : 'timed out. Check for an infinite loop.';
   const lines = [
     `The test "${group}: ${name}" ${what}`,
     ...(at ? [`  Your code was at ${at.file}:${at.line}`] : []),

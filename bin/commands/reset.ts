@@ -19,19 +19,19 @@ export async function reset(id: string, { yes, workspace: flag }: ResetOptions):
     return;
   }
   const backup = resetExercise(workspace, exercise);
-  if (!backup) printText(`${exercise.file} is the stub already.\n`);
+  if (!backup) printText(`${exercise.file} is already identical to the stub.\n`);
   else if (backup.kept)
     printText(
-      `${exercise.file} is the stub again. Your file was kept; "npx course undo" brings it back.\n  ${backup.kept}\n`,
+      `Reset ${exercise.file} to the stub. Your version is backed up; run "npx course undo" to restore it.\n  ${backup.kept}\n`,
     );
-  else printText(`${exercise.file} is the stub again; there was no file.\n`);
+  else printText(`${exercise.file} was missing, so it was recreated from the stub.\n`);
 }
 
 async function confirmReset(file: string): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new UsageError(
-      `The stub replaces ${file} only after a yes, and the course cannot ask you here.`,
-      'Add --yes.',
+      `Resetting ${file} needs your confirmation, but there's no terminal to prompt in.`,
+      'Add --yes to confirm.',
     );
-  return confirm(`Put the stub back in place of ${file}? Your file is kept.`);
+  return confirm(`Reset ${file} to the stub? Your version will be backed up.`);
 }

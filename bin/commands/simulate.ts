@@ -50,7 +50,10 @@ function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exerci
   const { simulation, id: named } = findExercise(catalog, id);
   if (simulation !== null) return findExercise(catalog, simulation);
   const others = catalog.filter((each) => each.simulation === each.id).map((each) => each.id);
-  throw new UsageError(`${named} has no simulation.`, `These have one: ${others.join(', ')}.`);
+  throw new UsageError(
+    `${named} has no simulation.`,
+    `Exercises with a simulation: ${others.join(', ')}.`,
+  );
 }
 
 async function openSimulator(
@@ -105,8 +108,8 @@ function requireChoice({ choices }: Moment, id: string, step: number): void {
   const possible = choices.filter(({ why }) => why === undefined).map((each) => each.id);
   throw new UsageError(
     choice
-      ? `After step ${step}, ${id} is not possible: ${choice.why}`
-      : `After step ${step} there is no choice "${id}".`,
-    `Possible then: ${possible.join(', ') || 'nothing'}.`,
+      ? `You can't choose ${id} after step ${step}: ${choice.why}`
+      : `There's no choice "${id}" after step ${step}.`,
+    `Choices at that point: ${possible.join(', ') || 'none'}.`,
   );
 }

@@ -34,7 +34,7 @@ export function simulationText(
   looks: Looks,
 ): string {
   const { title, about, simulation, own, seed } = facts;
-  const parts = own.length > 0 ? `your ${ownText(own)}` : 'the reference';
+  const parts = own.length > 0 ? `your ${ownText(own)}` : 'the reference solution';
   // A story ends in the same way with each seed, so the usual one is not worth a word.
   const chance = seed === 1 && played[0]?.moment.chapter !== undefined ? '' : `, seed ${seed}`;
   const lines: Line[] = [
@@ -63,7 +63,7 @@ export function simulationText(
 
 /** A learner who has built half a cluster need not read the list of it. */
 function ownText(own: readonly string[]): string {
-  return own.length > mostNamed ? `own files of ${own.length} exercises` : listNames(own);
+  return own.length > mostNamed ? `solutions to ${own.length} exercises` : listNames(own);
 }
 
 const mostNamed = 4;
@@ -80,16 +80,16 @@ export function simulationJson(facts: SimulationFacts, played: readonly Played[]
 }
 
 function heading(step: number, did: string | null): string {
-  if (did !== null) return `After step ${step}, you: ${did}`;
-  return step === 0 ? 'At the beginning' : `Step ${step}`;
+  if (did !== null) return `After step ${step}, you chose: ${did}`;
+  return step === 0 ? 'At the start' : `Step ${step}`;
 }
 
 function ending({ over, choices }: Moment, width: number): Line[] {
-  if (over !== null) return wrapLine(line(`It is over. ${over}`), width);
+  if (over !== null) return wrapLine(line(`Finished. ${over}`), width);
   const possible = choices.filter(({ why }) => why === undefined);
-  if (possible.length === 0) return [line('There is nothing to do at this moment.')];
+  if (possible.length === 0) return [line('No choices are available right now.')];
   return [
-    line('What you could do now, with --do STEP:CHOICE'),
+    line('Choices you can make now, using --do STEP:CHOICE'),
     ...possible.map(({ id, label }) => line(`  ${id.padEnd(16)} ${label}`)),
   ];
 }

@@ -17,8 +17,8 @@ export async function solution(id: string, { unlock, workspace }: SolutionOption
   const exercise = findExercise(catalog, id);
   if (!unlock && !hasPassed(progress.read(), exercise.id))
     throw new UsageError(
-      `You can see the reference of ${exercise.id} after you have passed it.`,
-      `"npx course hint ${exercise.id}" helps until then.`,
+      `The reference solution for ${exercise.id} unlocks once you pass the exercise.`,
+      `If you're stuck, run "npx course hint ${exercise.id}".`,
     );
   progress.update((before) => markSolutionSeen(before, exercise.id));
   process.stdout.write(referenceText(exercise));
@@ -30,8 +30,8 @@ export function referenceText({ id, answerKey }: Exercise): string {
     return readFileSync(join(answerKey, secretFiles.reference), 'utf8');
   } catch {
     throw new UsageError(
-      `This copy of the course has no reference of ${id}.`,
-      'The person who gave you the course left the answer keys out.',
+      `This copy of the course has no reference solution for ${id}.`,
+      'Whoever gave you the course left out the answer keys.',
     );
   }
 }

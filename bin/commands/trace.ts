@@ -43,16 +43,16 @@ export async function trace(id: string, options: TraceOptions): Promise<ExitCode
 /** No test to replay: all pass, none ran, or it is not the one that was asked for. */
 function explainNoTrace(record: ResultRecord, { test }: TraceOptions, report: string): ExitCode {
   if (record.problem) {
-    printText(`No test ran, so there is nothing to replay.\n\n${report}`, process.stderr);
+    printText(`No tests ran, so there's nothing to replay.\n\n${report}`, process.stderr);
     return exitCode.notPassed;
   }
   const failing = record.tests.filter(({ status }) => status !== 'passed').map(({ id }) => id);
   if (test !== undefined && failing.length > 0)
     throw new UsageError(
-      `No failing test of ${record.exercise} has "${test}" in its name.`,
-      `These fail:\n${failing.map((each) => `  ${each}`).join('\n')}`,
+      `No failing test in ${record.exercise} matches "${test}".`,
+      `Failing tests:\n${failing.map((each) => `  ${each}`).join('\n')}`,
     );
-  printText(`Every test of ${record.exercise} passes: there is no failure to replay.\n`);
+  printText(`All tests in ${record.exercise} pass, so there's no failure to replay.\n`);
   return exitCode.done;
 }
 

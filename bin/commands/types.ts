@@ -40,14 +40,14 @@ function exerciseNamed(name: string, kit: KitTypes): Exercise {
   const found = searchKit(kit, name).slice(0, 5);
   const near = found.length > 0 ? found.join(', ') : closest(name, [...kit.keys()]);
   throw new UsageError(
-    `course/kit has no "${name}".`,
-    `Did you mean ${near}? "npx course types <exercise>" lists what a stub imports.`,
+    `course/kit doesn't export "${name}".`,
+    `Did you mean ${near}? Run "npx course types <exercise>" to list a stub's imports.`,
   );
 }
 
 function printType(type: KitType, kit: KitTypes): void {
   const used = type.uses.map((name) => kit.get(name)!);
-  const more = used.length > 0 ? [[], ...offer('It names:', used)] : [];
+  const more = used.length > 0 ? [[], ...offer('Related types:', used)] : [];
   print([...declarationLines(type, pageStyle().width), ...more]);
 }
 

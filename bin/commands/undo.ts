@@ -14,10 +14,10 @@ export async function undo(options: UndoOptions): Promise<void> {
   const backup = options.redo ? redo(workspace) : undoReset(workspace);
   if (!backup)
     throw new UsageError(
-      `There is nothing to ${options.redo ? 'redo' : 'undo'} in ${workspace.dir}.`,
-      '"npx course reset" and "npx course update" keep your file each time they replace it.',
+      `Nothing to ${options.redo ? 'redo' : 'undo'} in ${workspace.dir}.`,
+      '"npx course reset" and "npx course update" back up your file whenever they replace it.',
     );
   printText(
-    `${backup.file} is back as it was.${options.redo ? '' : ' "npx course undo --redo" takes this back.'}\n`,
+    `Restored ${backup.file}.${options.redo ? '' : ' To reverse this, run "npx course undo --redo".'}\n`,
   );
 }

@@ -36,23 +36,26 @@ function updateText(updates: readonly ExerciseUpdate[], dryRun: boolean): string
 function describeStep(step: UpdateStep, id: string): { word: string; note: string } {
   switch (step.kind) {
     case 'new':
-      return { word: 'new', note: 'A new exercise.' };
+      return { word: 'new', note: 'New exercise.' };
     case 'updated':
-      return { word: 'updated', note: 'You had not changed the stub; now it is the new one.' };
+      return {
+        word: 'updated',
+        note: "You hadn't edited the stub, so it's replaced with the new one.",
+      };
     case 'merged':
       return {
         word: 'merged',
-        note: `Your edits and the new stub; look at it: npx course diff ${id}`,
+        note: `Your edits are merged into the new stub. To review: npx course diff ${id}`,
       };
     case 'left':
       return {
-        word: 'left',
-        note: `Both you and the course changed ${placesText(step.lines)}, so your file stays as it is. Compare it with the new stub: npx course diff ${id}`,
+        word: 'skipped',
+        note: `Your edits conflict with the new stub at ${placesText(step.lines)}, so your file is unchanged. To compare them: npx course diff ${id}`,
       };
     case 'deleted':
       return {
         word: 'absent',
-        note: `You deleted it, so it is not created again. If you want the new stub: npx course reset ${id}`,
+        note: `You deleted this file, so it isn't recreated. To get the new stub: npx course reset ${id}`,
       };
     case 'current':
       return { word: 'current', note: 'Nothing changed.' };
@@ -66,8 +69,8 @@ function placesText(lines: readonly LineRange[]): string {
 }
 
 function lastLine(updates: readonly ExerciseUpdate[], dryRun: boolean): string {
-  if (dryRun) return 'Nothing was changed yet. To change it, leave out --dry-run.';
+  if (dryRun) return 'Nothing has changed yet. Run without --dry-run to apply the update.';
   const replaced = updates.filter(({ step }) => step.kind === 'updated' || step.kind === 'merged');
-  if (replaced.length === 0) return 'None of your files was changed.';
-  return `The course saved each file before it changed it: "npx course undo" brings ${replaced.length > 1 ? 'them back, the last one first' : 'it back'}.`;
+  if (replaced.length === 0) return 'None of your files were changed.';
+  return `Each file was backed up before it was changed. Run "npx course undo" to restore ${replaced.length > 1 ? 'them, most recent first' : 'it'}.`;
 }

@@ -16,11 +16,11 @@ export function completionScript(shell: Shell, program: readonly string[]): stri
 const scripts: Readonly<Record<Shell, (program: string) => string>> = {
   bash: (
     program,
-  ) => `# Completion of course for bash. Save it as ~/.course.bash, and add this to ~/.bashrc:  source ~/.course.bash
+  ) => `# bash completion for course. Save this as ~/.course.bash and add to ~/.bashrc:  source ~/.course.bash
 _course() {
   local IFS=$'\\n' first=1
   if [[ \${COMP_WORDS[0]} == npx ]]; then
-    # Where the course has nothing to offer, bash offers files.
+    # When the course has no suggestions, bash falls back to file names.
     [[ \${COMP_WORDS[1]} == course ]] || return 0
     first=2
   fi
@@ -30,7 +30,7 @@ _course() {
 complete -o default -F _course course npx
 `,
   zsh: (program) => `#compdef course npx
-# Completion of course for zsh. Save it as ~/.course.zsh, and add this to ~/.zshrc, after compinit:  source ~/.course.zsh
+# zsh completion for course. Save this as ~/.course.zsh and add to ~/.zshrc, after compinit:  source ~/.course.zsh
 _course() {
   local -a found
   local first=2
@@ -43,13 +43,13 @@ _course() {
 }
 compdef _course course npx
 `,
-  fish: (program) => `# Completion of course for fish. Save it as ~/.config/fish/conf.d/course.fish
+  fish: (program) => `# fish completion for course. Save this as ~/.config/fish/conf.d/course.fish
 function __course_offers
   set -l typed (commandline -opc)
   set -l first 2
   test "$typed[1]" = npx; and set first 3
   set -l found (${program} completion --words -- $typed[$first..-1] (commandline -ct) 2>/dev/null)
-  # Where the course has nothing to offer, files are offered.
+  # When the course has no suggestions, fall back to file names.
   test (count $found) -gt 0; and printf '%s\\n' $found; or __fish_complete_path (commandline -ct)
 end
 complete -c course -f -a '(__course_offers)'

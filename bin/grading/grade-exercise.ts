@@ -29,7 +29,7 @@ export async function gradeExercise(
   } catch (error) {
     // The verdict is what the learner asked for; that it was not kept is told beside it.
     if (!(error instanceof UsageError)) throw error;
-    printText(`This verdict was not kept. ${error.message}\n${error.fix}\n`, process.stderr);
+    printText(`Couldn't save this verdict. ${error.message}\n${error.fix}\n`, process.stderr);
   }
   return record;
 }

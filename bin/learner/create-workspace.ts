@@ -108,26 +108,29 @@ function checkContents({ exercises, kitTypesDir }: CourseContents): void {
     ...exercises.map(({ dir }) => join(dir, publicFiles.stub)),
   ];
   const missing = own.find((path) => !existsSync(path));
-  if (missing) throw new Error(`${missing} is missing: the course is not built or not whole`);
+  if (missing)
+    throw new Error(
+      `${missing} is missing: the course isn't built, or the installation is incomplete`,
+    );
 }
 
 function checkPlace(dir: string): void {
   if (existsSync(dir) && !statSync(dir).isDirectory())
     throw new UsageError(
       `${dir} is a file.`,
-      'Give `npx course init` another name, or move that file away.',
+      'Pass a different name to `npx course init`, or move that file.',
     );
   const state = statePath(dir);
   if (existsSync(state) && !statSync(state).isDirectory())
     throw new UsageError(
       `${state} is a file.`,
-      'Move it away: the course keeps its own folder of that name.',
+      'Move it somewhere else. The course needs that name for its own directory.',
     );
   const around = enclosingWorkspace(dirname(dir));
   if (around)
     throw new UsageError(
-      `${dir} would lie in the workspace ${around}.`,
-      'Go to a folder outside of it, or work in that workspace.',
+      `${dir} would be inside the existing workspace ${around}.`,
+      'Choose a directory outside it, or use that workspace.',
     );
 }
 

@@ -75,8 +75,8 @@ function learnerText(workspace: Workspace, exercise: Compared): string {
   const { size } = statSync(path);
   if (size > longestFile)
     throw new UsageError(
-      `${exercise.file} has ${size} bytes, and an exercise has at most ${longestFile}.`,
-      `Was something else saved there? \`npx course reset ${exercise.id}\` puts the stub there and keeps your file.`,
+      `${exercise.file} is ${size} bytes, but the limit for an exercise file is ${longestFile}.`,
+      `Did you save something else there? Run \`npx course reset ${exercise.id}\` to back up your file and restore the stub.`,
     );
   return readFileSync(path, 'utf8');
 }

@@ -33,15 +33,15 @@ export function chooseEditor(env: Environment, path?: string, isThere = programO
     if (env[variable]?.trim())
       return noticeWindow(editorFrom(env[variable], `from $${variable}`, isThere), env);
   const around = isInVsCode(env) && nameAround(env).find(isThere);
-  if (around) return editor(around, [], 'this terminal is inside of it');
+  if (around) return editor(around, [], 'this is its integrated terminal');
   // That it is installed does not say that it is used: it comes last.
   const found = [...common, 'code', ...(isWindows ? ['notepad'] : [])].find(isThere);
   if (found) return editor(found, [], 'found on PATH');
   throw new UsageError(
-    path ? `No editor was found to open ${path}.` : 'No editor was found.',
+    path ? `Couldn't find an editor to open ${path}.` : "Couldn't find an editor.",
     isWindows
       ? windowsAdvice.editor
-      : 'Say which one you use: export EDITOR=nano (or vim, "code --wait", ...), or open the file by hand.',
+      : 'Set your editor with export EDITOR=nano (or vim, "code --wait", ...), or open the file yourself.',
   );
 }
 
@@ -93,8 +93,8 @@ function checkStarted(
 ): void {
   if (result.code === undefined) return;
   throw new UsageError(
-    `${editor.name} (${editor.command}, ${editor.why}) could not be started: ${result.code}.`,
-    `Set $EDITOR to the editor you use, or open ${path} by hand.`,
+    `Couldn't start ${editor.name} (${editor.command}, ${editor.why}): ${result.code}.`,
+    `Set $EDITOR to your editor, or open ${path} yourself.`,
   );
 }
 

@@ -3,7 +3,7 @@ kind: CustomResourceDefinition
 metadata:
   name: ${plural}.gateway.networking.k8s.io
   annotations:
-    api-approved.kubernetes.io: unapproved, a short form for a course
+    api-approved.kubernetes.io: unapproved, simplified for a course
 spec:
   group: gateway.networking.k8s.io
   scope: Namespaced
@@ -20,12 +20,12 @@ spec:
 
 /** The files that readers of the lesson about Ingresses apply, path -> text. */
 export const gatewayExamples = {
-  'examples/gateway-kinds.yaml': `# Two kinds of the Gateway API, in a short form that checks no fields.
-# For a real cluster, take the definitions of the project itself:
+  'examples/gateway-kinds.yaml': `# Simplified definitions of two Gateway API kinds, with no field validation.
+# On a real cluster, use the project's official definitions:
 # https://gateway-api.sigs.k8s.io
 ${define('Gateway', 'gateways')}---
 ${define('HTTPRoute', 'httproutes')}`,
-  'examples/gateway-route.yaml': `# The team that runs the cluster opens a door.
+  'examples/gateway-route.yaml': `# The team that runs the cluster provides the entry point.
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
 metadata: { name: door }
@@ -34,7 +34,7 @@ spec:
   listeners:
     - { name: http, protocol: HTTP, port: 8880 }
 ---
-# The team of the shop says where its requests go.
+# The shop team decides where its requests go.
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata: { name: shop }

@@ -12,8 +12,8 @@ export function readGivenStub(
   const stub = unlessMissing(() => readFileSync(givenStub(workspace, exercise)), null);
   if (stub) return stub;
   throw new UsageError(
-    `The stub of ${exercise.id} is not in the workspace ${workspace.dir}.`,
-    `\`npx course init '${workspace.dir}'\` brings what is missing and overwrites nothing.`,
+    `The stub for ${exercise.id} is missing from the workspace ${workspace.dir}.`,
+    `Run \`npx course init '${workspace.dir}'\` to restore missing files. It won't overwrite anything.`,
   );
 }
 

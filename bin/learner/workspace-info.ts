@@ -30,8 +30,8 @@ export function readInfo(path: string): WorkspaceInfo | null {
 export function checkVersion(dir: string, info: WorkspaceInfo, courseVersion: string): void {
   if (!isNewer(info.courseVersion, courseVersion)) return;
   throw new UsageError(
-    `${dir} belongs to course ${info.courseVersion}, and this is course ${courseVersion}.`,
-    'Run the newer course, or use another workspace.',
+    `${dir} is for course version ${info.courseVersion}, but you're running ${courseVersion}.`,
+    'Use the newer version of the course, or another workspace.',
   );
 }
 

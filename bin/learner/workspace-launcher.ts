@@ -20,7 +20,7 @@ export function putLauncher(dir: string, program: string): void {
 
 function launcherText(program: string): string {
   return `#!/usr/bin/env node
-// \`npx course\` in this folder runs this file. The course writes it anew where it has moved.
+// \`npx course\` in this directory runs this file. The course regenerates it after moving.
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
@@ -28,7 +28,7 @@ const program = ${JSON.stringify(program)};
 if (existsSync(program)) await import(pathToFileURL(program));
 else {
   console.error(\`The course is no longer in \${program}.
-Go to the folder where it is now and run: npx course launch --workspace \${JSON.stringify(process.cwd())}\`);
+Go to its new directory and run: npx course launch --workspace \${JSON.stringify(process.cwd())}\`);
   process.exitCode = 2;
 }
 `;

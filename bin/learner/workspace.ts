@@ -52,8 +52,8 @@ export function checkLearnerFile(
 ): void {
   if (existsSync(learnerFile(workspace, exercise))) return;
   throw new UsageError(
-    `${exercise.file} is missing in ${workspace.dir}.`,
-    `\`npx course reset ${exercise.id}\` puts the stub there; \`npx course undo\` brings back what a reset took away.`,
+    `${exercise.file} is missing from ${workspace.dir}.`,
+    `Run \`npx course reset ${exercise.id}\` to recreate the stub, or \`npx course undo\` to restore a file that a reset replaced.`,
   );
 }
 
@@ -65,8 +65,8 @@ export function findWorkspace(search: WorkspaceSearch): Workspace {
   const found = tryFindWorkspace(search);
   if (found) return found;
   throw new UsageError(
-    `There is no workspace in ${search.from}, in a folder above it, or in ${defaultWorkspace}/ below it.`,
-    '`npx course init` makes one here; if you have one elsewhere, go there or say --workspace DIR.',
+    `No workspace found in ${search.from}, its parent directories, or its ${defaultWorkspace}/ subdirectory.`,
+    'Run `npx course init` to create one here. If you already have one, go there or pass --workspace DIR.',
   );
 }
 
@@ -96,18 +96,18 @@ export function infoPath(dir: string): string {
 function openNamed(dir: string, search: WorkspaceSearch): Workspace {
   if (!existsSync(dir))
     throw new UsageError(
-      `There is no folder ${dir}.`,
-      `Was it moved? \`npx course init ${quotePath(dir, search.from)}\` makes a new one.`,
+      `The directory ${dir} doesn't exist.`,
+      `Did you move it? To create a new workspace, run \`npx course init ${quotePath(dir, search.from)}\`.`,
     );
   if (!isFolder(dir))
     throw new UsageError(
       `${dir} is a file, not a workspace.`,
-      'Give --workspace the folder that `npx course init` made.',
+      'Point --workspace to the directory that `npx course init` created.',
     );
   if (!isFolder(statePath(dir)))
     throw new UsageError(
-      `${dir} is no workspace: it has no ${stateFolder}/ folder.`,
-      `\`npx course init ${quotePath(dir, search.from)}\` makes it one and overwrites nothing.`,
+      `${dir} isn't a workspace: it has no ${stateFolder}/ directory.`,
+      `Run \`npx course init ${quotePath(dir, search.from)}\` to turn it into one. It won't overwrite anything.`,
     );
   return openWorkspace(dir, search);
 }
@@ -116,8 +116,8 @@ function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): W
   const info = readInfo(infoPath(dir));
   if (!info)
     throw new UsageError(
-      `${dir} is half a workspace: ${stateFolder}/workspace.json is missing or cannot be read.`,
-      `\`npx course init ${quotePath(dir, from)}\` completes it and overwrites nothing of yours.`,
+      `${dir} is an incomplete workspace: ${stateFolder}/workspace.json is missing or unreadable.`,
+      `Run \`npx course init ${quotePath(dir, from)}\` to repair it. It won't overwrite your files.`,
     );
   if (courseVersion !== undefined) checkVersion(dir, info, courseVersion);
   onDisk(dir, () => accessSync(statePath(dir), constants.W_OK));

@@ -7,12 +7,12 @@ export function addAuthorCommands(program: Command, endWith: EndWith): void {
   const author = program
     .command('author')
     .helpGroup(groups.other)
-    .description('for authors of lessons and exercises, in a clone');
+    .description('for authors: create and check lessons and exercises (requires a clone)');
   author
     .command('new <exercise>')
-    .description('make the two folders of a new exercise')
+    .description('create the two directories for a new exercise')
     .requiredOption('--lesson <id>', 'the lesson that teaches it')
-    .option('--title <title>', 'its title')
+    .option('--title <title>', 'the exercise title')
     .addHelpText('after', '\nExample:\n  npx course author new etcd/counter --lesson etcd/watch')
     .action(async (exercise, options) =>
       (await import('../commands/author-new.ts')).authorNew(exercise, options),
@@ -20,13 +20,13 @@ export function addAuthorCommands(program: Command, endWith: EndWith): void {
   author
     .command('check [exercises...]')
     .description(
-      'prove lessons and exercises: stub fails, reference passes, mutants are killed, nothing is missing, stray or stale',
+      'check lessons and exercises: the stub fails, the reference solution passes, mutants are killed, and no file is missing, stray or stale',
     )
-    .option('--no-mutants', 'leave out the mutants, which take most of the time')
+    .option('--no-mutants', 'skip the mutants, which take most of the time')
     .addOption(new Option('--daily', 'has no effect').hideHelp())
     .option(
       '--record',
-      'write feedback.txt, what learners see of each mutant, instead of comparing it; read what has changed before you commit',
+      'update feedback.txt (what learners see for each mutant) instead of comparing against it; review the diff before you commit',
     )
     .addHelpText(
       'after',
@@ -38,11 +38,11 @@ export function addAuthorCommands(program: Command, endWith: EndWith): void {
   author
     .command('mutate [exercises...]')
     .description(
-      'count how many machine-made mistakes in the reference the suite notices; records the score',
+      'mutate the reference solution, count how many mutants the suite catches, and record the score',
     )
     .option(
       '--accepted',
-      'make the mistakes in the accepted solutions instead, and list those that no test notices',
+      'mutate the accepted solutions instead, and list the mutants that no test catches',
     )
     .addHelpText(
       'after',

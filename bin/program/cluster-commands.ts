@@ -10,7 +10,9 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
   const cluster = program
     .command('cluster')
     .helpGroup(groups.watch)
-    .description('run your parts as a cluster for the real kubectl and etcdctl')
+    .description(
+      'run your components as a live cluster that works with the real kubectl and etcdctl',
+    )
     .hook('preAction', async () => (await import('../../cluster/index.ts')).demandUnix());
   const command = (words: string, description: string, example: string) =>
     cluster
@@ -18,32 +20,32 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
       .description(description)
       .addOption(workspace())
       .addHelpText('after', `\nExample:\n  ${example}`);
-  command('up', 'start it in the background', 'npx course cluster up')
+  command('up', 'start the cluster in the background', 'npx course cluster up')
     .helpGroup(clusterGroups.run)
     .option(
       '--with <exercise...>',
-      'with your own files of these exercises; by default all that have passed',
+      'use your solutions to these exercises (default: all that have passed)',
     )
-    .option('--references', 'with nothing of your own')
-    .option('--nodes <n>', 'for a new cluster: how many nodes, 1 to 5; by default 2', nodes)
-    .option(
-      '--debug [port]',
-      `let a debugger in, at port ${clusterPort} if you name none`,
-      wholeNumber,
-    )
+    .option('--references', 'use only the reference solutions')
+    .option('--nodes <n>', 'number of nodes in a new cluster, 1 to 5 (default: 2)', nodes)
+    .option('--debug [port]', `let a debugger attach (default port: ${clusterPort})`, wholeNumber)
     .action(async (options) => (await import('../commands/cluster/up.ts')).up(options));
-  command('down', 'stop it and keep its objects', 'npx course cluster down')
+  command('down', 'stop the cluster but keep its objects', 'npx course cluster down')
     .helpGroup(clusterGroups.run)
-    .option('--delete', 'delete its objects, too; the next `up` makes a new cluster')
+    .option('--delete', 'also delete its objects, so the next `up` creates a new cluster')
     .action(async (options) => (await import('../commands/cluster/down.ts')).down(options));
-  command('status', 'show its state, and which parts are yours', 'npx course cluster status')
+  command(
+    'status',
+    "show the cluster's status and which components are yours",
+    'npx course cluster status',
+  )
     .helpGroup(clusterGroups.run)
-    .option('--json', 'for programs')
+    .option('--json', 'print JSON')
     .action(async (options) => (await import('../commands/cluster/status.ts')).status(options));
   for (const verb of ['stop', 'start'] as const)
     command(
       `${verb} [part...]`,
-      `${verb} one part: scheduler, kubelet node-1, etcd 2, job-controller; without a name, list the parts`,
+      `${verb} one component, such as scheduler, kubelet node-1, etcd 2 or job-controller; with no name, list the components`,
       `npx course cluster ${verb} kubelet node-2`,
     )
       .helpGroup(clusterGroups.run)
@@ -52,17 +54,17 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
       );
   command(
     'restore <file>',
-    'replace its objects with those in a snapshot of etcd',
+    "replace the cluster's objects with those from an etcd snapshot",
     'npx course cluster restore backup.db',
   )
     .helpGroup(clusterGroups.run)
-    .option('--yes', 'do not ask')
+    .option('--yes', 'skip the confirmation prompt')
     .action(async (file, options) =>
       (await import('../commands/cluster/restore.ts')).restore(file, options),
     );
   command(
     'real-apiserver',
-    'run the real kube-apiserver on its etcd',
+    "run the real kube-apiserver against the cluster's etcd",
     'npx course cluster real-apiserver',
   )
     .helpGroup(clusterGroups.use)
@@ -71,152 +73,154 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     );
   command(
     'blame',
-    'find out which of your files makes it behave wrongly',
+    'find which of your files makes the cluster misbehave',
     'npx course cluster blame',
   )
     .helpGroup(clusterGroups.check)
     .option(
       '--with <exercise...>',
-      'look at your own files of these exercises; by default those with which it runs',
+      'check your solutions to these exercises (default: those the cluster is running)',
     )
-    .option('--json', 'for programs')
+    .option('--json', 'print JSON')
     .action(async (options) =>
       endWith(await (await import('../commands/cluster/blame.ts')).blame(options)),
     );
   command(
     'check',
-    'see how much it does of what the official conformance tests of Kubernetes ask for',
+    'measure how much of the official Kubernetes conformance behavior the cluster supports',
     'npx course cluster check --only node',
   )
     .helpGroup(clusterGroups.check)
-    .option('--only <area...>', 'only these areas: node, storage, apps')
-    .option('--fresh', 'on a new cluster beside yours, with the same files')
-    .option('--with <exercise...>', 'on a new cluster with your own files of these exercises')
-    .option('--references', 'on a new cluster with nothing of your own')
-    .option('--json', 'for programs')
+    .option('--only <area...>', 'check only these areas, such as node, storage or apps')
+    .option('--fresh', 'check a separate, new cluster that uses the same files')
+    .option(
+      '--with <exercise...>',
+      'check a new cluster that uses your solutions to these exercises',
+    )
+    .option('--references', 'check a new cluster that uses only the reference solutions')
+    .option('--json', 'print JSON')
     .action(async (options) =>
       endWith(await (await import('../commands/cluster/check.ts')).check(options)),
     );
   command(
     'shell',
-    'open a shell in which kubectl and etcdctl speak to it',
+    'open a shell with kubectl and etcdctl pointed at the cluster',
     'npx course cluster shell',
   )
     .helpGroup(clusterGroups.use)
-    .option('--drill', 'follow a drill to the throwaway cluster of a goal, and back')
+    .option('--drill', "follow a drill as it switches to a goal's throwaway cluster and back")
     .action(async (options) => (await import('../commands/cluster/shell/shell.ts')).shell(options));
   command(
     'get <resources> [name]',
-    'show objects as `kubectl get` does, without kubectl',
+    'list objects like `kubectl get`, without needing kubectl',
     'npx course cluster get pods -A',
   )
     .helpGroup(clusterGroups.use)
-    .option('-n, --namespace <name>', 'the namespace', 'default')
-    .option('-A, --all-namespaces', 'all namespaces')
-    .option('-l, --selector <labels>', 'only those with these labels: app=web')
-    .addOption(new Option('-o, --output <form>', 'more columns').choices(['wide']))
+    .option('-n, --namespace <name>', 'the namespace to list', 'default')
+    .option('-A, --all-namespaces', 'list objects in all namespaces')
+    .option('-l, --selector <labels>', 'filter by label, such as app=web')
+    .addOption(new Option('-o, --output <form>', 'show extra columns').choices(['wide']))
     .action(async (resources, name, options) =>
       (await import('../commands/cluster/get.ts')).get(resources, name, options),
     );
   command(
     'logs',
-    'search what all containers have printed, also those of Pods that are gone',
+    'search the logs of all containers, including those of deleted Pods',
     'npx course cluster logs --selector app=web --grep error --since 10m',
   )
     .helpGroup(clusterGroups.use)
-    .option('-n, --namespace <name>', 'only this namespace; by default all')
-    .option('-p, --pod <name>', 'only this Pod')
-    .option('-c, --container <name>', 'only containers with this name')
-    .option('-l, --selector <labels>', 'only Pods with these labels: app=web')
-    .option('--grep <text>', 'only lines with this text')
-    .option('--since <time>', 'only the last seconds, minutes or hours: 30s, 10m, 2h')
-    .option('--tail <n>', 'only the last lines', positive)
-    .option('-f, --follow', 'go on with what is printed from now on')
-    .option('--timestamps', 'say when each line was printed')
-    .option('--json', 'for programs: each line as an object')
+    .option('-n, --namespace <name>', 'filter by namespace (default: all)')
+    .option('-p, --pod <name>', 'filter by Pod name')
+    .option('-c, --container <name>', 'filter by container name')
+    .option('-l, --selector <labels>', 'filter by Pod label, such as app=web')
+    .option('--grep <text>', 'show only lines that contain this text')
+    .option('--since <time>', 'show only lines newer than a duration, such as 30s, 10m or 2h')
+    .option('--tail <n>', 'show only the last n lines', positive)
+    .option('-f, --follow', 'keep streaming new lines')
+    .option('--timestamps', 'show a timestamp on each line')
+    .option('--json', 'print JSON, one object per log line')
     .action(async (options) => (await import('../commands/cluster/logs.ts')).logs(options));
   command(
     'install <chart>',
-    'install a Helm chart, or upgrade it: a folder, or "shop" or "hello" from the course',
+    'install or upgrade a Helm chart: a directory, or the built-in "shop" or "hello"',
     'npx course cluster install shop --set replicas=2',
   )
     .helpGroup(clusterGroups.use)
-    .option('--name <name>', 'the name of the release; by default that of the chart')
-    .option('-n, --namespace <name>', 'the namespace', 'default')
-    .option(
-      '-f, --values <file>',
-      'a YAML file with values; later ones lie over earlier ones',
-      collect,
-    )
+    .option('--name <name>', 'the release name (default: the chart name)')
+    .option('-n, --namespace <name>', "the release's namespace", 'default')
+    .option('-f, --values <file>', 'a YAML values file; later files override earlier ones', collect)
     .option(
       '--set <settings>',
-      'values, which lie over the files: image.tag=2,hosts={a,b}',
+      'set values, overriding the files: image.tag=2,hosts={a,b}',
       collect,
     )
-    .option('--set-string <settings>', 'the same, and every value stays a text', collect)
-    .option('--reset-values', 'for an upgrade: forget the values of the last time')
-    .option('--dry-run', 'only print the objects')
+    .option('--set-string <settings>', 'like --set, but every value is a string', collect)
+    .option('--reset-values', 'when upgrading, discard the previous values')
+    .option('--dry-run', 'print the objects without installing them')
     .action(async (chart, options) =>
       (await import('../commands/cluster/install.ts')).install(chart, options),
     );
   command(
     'uninstall <name>',
-    'remove what `install` has installed',
+    'remove a release created by `install`',
     'npx course cluster uninstall shop',
   )
     .helpGroup(clusterGroups.use)
-    .option('-n, --namespace <name>', 'the namespace', 'default')
+    .option('-n, --namespace <name>', "the release's namespace", 'default')
     .action(async (name, options) =>
       (await import('../commands/cluster/uninstall.ts')).uninstall(name, options),
     );
   command(
     'env',
-    'print the settings with which your own shell does the same',
+    'print the settings that point your own shell at the cluster',
     'eval "$(npx course cluster env)"',
   )
     .helpGroup(clusterGroups.use)
     .action(async (options) => (await import('../commands/cluster/env.ts')).env(options));
   command(
     'join',
-    'let your scheduler place Pods in a real cluster',
+    'run your scheduler against a real cluster',
     'npx course cluster join --kubeconfig kind.kubeconfig',
   )
     .helpGroup(clusterGroups.use)
-    .requiredOption('--kubeconfig <file>', 'of that cluster; KUBECONFIG is never used')
-    .option('--context <name>', 'a context of that file; by default its current one')
-    .option('--namespace <name>', 'the only one in which it places Pods', 'course')
+    .requiredOption(
+      '--kubeconfig <file>',
+      "the real cluster's kubeconfig; KUBECONFIG is never used",
+    )
+    .option('--context <name>', "the context to use (default: the file's current context)")
+    .option('--namespace <name>', 'schedule Pods only in this namespace', 'course')
     .option(
       '--with <exercise...>',
-      'with your own files of these exercises; by default all that have passed',
+      'use your solutions to these exercises (default: all that have passed)',
     )
-    .option('--references', 'with nothing of your own')
+    .option('--references', 'use only the reference solutions')
     .action(async (options) => (await import('../commands/cluster/join.ts')).join(options));
   command(
     'goal [goal]',
-    'repair or build something with kubectl; without a name, list the goals',
+    'fix or build something with kubectl; with no name, list the goals',
     'npx course cluster goal bakery',
   )
     .helpGroup(clusterGroups.use)
-    .option('--hint', 'the next hint')
+    .option('--hint', 'show the next hint')
     .option('--solution', 'show the model solution')
-    .option('--check', 'check whether you have reached it: exit code 0, or 1 for not yet')
-    .option('--no-wait', 'set it up, and do not wait until you have reached it')
-    .option('--leave', 'remove the goal from your cluster; your own objects stay')
-    .option('--domain <name>', 'list only one domain of the CKA or CKAD, such as storage')
+    .option('--check', "check whether you've reached the goal (exit code 0 if so, 1 if not)")
+    .option('--no-wait', 'set up the goal and exit without waiting for you to reach it')
+    .option('--leave', 'remove the goal from your cluster, keeping your own objects')
+    .option('--domain <name>', 'list only one CKA or CKAD domain, such as storage')
     .action(async (name, options) =>
       endWith(await (await import('../commands/cluster/goal/goal.ts')).goal(name, options)),
     );
   command(
     'drill',
-    'play several goals with a clock, and get a result by exam domain',
+    'practice several goals with a time limit and get a score by exam domain',
     'npx course cluster drill --exam ckad --goals 10',
   )
     .helpGroup(clusterGroups.use)
-    .option('--exam <name>', 'spread the goals as cka or ckad weighs its domains; by default cka')
-    .option('--domain <name>', 'only goals of this domain, such as storage or networking')
-    .option('--goals <n>', 'how many goals', positive, 5)
-    .option('--minutes <n>', 'the time for all goals; by default 6 for each', positive)
-    .option('--seed <n>', 'repeat the drill that had this number', wholeNumber)
+    .option('--exam <name>', 'pick goals using the domain weights of cka or ckad (default: cka)')
+    .option('--domain <name>', 'use only goals from this domain, such as storage or networking')
+    .option('--goals <n>', 'number of goals', positive, 5)
+    .option('--minutes <n>', 'total time limit (default: 6 minutes per goal)', positive)
+    .option('--seed <n>', 'repeat the drill with this seed', wholeNumber)
     .action(async (options) =>
       endWith(await (await import('../commands/cluster/drill/drill.ts')).drill(options)),
     );

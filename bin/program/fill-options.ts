@@ -13,5 +13,5 @@ export function addFillOptions(command: Command): Command {
 function fullPoints(text: string): number {
   const points = /^\d{1,6}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0;
   if (points > 0) return points;
-  throw new InvalidArgumentError('write a number above 0, such as 100.');
+  throw new InvalidArgumentError('Expected a number above 0, such as 100.');
 }

@@ -1,19 +1,19 @@
 /** The headings of `course --help`. A command names its own with `.helpGroup()`; the first command of a group gives it its place. */
 export const groups = {
   start: 'Start here:',
-  learn: 'Read and write:',
-  watch: 'Watch your code at work:',
+  learn: 'Lessons and exercises:',
+  watch: 'Watch your code in action:',
   stuck: 'When a test fails:',
-  school: 'At school:',
-  workspace: 'Your workspace and your computer:',
+  school: 'Classes:',
+  workspace: 'Workspace and setup:',
   other: 'Other:',
 } as const;
 
 /** The headings of `course cluster --help`. */
 export const clusterGroups = {
-  run: 'Start and stop it:',
-  check: 'Check your parts:',
-  use: 'Work with it:',
+  run: 'Start and stop:',
+  check: 'Check your components:',
+  use: 'Use the cluster:',
 } as const;
 
 /** The headings of `course class --help`. */

@@ -4,5 +4,5 @@ import { Option } from 'commander';
 export const workspace = () =>
   new Option(
     '--workspace <dir>',
-    'the workspace; by default the nearest parent folder with .course/, or else ./my-cluster',
+    'the workspace directory (default: the nearest parent with .course/, or else ./my-cluster)',
   );

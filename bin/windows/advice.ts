@@ -2,17 +2,17 @@
 import { installWsl, quoteWindowsWord } from '../../exercises/windows.ts';
 
 export const windowsAdvice = {
-  editor: 'Say which one you use: setx EDITOR code. Then open a new terminal.',
-  temporaryFolder: 'free some space, or name another folder in the variable TEMP',
-  heldFile: 'Close the programs that have it open, or choose a folder that is yours',
+  editor: 'Set your editor with setx EDITOR code, then open a new terminal.',
+  temporaryFolder: 'free up some space, or set TEMP to another directory',
+  heldFile: 'Close any programs that have it open, or choose a directory that you own',
   rights: (path: string): string =>
-    `close the programs that have it open, or type: attrib -r ${quoteWindowsWord(path)}`,
+    `close any programs that have it open, or run: attrib -r ${quoteWindowsWord(path)}`,
 } as const;
 
 /** What `doctor` says in place of all that it finds out about the cluster. */
 export const clusterFinding = {
   name: 'cluster',
   state: 'note',
-  found: 'it needs WSL. Lessons, exercises, debug and hand-in work without it',
+  found: 'requires WSL. Lessons, exercises, debug and hand-in work without it',
   advice: installWsl,
 } as const;

@@ -43,7 +43,7 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
     process.exit(128 + reason.signal);
   }
   printText(
-    `The screen broke: ${reason.crash.message}\nNothing of your work is lost. Please report it with the lines at the end of\n  ${log}\n`,
+    `The UI crashed: ${reason.crash.message}\nYour work is safe. Please report this bug and include the last lines of\n  ${log}\n`,
     process.stderr,
   );
   return exitCode.ourBug;
@@ -53,7 +53,7 @@ export function farewell({ reason, lastVerdict, log }: ExitSummary, desk: Learne
 export async function clusterFarewell(workspace: string): Promise<string> {
   const cluster = await findCluster(workspace).catch(() => undefined);
   return cluster
-    ? 'Your cluster still runs in the background.\nnpx course cluster down stops it.\n'
+    ? 'Your cluster is still running in the background.\nTo stop it: npx course cluster down\n'
     : '';
 }
 
@@ -64,7 +64,7 @@ export function wrapFarewell(text: string, columns: number): string {
   return wrapped.includes(comeBack) ? wrapped : wrap(text.replace(` ${comeBack}`, `\n${comeBack}`));
 }
 
-const comeBack = 'npx course launch goes on.';
+const comeBack = 'To continue: npx course launch';
 
 /** One line: the last verdict, what is next, how to come back. */
 export function farewellText(
@@ -73,9 +73,9 @@ export function farewellText(
   outline: Outline,
 ): string {
   const reached = verdict && scoreText(scoreRecord(outline, verdict));
-  const stands = verdict?.status === 'passed' ? '✓ passed,' : 'so far';
+  const stands = verdict?.status === 'passed' ? '✓ passed, ' : '';
   return [
-    ...(verdict ? [`${verdict.exercise}: ${stands} ${reached}.`] : []),
+    ...(verdict ? [`${verdict.exercise}: ${stands}${reached}${stands ? '' : ' so far'}.`] : []),
     ...(next && verdict?.status !== 'failed' ? [`Next: ${next}.`] : []),
     comeBack,
   ].join(' ');

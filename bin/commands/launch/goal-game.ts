@@ -71,9 +71,9 @@ export class GoalGame {
     await this.change;
     if (this.hasStartedThrowaway) await (await throwawayOf(this.workspace)).remove();
     return [
-      ...(this.standing ? [`The goal "${this.standing}" stays set up.`, removeAdvice] : []),
+      ...(this.standing ? [`The goal "${this.standing}" is still set up.`, removeAdvice] : []),
       ...(this.hasStartedOwn
-        ? ['Your cluster keeps running. To stop it: npx course cluster down']
+        ? ['Your cluster is still running. To stop it: npx course cluster down']
         : []),
     ];
   }

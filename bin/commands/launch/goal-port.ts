@@ -35,12 +35,12 @@ export function goalPort(
     shellCommand: () => `${formatCd(desk.path)} && npx course cluster shell`,
     async runShell(goal) {
       const { namespaceText, setPage } = await import('../cluster/goal/wording.ts');
-      const back = '`exit` comes back to the screen of the goal.';
+      const back = 'Run `exit` to return to the goal screen.';
       printPainted(
         `\n${setPage(`# ${goal.title}\n\n${goal.task}${namespaceText(goal)}\n\n${back}`)}\n`,
       );
       if ((await runInTerminal(shell())) !== 0)
-        throw new Error('The shell did not open. “npx course cluster shell” tells why.');
+        throw new Error("Couldn't open the shell. Run “npx course cluster shell” to see why.");
     },
     hasPanes: Boolean(env.TMUX && env.TMUX_PANE),
     async openPane() {

@@ -13,7 +13,7 @@ export function languagePort(desk: LearnerDesk, content: PreparedContentPort): L
   return {
     async turn() {
       const trouble = findScriptTrouble(process.env);
-      if (trouble) return `The texts stay English, because ${trouble}.`;
+      if (trouble) return `The course stays in English, because ${trouble}.`;
       const all = listLanguages(courseRoot);
       const at = all.indexOf(desk.course.wording?.language ?? originalLanguage);
       const language = all[(at + 1) % all.length]!;
@@ -23,8 +23,8 @@ export function languagePort(desk: LearnerDesk, content: PreparedContentPort): L
       await desk.followAssignment();
       await content.prepare();
       const note = process.env.COURSE_LANGUAGE
-        ? ' At the next start, COURSE_LANGUAGE decides again.'
-        : course.wording && ' What is not translated stays English.';
+        ? ' COURSE_LANGUAGE will override this at the next launch.'
+        : course.wording && ' Untranslated text stays in English.';
       return `Language: ${course.wording?.name ?? 'English'}.${note ?? ''}`;
     },
   };

@@ -14,7 +14,7 @@ export async function openTmuxPane(
 ): Promise<void> {
   const args = [...splitArguments(size), '-t', pane, '-c', process.cwd(), ...command];
   await promisify(execFile)('tmux', args).catch((error: Error & { stderr?: string }) => {
-    throw new Error(`tmux opened no pane: ${error.stderr?.trim() || error.message}`, {
+    throw new Error(`tmux couldn't open a pane: ${error.stderr?.trim() || error.message}`, {
       cause: error,
     });
   });
@@ -25,6 +25,6 @@ export function splitArguments({ columns, rows }: Size): string[] {
   if (columns > 2 * floor.columns) return ['split-window', '-h'];
   const room = Math.min(rows - floor.rows - 1, Math.floor(rows / 2));
   if (room < fewestRows)
-    throw new Error('This pane is too small to split. Press s for a shell here.');
+    throw new Error('This pane is too small to split. Press s to open a shell here.');
   return ['split-window', '-v', '-l', String(room)];
 }

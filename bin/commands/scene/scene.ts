@@ -44,7 +44,7 @@ export async function scene(name: string | undefined, options: SceneOptions): Pr
 /** A scene on a simulated cluster ends with the way to the verdict. */
 function addAdvice(event: SceneEvent, id: string): SceneEvent {
   if (event.kind !== 'end' || !event.outcome) return event;
-  return { ...event, text: `${event.text} See what fails: npx course grade ${id}` };
+  return { ...event, text: `${event.text} To see what fails: npx course grade ${id}` };
 }
 
 /** Each step ends with the picture of what has come of it, which is `before` the next step or the end. */
@@ -78,7 +78,7 @@ function findScene({ catalog }: LearnerSession, name: string): string {
   const { id, hasScene } = findExercise(catalog, name);
   if (hasScene) return id;
   const scenes = [...catalog.filter((each) => each.hasScene).map((each) => each.id), finaleId];
-  throw new UsageError(`${id} has no scene.`, `These scenes exist: ${scenes.join(', ')}.`);
+  throw new UsageError(`${id} has no scene.`, `Available scenes: ${scenes.join(', ')}.`);
 }
 
 function findLastPassed({ catalog, progress }: LearnerSession): string {
@@ -89,7 +89,7 @@ function findLastPassed({ catalog, progress }: LearnerSession): string {
     .sort((a, b) => passedAt(b.id)! - passedAt(a.id)!);
   if (last) return last.id;
   throw new UsageError(
-    'A scene shows your code at work, but you have not yet passed an exercise that has one.',
-    'Name the exercise, such as: npx course scene start/warm-up',
+    "A scene shows your code in action, but you haven't passed an exercise that has one yet.",
+    'Specify an exercise, for example: npx course scene start/warm-up',
   );
 }

@@ -4,32 +4,32 @@ import type { Exercise } from '../../../exercises/catalog.ts';
 /** The files of a scene are graded. */
 export function checking(exercises: readonly Exercise[]): SceneEvent {
   const files = exercises.length === 1 ? exercises[0]!.file : `your ${exercises.length} files`;
-  return { kind: 'preparing', text: `The course checks ${files}.` };
+  return { kind: 'preparing', text: `Checking ${files}.` };
 }
 
 export const starting: SceneEvent = {
   kind: 'preparing',
-  text: 'Your cluster starts. It runs until you stop it: npx course cluster down',
+  text: 'Starting your cluster. It runs until you stop it: npx course cluster down',
 };
 
-export const stopped = failure('You have stopped the scene.');
+export const stopped = failure('You stopped the scene.');
 
 /** A file has never passed, or was changed after its pass. */
 export function notPassing({ id, file }: Exercise): SceneEvent {
   return failure(
-    `The scene needs your file ${file}, but this file does not pass as it is now. See what fails: npx course grade ${id}`,
+    `The scene needs your ${file}, which doesn't currently pass. To see what fails: npx course grade ${id}`,
   );
 }
 
 export function notStarted(error: Error): SceneEvent {
   return failure(
-    `Your cluster did not start: ${sentenceOf(error)} For advice, run: npx course cluster up`,
+    `Your cluster failed to start: ${sentenceOf(error)} For help, run: npx course cluster up`,
   );
 }
 
 export function brokeOff(error: Error): SceneEvent {
   return failure(
-    `The scene could not go on: ${sentenceOf(error)} Look at your cluster with "npx course cluster status". Or stop it with "npx course cluster down", and play the scene again.`,
+    `The scene couldn't continue: ${sentenceOf(error)} Check your cluster with "npx course cluster status", or stop it with "npx course cluster down" and replay the scene.`,
   );
 }
 

@@ -7,16 +7,16 @@ const known: Readonly<Record<string, Advice>> = {
   EACCES: adviseOnReadOnly,
   EPERM: adviseOnReadOnly,
   EROFS: () => ({
-    problem: 'is on a disk that can only be read',
-    fix: 'Copy the workspace to another disk, or let this one be written to.',
+    problem: 'read-only file system',
+    fix: 'Copy the workspace to another disk, or make this one writable.',
   }),
   ENOSPC: () => ({
     problem: 'the disk is full',
-    fix: 'Make room; what was saved before is still there.',
+    fix: 'Free up some space. Everything you saved earlier is still there.',
   }),
   EDQUOT: () => ({
-    problem: 'your quota is used up',
-    fix: 'Make room; what was saved before is still there.',
+    problem: 'disk quota exceeded',
+    fix: 'Free up some space. Everything you saved earlier is still there.',
   }),
   ENOENT: adviseOnMissing,
   ENOTDIR: adviseOnMissing,
@@ -50,14 +50,14 @@ export function unlessMissing<T, U>(act: () => T, otherwise: U): T | U {
 
 function adviseOnReadOnly(dir: string, path: string): { problem: string; fix: string } {
   return {
-    problem: 'cannot be written to',
-    fix: `Give yourself the right to (${commandForRights(path, dir)}), or copy the workspace to a place that is yours.`,
+    problem: 'not writable',
+    fix: `Fix the permissions (${commandForRights(path, dir)}), or copy the workspace to a directory that you own.`,
   };
 }
 
 function adviseOnMissing(dir: string): { problem: string; fix: string } {
   return {
-    problem: 'is not there',
-    fix: `If ${dir} was moved or deleted, say where it is: --workspace DIR.`,
+    problem: 'not found',
+    fix: `If ${dir} was moved or deleted, point to your workspace with --workspace DIR.`,
   };
 }

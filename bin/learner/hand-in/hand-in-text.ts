@@ -33,7 +33,7 @@ export function describeHandIn({
     parts.find(({ exercise }) => exercise.id === id)?.record ?? null;
   const scores = assignment && scoreAssignment(assignment, verdictOf);
   return [
-    assignment ? `${assignment.title}: your hand-in` : 'Your hand-in',
+    assignment ? `${assignment.title}: your submission` : 'Your submission',
     ...(from ? [writeSignature(from)] : []),
     '',
     ...parts.map(
@@ -43,19 +43,19 @@ export function describeHandIn({
     '',
     ...(scores ? [`You have ${scoreText(scores)}. ${words.counts[assignment.count]}`] : []),
     ...(due === null ? [] : [`Due ${tellTime(new Date(due))}.${tellLate(due, now)}`]),
-    `Made ${tellTime(now)}, with version ${courseVersion} of the course. The points are those of your computer.`,
+    `Created ${tellTime(now)} with course version ${courseVersion}. These points were calculated on your computer.`,
     '',
   ].join('\n');
 }
 
 function tell(record: ResultRecord | null, score: Score | undefined): string {
-  if (!record) return 'missing: you have not begun it';
-  if (record.problem) return `in it, but it does not run: ${record.problem.message.split('\n')[0]}`;
+  if (!record) return 'missing: not started';
+  if (record.problem) return `included, but doesn't run: ${record.problem.message.split('\n')[0]}`;
   return scoreText(score ?? { earned: record.points, worth: record.maxPoints });
 }
 
 function tellLate(dueMs: number, now: Date): string {
-  return now.getTime() > dueMs ? ' That was before now, so it can count as late.' : '';
+  return now.getTime() > dueMs ? ' The deadline has passed, so this may count as late.' : '';
 }
 
 /** In the time of this computer, with its name: `22 Dec 2026, 18:03 CET`. */

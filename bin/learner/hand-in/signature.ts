@@ -18,8 +18,8 @@ export async function findSignature({ dir }: Workspace, flag: string | undefined
   const from = given.replace(/[\s\p{Cc}]+/gu, ' ').trim();
   if (from.length > longestSignature)
     throw new UsageError(
-      `Your name has ${from.length} characters, but a hand-in takes at most ${longestSignature}.`,
-      'Give --from only your name and your id.',
+      `Your name is ${from.length} characters long, but the limit is ${longestSignature}.`,
+      'Pass only your name and student ID to --from.',
     );
   if (from !== known) onDisk(dir, () => replaceOwnFile(path, from));
   return from;
@@ -34,7 +34,7 @@ async function askForName(): Promise<string | undefined> {
   const lines = createInterface({ input, output, terminal: false });
   const closed = new Promise<undefined>((done) => lines.once('close', () => done(undefined)));
   const answer = lines.question(
-    'Whose hand-in is this? The course remembers your answer. Enter skips it.\nYour full name, and your id at school: ',
+    'Who is submitting this? Your answer is saved for next time. Press Enter to skip.\nYour full name and student ID: ',
     { signal: AbortSignal.timeout(patienceMs) },
   );
   const given = await Promise.race([answer.catch(() => undefined), closed]);

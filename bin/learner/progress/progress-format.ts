@@ -69,11 +69,11 @@ export function parseProgress(text: string, path: string): Progress | { readonly
     v.pipe(v.string(), v.parseJson(), v.looseObject({ format: v.string() })),
     text,
   );
-  if (!json.success) return { broken: 'it is not JSON, or names no format' };
+  if (!json.success) return { broken: "it isn't JSON, or has no format field" };
   if (/^course\/progress\/v\d+$/.test(json.output.format) && json.output.format !== format)
     throw new UsageError(
-      `${path} is of the format ${json.output.format}, and this course writes ${format}.`,
-      'Run the newer course that wrote it.',
+      `${path} uses the format ${json.output.format}, but this version of the course uses ${format}.`,
+      'Use the newer version of the course that wrote it.',
     );
   const { format: found, ...rest } = json.output;
   if (found !== format) return { broken: `its format is "${found}"` };

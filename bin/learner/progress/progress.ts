@@ -84,7 +84,7 @@ function readOrRepair(files: Files, tell: Tell): Progress {
   if (found === 'missing') return fromBackup(files, tell);
   if (!('broken' in found)) return found;
   const aside = setAside(files.path);
-  tell(`Your progress file could not be read (${found.broken}). It was kept as ${aside}.`);
+  tell(`Couldn't read your progress file (${found.broken}). It was moved to ${aside}.`);
   return fromBackup(files, tell);
 }
 
@@ -94,11 +94,11 @@ function fromBackup({ path, backup }: Files, tell: Tell): Progress {
   if (found === 'missing') return noProgress;
   if ('broken' in found) {
     tell(
-      `Its backup could not be read either. It was kept as ${setAside(backup)}. Progress starts anew; your files are untouched.`,
+      `Couldn't read its backup either. It was moved to ${setAside(backup)}. Your progress has been reset, but your files are untouched.`,
     );
     return noProgress;
   }
-  tell('Progress was taken from its backup; the last step before may be missing.');
+  tell('Restored your progress from a backup. Your most recent step may be missing.');
   replaceOwnFile(path, progressText(found));
   return found;
 }
