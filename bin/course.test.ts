@@ -77,7 +77,7 @@ describe('a day with the course, in plain commands', () => {
       timeout: 120_000,
       env: { PATH: process.env.PATH, TERM: 'dumb' },
     });
-    expect(stdout).toContain('This terminal cannot draw (TERM=dumb)');
+    expect(stdout).toContain("This terminal can't display the UI (TERM=dumb)");
     expect(stdout).not.toContain('\u001b');
   });
 
@@ -105,7 +105,7 @@ describe('a day with the course, in plain commands', () => {
     write('// mine');
     const again = await here('init');
     expect(again.code).toBe(0);
-    expect(again.out).toContain('complete already');
+    expect(again.out).toContain('already set up');
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');
   });
 
@@ -118,7 +118,7 @@ describe('a day with the course, in plain commands', () => {
       rmSync(join(clone, '.course'), { recursive: true });
       const { err } = await courseHere(clone, command);
       expect(err).toContain(
-        'cloned came without .course/, which git leaves out. It is complete again.',
+        'cloned was missing .course/, which git ignores. It has been recreated.',
       );
     }
     expect(readFileSync(join(clone, store.file), 'utf8')).toBe('// mine');
@@ -166,13 +166,15 @@ describe('a day with the course, in plain commands', () => {
     begin();
     const early = await here('solution', store.id);
     expect(early).toMatchObject({ code: 2, out: '' });
-    expect(early.err).toContain('after you have passed it');
+    expect(early.err).toContain('unlocks once you pass');
     solve();
     await here('grade', store.id);
     expect((await here('solution', store.id)).out).toBe(
       readFileSync(join(store.answerKey, 'reference.ts'), 'utf8'),
     );
-    expect((await here('diff', store.id)).out).toContain('Your file is the same as the reference.');
+    expect((await here('diff', store.id)).out).toContain(
+      'Your file is identical to the reference solution.',
+    );
   });
 
   it('a pass names the guide, except for programs', async () => {
@@ -188,8 +190,8 @@ describe('a day with the course, in plain commands', () => {
     const { out } = await here('guide', store.id);
     expect(out).toMatch(/<https:\/\/github\.com\/\S+#L\d+-L\d+>/);
     expect(out).toContain('--answer');
-    expect(out).not.toMatch(/^\W*The answer$/im);
-    expect((await here('guide', store.id, '--answer')).out).toMatch(/^\W*The answer$/im);
+    expect(out).not.toMatch(/^\W*Answer$/im);
+    expect((await here('guide', store.id, '--answer')).out).toMatch(/^\W*Answer$/im);
   });
 
   it('an exercise without a guide names those with one', async () => {
@@ -304,7 +306,7 @@ describe('bad input', () => {
     begin();
     await expectFailure(
       2,
-      /There is no exercise "etcd\/mvc-store"[\s\S]*Did you mean etcd\/mvcc-store\?/,
+      /There's no exercise named "etcd\/mvc-store"[\s\S]*Did you mean etcd\/mvcc-store\?/,
       'grade',
       'etcd/mvc-store',
     );
@@ -317,14 +319,14 @@ describe('bad input', () => {
     expectFailure(2, /whole number/, 'grade', '--seed', 'abc'));
 
   it('no workspace: says how to make one', () =>
-    expectFailure(2, /no workspace[\s\S]*npx course init/, 'grade'));
+    expectFailure(2, /No workspace found[\s\S]*npx course init/, 'grade'));
 
   it('a workspace that moved away is named', async () => {
     begin();
     renameSync(workspace, join(folder, 'elsewhere'));
     await expectFailure(
       2,
-      /There is no folder[\s\S]*npx course init/,
+      /The directory .* doesn't exist[\s\S]*npx course init/,
       'grade',
       '--workspace',
       'my-cluster',
@@ -336,7 +338,7 @@ describe('bad input', () => {
     begin();
     write('// mine');
     rmSync(join(workspace, '.course', 'workspace.json'));
-    await expectFailure(2, /half a workspace[\s\S]*npx course init/, 'grade');
+    await expectFailure(2, /an incomplete workspace[\s\S]*npx course init/, 'grade');
     expect((await here('init')).code).toBe(0);
     expect(readFileSync(join(workspace, store.file), 'utf8')).toBe('// mine');
   });
@@ -357,7 +359,7 @@ describe('bad input', () => {
     writeFileSync(join(workspace, '.course', 'progress.json'), '{ half');
     const { err, code } = await here('grade', store.id);
     expect(code).toBe(1);
-    expect(err).toMatch(/could not be read[\s\S]*kept as/);
+    expect(err).toMatch(/Couldn't read[\s\S]*moved to/);
   });
 
   it('a deleted stub is a failed grading that says how to get it back', async () => {
@@ -414,7 +416,7 @@ describe('bad input', () => {
   it('a workspace that may not be written to is named', () => {
     begin();
     const reader = asReader(['hint', store.id]);
-    expect(reader).toEqual({ code: 2, said: expect.stringMatching(/cannot be written|read-only/) });
+    expect(reader).toEqual({ code: 2, said: expect.stringMatching(/not writable|read-only/) });
     expect(existsSync(join(workspace, '.course', 'progress.json'))).toBe(false);
   });
 

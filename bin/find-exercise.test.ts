@@ -15,7 +15,7 @@ it.each([
   ['etcd/mvc-store', 'etcd/mvcc-store'],
   ['node-afinity', 'scheduler/node-affinity'],
 ])('"%s" suggests %s', (given, near) => {
-  expect(() => findExercise(catalog, given)).toThrow(`There is no exercise "${given}".`);
+  expect(() => findExercise(catalog, given)).toThrow(`There's no exercise named "${given}".`);
   try {
     findExercise(catalog, given);
   } catch (error) {

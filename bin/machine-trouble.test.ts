@@ -5,10 +5,12 @@ const failure = (code: string, path?: string) => Object.assign(new Error('no'), 
 
 it('a full disk is told as one, with what to do', () => {
   expect(tellMachineTrouble(failure('ENOSPC', '/results/index.html'))).toBe(
-    'The disk is full. (/results/index.html)\nFree some space, then run the same command again.',
+    'The disk is full. (/results/index.html)\nFree up some space, then run the same command again.',
   );
   expect(tellMachineTrouble(failure('SQLITE_FULL'))).toMatch(/^The disk is full\./);
-  expect(tellMachineTrouble(failure('SQLITE_IOERR_WRITE'))).toMatch(/^The disk failed\./);
+  expect(tellMachineTrouble(failure('SQLITE_IOERR_WRITE'))).toMatch(
+    /^A disk I\/O error occurred\./,
+  );
 });
 
 it('anything else may be a mistake of ours', () => {

@@ -10,7 +10,7 @@ const isBuilt = () =>
 const builder = pathOf('scripts/build-when-old.mjs');
 
 if (!isBuilt() && existsSync(builder)) {
-  console.error('Building the course for the first time. This takes about 30 seconds.');
+  console.error("The course isn't built yet. Building it now, which takes about 30 seconds.");
   // Its own messages say what to type.
   const { status } = spawnSync(process.execPath, [builder], {
     cwd: pathOf('.'),

@@ -11,14 +11,14 @@ it.each(['20.19.0', '22.0.0', '26.15.1'])('Node %s is new enough', (version) => 
 
 it.each(['18.20.8', '20.18.3'])('Node %s is told to be too old, with what to do', (version) => {
   expect(onNode(version)).toEqual({
-    what: expect.stringContaining('needs Node 20.19 or newer'),
+    what: expect.stringContaining('requires Node 20.19 or newer'),
     fix: expect.stringContaining('nvm install --lts'),
   });
 });
 
 it.each([
-  ['Bun', "process.versions.bun = '1.3.0'", 'this is Bun 1.3.0'],
-  ['Deno', "process.versions.deno = '2.5.0'", 'this is Deno 2.5.0'],
+  ['Bun', "process.versions.bun = '1.3.0'", "you're running Bun 1.3.0"],
+  ['Deno', "process.versions.deno = '2.5.0'", "you're running Deno 2.5.0"],
 ])('on %s, nothing is graded, and the doctor shows no tick', (_, imitation, said) => {
   const run = (...words: string[]) =>
     spawnSync(

@@ -27,18 +27,18 @@ it('a port that is taken is told at once', async () => {
   const { code, err } = await debug('--port', String(port));
   other.close();
   expect(code).toBe(2);
-  expect(err).toContain(`Port ${port} cannot be used: another program has it`);
+  expect(err).toContain(`Can't listen on port ${port}: another program is using it`);
 });
 
 it('without a failure, no debugger is waited for', async () => {
   const { code, out } = await debug('--port', '0');
   expect(code).toBe(0);
-  expect(out).toContain('Every test passes, so none is run for a debugger.');
+  expect(out).toContain("All tests pass, so there's no failing test to debug.");
 });
 
 it('a test that is not there is no reason to wait either, nor is a file that is no TypeScript', async () => {
   const { code, err } = await debug('--port', '0', '--test', 'no such test');
-  expect([code, err]).toEqual([2, expect.stringContaining('has "no such test" in its name')]);
+  expect([code, err]).toEqual([2, expect.stringContaining('matches "no such test"')]);
   writeFileSync(path, 'export class MvccStore {\n  put( {\n}\n');
   const broken = await debug('--port', '0');
   expect([broken.code, broken.out]).toEqual([1, expect.stringContaining('mvcc-store.ts:4:1')]);

@@ -79,7 +79,7 @@ it.runIf(isRoot())(
     const list = JSON.parse(out).findings as DoctorFinding[];
     expect(list.find(({ name }) => name === 'workspace')).toMatchObject({
       state: 'bad',
-      found: expect.stringContaining(`${progress} cannot be written to`),
+      found: expect.stringContaining(`${progress} isn't writable`),
       advice: `sudo chown -R "$(id -un)" '${join(home, 'my-cluster')}'`,
     });
   },
@@ -89,7 +89,7 @@ it('a temporary folder that takes no files is named, and grading goes on', () =>
   const found = findings({ TMPDIR: '/proc' });
   expect(found['temporary files']).toMatchObject({
     state: 'bad',
-    found: expect.stringContaining('/proc takes no files'),
+    found: expect.stringContaining("can't write to /proc"),
     advice: expect.stringContaining('export TMPDIR='),
   });
   expect(found.grading!.state).toBe('good');

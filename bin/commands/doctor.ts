@@ -108,7 +108,7 @@ async function grading(): Promise<DoctorFinding> {
   try {
     const { status, problem, sandbox, durationMs } = await tryGrading();
     if (status === 'passed') {
-      const found = `a reference solution passed in ${durationMs} ms (sandbox: ${sandbox})`;
+      const found = `a reference solution passed in ${durationMs} ms in the "${sandbox}" sandbox`;
       return { name, state: 'good', found, advice: null };
     }
     const [what, fix] = (problem?.message ?? 'a reference solution failed').split('\n');

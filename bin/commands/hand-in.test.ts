@@ -38,7 +38,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it('nothing is handed in where nothing was begun', async () => {
   const { code, err } = await courseHere(workspace, ['hand-in']);
-  expect([code, err]).toEqual([2, expect.stringContaining('You have not begun an exercise')]);
+  expect([code, err]).toEqual([2, expect.stringContaining("You haven't started any exercise")]);
 });
 
 it('a stub that was only formatted is not begun', async () => {
@@ -46,7 +46,7 @@ it('a stub that was only formatted is not begun', async () => {
   const stub = readFileSync(join(folder, path), 'utf8');
   write(path, stub.replace(/from '(.*)';/g, 'from "$1"').replace(/^ +/gm, '\t'));
   const { err } = await courseHere(workspace, ['hand-in']);
-  expect(err).toContain('You have not begun an exercise');
+  expect(err).toContain("You haven't started any exercise");
 });
 
 it('learners get the assignment without what concerns only the teacher', async () => {
@@ -85,7 +85,7 @@ it('a hand-in says whose it is, and the workspace remembers that', async () => {
   write('signed/roster.csv', 'id,name\n7,Ada Abel\n');
   const command = 'class grade signed --out signed/results --roster signed/roster.csv --dry-run';
   const { out } = await courseHere(folder, command.split(' '));
-  expect(out).toContain('a.zip: the hand-in says that it is from "Ada Abel"');
+  expect(out).toContain('a.zip: the submission says it\'s from "Ada Abel"');
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
 });
 
@@ -111,8 +111,14 @@ it('a class finds all of it, however a school system names and packs it', async 
 });
 
 it.each([
-  ['hand-in --workspace my-cluster --out nowhere/a.zip', 'There is no folder'],
-  ['hand-in --workspace my-cluster --out my-cluster/README.md/a.zip', 'There is no folder'],
+  [
+    'hand-in --workspace my-cluster --out nowhere/a.zip',
+    "Can't write the archive, because the directory",
+  ],
+  [
+    'hand-in --workspace my-cluster --out my-cluster/README.md/a.zip',
+    "Can't write the archive, because the directory",
+  ],
   ['class grade my-cluster --out my-cluster/README.md', 'README.md is not a folder'],
   ['class grade my-cluster --out my-cluster/README.md/results', 'README.md is not a folder'],
 ])('a path that cannot be written to is no bug of the course: %s', async (command, told) => {

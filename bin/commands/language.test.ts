@@ -34,9 +34,7 @@ it.each([
   const text = await print(words);
   expect(text.split(notice)).toHaveLength(2);
   expect(text.replace(notice, '')).toMatch(han);
-  expect(text).not.toMatch(
-    /translated by|^(More|The answer|Out of scope|Sources)$|^\s*[，。、）]/m,
-  );
+  expect(text).not.toMatch(/translated by|^(More|Answer|Out of scope|Sources)$|^\s*[，。、）]/m);
   expect(await print(words, english)).not.toMatch(han);
 });
 
@@ -54,7 +52,9 @@ it('list translates the titles of parts', async () => {
 });
 
 it('stores a language until auto takes it back', async () => {
-  expect(await print('language zh', english)).toContain('简体中文 (zh-CN), because your workspace');
+  expect(await print('language zh', english)).toContain(
+    "简体中文 (zh-CN), because that's your workspace",
+  );
   expect(await print('brief etcd/mvcc-store', english)).toContain(notice);
   await print('language auto', english);
   expect(await print('brief etcd/mvcc-store', english)).not.toMatch(han);
@@ -68,7 +68,7 @@ it.each([
 ])('%j names the languages when it is given an unknown one', async (args, env) => {
   const { code, err } = await courseHere(folder, args, env);
   expect(code).toBe(2);
-  expect(err).toMatch(/no language "fr"[\s\S]*en, zh-CN/);
+  expect(err).toMatch(/isn't available in "fr"[\s\S]*en, zh-CN/);
 });
 
 it('quotes the same rules from the translated brief, and stores no translation', () => {
@@ -102,6 +102,6 @@ it('writes nothing translated for a class', () => {
     .filter((name) => /\.(html|md|txt|csv|json)$/.test(name))
     .map((name) => readFileSync(join(folder, 'results', name), 'utf8'))
     .join();
-  expect(written).toContain('an empty store is at revision 1');
+  expect(written).toContain('starts at revision 1');
   expect(out + written).not.toMatch(han);
 });

@@ -27,9 +27,9 @@ it('after the last ★ the end is next, until something else is begun', () => {
 it('the time counts the way that the learner is on', () => {
   const offTheWay = markLessonRead(begunProgress, 'etcd/leases', 0);
   expect(outlineText(fixtureOutline, begunProgress, true, plainPaint)).toContain(
-    'Short way: 2 of 5 built, about 2 h 20 left.',
+    'Core path: 2 of 5 built, about 2 h 20 left.',
   );
   expect(outlineText(fixtureOutline, offTheWay, true, plainPaint)).toMatch(
-    /Whole course: 3 of 24 built, about \d\d h left\./,
+    /Full course: 3 of 24 built, about \d\d h left\./,
   );
 });

@@ -25,10 +25,10 @@ it('prints what happens as numbered sentences, without a workspace', () => {
   );
   expect(code).toBe(0);
   expect(out.split('\n').filter((line) => /^ +\d+\. /.test(line)).length).toBeGreaterThan(4);
-  expect(out).toMatch(/At the beginning\n {2}1\. An empty store is at revision 1\./);
-  expect(out).toContain('After step 1, you: delete dns');
+  expect(out).toMatch(/At the start\n {2}1\. An empty store is at revision 1\./);
+  expect(out).toContain('After step 1, you chose: delete dns');
   expect(out).toContain('Step 2');
-  expect(out).toMatch(/What you could do now.*\n {2}cut-1 +cut watcher 1 off/);
+  expect(out).toMatch(/Choices you can make now.*\n {2}cut-1 +disconnect watcher 1/);
 });
 
 it('draws pictures when asked', async () => {
@@ -88,7 +88,7 @@ it('refuses a file that takes no part', async () => {
   await courseHere(folder, ['init']);
   const { code, err } = await run('mvcc-store', '--with', 'node-affinity');
   expect(code).toBe(2);
-  expect(err).toContain('scheduler/node-affinity is not used in this simulation.');
+  expect(err).toContain("scheduler/node-affinity isn't used in this simulation.");
 });
 
 it('plays what an exercise takes part in by its name', async () => {
@@ -106,13 +106,16 @@ it('says what to mend in a file that is no TypeScript', async () => {
 });
 
 it.each([
-  [['node-affinity-of-nobody'], /There is no exercise/],
-  [['mvcc-store', '--do', '0:fly'], /After step 0 there is no choice "fly".*Possible then: cut-1/s],
+  [['node-affinity-of-nobody'], /There's no exercise/],
+  [
+    ['mvcc-store', '--do', '0:fly'],
+    /There's no choice "fly" after step 0.*Choices at that point: cut-1/s,
+  ],
   [
     ['mvcc-store', '--do', '0:compact-half', '--do', '0:compact-half'],
-    /compact-half is not possible: The newest revision, 1, is compacted/,
+    /can't choose compact-half after step 0: The latest revision, 1, is already compacted/,
   ],
-  [['mvcc-store', '--do', 'fly'], /write a step and a choice/],
+  [['mvcc-store', '--do', 'fly'], /Expected a step and a choice/],
   [['mvcc-store', '--seed', '-1'], /whole number/],
 ])('%j is refused with the way out', async (args, said) => {
   const { code, err } = await run(...args);

@@ -27,9 +27,7 @@ it('replays the first failing test in numbered steps and says what came of it', 
   beginAtZero();
   const { code, out } = await run('mvcc-store');
   expect(code).toBe(1);
-  expect(out).toMatch(
-    /^etcd\/mvcc-store: your run of “.*an empty store is at revision 1.*”, seed \d+\n/,
-  );
+  expect(out).toMatch(/^etcd\/mvcc-store: your run of “.*starts at revision 1.*”, seed \d+\n/);
   expect(out).toMatch(/\n 1\. new MvccStore\(\)\n 2\. mvccStore\.revision -> 0/);
   expect(out).toMatch(/Result\n {2}expected/);
 });
@@ -48,16 +46,18 @@ it('replays the test that is named, and gives programs its steps', async () => {
   expect(steps[0]).toBe('new MvccStore()');
   const other = await run('mvcc-store', '--test', 'nowhere');
   expect(other.code).toBe(2);
-  expect(other.err).toMatch(/No failing test of etcd\/mvcc-store has "nowhere".*an empty store/s);
+  expect(other.err).toMatch(
+    /No failing test in etcd\/mvcc-store matches "nowhere".*starts at revision 1/s,
+  );
 });
 
 it('has nothing to replay when all passes, or when nothing runs', async () => {
   copyFileSync(reference, mine());
   const passed = await run('mvcc-store');
   expect(passed.code).toBe(0);
-  expect(passed.out).toContain('there is no failure to replay');
+  expect(passed.out).toContain("there's no failure to replay");
   writeFileSync(mine(), 'class {');
   const broken = await run('mvcc-store');
   expect(broken.code).toBe(1);
-  expect(broken.err).toContain('No test ran, so there is nothing to replay.');
+  expect(broken.err).toContain("No tests ran, so there's nothing to replay.");
 });

@@ -106,7 +106,7 @@ describe('creating a workspace', () => {
       /package\.json is a file/,
     );
     expect(() => createWorkspace(join(inside, 'mine'), contents)).toThrow(
-      /would lie in the workspace/,
+      /would be inside the existing workspace/,
     );
     const dir = temporaryFolder();
     write(join(dir, '.course'), '');
@@ -124,14 +124,14 @@ describe('creating a workspace', () => {
     const dir = temporaryFolder();
     createWorkspace(join(dir, 'c'), smallCourse(dir, '2.1.0'));
     const older = () => createWorkspace(join(dir, 'c'), smallCourse(dir, '2.0.9'));
-    expect(older).toThrow(/belongs to course 2\.1\.0, and this is course 2\.0\.9/);
+    expect(older).toThrow(/is for course version 2\.1\.0, but you're running 2\.0\.9/);
   });
 
   it('says that the course is not whole when its own files are missing', () => {
     const dir = temporaryFolder();
     const contents = { ...smallCourse(dir), kitTypesDir: join(dir, 'nowhere') };
     expect(() => createWorkspace(join(dir, 'c'), contents)).toThrow(
-      /the course is not built or not whole/,
+      /the course isn't built, or the installation is incomplete/,
     );
     expect(existsSync(join(dir, 'c'))).toBe(false);
   });

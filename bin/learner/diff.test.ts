@@ -34,7 +34,7 @@ describe('what the learner changed', () => {
   it('is not told of a file that is far too long to be an exercise', () => {
     const { workspace, exercise } = smallWorkspace();
     writeFileSync(learnerFile(workspace, exercise), 'a'.repeat(70_000));
-    expect(() => diffWithStub(workspace, exercise)).toThrow(/has 70000 bytes/);
+    expect(() => diffWithStub(workspace, exercise)).toThrow(/is 70000 bytes/);
   });
 
   it('is compared with the reference as with the stub: what the learner has is added', () => {
@@ -55,7 +55,7 @@ describe('what the learner changed', () => {
     const { workspace, exercise } = smallWorkspace();
     rmSync(givenStub(workspace, exercise));
     expect(() => diffWithStub(workspace, exercise)).toThrow(
-      /The stub of etcd\/mvcc-store is not in/,
+      /The stub for etcd\/mvcc-store is missing from/,
     );
   });
 });

@@ -59,7 +59,7 @@ describe('the editor', () => {
     const inside = { TERM_PROGRAM: 'vscode' };
     expect(choose(inside, 'code', 'vim')).toEqual([
       ['code'],
-      'this terminal is inside of it',
+      'this is its integrated terminal',
       false,
     ]);
     const remote = { VSCODE_IPC_HOOK_CLI: '/run/user/1000/vscode-ipc.sock' };
@@ -72,7 +72,7 @@ describe('the editor', () => {
 
   it('is asked for where there is none, with the path to open by hand', () => {
     const none = () => chooseEditor({}, '/c/etcd/mvcc-store.ts', has());
-    expect(none).toThrow(/No editor was found to open \/c\/etcd\/mvcc-store\.ts\./);
+    expect(none).toThrow(/Couldn't find an editor to open \/c\/etcd\/mvcc-store\.ts\./);
     expect(none).toThrow(UsageError);
   });
 
@@ -123,6 +123,6 @@ describe('opening a file', () => {
 
   it.each(['no-such-vim', 'code'])('says so when %s cannot be started', async (name) => {
     const editor = chooseEditor({ EDITOR: join(temporaryFolder(), name).replaceAll(' ', '\\ ') });
-    await expect(openInEditor(editor, '/c/a.ts')).rejects.toThrow(/could not be started: ENOENT/);
+    await expect(openInEditor(editor, '/c/a.ts')).rejects.toThrow(/Couldn't start .*: ENOENT/);
   });
 });

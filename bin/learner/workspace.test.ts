@@ -67,9 +67,11 @@ describe('finding the workspace', () => {
     mkdirSync(join(dir, "Ann's work"));
     const findNamedWorkspace = (flag: string) =>
       errorOf(() => tryFindWorkspace({ from: dir, flag }));
-    expect(findNamedWorkspace('nowhere').message).toBe(`There is no folder ${dir}/nowhere.`);
+    expect(findNamedWorkspace('nowhere').message).toBe(
+      `The directory ${dir}/nowhere doesn't exist.`,
+    );
     expect(findNamedWorkspace('file').message).toBe(`${dir}/file is a file, not a workspace.`);
-    expect(findNamedWorkspace("Ann's work").message).toContain('it has no .course/ folder');
+    expect(findNamedWorkspace("Ann's work").message).toContain('it has no .course/ directory');
     expect(findNamedWorkspace("Ann's work").fix).toContain("`npx course init 'Ann'\\''s work'`");
   });
 
@@ -83,7 +85,7 @@ describe('finding the workspace', () => {
     rmSync(info);
     if (text !== undefined) writeFileSync(info, text);
     const { message, fix } = errorOf(() => findWorkspace({ from: workspace.dir }));
-    expect(message).toContain('is half a workspace');
+    expect(message).toContain('is an incomplete workspace');
     expect(fix).toContain('`npx course init .`');
   });
 
@@ -91,7 +93,7 @@ describe('finding the workspace', () => {
     const { workspace } = smallWorkspace();
     const open = (courseVersion: string) => findWorkspace({ from: workspace.dir, courseVersion });
     expect(errorOf(() => open('0.9.12')).message).toMatch(
-      /course 1\.0\.0, and this is course 0\.9\.12/,
+      /course version 1\.0\.0, but you're running 0\.9\.12/,
     );
     expect(open('1.0.0')).toEqual(workspace);
     expect(open('1.0.10')).toEqual(workspace);
@@ -104,7 +106,7 @@ describe('finding the workspace', () => {
     const work = { action: 'find', dir: workspace.dir, contents, asNobody: true } as const;
     const said = await runWorker(work);
     chmodSync(join(workspace.dir, '.course'), 0o755);
-    expect(said).toBe(`${workspace.dir}/.course: cannot be written to (EACCES).`);
+    expect(said).toBe(`${workspace.dir}/.course: not writable (EACCES).`);
   });
 });
 

@@ -91,7 +91,7 @@ export function addClusterCommands(program: Command, endWith: EndWith): void {
     'npx course cluster check --only node',
   )
     .helpGroup(clusterGroups.check)
-    .option('--only <area...>', 'check only these areas, such as node, storage or apps')
+    .option('--only <area...>', 'check only these areas: node, storage, apps')
     .option('--fresh', 'check a separate, new cluster that uses the same files')
     .option(
       '--with <exercise...>',

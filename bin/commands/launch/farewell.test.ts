@@ -4,11 +4,11 @@ import { passAll, stars } from '../../tui/fixture/passes.ts';
 import { failedRecord, passedRecord } from '../../tui/fixture/records.ts';
 import { farewellText, nextTitle, wrapFarewell } from './farewell.ts';
 
-const back = 'npx course launch goes on.';
+const back = 'To continue: npx course launch';
 
 it('who leaves reads one line: the verdict, what is next, how to come back', () => {
   expect(farewellText(failedRecord, 'Watch', fixtureOutline)).toBe(
-    `etcd/mvcc-store: so far 30 of 100 points. ${back}`,
+    `etcd/mvcc-store: 30 of 100 points so far. ${back}`,
   );
   expect(farewellText(passedRecord, 'Watch', fixtureOutline)).toBe(
     `etcd/mvcc-store: ✓ passed, 100 of 100 points. Next: Watch. ${back}`,
@@ -26,7 +26,7 @@ it('the end is next after the last ★, and not before', () => {
 });
 
 it('a long farewell breaks between words, and not in the command', () => {
-  expect(wrapFarewell(`Next: A store that is the whole memory. ${back}`, 36)).toBe(
+  expect(wrapFarewell(`Next: A store that is the whole memory. ${back}`, 38)).toBe(
     `Next: A store that is the whole\nmemory. ${back}\n`,
   );
   expect(wrapFarewell(`Next: Watch the memory. ${back}`, 36)).toBe(

@@ -70,7 +70,7 @@ describe('reset', () => {
     edit('my work');
     const unknown = { id: 'etcd/watch', file: 'etcd/watch.ts' };
     expect(() => resetExercise(workspace, unknown)).toThrow(
-      /The stub of etcd\/watch is not in the workspace/,
+      /The stub for etcd\/watch is missing from the workspace/,
     );
     expect(text()).toBe('my work');
   });

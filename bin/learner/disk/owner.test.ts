@@ -58,7 +58,7 @@ it(
 it('nobody is told to take over a folder of the system', onlyAsRoot, () => {
   const error = Object.assign(new Error('denied'), { code: 'EACCES', path: '/usr/results' });
   const told = asOrdinaryUser(() => tellMachineTrouble(error));
-  expect(told).toContain('Choose a folder that is yours');
+  expect(told).toContain('Choose a directory that you own');
   expect(told).not.toContain('chown');
 });
 

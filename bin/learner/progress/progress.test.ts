@@ -95,7 +95,7 @@ describe('a progress file that cannot be read', () => {
     expect(exerciseProgress(file.read(), 'a/b').hints).toEqual({ G: 1 });
     expect(textOf(workspace, 'progress.broken-1.json')).toBe(broken);
     expect(file.takeNotice()).toMatch(
-      /could not be read .*progress\.broken-1\.json.*\n.*from its backup/,
+      /Couldn't read .*progress\.broken-1\.json.*\n.*from a backup/,
     );
     expect(file.takeNotice()).toBeNull();
     expect(exerciseProgress(openProgress(workspace).read(), 'a/b').hints).toEqual({ G: 1 });
@@ -117,7 +117,9 @@ describe('a progress file that cannot be read', () => {
     writeFileSync(state(workspace, 'progress.json.bak'), 'two');
     const file = openProgress(workspace);
     expect(file.read()).toEqual(noProgress);
-    expect(file.takeNotice()).toContain('Progress starts anew; your files are untouched.');
+    expect(file.takeNotice()).toContain(
+      'Your progress has been reset, but your files are untouched.',
+    );
     const aside = readdirSync(state(workspace, '.')).filter((name) => name.includes('broken'));
     expect(aside.map((name) => textOf(workspace, name)).sort()).toEqual(['one', 'two']);
   });
@@ -129,7 +131,7 @@ describe('a progress file that cannot be read', () => {
     file.update((p) => revealHint(p, 'a/b', 'G', 2));
     rmSync(state(workspace));
     expect(exerciseProgress(file.read(), 'a/b').hints).toEqual({ G: 1 });
-    expect(file.takeNotice()).toContain('taken from its backup');
+    expect(file.takeNotice()).toContain('Restored your progress from a backup');
   });
 
   it('is left alone when a newer course wrote it', () => {
@@ -138,7 +140,7 @@ describe('a progress file that cannot be read', () => {
     writeFileSync(state(workspace), newer);
     const file = openProgress(workspace);
     expect(() => file.read()).toThrow(
-      /format course\/progress\/v2, and this course writes course\/progress\/v1/,
+      /format course\/progress\/v2, but this version of the course uses course\/progress\/v1/,
     );
     expect(() => file.update((p) => p)).toThrow(UsageError);
     expect(textOf(workspace)).toBe(newer);
@@ -152,14 +154,14 @@ describe('a disk that refuses', () => {
   it('says that a workspace was moved, and does not bring it back', () => {
     const { workspace } = smallWorkspace();
     renameSync(workspace.dir, `${workspace.dir} moved`);
-    expect(() => update(workspace)).toThrow(/is not there \(ENOENT\)/);
+    expect(() => update(workspace)).toThrow(/not found \(ENOENT\)/);
     expect(existsSync(workspace.dir)).toBe(false);
   });
 
   it('says that a workspace cannot be written to', () => {
     const { workspace } = smallWorkspace();
     whileReadOnly(workspace, () =>
-      expect(() => update(workspace)).toThrow(/cannot be written to \(EACCES\)/),
+      expect(() => update(workspace)).toThrow(/not writable \(EACCES\)/),
     );
   });
 

@@ -7,7 +7,12 @@ import { smallWorkspace } from '../testing/temporary-course.ts';
 import { keepVerdict, lastVerdict } from './verdicts.ts';
 
 const record = (points: number) =>
-  ({ format: 'course/result/v1', exercise: 'etcd/mvcc-store', points }) as ResultRecord;
+  ({
+    format: 'course/result/v1',
+    exercise: 'etcd/mvcc-store',
+    points,
+    tests: [],
+  }) as unknown as ResultRecord;
 
 it('shows the last verdict again', () => {
   const { workspace } = smallWorkspace();
