@@ -5,8 +5,8 @@ import { NameWorld } from './simulation/name-world.ts';
 
 /** Names whose answers change with the objects. */
 export const simulation: Simulation<NameServerPart> = {
-  title: 'Names that follow the objects',
+  title: 'Cluster DNS',
   about:
-    'Clients ask for names, while Pods come and go. Delete the Service web, or let Pods fail, and ask again.',
+    'Clients look up names while Pods come and go. Delete the Service web or make Pods fail, then look the names up again.',
   begin: ({ ClusterDns }, seed) => new NameWorld(ClusterDns, seededRandom(seed)),
 };

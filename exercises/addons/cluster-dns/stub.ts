@@ -10,20 +10,20 @@ import {
   type Stored,
 } from 'course/kit';
 
-/** What a name leads to. A name can have several records of one type. */
+/** What a name resolves to. A name can have several records of the same type. */
 export type DnsRecord =
-  /** `A` has an IPv4 address, `AAAA` an IPv6 address, and `CNAME` another name. */
+  /** `A` holds an IPv4 address, `AAAA` an IPv6 address, and `CNAME` another name. */
   | { readonly type: 'A' | 'AAAA' | 'CNAME'; readonly data: string }
   /** Where a port is served. `target` is a name. */
   | { readonly type: 'SRV'; readonly data: { readonly port: number; readonly target: string } };
 
-/** The answer to a question. Without the status `NOERROR`, there are no records. */
+/** The answer to a query. It has no records unless the status is `NOERROR`. */
 export interface DnsAnswer {
   readonly status: 'NOERROR' | 'NXDOMAIN' | 'REFUSED';
   readonly records: readonly DnsRecord[];
 }
 
-/** All that the name server has: caches of these objects, kept fresh by others. */
+/** The name server's only data: caches of these objects, which are kept up to date for you. */
 export interface DnsListers {
   readonly services: Lister<Service>;
   readonly endpointSlices: Lister<EndpointSlice>;
@@ -34,28 +34,28 @@ export interface DnsListers {
 /** A ready endpoint of a Service. */
 interface ServiceEndpoint {
   readonly address: string;
-  /** The label that stands in front of the name of the Service: `db-0`. */
+  /** The label in front of the Service's name, such as `db-0`. */
   readonly label: string;
   /** The ports of its slice. */
   readonly ports: readonly EndpointPort[];
 }
 
-/** Given: the record of an address. */
+/** Provided: builds the record for an address. */
 function addressRecord(address: string): DnsRecord {
   return { type: address.includes(':') ? 'AAAA' : 'A', data: address };
 }
 
-/** Given: an address as one label of a name. `10.244.1.7` is `10-244-1-7`. */
+/** Provided: turns an address into a DNS label. `10.244.1.7` becomes `10-244-1-7`. */
 function labelOf(address: string): string {
   return address.replaceAll(/[.:]/g, '-');
 }
 
-/** Given: the name of a Service, such as `web.shop.svc.cluster.local`. */
+/** Provided: a Service's full name, such as `web.shop.svc.cluster.local`. */
 function nameOf({ metadata }: Stored<Service>): string {
   return `${metadata.name}.${metadata.namespace}.svc.cluster.local`;
 }
 
-/** Given: the records of the port `http` over `tcp`, if it is one of these ports. `target` is the name that serves it. */
+/** Provided: the records for a port such as `http` over `tcp`, if it's among these ports. `target` is the name that serves it. */
 function srvRecords(
   ports: readonly (ServicePort | EndpointPort)[],
   name: string,
@@ -68,7 +68,7 @@ function srvRecords(
   });
 }
 
-/** The name server of a cluster. It stores no names. */
+/** A cluster's name server. It doesn't store any names. */
 export class ClusterDns {
   readonly #listers: DnsListers;
 
@@ -77,34 +77,34 @@ export class ClusterDns {
   }
 
   /**
-   * Answers one question. `name` has no dot at its end, and `type` is `A`, `AAAA`, `SRV`, `CNAME` or any other type.
+   * Answers one query. `name` has no trailing dot, and `type` is `A`, `AAAA`, `SRV`, `CNAME` or any other type.
    *
    * Upstream: kubernetes/dns, docs/specification.md.
    * https://github.com/kubernetes/dns/blob/1.26.0/docs/specification.md
    */
   answer(name: string, type: string): DnsAnswer {
-    // TODO step 1, Cluster IPs (rules 1 to 4): ask `#recordsOf`.
-    // TODO step 4, Other names (rule 12): a `CNAME` record answers every type of question.
+    // TODO step 1, Cluster IPs (rules 1 to 4): start from `#recordsOf`.
+    // TODO step 4, Aliases and Pod names (rule 12): a `CNAME` record answers queries of any type.
     throw new NotImplemented('step 1: answer');
   }
 
-  /** Given: all records that a name has now, of every type. Undefined if there is no such name. */
+  /** Provided: all of a name's current records, of every type, or undefined if there's no such name. */
   #recordsOf(name: string): readonly DnsRecord[] | undefined {
     const [kind, namespace, owner, ...front] = name.split('.').reverse().slice(2);
     if (kind && kind !== 'svc' && kind !== 'pod') return undefined;
     if (!namespace) return [];
-    // `shop.svc.cluster.local` has no records, but there are names below it.
+    // `shop.svc.cluster.local` has no records, but there are names under it.
     if (!owner) return this.#listers.namespaces.get('', namespace) && [];
     const found =
       kind === 'svc'
         ? this.#findRecords(namespace, owner, front)
         : front.length === 0 && this.#podRecords(namespace, owner);
     if (!found || found.length === 0) return undefined;
-    // For a moment, the same endpoint can be in two slices.
+    // The same endpoint may briefly appear in two slices.
     return [...new Map(found.map((record) => [JSON.stringify(record), record])).values()];
   }
 
-  /** Given: which of your methods answers for a Service. `front` has the labels before its name, from right to left. */
+  /** Provided: picks which of your methods answers for a Service. `front` holds the labels before its name, from right to left. */
   #findRecords(namespace: string, name: string, front: readonly string[]): readonly DnsRecord[] {
     const service = this.#listers.services.get(namespace, name);
     if (!service || front.length > 2) return [];
@@ -117,45 +117,45 @@ export class ClusterDns {
       : this.#serviceRecords(service);
   }
 
-  /** The records of a Service that is not headless. */
+  /** The records for a Service that isn't headless. */
   #serviceRecords(service: Stored<Service>): DnsRecord[] {
     // TODO step 1, Cluster IPs (rule 5).
-    // TODO step 4, Other names (rule 12): a Service of the type ExternalName.
+    // TODO step 4, Aliases and Pod names (rule 12): handle ExternalName Services.
     throw new NotImplemented('step 1: serviceRecords');
   }
 
-  /** The ready endpoints of a Service, from all of its slices. */
+  /** A Service's ready endpoints, from all of its slices. */
   #endpointsOf(service: Stored<Service>): ServiceEndpoint[] {
     // TODO step 2, Headless Services (rules 6 to 8).
     throw new NotImplemented('step 2: endpointsOf');
   }
 
-  /** The records of the endpoints of a Service, or only of those with this label. */
+  /** The records for a Service's endpoints, or only for those with this label. */
   #endpointRecords(service: Stored<Service>, label: string | undefined): DnsRecord[] {
     // TODO step 2, Headless Services (rule 9).
     throw new NotImplemented('step 2: endpointRecords');
   }
 
-  /** Where the port `http` is served over `tcp`. */
+  /** Where a port such as `http` over `tcp` is served. */
   #portRecords(service: Stored<Service>, port: string, protocol: string): DnsRecord[] {
     // TODO step 3, Ports (rules 10 and 11).
     throw new NotImplemented('step 3: portRecords');
   }
 
-  /** The records of `10-244-1-7.shop.pod.cluster.local`, where `label` is `10-244-1-7`. */
+  /** The records for `10-244-1-7.shop.pod.cluster.local`, where `label` is `10-244-1-7`. */
   #podRecords(namespace: string, label: string): DnsRecord[] {
-    // TODO step 4, Other names (rule 13).
+    // TODO step 4, Aliases and Pod names (rule 13).
     throw new NotImplemented('step 4: podRecords');
   }
 }
 
-/** Given: in which domains a Pod of this namespace looks for a short name. It stands in its file /etc/resolv.conf. */
+/** Provided: the domains that a Pod in this namespace searches for a short name, as listed in its /etc/resolv.conf. */
 export function searchList(namespace: string): string[] {
   return [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'];
 }
 
 /**
- * The names for which a Pod of this namespace asks until one of them exists, in this order. They have no dot at their end.
+ * The names that a Pod in this namespace tries, in order, until one exists. None has a trailing dot.
  *
  * Upstream: resolv.conf(5), `search` and `ndots`; the kubelet writes `options ndots:5`.
  */

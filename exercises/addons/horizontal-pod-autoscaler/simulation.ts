@@ -3,8 +3,8 @@ import { LoadWorld, type ScalerPart } from './simulation/load-world.ts';
 
 /** A Deployment under a load that changes, with its autoscaler. */
 export const simulation: Simulation<ScalerPart> = {
-  title: 'A load that comes and goes',
+  title: 'Autoscaling a changing load',
   about:
-    'In each step, 15 seconds pass, and the autoscaler looks once. Each Pod has one core, and should use half of it. Pods only go if they were not needed for a minute. Double the load, stop it, or stop the metrics server. When do Pods come, and when do they go?',
+    'Each step is 15 seconds and one autoscaler round. Each Pod has one core and should use half of it. Pods are removed only after a minute of not being needed. Double the load, stop it, or stop the metrics server. When are Pods added and removed?',
   begin: (part, seed) => new LoadWorld(part, seed),
 };

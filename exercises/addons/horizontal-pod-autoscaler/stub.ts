@@ -12,14 +12,14 @@ import {
   type SyncResult,
 } from 'course/kit';
 
-/** Between which numbers of replicas an autoscaler can choose. */
+/** The range of replica counts that an autoscaler may choose from. */
 export interface Bounds {
   readonly minReplicas: number;
   readonly maxReplicas: number;
 }
 
 /**
- * How many replicas the ratio asks for. `ratio` is usage / target, and `count` is the number of Pods that it was measured on.
+ * The replica count for a ratio. `ratio` is usage / target, and `count` is the number of Pods it was measured on.
  *
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/replica_calculator.go
@@ -30,7 +30,7 @@ export function replicasForRatio(current: number, count: number, ratio: number):
 }
 
 /**
- * How many replicas one metric asks for, undefined if nothing is known.
+ * The replica count that one metric proposes, or undefined if no Pod is known.
  *
  * Upstream: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/replica_calculator.go
@@ -40,12 +40,12 @@ export function replicasForMetric(
   pods: readonly PodLoad[],
   target: LoadTarget,
 ): number | undefined {
-  // TODO step 2, Missing numbers (rules 4 to 7).
+  // TODO step 2, Missing metrics (rules 4 to 7).
   throw new NotImplemented('step 2: replicasForMetric');
 }
 
 /**
- * How many replicas all metrics together ask for, undefined if that is unknown.
+ * The replica count for all metrics combined, or undefined if it can't be determined.
  *
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
@@ -59,28 +59,28 @@ export function replicasForAll(
 }
 
 /**
- * What was wanted in the last minutes. Times are in milliseconds.
+ * The recommendations of the last few minutes. Times are in milliseconds.
  *
  * Upstream: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
  */
 export class ScaleDownWindow {
-  // TODO step 4: What do you have to remember?
+  // TODO step 4: what do you need to remember?
 
   constructor(current: number, now: number) {
-    // TODO step 4, The window (rule 11).
+    // TODO step 4, Stabilization window (rule 11).
     throw new NotImplemented('step 4: ScaleDownWindow');
   }
 
-  /** Notes what is wanted now, and gives the most that was wanted in the last `windowMs`. */
+  /** Records a recommendation, and returns the highest one from the last `windowMs`. */
   highest(wanted: number, now: number, windowMs: number): number {
-    // TODO step 4, The window (rule 10).
+    // TODO step 4, Stabilization window (rule 10).
     throw new NotImplemented('step 4: highest');
   }
 }
 
 /**
- * How many replicas there can be now.
+ * The replica count that's allowed right now.
  *
  * Upstream: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/podautoscaler/horizontal.go
@@ -101,11 +101,11 @@ export interface HorizontalPodAutoscalerParts {
   readonly metrics: PodMeasurements;
 }
 
-/** Given: looks at each HorizontalPodAutoscaler every 15 seconds, and scales its target as your functions say. */
+/** Provided: checks each HorizontalPodAutoscaler every 15 seconds, and scales its target using your functions. */
 export class HorizontalPodAutoscalerController implements Controller {
   readonly #clock: Clock;
   readonly #control: ScalerControl;
-  /** By the key of the HorizontalPodAutoscaler. */
+  /** Indexed by the HorizontalPodAutoscaler's key. */
   readonly #windows = new Map<string, ScaleDownWindow>();
 
   constructor(parts: HorizontalPodAutoscalerParts) {

@@ -60,13 +60,13 @@ class RouterWorld {
       why: `there are already ${mostRules} rules`,
     };
     return [
-      { id: 'mix', label: 'mix the order of the rules' },
-      { id: 'copy', label: 'copy the rule that has won', ...won, ...full },
-      { id: 'delete', label: 'delete the rule that has won', ...won },
+      { id: 'mix', label: 'shuffle the rules' },
+      { id: 'copy', label: 'copy the winning rule', ...won, ...full },
+      { id: 'delete', label: 'delete the winning rule', ...won },
       {
         id: 'restore',
-        label: 'bring the deleted rules back',
-        ...(this.#deleted.length === 0 && { why: 'no rule is deleted' }),
+        label: 'restore the deleted rules',
+        ...(this.#deleted.length === 0 && { why: 'no rule has been deleted' }),
       },
     ];
   }
@@ -77,13 +77,13 @@ class RouterWorld {
     if (id === 'mix') {
       const places = new Map(this.#rules.map((rule) => [rule, this.#random.intn(1000)]));
       this.#rules.sort((a, b) => places.get(a)! - places.get(b)!);
-      this.#ask('The rules stand in another order. The browser asks again');
+      this.#ask('The rules are shuffled. The browser asks again');
     } else if (id === 'copy' && won) {
       const name = `copy-${this.#made}`;
       this.#add(name, won);
       this.#rules.unshift(this.#rules.pop()!);
       this.#ask(
-        `Another team creates the Ingress ${name}, with the rule of ${before}. The browser asks again`,
+        `Another team creates the Ingress ${name} with the same rule as ${before}. The browser asks again`,
       );
     } else if (id === 'restore') {
       this.#rules.push(...this.#deleted.splice(0));
@@ -125,12 +125,12 @@ class RouterWorld {
     const others = this.#rules
       .filter((rule) => rule.service.name !== this.#winner && this.#fits(rule))
       .map(({ service }) => service.name);
-    const also = others.length > 0 ? `, although ${listNames(others)} would fit, too` : '';
+    const also = others.length > 0 ? `, although ${listNames(others)} would also match` : '';
     this.#sentences = [
       `${who} for ${host}${path}.`,
       this.#winner
         ? `The Service ${this.#winner} gets the request${also}.`
-        : 'No rule fits, so the router answers with 404.',
+        : 'No rule matches, so the router responds with a 404.',
     ];
   }
 
@@ -147,6 +147,6 @@ class RouterWorld {
 export const simulation: Simulation<RouterPart> = {
   title: 'Which rule wins?',
   about:
-    'In each step, a browser asks for a page. The list shows the rules of all Ingresses. ✓ is the rule that wins, and · is a rule that would fit, too. Does the order of the rules matter? And what happens if another team copies a rule?',
+    'In each step, a browser requests a page. The list shows the rules of all Ingresses: ✓ marks the winner, and · marks other rules that match. Does the order of the rules matter? What happens if another team copies a rule?',
   begin: (router, seed) => new RouterWorld(router, seed),
 };

@@ -8,28 +8,28 @@ import {
   type Service,
 } from 'course/kit';
 
-/** What a client asks for. */
+/** A client's request. */
 export interface WebRequest {
-  /** The header `Host`, as the client wrote it: `shop.example` or `Shop.example:8080`. */
+  /** The `Host` header, as the client sent it: `shop.example` or `Shop.example:8080`. */
   host: string;
-  /** It begins with `/`, and it can have a query: `/cart?size=7`. */
+  /** Starts with `/`, and may include a query string: `/cart?size=7`. */
   path: string;
 }
 
-/** One path of one rule of an Ingress. */
+/** One path from one of an Ingress's rules. */
 export interface Rule {
   ingress: Ingress;
-  /** `shop.example`, `*.shop.example`, or '' for every host. */
+  /** `shop.example`, `*.shop.example`, or '' for any host. */
   host: string;
   /** `Exact`, `Prefix` or `ImplementationSpecific`. */
   pathType: string;
-  /** It begins with `/`. */
+  /** Starts with `/`. */
   path: string;
-  /** The name and the port of the Service that gets the request. */
+  /** The name and port of the Service that gets the request. */
   service: IngressServiceBackend;
 }
 
-/** All objects of the cluster that the router reads. */
+/** All the cluster objects that the router reads. */
 export interface RouterObjects {
   ingresses: readonly Ingress[];
   classes: readonly IngressClass[];
@@ -38,18 +38,18 @@ export interface RouterObjects {
 
 /** Where a request goes. */
 export interface Target {
-  /** The Ingress that decides, for example `default/shop`. */
+  /** The Ingress that made the decision, such as `default/shop`. */
   ingress: string;
-  /** `default/web`, even if there is no such Service. */
+  /** Such as `default/web`, even if that Service doesn't exist. */
   service: string;
-  /** The number of the Service's port. It is undefined if there is no such Service or port. */
+  /** The Service's port number, or undefined if there's no such Service or port. */
   port: number | undefined;
 }
 
-/** Given: the name of this router. An IngressClass has it in `spec.controller`. */
+/** Provided: this router's name, as it appears in an IngressClass's `spec.controller`. */
 const controllerName = 'course.example/router';
 
-/** Given: the rules of an Ingress as a flat list, in the order of the Ingress. */
+/** Provided: an Ingress's rules as a flat array, in their original order. */
 function rulesOf(ingress: Ingress): Rule[] {
   return (ingress.spec?.rules ?? []).flatMap(({ host = '', http }) =>
     (http?.paths ?? []).flatMap(({ path, pathType, backend: { service } }) =>
@@ -59,7 +59,7 @@ function rulesOf(ingress: Ingress): Rule[] {
 }
 
 /**
- * Does the host of a rule fit the header `Host` of a request?
+ * Whether a rule's host matches a request's `Host` header.
  *
  * Upstream: the Kubernetes documentation, Ingress, "Hostname wildcards".
  */
@@ -69,7 +69,7 @@ export function fitsHost(ruleHost: string, requestHost: string): boolean {
 }
 
 /**
- * Does the path of a rule fit the path of a request?
+ * Whether a rule's path matches a request's path.
  *
  * Upstream: the Kubernetes documentation, Ingress, "Path types" and "Examples".
  */
@@ -79,23 +79,23 @@ export function fitsPath(pathType: string, rulePath: string, requestPath: string
 }
 
 /**
- * The most specific of the rules that fit the request, or undefined if none fits.
+ * The most specific rule that matches the request, or undefined if none does.
  *
- * Upstream: the Kubernetes documentation, Ingress, "Multiple matches", and the Gateway API for the order of the questions.
+ * Upstream: the Kubernetes documentation, Ingress, "Multiple matches", and the Gateway API for the order of the criteria.
  */
 export function findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined {
-  // TODO step 3, The most specific rule (rules 7 to 9). `byAge` of the kit puts the oldest object first.
+  // TODO step 3, The most specific rule (rules 7 to 9). The kit's `byAge` sorts the oldest object first.
   throw new NotImplemented('step 3: findRule');
 }
 
-/** Is this Ingress for your router? */
+/** Whether this Ingress is meant for your router. */
 export function isOwn(ingress: Ingress, classes: readonly IngressClass[]): boolean {
   // TODO step 4, Your Ingresses (rule 10).
   throw new NotImplemented('step 4: isOwn');
 }
 
-/** Where does the request go? Undefined if no Ingress of your router says it. */
+/** Where the request goes, or undefined if none of your router's Ingresses covers it. */
 export function route(objects: RouterObjects, request: WebRequest): Target | undefined {
-  // TODO step 5, From the request to the Service (rules 11 to 14). `keyOf` of the kit gives `default/shop`.
+  // TODO step 5, Routing a request (rules 11 to 14). The kit's `keyOf` returns keys like `default/shop`.
   throw new NotImplemented('step 5: route');
 }

@@ -6,6 +6,6 @@ import { type CollectorPart, CollectorWorld } from './simulation/collector-world
 export const simulation: Simulation<CollectorPart> = {
   title: 'A log collector',
   about:
-    'A container prints numbered lines into a file, and the collector brings them into a store. Let it crash, let the store refuse, and delete files. Which lines are missing in the end, and which ones are there twice?',
+    'A container prints numbered lines to a file, and the collector ships them to a store. Crash the collector, make the store reject lines, and delete files. Which lines end up missing, and which are duplicated?',
   begin: ({ LogCollector }, seed) => new CollectorWorld(LogCollector, seededRandom(seed)),
 };

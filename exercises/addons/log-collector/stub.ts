@@ -3,79 +3,79 @@ import { NotImplemented } from 'course/kit';
 /** Programs write their normal output to `stdout`, and errors to `stderr`. */
 export type StreamName = 'stdout' | 'stderr';
 
-/** A line as the container has printed it. */
+/** A line as the container printed it. */
 export interface LogLine {
-  /** As it stands in the file, for example `2026-12-21T09:00:00.5Z`. */
+  /** Exactly as it appears in the file, such as `2026-12-21T09:00:00.5Z`. */
   readonly time: string;
   readonly stream: StreamName;
   readonly text: string;
 }
 
-/** A line of the file: a whole line of the container, or a piece of a long one. */
+/** A line in the file: either a whole line from the container, or a piece of a long one. */
 export interface LogPiece extends LogLine {
-  /** False if the next piece of the same stream goes on with the same line. */
+  /** False if the stream's next piece continues this line. */
   readonly full: boolean;
 }
 
-/** The beginnings of lines whose end has not come yet: at most one for each stream. */
+/** Lines that have started but not yet ended, at most one per stream. */
 export type Waiting = { readonly [stream in StreamName]?: LogLine };
 
-/** A file with a part of a log. */
+/** A file that holds part of a log. */
 export interface LogFile {
-  /** It stays the same when the file gets another name. A new file has a new one. */
+  /** Stays the same when the file is renamed. A new file gets a new ID. */
   readonly id: string;
-  /** In characters. One character is one byte here. */
+  /** In characters. Here, one character is one byte. */
   readonly size: number;
 }
 
-/** The log of one container. */
+/** One container's log. */
 export interface ContainerLog {
   /** `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log` */
   readonly path: string;
-  /** The oldest one first. The container writes into the last one. */
+  /** Oldest first. The container writes to the last one. */
   readonly files: readonly LogFile[];
 }
 
 /** Where to read. */
 export interface Place {
-  /** The `id` of the file. */
+  /** The file's `id`. */
   readonly file: string;
   /** 0 is the beginning of the file. */
   readonly position: number;
 }
 
-/** How far a log has been read: the place after the last character that you do not need any more. */
+/** How far a log has been read: the position just past the last character that you no longer need. */
 export interface Checkpoint extends Place {
   readonly waiting: Waiting;
 }
 
-/** What the collector works with. */
+/** The collector's dependencies. */
 export interface CollectorParts {
   readonly disk: {
-    /** The text from this position on, at most up to the `size` in the list. It can end in the middle of a line. */
+    /** Returns the text from this position up to, at most, the file's listed `size`. It may end in the middle of a line. */
     read(file: string, position: number): string;
   };
   readonly store: {
-    /** Delivers lines. False if the store cannot take them now: then it has kept none of them. */
+    /** Delivers lines. Returns false if the store can't accept them right now, in which case it keeps none of them. */
     send(path: string, lines: readonly LogLine[]): boolean;
   };
-  /** They are on disk, so they are still there after a crash. */
+  /** Stored on disk, so they survive a crash. */
   readonly checkpoints: {
     get(path: string): Checkpoint | undefined;
     save(path: string, checkpoint: Checkpoint): void;
   };
 }
 
-/** A line with this many characters does not wait for its end any more. */
+/** A line with this many characters stops waiting for its end. */
 export const longestLine = 100_000;
 
-/** Reads a line of a log file. It comes without its line feed. */
+/** Parses a line from a log file. `line` has no trailing newline. */
 export function parseLine(line: string): LogPiece {
   // TODO step 1, Log format (rules 1 to 3).
   throw new NotImplemented('step 1: parseLine');
 }
 
-/** Joins pieces to lines. `waiting` is what the pieces before these have left. */
+/** Joins pieces into lines. `waiting` holds what's left over from earlier pieces. */
 export function joinPieces(
   pieces: readonly LogPiece[],
   waiting: Waiting,
@@ -84,7 +84,7 @@ export function joinPieces(
   throw new NotImplemented('step 2: joinPieces');
 }
 
-/** Where to go on reading a log; undefined if everything has been read. */
+/** Where to resume reading a log, or undefined if everything has been read. */
 export function nextPlace(
   files: readonly LogFile[],
   checkpoint: Checkpoint | undefined,
@@ -93,17 +93,17 @@ export function nextPlace(
   throw new NotImplemented('step 3: nextPlace');
 }
 
-/** Brings the logs of a node into a store. */
+/** Ships a node's logs to a store. */
 export class LogCollector {
   readonly #parts: CollectorParts;
-  /** How often a file was gone before you had read it, so that lines can be missing. */
+  /** How many times a file disappeared before you finished reading it, so that lines may be missing. */
   gaps = 0;
 
   constructor(parts: CollectorParts) {
     this.#parts = parts;
   }
 
-  /** Delivers what is new in these logs. It is called again and again. */
+  /** Delivers whatever is new in these logs. It's called repeatedly. */
   collect(logs: readonly ContainerLog[]): void {
     // TODO step 4, Delivery (rules 10 to 14).
     throw new NotImplemented('step 4: collect');

@@ -40,9 +40,9 @@ export class NameWorld implements SimulationRun {
       { id: 'web', label: web ? 'delete the Service web' : 'create the Service web' },
       ...members.map(({ name, isReady }) => ({
         id: name,
-        label: isReady ? `let ${name} fail its probe` : `let ${name} pass its probe`,
+        label: isReady ? `make ${name} fail its probe` : `let ${name} pass its probe`,
       })),
-      ...names.map((name) => ({ id: `ask-${name.replace('.', '-')}`, label: `ask for ${name}` })),
+      ...names.map((name) => ({ id: `ask-${name.replace('.', '-')}`, label: `look up ${name}` })),
     ];
   }
 
@@ -67,7 +67,7 @@ export class NameWorld implements SimulationRun {
     this.#answers.splice(7);
     const answer =
       found.length > 0 ? `The answer is ${listNames(found)}.` : `${status}: no such name exists.`;
-    this.#said.push(`A client asks for ${name}. ${answer}`);
+    this.#said.push(`A client looks up ${name}. ${answer}`);
   }
 
   /** The new Pod has the name of the old one, and another address. */
@@ -104,7 +104,7 @@ export class NameWorld implements SimulationRun {
       canvas.put(2, 5 + row, `Pod ${name}  ${address}`);
       canvas.put(24, 5 + row, isReady ? 'ready' : 'not ready', isReady ? 'good' : 'bad');
     }
-    canvas.put(36, 0, 'Answers, the last one first', 'strong');
+    canvas.put(36, 0, 'Answers, newest first', 'strong');
     for (const [row, { name, text }] of this.#answers.entries()) {
       canvas.put(36, 2 + row, name, row === 0 ? 'accent' : 'dim');
       canvas.put(45, 2 + row, text, row === 0 ? 'accent' : 'dim');

@@ -21,7 +21,7 @@ export function drawLoad(looks: readonly Look[], load: number, needed: number): 
   const { replicas = 0 } = shown.at(-1) ?? {};
   canvas.put(1, 0, `load ${load}m`, 'strong');
   canvas.put(16, 0, `needs ${countNoun(needed, 'Pod')}`);
-  canvas.put(32, 0, `there are ${replicas}`);
+  canvas.put(32, 0, `has ${replicas}`);
   canvas.put(1, 1, '─ the last minute', 'accent');
   canvas.put(22, 1, '█ needed', 'good');
   canvas.put(34, 1, '░ not needed', 'dim');

@@ -63,12 +63,12 @@ export class LoadWorld implements SimulationRun {
   choices(): Choice[] {
     const off = this.#replicas === 0;
     return [
-      offer('more', 'double the load', this.#load >= 4000 ? 'It is high enough.' : ''),
-      offer('none', 'stop the load', this.#load === 0 ? 'There is none.' : ''),
+      offer('more', 'double the load', this.#load >= 4000 ? 'The load is high enough.' : ''),
+      offer('none', 'stop the load', this.#load === 0 ? 'There is no load.' : ''),
       this.#isMeasured
         ? offer('stop-metrics', 'stop the metrics server')
         : offer('start-metrics', 'start the metrics server'),
-      offer('crash', 'let the autoscaler crash'),
+      offer('crash', 'crash the autoscaler'),
       off ? offer('on', 'scale web to 1') : offer('off', 'scale web to 0'),
     ];
   }
@@ -88,16 +88,16 @@ export class LoadWorld implements SimulationRun {
         return `The load is now ${this.#load}m.`;
       case 'none':
         this.#load = 0;
-        return 'The clients go home, so there is no load.';
+        return 'The clients leave, and the load drops to zero.';
       case 'stop-metrics':
         this.#isMeasured = false;
-        return 'The metrics server stops, so nobody knows what the Pods use.';
+        return 'The metrics server stops, so the usage of the Pods is unknown.';
       case 'start-metrics':
         this.#isMeasured = true;
-        return 'The metrics server works again.';
+        return 'The metrics server is back.';
       case 'crash':
         this.#controller = this.#startController();
-        return 'The autoscaler crashes. A new one starts, which does not know what was wanted before.';
+        return 'The autoscaler crashes. A new one starts, with no memory of earlier recommendations.';
       default:
         this.#scale(id === 'on' ? 1 : 0);
         return `You scale web to ${this.#replicas}.`;

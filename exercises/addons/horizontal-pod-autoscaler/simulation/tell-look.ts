@@ -9,27 +9,28 @@ export function tellLook(
   isStarting: boolean,
 ): string[] {
   const reasons = (status?.conditions ?? []).map(({ reason }) => reason);
-  if (before === 0) return ['web is switched off, so the autoscaler does nothing.'];
+  if (before === 0) return ['web is scaled to 0, so the autoscaler does nothing.'];
   const used = status?.currentMetrics?.[0]?.resource?.current.averageUtilization;
-  if (used === undefined) return ['There are no numbers, so the autoscaler changes nothing.'];
-  const measured = `The Pods use ${used} % and should use 50 %.`;
+  if (used === undefined) return ['There are no metrics, so the autoscaler changes nothing.'];
+  const measured = `The Pods are at ${used}%, and the target is 50%.`;
   const isLimited = reasons.includes('ScaleUpLimit') || reasons.includes('TooManyReplicas');
   if (after !== before)
     return [
       measured,
-      `The autoscaler scales web from ${before} to ${countNoun(after, 'Pod')}${isLimited ? ', because more are not allowed now' : ''}.`,
+      `The autoscaler scales web from ${before} to ${countNoun(after, 'Pod')}${isLimited ? ', the most that is allowed right now' : ''}.`,
     ];
   if (reasons.includes('ScaleDownStabilized'))
     return [
       measured,
-      `${countNoun(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none goes yet.`,
+      `${countNoun(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none is removed yet.`,
     ];
-  if (Math.abs(used - 50) <= 5) return [measured, 'This is near enough, so nothing changes.'];
+  if (Math.abs(used - 50) <= 5)
+    return [measured, 'That is within the tolerance, so nothing changes.'];
   if (isStarting)
     return [measured, 'A new Pod is still starting. It counts as idle, so nothing changes yet.'];
   if (reasons.includes('TooFewReplicas'))
     return [measured, `web must keep at least ${countNoun(after, 'Pod')}.`];
   if (reasons.includes('TooManyReplicas'))
     return [measured, `web has reached its limit of ${countNoun(after, 'Pod')}.`];
-  return [measured, `${after} × ${used} / 50 is again ${after} after rounding up.`];
+  return [measured, `${after} × ${used} / 50 still rounds up to ${after}.`];
 }

@@ -26,7 +26,7 @@ export class CollectorWorld implements SimulationRun {
   readonly #checkpoints = new Checkpoints();
   #collector: Collector;
   #printed = 0;
-  #said = ['The container has printed nothing yet.'];
+  #said = ["The container hasn't printed anything yet."];
 
   constructor(collector: CollectorPart['LogCollector'], random: Random) {
     this.#Collector = collector;
@@ -48,18 +48,21 @@ export class CollectorWorld implements SimulationRun {
       offer(
         'crash',
         'crash after the next delivery',
-        isFull && 'The store takes nothing, so there is no delivery.',
+        isFull && 'Nothing is delivered while the store rejects lines.',
       ),
-      { id: 'store', label: isFull ? 'let the store take lines again' : 'let the store refuse' },
+      {
+        id: 'store',
+        label: isFull ? 'let the store accept lines again' : 'make the store reject lines',
+      },
       offer(
         'rename',
-        'begin a new file',
-        length >= mostFiles && 'The picture has no room for more. Delete one first.',
+        'rotate the log file',
+        length >= mostFiles && 'There is no room for more files. Delete one first.',
       ),
       offer(
         'delete',
         'delete the oldest file',
-        length === 1 && 'The container still writes into it.',
+        length === 1 && 'The container is still writing to it.',
       ),
     ];
   }
@@ -71,7 +74,7 @@ export class CollectorWorld implements SimulationRun {
     else if (id === 'delete') this.#delete();
     else {
       this.#store.isFull = !this.#store.isFull;
-      const now = this.#store.isFull ? 'refuses all lines from now on' : 'takes lines again';
+      const now = this.#store.isFull ? 'now rejects all lines' : 'accepts lines again';
       this.#said.push(`The store ${now}.`);
     }
   }
@@ -95,11 +98,9 @@ export class CollectorWorld implements SimulationRun {
     this.#collector.collect([this.#disk.list()]);
     const lines = this.#store.takeNew();
     if (lines.length > 0)
-      this.#said.push(
-        `The collector delivers ${nameLines(lines)}. Then it notes how far it has read.`,
-      );
+      this.#said.push(`The collector delivers ${nameLines(lines)}. Then it saves a checkpoint.`);
     else if (this.#store.isFull)
-      this.#said.push('The store refuses, so the collector does not move its note.');
+      this.#said.push('The store rejects the lines, so the checkpoint stays put.');
   }
 
   /** The container prints, and the collector dies between the two things that it has to do. */
@@ -116,21 +117,21 @@ export class CollectorWorld implements SimulationRun {
     const lines = this.#store.takeNew();
     const done = lines.length > 0 ? `delivers ${nameLines(lines)}` : 'delivers nothing';
     this.#said.push(
-      `The collector ${done}, and crashes before it can note anything.`,
-      'A new collector starts. It knows only the note.',
+      `The collector ${done} and crashes before it can save a checkpoint.`,
+      'A new collector starts. It knows only the old checkpoint.',
     );
   }
 
   #rename(): void {
     if (this.#disk.files.length >= mostFiles) this.#delete();
     this.#disk.rename();
-    this.#said.push('The file gets another name, and the container writes into a new one.');
+    this.#said.push('The file is renamed, and the container writes to a new one.');
   }
 
   #delete(): void {
     const { text } = this.#disk.files.shift()!;
     const lost = linesOf(text).filter((line) => !this.#store.lines.includes(line));
-    const loss = lost.length > 0 ? ` The collector had not delivered ${nameLines(lost)}.` : '';
+    const loss = lost.length > 0 ? ` The collector hadn't delivered ${nameLines(lost)}.` : '';
     this.#said.push(`The oldest file is deleted.${loss}`);
   }
 
@@ -154,7 +155,7 @@ export class CollectorWorld implements SimulationRun {
       `lost: ${missing}   twice: ${twice}`,
       missing > 0 ? 'bad' : 'plain',
     );
-    canvas.put(30, mostFiles + 3, '◀ the note: read up to here', 'dim');
+    canvas.put(30, mostFiles + 3, '◀ checkpoint: read up to here', 'dim');
     return canvas.lines();
   }
 

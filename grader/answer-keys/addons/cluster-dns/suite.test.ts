@@ -9,7 +9,7 @@ import { shortNames } from './groups/short-names.ts';
 describe('Cluster IPs', clusterIps);
 describe('Headless Services', headlessServices);
 describe('Ports', namedPorts);
-describe('Other names', () => {
+describe('Aliases and Pod names', () => {
   otherNames();
   anyCluster();
 });

@@ -17,7 +17,7 @@ const words = new Map<string, unknown>([
 ]);
 
 /**
- * The value that a text behind `=` means.
+ * Parses the string after an `=` into a value.
  *
  * Upstream: helm pkg/strvals/parser.go, typedVal.
  */
@@ -28,7 +28,7 @@ export function readValue(text: string): unknown {
 }
 
 /**
- * A copy of `place` in which `value` is where the path leads.
+ * Returns a copy of `place` with `value` at the given path.
  *
  * Upstream: helm pkg/strvals/parser.go, key and listItem.
  */
@@ -47,10 +47,10 @@ export function putValue(place: unknown, path: SettingPath, value: unknown): unk
 }
 
 /**
- * A copy of the values with all settings of a text in it, such as `image.tag=2,hosts={a,b}`. With `asText`, every value stays
- * a text, as `--set-string` wants it. Throws SettingError for a text that makes no sense.
+ * Returns a copy of the values with settings such as `image.tag=2,hosts={a,b}` applied. With `asText`, every value stays
+ * a string, as with `--set-string`. Throws SettingError if the string is malformed.
  *
- * Given: it splits the text, and calls your readValue and putValue.
+ * Provided: it splits the string, and calls your readValue and putValue.
  */
 export function applySettings(values: JsonObject, text: string, asText = false): JsonObject {
   const read = (each: string) => (asText ? each : readValue(each));
@@ -61,7 +61,7 @@ export function applySettings(values: JsonObject, text: string, asText = false):
 }
 
 /**
- * The values of `lower` with those of `upper` over them. A null stays, because there can be more layers below.
+ * Merges `upper` over `lower`. A null is kept, because there may be more layers below.
  *
  * Upstream: helm pkg/chart/common/util/coalesce.go, MergeTables.
  */
@@ -75,7 +75,7 @@ export function layValues(lower: JsonObject, upper: JsonObject): JsonObject {
 }
 
 /**
- * The values with which a chart and its subcharts are rendered. `values` are those of the user.
+ * The values used to render a chart and its subcharts. `values` holds the user's values.
  *
  * Upstream: helm pkg/chart/common/util/coalesce.go, CoalesceValues.
  */
@@ -91,7 +91,7 @@ export function chartValues(chart: Chart, values: JsonObject): JsonObject {
 }
 
 /**
- * What an upgrade must do. `installed` are the objects of the last release, `wanted` are those of the new one.
+ * What an upgrade has to do. `installed` holds the previous release's objects, and `wanted` holds the new one's.
  *
  * Upstream: helm pkg/kube/client.go (update) and pkg/kube/resource.go (isMatchingInfo).
  */

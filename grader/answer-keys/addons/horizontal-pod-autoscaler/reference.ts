@@ -11,14 +11,14 @@ import {
   type SyncResult,
 } from 'course/kit';
 
-/** Between which numbers of replicas an autoscaler can choose. */
+/** The range of replica counts that an autoscaler may choose from. */
 export interface Bounds {
   readonly minReplicas: number;
   readonly maxReplicas: number;
 }
 
 /**
- * How many replicas the ratio asks for. `ratio` is usage / target, and `count` is the number of Pods that it was measured on.
+ * The replica count for a ratio. `ratio` is usage / target, and `count` is the number of Pods it was measured on.
  *
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, GetResourceReplicas.
  */
@@ -29,7 +29,7 @@ export function replicasForRatio(current: number, count: number, ratio: number):
 }
 
 /**
- * How many replicas one metric asks for, undefined if nothing is known.
+ * The replica count that one metric proposes, or undefined if no Pod is known.
  *
  * Upstream: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
  */
@@ -44,7 +44,7 @@ export function replicasForMetric(
   const isUp = ratio > 1;
   const unmeasured = pods.filter(({ used, isStarting }) => used === undefined && !isStarting);
   const starting = pods.filter(({ isStarting }) => isStarting);
-  // Each guess makes the change smaller, so that missing numbers can never cause one.
+  // Every guess makes the change smaller, so missing metrics can never cause one.
   const all = [
     ...known,
     ...unmeasured.map((pod) => ({ ...pod, used: isUp ? 0 : pod.worstCase })),
@@ -55,7 +55,7 @@ export function replicasForMetric(
 }
 
 /**
- * How many replicas all metrics together ask for, undefined if that is unknown.
+ * The replica count for all metrics combined, or undefined if it can't be determined.
  *
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetrics.
  */
@@ -70,7 +70,7 @@ export function replicasForAll(
 }
 
 /**
- * What was wanted in the last minutes. Times are in milliseconds.
+ * The recommendations of the last few minutes. Times are in milliseconds.
  *
  * Upstream: horizontal.go, stabilizeRecommendation and recordInitialRecommendation.
  */
@@ -81,7 +81,7 @@ export class ScaleDownWindow {
     this.#notes = [{ replicas: current, at: now }];
   }
 
-  /** Notes what is wanted now, and gives the most that was wanted in the last `windowMs`. */
+  /** Records a recommendation, and returns the highest one from the last `windowMs`. */
   highest(wanted: number, now: number, windowMs: number): number {
     this.#notes.push({ replicas: wanted, at: now });
     this.#notes = this.#notes.filter(({ at }) => now - at <= windowMs);
@@ -90,7 +90,7 @@ export class ScaleDownWindow {
 }
 
 /**
- * How many replicas there can be now.
+ * The replica count that's allowed right now.
  *
  * Upstream: horizontal.go, convertDesiredReplicasWithRules and calculateScaleUpLimit.
  */
@@ -111,11 +111,11 @@ export interface HorizontalPodAutoscalerParts {
   readonly metrics: PodMeasurements;
 }
 
-/** Given: looks at each HorizontalPodAutoscaler every 15 seconds, and scales its target as your functions say. */
+/** Provided: checks each HorizontalPodAutoscaler every 15 seconds, and scales its target using your functions. */
 export class HorizontalPodAutoscalerController implements Controller {
   readonly #clock: Clock;
   readonly #control: ScalerControl;
-  /** By the key of the HorizontalPodAutoscaler. */
+  /** Indexed by the HorizontalPodAutoscaler's key. */
   readonly #windows = new Map<string, ScaleDownWindow>();
 
   constructor(parts: HorizontalPodAutoscalerParts) {

@@ -9,12 +9,12 @@ import { testTheWholeController } from './groups/the-whole-controller.ts';
 import { testTheWindow } from './groups/the-window.ts';
 
 describe('The ratio', testTheRatio);
-describe('Missing numbers', () => {
+describe('Missing metrics', () => {
   testMissingNumbers();
   testAnyLoad();
 });
 describe('Several metrics', testSeveralMetrics);
-describe('The window', () => {
+describe('Stabilization window', () => {
   testTheWindow();
   testAnyWishes();
 });

@@ -10,92 +10,92 @@ export const mutants: Mutant[] = [
     name: 'capital-letters-are-another-host',
     find: 'requestHost.toLowerCase()',
     replace: 'requestHost',
-    fails: ['Hosts > capital letters in the request do not matter (rule 1)'],
+    fails: ["Hosts > ignores the case of the request's host (rule 1)"],
   },
   {
     name: 'the-port-belongs-to-the-host',
     find: ".replace(/:.*/, '')",
     replace: '',
-    fails: ['Hosts > the port of the request does not matter (rule 1)'],
+    fails: ["Hosts > ignores the request's port (rule 1)"],
   },
   {
     name: 'a-star-stands-for-many-labels',
     find: "return host.replace(/[^.]+/, '*') === ruleHost;",
     replace: 'return host.endsWith(ruleHost.slice(1));',
-    fails: ['Hosts > a star stands for exactly one label (rule 2)'],
+    fails: ['Hosts > matches a wildcard with exactly one label (rule 2)'],
   },
   {
     name: 'a-star-stands-for-no-label-too',
     find: "return host.replace(/[^.]+/, '*') === ruleHost;",
     replace: "return [host, host.replace(/^[^.]+\\./, '')].includes(ruleHost.slice(2));",
-    fails: ['Hosts > a star stands for exactly one label (rule 2)'],
+    fails: ['Hosts > matches a wildcard with exactly one label (rule 2)'],
   },
   {
     name: 'a-star-forgets-its-dot',
     find: "return host.replace(/[^.]+/, '*') === ruleHost;",
     replace:
       "return host.endsWith(ruleHost.slice(2)) && host.split('.').length <= ruleHost.split('.').length && host !== ruleHost.slice(2);",
-    fails: ['Hosts > after the star, the rest must be the same (rule 2)'],
+    fails: ['Hosts > requires everything after the wildcard to be equal (rule 2)'],
   },
   {
     name: 'a-dot-is-any-character',
     find: "return host.replace(/[^.]+/, '*') === ruleHost;",
     replace: "return new RegExp('^' + ruleHost.replace('*', '[^.]+') + '$').test(host);",
-    fails: ['Hosts > after the star, the rest must be the same (rule 2)'],
+    fails: ['Hosts > requires everything after the wildcard to be equal (rule 2)'],
   },
   {
     name: 'an-empty-host-fits-nothing',
     find: "  if (ruleHost === '') return true;\n",
     replace: '',
-    fails: ['Hosts > an empty host fits every request (rule 3)'],
+    fails: ['Hosts > matches every request with an empty host (rule 3)'],
   },
   {
     name: 'compares-letters-and-not-parts',
     find: "rulePath.replace(/\\/?$/, '/')",
     replace: "rulePath.replace(/\\/$/, '')",
-    fails: ['Paths > Prefix compares whole parts (rule 6)'],
+    fails: ['Paths > compares whole segments with Prefix (rule 6)'],
   },
   {
     name: 'finds-a-prefix-in-the-middle',
     find: '.startsWith(rulePath.',
     replace: '.includes(rulePath.',
-    fails: ['Paths > Prefix fits the path and all paths below it (rule 6)'],
+    fails: ['Paths > matches the path and everything under it with Prefix (rule 6)'],
   },
   {
     name: 'a-slash-at-the-end-of-a-prefix-counts',
     find: "rulePath.replace(/\\/?$/, '/')",
     replace: "(rulePath === '/' ? rulePath : rulePath + '/')",
-    fails: ['Paths > for Prefix, a slash at the end of the rule does not matter (rule 6)'],
+    fails: ["Paths > ignores the rule's trailing slash with Prefix (rule 6)"],
   },
   {
     name: 'exact-ignores-a-slash-at-the-end',
     find: 'return path === rulePath;',
     replace: "return path.replace(/\\/$/, '') === rulePath.replace(/\\/$/, '');",
-    fails: ['Paths > for Exact, capital letters and a slash at the end matter (rule 5)'],
+    fails: ['Paths > treats case and a trailing slash as significant with Exact (rule 5)'],
   },
   {
     name: 'paths-in-any-case',
     find: "requestPath.replace(/\\?.*/, '')",
     replace: "requestPath.replace(/\\?.*/, '').toLowerCase()",
-    fails: ['Paths > for Exact, capital letters and a slash at the end matter (rule 5)'],
+    fails: ['Paths > treats case and a trailing slash as significant with Exact (rule 5)'],
   },
   {
     name: 'the-query-belongs-to-the-path',
     find: "requestPath.replace(/\\?.*/, '')",
     replace: 'requestPath',
-    fails: ['Paths > the query does not matter (rule 4)'],
+    fails: ['Paths > ignores the query string (rule 4)'],
   },
   {
     name: 'the-query-begins-at-the-last-question-mark',
     find: "requestPath.replace(/\\?.*/, '')",
     replace: "requestPath.replace(/\\?[^?]*$/, '')",
-    fails: ['Paths > the query does not matter (rule 4)'],
+    fails: ['Paths > ignores the query string (rule 4)'],
   },
   {
     name: 'other-path-types-are-exact',
     find: "if (pathType === 'Exact') return",
     replace: "if (pathType !== 'Prefix') return",
-    fails: ['Paths > every other pathType is treated like Prefix (rule 6)'],
+    fails: ['Paths > treats any other pathType like Prefix (rule 6)'],
   },
   {
     name: 'the-first-rule-that-fits-wins',
@@ -180,26 +180,26 @@ export const mutants: Mutant[] = [
     name: 'every-class-is-its-own',
     find: 'return found?.spec?.controller === controllerName;',
     replace: 'return found !== undefined;',
-    fails: ['Your Ingresses > the class of the Ingress names the router (rule 10)'],
+    fails: ['Your Ingresses > accepts an Ingress only if its class names your router (rule 10)'],
   },
   {
     name: 'knows-only-one-class',
     find: 'const found = classes.find(({ metadata }) => metadata?.name === spec?.ingressClassName);\n  return found?.spec?.controller === controllerName;',
     replace:
       'const found = classes.find((each) => each.spec?.controller === controllerName);\n  return found !== undefined && found.metadata?.name === spec?.ingressClassName;',
-    fails: ['Your Ingresses > several classes can name your router (rule 10)'],
+    fails: ['Your Ingresses > allows several classes to name your router (rule 10)'],
   },
   {
     name: 'takes-ingresses-without-a-class',
     find: 'return found?.spec?.controller === controllerName;',
     replace: 'return !spec?.ingressClassName || found?.spec?.controller === controllerName;',
-    fails: ['Your Ingresses > an Ingress that names no class is not yours (rule 10)'],
+    fails: ['Your Ingresses > ignores an Ingress that names no class (rule 10)'],
   },
   {
     name: 'takes-ingresses-whose-class-is-missing',
     find: 'return found?.spec?.controller === controllerName;',
     replace: 'return (found?.spec?.controller ?? controllerName) === controllerName;',
-    fails: ['Your Ingresses > if the class is missing, the Ingress is not yours (rule 10)'],
+    fails: ['Your Ingresses > ignores an Ingress whose class is missing (rule 10)'],
   },
   {
     name: 'reads-the-ingresses-of-all-routers',
@@ -270,38 +270,40 @@ export const mutants: Mutant[] = [
     find: "return host.replace(/[^.]+/, '*') === ruleHost;",
     replace:
       "const labels = (name: string) => name.split('.').length;\n  return host.endsWith(ruleHost.slice(2)) && labels(host) === labels(ruleHost);",
-    fails: ['Hosts > after the star, the rest must be the same (rule 2)'],
+    fails: ['Hosts > requires everything after the wildcard to be equal (rule 2)'],
   },
   {
     name: 'a-star-stands-for-letters-only',
     find: "host.replace(/[^.]+/, '*')",
     replace: "host.replace(/^[a-z]+/, '*')",
-    fails: ['Hosts > a star stands for exactly one label (rule 2)'],
+    fails: ['Hosts > matches a wildcard with exactly one label (rule 2)'],
   },
   {
     name: 'a-path-is-a-pattern',
     find: "return `${path}/`.startsWith(rulePath.replace(/\\/?$/, '/'));",
     replace: "return new RegExp(`^${rulePath.replace(/\\/$/, '')}(/|$)`).test(path);",
-    fails: ['Paths > a path can have any characters (rules 5 and 6)'],
+    fails: ['Paths > allows any characters in a path (rules 5 and 6)'],
   },
   {
     name: 'looks-at-ten-rules',
     find: 'const [first] = rules\n',
     replace: 'const [first] = rules\n    .slice(0, 10)\n',
-    fails: ['The most specific rule > only a rule whose host and path both fit can win (rule 7)'],
+    fails: [
+      'The most specific rule > considers only rules whose host and path both match (rule 7)',
+    ],
   },
   {
     name: 'a-router-whose-name-begins-alike-is-this-one',
     find: 'return found?.spec?.controller === controllerName;',
     replace: 'return found?.spec?.controller?.startsWith(controllerName) ?? false;',
-    fails: ['Your Ingresses > names that begin alike are different names (rule 10)'],
+    fails: ['Your Ingresses > distinguishes names that share a prefix (rule 10)'],
   },
   {
     name: 'finds-the-port-of-the-pods-too',
     find: 'each.port === port?.number',
     replace: '[each.port, each.targetPort].includes(port?.number)',
     fails: [
-      'From the request to the Service > the number is that of the Service, not that of its Pods (rule 14)',
+      "Routing a request > matches a number against the Service's port, not the Pods' port (rule 14)",
     ],
   },
   {
@@ -310,7 +312,7 @@ export const mutants: Mutant[] = [
     replace:
       '1000 * (hostRank(b) - hostRank(a)) + 500 * (pathRank(b) - pathRank(a)) + b.path.length - a.path.length ||',
     fails: [
-      'The most specific rule > the host counts more than the path, however long this is (rule 8)',
+      'The most specific rule > ranks the host above the path, however long the path is (rule 8)',
     ],
   },
   {
@@ -318,43 +320,41 @@ export const mutants: Mutant[] = [
     find: 'const found = classes.find(({ metadata }) => metadata?.name === spec?.ingressClassName);',
     replace:
       'const isOnly = !spec?.ingressClassName && classes.length === 1;\n  const found = classes.find(({ metadata }) => isOnly || metadata?.name === spec?.ingressClassName);',
-    fails: ['Your Ingresses > an Ingress that names no class is not yours (rule 10)'],
+    fails: ['Your Ingresses > ignores an Ingress that names no class (rule 10)'],
   },
   {
     name: 'prefers-the-default-of-an-ingress-with-this-host',
     find: 'rulesOf), request) ?? findDefault(own)',
     replace:
       'rulesOf), request) ??\n    findDefault(own.filter((each) => rulesOf(each).some(({ host }) => fitsHost(host, request.host)))) ??\n    findDefault(own)',
-    fails: [
-      'From the request to the Service > the age alone decides between default backends, and not the hosts of their Ingresses (rule 12)',
-    ],
+    fails: ['Routing a request > chooses between default backends by age, not by host (rule 12)'],
   },
   {
     name: 'tells-ingresses-apart-by-name-alone',
     find: 'objects.ingresses.filter(',
     replace: '[...new Map(objects.ingresses.map((i) => [i.metadata?.name, i])).values()].filter(',
     fails: [
-      'From the request to the Service > Ingresses of the same name in two namespaces both count (rule 11)',
+      'Routing a request > uses Ingresses with the same name in different namespaces (rule 11)',
     ],
   },
   {
     name: 'leaves-out-an-ingress-that-is-being-deleted',
     find: 'isOwn(ingress, objects.classes))',
     replace: 'isOwn(ingress, objects.classes) && !ingress.metadata?.deletionTimestamp)',
-    fails: ['From the request to the Service > an Ingress counts as long as it exists (rule 11)'],
+    fails: ['Routing a request > uses an Ingress for as long as it exists (rule 11)'],
   },
   {
     name: 'takes-the-name-of-the-target-port',
     find: 'each.name === port.name',
     replace: 'each.name === port.name || each.targetPort === port.name',
     fails: [
-      'From the request to the Service > the name is that of the Service’s port, not that of its Pods’ port (rule 14)',
+      "Routing a request > matches a name against the Service's port, not the Pods' port (rule 14)",
     ],
   },
   {
     name: 'leaves-out-services-without-an-address',
     find: 'keyOf(each) === key',
     replace: "keyOf(each) === key && each.spec?.clusterIP !== 'None'",
-    fails: ['From the request to the Service > the kind of the Service does not matter (rule 14)'],
+    fails: ['Routing a request > works with any type of Service (rule 14)'],
   },
 ];

@@ -7,28 +7,28 @@ import {
   type Service,
 } from 'course/kit';
 
-/** What a client asks for. */
+/** A client's request. */
 export interface WebRequest {
-  /** The header `Host`, as the client wrote it: `shop.example` or `Shop.example:8080`. */
+  /** The `Host` header, as the client sent it: `shop.example` or `Shop.example:8080`. */
   host: string;
-  /** It begins with `/`, and it can have a query: `/cart?size=7`. */
+  /** Starts with `/`, and may include a query string: `/cart?size=7`. */
   path: string;
 }
 
-/** One path of one rule of an Ingress. */
+/** One path from one of an Ingress's rules. */
 export interface Rule {
   ingress: Ingress;
-  /** `shop.example`, `*.shop.example`, or '' for every host. */
+  /** `shop.example`, `*.shop.example`, or '' for any host. */
   host: string;
   /** `Exact`, `Prefix` or `ImplementationSpecific`. */
   pathType: string;
-  /** It begins with `/`. */
+  /** Starts with `/`. */
   path: string;
-  /** The name and the port of the Service that gets the request. */
+  /** The name and port of the Service that gets the request. */
   service: IngressServiceBackend;
 }
 
-/** All objects of the cluster that the router reads. */
+/** All the cluster objects that the router reads. */
 export interface RouterObjects {
   ingresses: readonly Ingress[];
   classes: readonly IngressClass[];
@@ -37,18 +37,18 @@ export interface RouterObjects {
 
 /** Where a request goes. */
 export interface Target {
-  /** The Ingress that decides, for example `default/shop`. */
+  /** The Ingress that made the decision, such as `default/shop`. */
   ingress: string;
-  /** `default/web`, even if there is no such Service. */
+  /** Such as `default/web`, even if that Service doesn't exist. */
   service: string;
-  /** The number of the Service's port. It is undefined if there is no such Service or port. */
+  /** The Service's port number, or undefined if there's no such Service or port. */
   port: number | undefined;
 }
 
-/** Given: the name of this router. An IngressClass has it in `spec.controller`. */
+/** Provided: this router's name, as it appears in an IngressClass's `spec.controller`. */
 const controllerName = 'course.example/router';
 
-/** Given: the rules of an Ingress as a flat list, in the order of the Ingress. */
+/** Provided: an Ingress's rules as a flat array, in their original order. */
 function rulesOf(ingress: Ingress): Rule[] {
   return (ingress.spec?.rules ?? []).flatMap(({ host = '', http }) =>
     (http?.paths ?? []).flatMap(({ path, pathType, backend: { service } }) =>
@@ -57,24 +57,24 @@ function rulesOf(ingress: Ingress): Rule[] {
   );
 }
 
-/** Does the host of a rule fit the header `Host` of a request? */
+/** Whether a rule's host matches a request's `Host` header. */
 export function fitsHost(ruleHost: string, requestHost: string): boolean {
   const host = requestHost.toLowerCase().replace(/:.*/, '');
   if (ruleHost === '') return true;
   if (!ruleHost.startsWith('*.')) return host === ruleHost;
-  // With a star in place of its first label, the host must be the same.
+  // Replace the host's first label with a wildcard, and the two must be equal.
   return host.replace(/[^.]+/, '*') === ruleHost;
 }
 
-/** Does the path of a rule fit the path of a request? */
+/** Whether a rule's path matches a request's path. */
 export function fitsPath(pathType: string, rulePath: string, requestPath: string): boolean {
   const path = requestPath.replace(/\?.*/, '');
   if (pathType === 'Exact') return path === rulePath;
-  // With a slash at both ends, `/foo/` cannot be the beginning of `/foobar/`.
+  // With a trailing slash on both, `/foo/` can't be a prefix of `/foobar/`.
   return `${path}/`.startsWith(rulePath.replace(/\/?$/, '/'));
 }
 
-/** The most specific of the rules that fit the request, or undefined if none fits. */
+/** The most specific rule that matches the request, or undefined if none does. */
 export function findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined {
   const [first] = rules
     .filter(({ host }) => fitsHost(host, request.host))
@@ -98,13 +98,13 @@ function pathRank({ pathType }: Rule): number {
   return pathType === 'Exact' ? 1 : 0;
 }
 
-/** Is this Ingress for your router? */
+/** Whether this Ingress is meant for your router. */
 export function isOwn({ spec }: Ingress, classes: readonly IngressClass[]): boolean {
   const found = classes.find(({ metadata }) => metadata?.name === spec?.ingressClassName);
   return found?.spec?.controller === controllerName;
 }
 
-/** Where does the request go? Undefined if no Ingress of your router says it. */
+/** Where the request goes, or undefined if none of your router's Ingresses covers it. */
 export function route(objects: RouterObjects, request: WebRequest): Target | undefined {
   const own = objects.ingresses.filter((ingress) => isOwn(ingress, objects.classes));
   const rule = findRule(own.flatMap(rulesOf), request) ?? findDefault(own);

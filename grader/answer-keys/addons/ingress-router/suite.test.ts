@@ -10,7 +10,7 @@ describe('Hosts', checkHosts);
 describe('Paths', checkPaths);
 describe('The most specific rule', checkSpecificRule);
 describe('Your Ingresses', checkOwnIngresses);
-describe('From the request to the Service', () => {
+describe('Routing a request', () => {
   checkRoute();
   checkAnyCluster();
 });

@@ -53,7 +53,7 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
 
 /** Clusters in which many names begin alike (rules 1 to 13). */
 export function anyCluster(): void {
-  it('any names in any cluster', () => {
+  it('answers random queries in random clusters', () => {
     const property = fc.property(casesOf(anyCase, 5), (cases) => {
       for (const { questions, ...objects } of cases) {
         const { ask, shelves } = nameServer(worldOf(objects));

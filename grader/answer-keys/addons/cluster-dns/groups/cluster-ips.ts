@@ -6,34 +6,34 @@ import { beingDeleted, service } from '../objects.ts';
 export function clusterIps(): void {
   const web = service('shop/web', '10.96.0.7');
 
-  it('the address of a Service is its cluster IP', () => {
+  it('resolves a Service to its cluster IP', () => {
     const { ask } = nameServer({ services: [service('shop/db', '10.96.0.8'), web] });
     expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
     expect(ask('db.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.8');
   });
 
-  it('a name that nothing has is answered with NXDOMAIN', () => {
+  it("returns NXDOMAIN for a name that doesn't exist", () => {
     const { ask } = nameServer({ services: [web], namespaces: ['shop', 'bank'] });
     expect(ask('wep.shop.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
     expect(ask('web.bank.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
-    expect(ask('web.cluster.local'), 'rule 3: rule 2 does not refuse it').toBe('NXDOMAIN');
+    expect(ask('web.cluster.local'), "rule 3: rule 2 doesn't refuse this name").toBe('NXDOMAIN');
     expect(ask('web.shop.svc.cluster.local'), 'rule 4').toBe('NOERROR, A 10.96.0.7');
   });
 
-  it('a name without records of this type exists', () => {
+  it('returns NOERROR for a name with no records of the requested type', () => {
     const { ask } = nameServer({ services: [web] });
     expect(ask('web.shop.svc.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
     expect(ask('web.shop.svc.cluster.local', 'TXT'), 'rule 4').toBe('NOERROR');
     expect(ask('shop.svc.cluster.local'), 'rule 4').toBe('NOERROR');
   });
 
-  it('a Service can have an address of each family', () => {
+  it('resolves a Service that has both an IPv4 and an IPv6 address', () => {
     const { ask } = nameServer({ services: [service('shop/web', 'fd00::7 10.96.0.7')] });
     expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
     expect(ask('web.shop.svc.cluster.local', 'AAAA'), 'rule 5').toBe('NOERROR, AAAA fd00::7');
   });
 
-  it('only the cluster IPs count, whatever else a Service has', () => {
+  it('uses only the cluster IPs, whatever other fields a Service has', () => {
     const outside = { externalIPs: ['203.0.113.5'] };
     const { metadata, spec } = service('shop/web', '10.96.0.7', {
       type: 'LoadBalancer',
@@ -45,18 +45,19 @@ export function clusterIps(): void {
       'NOERROR, A 10.96.0.7',
     );
     shelves.become({ services: [beingDeleted(web)] });
-    expect(ask('web.shop.svc.cluster.local'), 'rule 5: it is being deleted, but still exists').toBe(
-      'NOERROR, A 10.96.0.7',
-    );
+    expect(
+      ask('web.shop.svc.cluster.local'),
+      'rule 5: the Service is being deleted, but still exists',
+    ).toBe('NOERROR, A 10.96.0.7');
   });
 
-  it('capital letters make no difference', () => {
+  it('ignores case', () => {
     const { ask } = nameServer({ services: [web] });
     expect(ask('Web.SHOP.svc.Cluster.Local'), 'rule 1').toBe('NOERROR, A 10.96.0.7');
     expect(ask('Example.COM'), 'rules 1 and 2').toBe('REFUSED');
   });
 
-  it('names of other domains are refused', () => {
+  it('refuses names in other domains', () => {
     const { ask } = nameServer({ services: [web] });
     for (const name of [
       'example.com',
@@ -66,15 +67,17 @@ export function clusterIps(): void {
     ])
       expect(ask(name), `rule 2: ${name}`).toBe('REFUSED');
     expect(ask('web.shop.svc.mycluster.local'), 'rule 2').toBe('REFUSED');
-    expect(ask('cluster.local'), 'rule 2: it belongs to the cluster').toBe('NOERROR');
+    expect(ask('cluster.local'), 'rule 2: this name belongs to the cluster').toBe('NOERROR');
   });
 
-  it('each question is answered from what exists now', () => {
+  it('answers each query from the current objects', () => {
     const { ask, shelves } = nameServer({ services: [web] });
     expect(ask('web.shop.svc.cluster.local')).toBe('NOERROR, A 10.96.0.7');
     shelves.become({ services: [service('shop/web', '10.96.0.9')] });
-    expect(ask('web.shop.svc.cluster.local'), 'a new Service').toBe('NOERROR, A 10.96.0.9');
+    expect(ask('web.shop.svc.cluster.local'), 'after the Service is recreated').toBe(
+      'NOERROR, A 10.96.0.9',
+    );
     shelves.become({ namespaces: ['shop'] });
-    expect(ask('web.shop.svc.cluster.local'), 'it is deleted').toBe('NXDOMAIN');
+    expect(ask('web.shop.svc.cluster.local'), 'after the Service is deleted').toBe('NXDOMAIN');
   });
 }

@@ -7,13 +7,13 @@ export function headlessServices(): void {
   const db = service('shop/db', 'None');
   const name = 'db.shop.svc.cluster.local';
 
-  it('a headless Service has the addresses of its endpoints', () => {
+  it('resolves a headless Service to its endpoints', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4, 10.244.2.5')];
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(name), 'rule 9').toBe('NOERROR, A 10.244.1.4, A 10.244.2.5');
   });
 
-  it('a headless Service can have many endpoints', () => {
+  it('returns every endpoint of a large Service', () => {
     const addresses = Array.from({ length: 120 }, (_, i) => `10.244.1.${i + 10}`);
     const endpointSlices = [slice('shop/db', addresses.join(', '))];
     const { ask } = nameServer({ services: [db], endpointSlices });
@@ -21,7 +21,7 @@ export function headlessServices(): void {
     expect(records.length, 'rule 9: the number of records for 120 endpoints').toBe(120);
   });
 
-  it('all slices of the Service count, and no others', () => {
+  it("uses all of the Service's slices, and no others", () => {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4'),
       slice('shop/db-2', '10.244.1.9'),
@@ -35,7 +35,7 @@ export function headlessServices(): void {
     expect(ask(name, 'AAAA'), 'rule 6').toBe('NOERROR, AAAA fd00::5');
   });
 
-  it('a slice can have any name, and a person can have made it', () => {
+  it('uses a slice whatever its name, even one created by hand', () => {
     const labels = {
       'kubernetes.io/service-name': 'db',
       'endpointslice.kubernetes.io/managed-by': 'staff',
@@ -46,22 +46,22 @@ export function headlessServices(): void {
     expect(ask(name), 'rule 6').toBe('NOERROR, A 10.244.1.4');
   });
 
-  it('an endpoint counts if it is ready', () => {
+  it('includes only ready endpoints', () => {
     const endpoints = '10.244.1.4 - sick, 10.244.1.5, 10.244.1.6 - leaving, 10.244.1.7 - published';
     const endpointSlices = [slice('shop/db', endpoints)];
     const { ask } = nameServer({ services: [db], endpointSlices });
-    expect(ask(name), 'rule 7: `ready` decides, and no other condition').toBe(
+    expect(ask(name), 'rule 7: only the `ready` condition matters').toBe(
       'NOERROR, A 10.244.1.5, A 10.244.1.7',
     );
   });
 
-  it('an endpoint that does not say whether it is ready counts', () => {
+  it('treats an endpoint with no conditions as ready', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 - unknown')];
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
   });
 
-  it('an endpoint can have other conditions, but not ready', () => {
+  it('treats an endpoint as ready if only its ready condition is missing', () => {
     const endpoints = [{ addresses: ['10.244.1.4'], conditions: { terminating: false } }];
     const { ask } = nameServer({
       services: [db],
@@ -70,7 +70,7 @@ export function headlessServices(): void {
     expect(ask(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
   });
 
-  it('slices can be empty, or belong to a Service with a shorter name', () => {
+  it('handles empty slices, and ignores those of a Service with a shorter name', () => {
     const endpointSlices = [
       slice('shop/db', ''),
       slice('shop/d', '10.244.1.9'),
@@ -82,7 +82,7 @@ export function headlessServices(): void {
     );
   });
 
-  it('a label can be in several slices, and only the whole label counts', () => {
+  it('finds a label across slices, and matches only the whole label', () => {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4 db-0, 10.244.1.50, 10.244.1.5'),
       slice('shop/db', 'fd00::4 db-0'),
@@ -94,7 +94,7 @@ export function headlessServices(): void {
     expect(ask(`10-244-1-5.${name}`, 'SRV'), 'rule 4').toBe('NOERROR');
   });
 
-  it('without a ready endpoint, the name does not exist', () => {
+  it('returns NXDOMAIN when no endpoint is ready', () => {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4 db-0 sick'),
       slice('shop/db', '10.244.1.5 - leaving'),
@@ -103,21 +103,21 @@ export function headlessServices(): void {
     expect(ask(name), 'rule 7: none is ready').toBe('NXDOMAIN');
     expect(ask(`db-0.${name}`), 'rule 7').toBe('NXDOMAIN');
     shelves.become({ services: [db], endpointSlices: [slice('shop/db', '10.244.1.4 db-0')] });
-    expect(ask(name), 'now it is ready').toBe('NOERROR, A 10.244.1.4');
-    expect(ask(`db-0.${name}`), 'now it is ready').toBe('NOERROR, A 10.244.1.4');
+    expect(ask(name), 'after the endpoint becomes ready').toBe('NOERROR, A 10.244.1.4');
+    expect(ask(`db-0.${name}`), 'after the endpoint becomes ready').toBe('NOERROR, A 10.244.1.4');
   });
 
-  it('an endpoint with a hostname has a name of its own', () => {
+  it('resolves an endpoint by its hostname', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 db-1, 10.244.1.5 db-10, 10.244.1.6 db-0')];
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(`db-1.${name}`), 'rules 8 and 9').toBe('NOERROR, A 10.244.1.4');
     expect(ask(`db-0.${name}`), 'rules 8 and 9').toBe('NOERROR, A 10.244.1.6');
     expect(ask(`db-2.${name}`), 'rule 9').toBe('NXDOMAIN');
-    expect(ask(`10-244-1-4.${name}`), 'rule 8: it has a hostname').toBe('NXDOMAIN');
+    expect(ask(`10-244-1-4.${name}`), 'rule 8: this endpoint has a hostname').toBe('NXDOMAIN');
     expect(ask(`constructor.${name}`), 'rule 9: no endpoint has this label').toBe('NXDOMAIN');
   });
 
-  it('without a hostname, the address becomes the name', () => {
+  it('names an endpoint after its address if it has no hostname', () => {
     const endpointSlices = [
       slice('shop/db', '10.244.1.4, 10.244.1.5 db-0'),
       slice('shop/db', 'fd00::5'),
@@ -127,7 +127,7 @@ export function headlessServices(): void {
     expect(ask(`fd00--5.${name}`, 'AAAA'), 'rule 8').toBe('NOERROR, AAAA fd00::5');
   });
 
-  it('the name of a Pod or of its node is no hostname', () => {
+  it("doesn't use a Pod's or node's name as the hostname", () => {
     const targetRef = { kind: 'Pod', name: 'db-x7k2p' };
     const endpoints = [{ addresses: ['10.244.1.4'], nodeName: 'node-1', targetRef }];
     const endpointSlices = [{ ...slice('shop/db', '10.244.1.4'), endpoints }];
@@ -135,7 +135,7 @@ export function headlessServices(): void {
     expect(ask(`10-244-1-4.${name}`), 'rule 8').toBe('NOERROR, A 10.244.1.4');
   });
 
-  it('each address of an endpoint counts', () => {
+  it('includes every address of an endpoint', () => {
     const endpoints = '10.244.1.4+10.244.1.5, 10.244.1.6+10.244.1.7 db-0';
     const { ask } = nameServer({ services: [db], endpointSlices: [slice('shop/db', endpoints)] });
     expect(ask(name), 'rule 8').toBe(

@@ -7,14 +7,14 @@ export function namedPorts(): void {
   const web = 'web.shop.svc.cluster.local';
   const db = 'db.shop.svc.cluster.local';
 
-  it('a Service with a cluster IP serves its own ports', () => {
+  it("returns the Service's own port if it has a cluster IP", () => {
     const services = [service('shop/web', '10.96.0.7')];
     const endpointSlices = [slice('shop/web', '10.244.1.4')];
     const { ask } = nameServer({ services, endpointSlices });
     expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
-  it('the port of a Service is not its port on the nodes', () => {
+  it("returns the Service's port, not its node port", () => {
     const ports = [{ name: 'http', port: 80, nodePort: 30080 }];
     const { ask } = nameServer({
       services: [service('shop/web', '10.96.0.7', { type: 'NodePort', ports })],
@@ -22,7 +22,7 @@ export function namedPorts(): void {
     expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
-  it('name and protocol choose the port', () => {
+  it('selects the port by name and protocol', () => {
     const ports = servicePorts('dns 53 UDP', 'dns 5353 TCP', 'metrics 9153', '99');
     const { ask } = nameServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
     expect(ask(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 53 target ${web}`);
@@ -31,7 +31,7 @@ export function namedPorts(): void {
     expect(ask(`_dns._tcp.${web}`, 'A'), 'rule 4').toBe('NOERROR');
   });
 
-  it('each endpoint of a headless Service serves the port of its slice', () => {
+  it("returns the slice's port for each endpoint of a headless Service", () => {
     const services = [service('shop/db', 'None')];
     const endpointSlices = [
       slice('shop/db', '10.244.1.4 db-0, 10.244.1.5, 10.244.1.9 db-9 sick', ['http 8080']),
@@ -45,17 +45,19 @@ export function namedPorts(): void {
     expect(ask(`_admin._tcp.${db}`, 'SRV'), 'rule 11').toBe(admin);
   });
 
-  it('name and protocol choose the port of a slice, too', () => {
+  it("selects a slice's port by name and protocol", () => {
     const endpointSlices = [slice('shop/db', 'fd00::4', ['dns2 54 UDP', 'dns 53 UDP'])];
     const { ask } = nameServer({ services: [service('shop/db', 'None')], endpointSlices });
     expect(ask(`_dns._udp.${db}`, 'SRV'), 'rule 11').toBe(
       `NOERROR, SRV port 53 target fd00--4.${db}`,
     );
     expect(ask(`_dns._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
-    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has it').toBe('NXDOMAIN');
+    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has this port').toBe(
+      'NXDOMAIN',
+    );
   });
 
-  it('Services and slices can be without ports', () => {
+  it('handles Services and slices with no ports', () => {
     const { clusterIP, clusterIPs } = service('shop/db', 'None').spec ?? {};
     const services = [
       { metadata: { namespace: 'shop', name: 'db' }, spec: { clusterIP, clusterIPs } },

@@ -4,7 +4,7 @@ import { beingDeleted, externalName, pod, service } from '../objects.ts';
 
 /** Rules 12 and 13. */
 export function otherNames(): void {
-  it('an ExternalName is another name for a name', () => {
+  it('resolves an ExternalName Service to a CNAME record', () => {
     const services = [
       externalName('shop/bank', 'api.bank.example'),
       service('shop/web', '10.96.0.7'),
@@ -17,22 +17,22 @@ export function otherNames(): void {
     expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
   });
 
-  it('the other name answers every type of question', () => {
+  it('returns the CNAME record for any query type', () => {
     const { ask } = nameServer({ services: [externalName('shop/bank', 'api.bank.example')] });
     for (const type of ['TXT', 'MX', 'SRV'])
-      expect(ask('bank.shop.svc.cluster.local', type), `rule 12: the type ${type}`).toBe(
+      expect(ask('bank.shop.svc.cluster.local', type), `rule 12: a query of type ${type}`).toBe(
         'NOERROR, CNAME api.bank.example',
       );
   });
 
-  it('a Pod is found by its address', () => {
+  it('resolves a Pod by its address', () => {
     const pods = [pod('shop/new'), pod('shop/web-1', '10.244.1.7'), pod('shop/web-2', 'fd00::7')];
     const { ask } = nameServer({ pods });
     expect(ask('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
     expect(ask('fd00--7.shop.pod.cluster.local', 'AAAA'), 'rule 13').toBe('NOERROR, AAAA fd00::7');
   });
 
-  it('addresses with the same digits are other addresses', () => {
+  it('distinguishes addresses that have the same digits', () => {
     const { ask } = nameServer({
       pods: [
         pod('shop/a', '10.24.41.4'),
@@ -45,7 +45,7 @@ export function otherNames(): void {
     expect(ask('10-244-1-5.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
   });
 
-  it('only the podIP counts, whatever state a Pod is in', () => {
+  it('uses only the podIP, whatever state the Pod is in', () => {
     const pods = [
       { ...pod('shop/starting'), status: { phase: 'Pending', podIP: '10.244.1.7' } },
       beingDeleted(pod('shop/leaving', '10.244.1.8')),
@@ -54,15 +54,15 @@ export function otherNames(): void {
     ];
     const { ask } = nameServer({ pods });
     const find = (label: string) => ask(`${label}.shop.pod.cluster.local`);
-    expect(find('10-244-1-7'), 'rule 13: it is pending').toBe('NOERROR, A 10.244.1.7');
-    expect(find('10-244-1-8'), 'rule 13: it is being deleted').toBe('NOERROR, A 10.244.1.8');
-    expect(find('172-18-0-2'), 'rule 13: it uses the network of its node').toBe(
+    expect(find('10-244-1-7'), 'rule 13: the Pod is pending').toBe('NOERROR, A 10.244.1.7');
+    expect(find('10-244-1-8'), 'rule 13: the Pod is being deleted').toBe('NOERROR, A 10.244.1.8');
+    expect(find('172-18-0-2'), "rule 13: the Pod uses its node's network").toBe(
       'NOERROR, A 172.18.0.2',
     );
     expect(find('172-18-0-3'), 'rule 13: this is a hostIP').toBe('NXDOMAIN');
   });
 
-  it('a Pod is found only in its namespace, and while it exists', () => {
+  it('resolves a Pod only in its namespace, and only while it exists', () => {
     const pods = [pod('shop/web-1', '10.244.1.7'), pod('shop/web-2', '10.244.1.75')];
     const world = { pods, namespaces: ['shop', 'bank'] };
     const { ask, shelves } = nameServer(world);
@@ -70,6 +70,6 @@ export function otherNames(): void {
     expect(ask('10-244-1-70.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
     expect(ask('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
     shelves.become({ namespaces: ['shop'] });
-    expect(ask('10-244-1-7.shop.pod.cluster.local'), 'it is deleted').toBe('NXDOMAIN');
+    expect(ask('10-244-1-7.shop.pod.cluster.local'), 'after the Pod is deleted').toBe('NXDOMAIN');
   });
 }

@@ -5,7 +5,7 @@ import { service } from '../objects.ts';
 
 /** Rules 14 to 16. */
 export function shortNames(): void {
-  it('a short name is tried in each domain of the list, then as it is', () => {
+  it('tries a short name in each search domain, then unchanged', () => {
     expect(namesToTry('web', 'shop'), 'rule 14').toEqual([
       'web.shop.svc.cluster.local',
       'web.svc.cluster.local',
@@ -14,16 +14,16 @@ export function shortNames(): void {
     ]);
   });
 
-  it('a name with fewer than five dots counts as short', () => {
+  it('treats a name with fewer than five dots as short', () => {
     const [first, ...others] = namesToTry('a.b.c.d.e', 'bank');
     expect(first, 'rule 14: four dots').toBe('a.b.c.d.e.bank.svc.cluster.local');
     expect(others.at(-1), 'rule 14: four dots').toBe('a.b.c.d.e');
     const full = 'web.shop.svc.cluster.local';
-    const message = 'rule 14: the resolver does not know that this name is complete';
+    const message = "rule 14: the resolver doesn't know that this name is complete";
     expect(namesToTry(full, 'shop')[0], message).toBe(`${full}.shop.svc.cluster.local`);
   });
 
-  it('a name with five dots is tried as it is first', () => {
+  it('tries a name with five dots unchanged first', () => {
     expect(namesToTry('a.b.c.d.e.f', 'shop'), 'rule 15').toEqual([
       'a.b.c.d.e.f',
       'a.b.c.d.e.f.shop.svc.cluster.local',
@@ -34,21 +34,21 @@ export function shortNames(): void {
     expect(namesToTry(long, 'shop')[0], 'rule 15: six dots').toBe(long);
   });
 
-  it('a dot at the end says that the name is complete', () => {
+  it('treats a name with a trailing dot as complete', () => {
     expect(namesToTry('example.com.', 'shop'), 'rule 16').toEqual(['example.com']);
     expect(namesToTry('a.b.c.d.e.f.', 'shop'), 'rule 16').toEqual(['a.b.c.d.e.f']);
   });
 
-  it('a Pod finds Services of its namespace and of others', () => {
+  it('lets a Pod find Services in its own namespace and in others', () => {
     const services = [service('shop/web', '10.96.0.7'), service('bank/web', '10.96.0.8')];
     const { ask } = nameServer({ services });
     const find = (name: string, namespace: string) => {
       const answers = namesToTry(name, namespace).map((each) => ask(each));
       return answers.find((answer) => answer.startsWith('NOERROR'));
     };
-    expect(find('web', 'shop'), 'web, asked in shop').toBe('NOERROR, A 10.96.0.7');
-    expect(find('web', 'bank'), 'web, asked in bank').toBe('NOERROR, A 10.96.0.8');
-    expect(find('web.bank', 'shop'), 'web.bank, asked in shop').toBe('NOERROR, A 10.96.0.8');
-    expect(find('example.com', 'shop'), 'another name server must know it').toBeUndefined();
+    expect(find('web', 'shop'), 'web, looked up from shop').toBe('NOERROR, A 10.96.0.7');
+    expect(find('web', 'bank'), 'web, looked up from bank').toBe('NOERROR, A 10.96.0.8');
+    expect(find('web.bank', 'shop'), 'web.bank, looked up from shop').toBe('NOERROR, A 10.96.0.8');
+    expect(find('example.com', 'shop'), 'this name belongs to another name server').toBeUndefined();
   });
 }

@@ -30,7 +30,7 @@ function anyChart(name: string, ...subcharts: fc.Arbitrary<Chart>[]): fc.Arbitra
 
 /** Charts in charts, with several layers of values (rules 6 to 11). */
 export function checkAnyChart(): void {
-  it('any charts', () => {
+  it('computes the values of random charts', () => {
     const shop = anyChart('shop', anyChart('db', anyChart('disk')), anyChart('image2'));
     const property = fc.property(casesOf(fc.tuple(shop, anyTable(2)), 10), (cases) => {
       const answers = callAll(cases.map((args) => ({ on: chartValues, args })));
@@ -60,7 +60,7 @@ const anyObject: fc.Arbitrary<ReleaseObject> = fc
 
 /** Releases whose objects have names that are alike (rules 12 to 14). */
 export function checkAnyRelease(): void {
-  it('any releases', () => {
+  it('plans upgrades between random releases', () => {
     const selector = ({ apiVersion = '', kind, metadata: { namespace, name } }: ReleaseObject) =>
       [apiVersion.replace(/\/?v\d$/, ''), kind, namespace, name].join(' ');
     const objects = fc.uniqueArray(anyObject, { selector, maxLength: 16 });

@@ -11,7 +11,7 @@ export function computeValues(): void {
     subcharts,
   });
 
-  it("the user's values lie over those of the chart", () => {
+  it("merges the user's values over the chart's", () => {
     const web = chart('web', { image: { name: 'web', tag: 1 }, replicas: 1 });
     expect(chartValues(web, { image: { tag: 2 } }), 'rule 8').toEqual({
       image: { name: 'web', tag: 2 },
@@ -19,18 +19,18 @@ export function computeValues(): void {
     });
   });
 
-  it('null removes a value of the chart, also inside', () => {
+  it("removes a chart's value when it's set to null, even a nested one", () => {
     const web = chart('web', { a: 1, b: { c: 2, d: 3 }, e: { f: 4 } });
     expect(chartValues(web, { a: null, b: { c: null }, e: null }), 'rule 11').toEqual({
       b: { d: 3 },
     });
   });
 
-  it('null in a list stays', () => {
+  it('keeps null in an array', () => {
     expect(chartValues(chart('web', { a: [null, 1] }), {}), 'rule 11').toEqual({ a: [null, 1] });
   });
 
-  it('a subchart finds its own values and those that its parent has for it', () => {
+  it("gives a subchart its own values and its parent's overrides", () => {
     const db = chart('db', { size: 1, user: 'admin', port: 5432 });
     const shop = chart('shop', { color: 'red', db: { size: 5, user: 'shop' } }, db);
     expect(chartValues(shop, { db: { user: 'me' } }), 'rules 8 and 9').toEqual({
@@ -39,7 +39,7 @@ export function computeValues(): void {
     });
   });
 
-  it('a subchart of which nobody says anything has its own values', () => {
+  it('gives a subchart its defaults when nothing overrides them', () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }), chart('constructor', { size: 2 }));
     const result = chartValues(shop, {});
     expect(new Map(Object.entries(result)), 'rule 9').toEqual(
@@ -50,14 +50,14 @@ export function computeValues(): void {
     );
   });
 
-  it('a subchart gets its values, whatever they say', () => {
+  it("computes a subchart's values even if they say enabled: false", () => {
     const shop = chart('shop', {}, chart('db', { size: 1 }));
     expect(chartValues(shop, { db: { enabled: false } }), 'rule 9').toEqual({
       db: { size: 1, enabled: false, global: {} },
     });
   });
 
-  it('a subchart begins with {} if its field is no table', () => {
+  it("starts from {} if a subchart's field isn't a table", () => {
     const shop = chart('shop', { db: { size: 5 } }, chart('db', { size: 1 }));
     for (const db of [null, false])
       expect(chartValues(shop, { db }), 'rule 9').toEqual({ db: { size: 1, global: {} } });
@@ -65,17 +65,17 @@ export function computeValues(): void {
     const fields = ['off', [1]].flatMap((db) => Object.keys(chartValues(shop, { db }).db ?? {}));
     if (fields.includes('0'))
       advise(
-        'If the field of a subchart has a text or a list, your chartValues makes fields of its parts. Ask isObject, and begin with {} if it is no table (rule 9).',
+        "When a subchart's field holds a string or an array, your chartValues turns its elements into fields. Check it with isObject, and start from {} if it isn't a table (rule 9).",
       );
   });
 
-  it('only null is removed, also if it comes from a chart', () => {
+  it('removes only nulls, including those from a chart', () => {
     const kept = { zero: 0, no: false, text: '', table: {} };
     const shop = chart('shop', { a: null, ...kept }, chart('db', { b: null, ...kept }));
     expect(chartValues(shop, {}), 'rule 11').toEqual({ ...kept, db: { ...kept, global: {} } });
   });
 
-  it('values and null reach the subchart of a subchart', () => {
+  it('passes values and nulls down to nested subcharts', () => {
     const disk = chart('disk', { kind: 'ssd', size: 1, global: { zone: 'disk' } });
     const shop = chart('shop', {}, chart('db', { disk: { size: 2 }, global: { team: 't' } }, disk));
     expect(chartValues(shop, { db: { disk: { kind: null } } }), 'rules 9 to 11').toEqual({
@@ -83,7 +83,7 @@ export function computeValues(): void {
     });
   });
 
-  it('null in the global values removes a global value of a subchart', () => {
+  it("removes a subchart's global value when it's set to null", () => {
     const shop = chart('shop', {}, chart('db', { global: { zone: 'a' } }));
     expect(chartValues(shop, { global: { zone: null } }), 'rules 10 and 11').toEqual({
       global: {},
@@ -91,14 +91,14 @@ export function computeValues(): void {
     });
   });
 
-  it('null removes a value of a subchart', () => {
+  it("removes a subchart's value when it's set to null", () => {
     const shop = chart('shop', { db: { size: null } }, chart('db', { size: 1, user: 'a', x: 1 }));
     expect(chartValues(shop, { db: { user: null } }), 'rules 7 and 11').toEqual({
       db: { x: 1, global: {} },
     });
   });
 
-  it('all charts see the global values of their parents', () => {
+  it('passes global values down to every subchart', () => {
     const disk = chart('disk', { kind: 'ssd' });
     const shop = chart('shop', { global: { zone: 'a', team: 't' } }, chart('db', {}, disk));
     const global = { zone: 'b', team: 't' };
@@ -108,7 +108,7 @@ export function computeValues(): void {
     });
   });
 
-  it('the global values of a parent win, and the others of the subchart stay', () => {
+  it("prefers the parent's global values, and keeps the subchart's other ones", () => {
     const db = chart('db', { global: { zone: 'db', port: 1 } });
     const shop = chart(
       'shop',
@@ -121,7 +121,7 @@ export function computeValues(): void {
     });
   });
 
-  it('tables in the global values are merged, too', () => {
+  it('merges tables inside the global values', () => {
     const db = { global: { disk: { size: 1, kind: 'ssd' } } };
     const shop = chart('shop', { global: { disk: { size: 5 } }, db }, chart('db', {}));
     expect(chartValues(shop, {}), 'rules 6 and 10').toEqual({
@@ -130,7 +130,7 @@ export function computeValues(): void {
     });
   });
 
-  it('a subchart does not see the other values of its parent, nor those of its neighbour', () => {
+  it("hides the parent's other values and a sibling's values from a subchart", () => {
     const shop = chart('shop', { color: 'red' }, chart('a', { x: 1 }), chart('b', { y: 2 }));
     expect(chartValues(shop, { a: { global: { only: 'a' } } }), 'rule 10').toEqual({
       color: 'red',
@@ -139,7 +139,7 @@ export function computeValues(): void {
     });
   });
 
-  it('the chart and the values are unchanged afterwards', () => {
+  it("doesn't modify the chart or the values", () => {
     const make = () =>
       [
         chart('shop', { global: { a: 1 }, db: { b: 1 } }, chart('db', { b: 2, c: { d: 1 } })),

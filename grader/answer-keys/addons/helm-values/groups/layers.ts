@@ -5,7 +5,7 @@ import { copyBack } from '#suite';
 
 /** Rules 6 and 7, and rule 5. */
 export function layLayers(): void {
-  it('an upper value replaces a lower one, and other fields stay', () => {
+  it('replaces a lower value with the upper one, and keeps other fields', () => {
     expect(layValues({ color: 'red', size: 1 }, { color: 'blue', new: 2 }), 'rule 7').toEqual({
       color: 'blue',
       size: 1,
@@ -13,7 +13,7 @@ export function layLayers(): void {
     });
   });
 
-  it('tables are merged, however deep they are', () => {
+  it('merges tables at any depth', () => {
     const lower = { a: { b: { c: 1, d: 2 }, e: 3 }, f: 4 };
     expect(layValues(lower, { a: { b: { c: 5 }, g: 6 } }), 'rule 6').toEqual({
       a: { b: { c: 5, d: 2 }, e: 3, g: 6 },
@@ -26,17 +26,17 @@ export function layLayers(): void {
     });
   });
 
-  it('a list replaces the whole list', () => {
+  it('replaces an array entirely', () => {
     expect(layValues({ a: [1, 2, 3] }, { a: [4] }), 'rule 7').toEqual({ a: [4] });
-    expect(layValues({ a: [1] }, { a: [] }), 'rule 7: an empty list').toEqual({ a: [] });
-    expect(layValues({ a: [{ b: 1 }] }, { a: [{ c: 2 }] }), 'rule 7: tables in it').toEqual({
+    expect(layValues({ a: [1] }, { a: [] }), 'rule 7: an empty array').toEqual({ a: [] });
+    expect(layValues({ a: [{ b: 1 }] }, { a: [{ c: 2 }] }), 'rule 7: an array of tables').toEqual({
       a: [{ c: 2 }],
     });
     const upper = { env: [{ name: 'B' }] };
     expect(layValues({ env: [{ name: 'A' }] }, upper), 'rule 7: tables with names').toEqual(upper);
   });
 
-  it('a table and another value replace each other', () => {
+  it('replaces a table with a non-table, and vice versa', () => {
     for (const other of ['text', 0, [1], null]) {
       expect(layValues({ a: { b: 1 } }, { a: other }), 'rule 7: over a table').toEqual({
         a: other,
@@ -47,29 +47,29 @@ export function layLayers(): void {
     }
   });
 
-  it('0, false and empty texts are values like any other', () => {
+  it('treats 0, false and empty strings like any other value', () => {
     const upper = { a: 0, b: false, c: '' };
     expect(layValues({ a: 1, b: true, c: 'x' }, upper), 'rule 7').toEqual(upper);
   });
 
-  it('null stays in the result, for the layers below', () => {
+  it('keeps null in the result, for the layers below', () => {
     expect(layValues({ a: 1, b: { c: 2, d: 3 } }, { a: null, b: { c: null } }), 'rule 7').toEqual({
       a: null,
       b: { c: null, d: 3 },
     });
-    expect(layValues({}, { a: null, b: { c: null } }), 'rule 7: nothing was there').toEqual({
+    expect(layValues({}, { a: null, b: { c: null } }), 'rule 7: no value below').toEqual({
       a: null,
       b: { c: null },
     });
   });
 
-  it('both layers are unchanged afterwards', () => {
+  it("doesn't modify either layer", () => {
     const layers = [{ a: { b: 1 } }, { a: { b: 2, c: 3 }, d: 4 }] as const;
     const { args } = copyBack(layValues, ...layers);
     expect(args, 'rule 5').toEqual([{ a: { b: 1 } }, { a: { b: 2, c: 3 }, d: 4 }]);
   });
 
-  it('a field can have any name', () => {
+  it('allows any field name', () => {
     const read = (text: string): JsonObject => JSON.parse(text);
     const result = layValues({ x: 1 }, read('{"__proto__":{"a":1},"constructor":{"b":2}}'));
     expect(new Map(Object.entries(result)), 'rule 5').toEqual(

@@ -5,7 +5,7 @@ import { attachCalls, callAll, copyBack } from '#suite';
 
 /** Rules 1 to 5. */
 export function setValues(): void {
-  it('a setting changes one value, and the others stay', () => {
+  it('changes one value and keeps the others', () => {
     const values = { image: { name: 'web', tag: 1 }, color: 'red' };
     expect(applySettings(values, 'image.tag=2'), 'rules 2 and 3').toEqual({
       image: { name: 'web', tag: 2 },
@@ -21,7 +21,7 @@ export function setValues(): void {
     }
   };
 
-  it('true, false and null are values, also in capital letters', () => {
+  it('parses true, false and null, regardless of case', () => {
     reads('rule 1', [
       ['true', true],
       ['false', false],
@@ -32,7 +32,7 @@ export function setValues(): void {
     ]);
   });
 
-  it('whole numbers are numbers', () => {
+  it('parses integers as numbers', () => {
     reads('rule 2', [
       ['0', 0],
       ['80', 80],
@@ -43,7 +43,7 @@ export function setValues(): void {
     ]);
   });
 
-  it('everything else stays a text', () => {
+  it('keeps everything else as a string', () => {
     const texts = [
       '007',
       '00',
@@ -67,7 +67,7 @@ export function setValues(): void {
       expect(readValue(text), `rule 2: ${text}`).toBe(text);
   });
 
-  it('a text stays as it is, also if YAML would read it as another value', () => {
+  it('keeps a string even if YAML would parse it as something else', () => {
     const texts = [
       'My-Password',
       'yes',
@@ -86,64 +86,64 @@ export function setValues(): void {
     );
   });
 
-  it('an empty path means the value itself', () => {
+  it('returns the value itself for an empty path', () => {
     expect(putValue({ a: 1 }, [], 2), 'rule 3').toBe(2);
     expect(putValue({ a: 1 }, [], { b: 2 }), 'rule 3: a table').toEqual({ b: 2 });
   });
 
-  it('a path makes the tables that are missing', () => {
+  it('creates missing tables along the path', () => {
     expect(putValue({ a: 1 }, ['b', 'c', 'd'], 2), 'rule 4').toEqual({ a: 1, b: { c: { d: 2 } } });
   });
 
-  it('a number in a path is a place in a list', () => {
+  it('treats a number in a path as an array index', () => {
     const ports = [{ port: 80 }, { port: 443, name: 'tls' }];
     expect(putValue({ ports }, ['ports', 1, 'port'], 8443), 'rule 3').toEqual({
       ports: [{ port: 80 }, { port: 8443, name: 'tls' }],
     });
-    expect(putValue({ ports: [1, 2, 3] }, ['ports', 0], 9), 'rule 3: the first place').toEqual({
+    expect(putValue({ ports: [1, 2, 3] }, ['ports', 0], 9), 'rule 3: index 0').toEqual({
       ports: [9, 2, 3],
     });
   });
 
-  it('places before a new entry are null', () => {
+  it('fills the gap before a new entry with null', () => {
     expect(putValue({}, ['a', 3], 'x'), 'rule 4').toEqual({ a: [null, null, null, 'x'] });
-    expect(putValue({ a: ['w'] }, ['a', 2], 'x'), 'rule 4: an old entry').toEqual({
+    expect(putValue({ a: ['w'] }, ['a', 2], 'x'), 'rule 4: an existing entry').toEqual({
       a: ['w', null, 'x'],
     });
-    expect(putValue({}, ['a', 1, 1], 'x'), 'rule 4: lists in lists').toEqual({
+    expect(putValue({}, ['a', 1, 1], 'x'), 'rule 4: nested arrays').toEqual({
       a: [null, [null, 'x']],
     });
   });
 
-  it('null, 0, false and empty texts are values like any other', () => {
+  it('treats null, 0, false and empty strings like any other value', () => {
     expect(putValue({ a: 1 }, ['a'], null), 'rule 3').toEqual({ a: null });
     expect(putValue([0, false, ''], [3], 0), 'rules 3 and 4').toEqual([0, false, '', 0]);
   });
 
-  it('a table or a list takes the place of what does not fit', () => {
+  it('replaces a value when the path needs a table or an array there', () => {
     for (const old of ['text', 5, null, ['x']])
       expect(putValue({ a: old }, ['a', 'b'], 1), 'rule 4: a table').toEqual({ a: { b: 1 } });
     for (const old of ['text', 5, null, { x: 1 }])
-      expect(putValue({ a: old }, ['a', 0], 1), 'rule 4: a list').toEqual({ a: [1] });
+      expect(putValue({ a: old }, ['a', 0], 1), 'rule 4: an array').toEqual({ a: [1] });
   });
 
-  it('the values that you were given are not changed', () => {
+  it("doesn't modify the input values", () => {
     const values = { a: { b: [1, { c: 2 }] } };
     const { args } = copyBack(putValue, values, ['a', 'b', 1, 'c'], 3);
     expect(args[0], 'rule 5').toEqual({ a: { b: [1, { c: 2 }] } });
   });
 
-  it('a field can have any name', () => {
+  it('allows any field name', () => {
     const entries = (...path: string[]) => Object.entries(putValue({}, path, 1) as JsonObject);
     expect(entries('constructor', 'name'), 'rule 5').toEqual([['constructor', { name: 1 }]]);
     expect(entries('__proto__', 'a'), 'rule 5').toEqual([['__proto__', { a: 1 }]]);
-    expect(entries('codes', '2'), 'rule 3: digits in a text are a name').toEqual([
+    expect(entries('codes', '2'), 'rule 3: a string of digits is a field name').toEqual([
       ['codes', { 2: 1 }],
     ]);
     expect(entries('', 'a'), 'rule 5: an empty name').toEqual([['', { a: 1 }]]);
   });
 
-  it('lists, escaped signs and texts work together', () => {
+  it('handles arrays, escaped characters and strings together', () => {
     const text = 'a={x,1},b\\.c=1\\,2,d[0].e=true';
     expect(applySettings({}, text), 'rules 1 to 4').toEqual({
       a: ['x', 1],

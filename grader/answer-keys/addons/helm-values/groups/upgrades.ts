@@ -13,7 +13,7 @@ export function planUpgrades(): void {
   });
   const nothing = { created: [], changed: [], deleted: [] };
 
-  it('new objects are created, old ones deleted, and the others changed', () => {
+  it('creates new objects, deletes old ones and changes the rest', () => {
     const [web, job, cache] = [make('Pod', 'web'), make('Pod', 'job'), make('Pod', 'cache')];
     const newWeb = make('Pod', 'web', { spec: { image: 'web:2' } });
     expect(planUpgrade([web, job], [newWeb, cache]), 'rule 13').toEqual({
@@ -23,13 +23,13 @@ export function planUpgrades(): void {
     });
   });
 
-  it('the first installation creates everything, and an empty release deletes everything', () => {
+  it('creates everything on first install, and deletes everything for an empty release', () => {
     const objects = [make('Service', 'web'), make('Pod', 'web')];
     expect(planUpgrade([], objects), 'rule 13').toEqual({ ...nothing, created: objects });
     expect(planUpgrade(objects, []), 'rule 13').toEqual({ ...nothing, deleted: objects });
   });
 
-  it('an object that looks equal is looked at all the same', () => {
+  it('lists an object as changed even if it looks equal', () => {
     const web = make('Pod', 'web');
     expect(planUpgrade([web], [web]), 'rule 13').toEqual({
       ...nothing,
@@ -40,7 +40,7 @@ export function planUpgrades(): void {
   const areOthers = (rule: string, from: ReleaseObject, to: ReleaseObject) =>
     expect(planUpgrade([from], [to]), rule).toEqual({ ...nothing, created: [to], deleted: [from] });
 
-  it('the kind, the name and the namespace tell objects apart', () => {
+  it('distinguishes objects by kind, name and namespace', () => {
     const web = make('Pod', 'web');
     areOthers('rule 12: kind', web, make('Service', 'web'));
     areOthers('rule 12: name', web, make('Pod', 'web2'));
@@ -50,13 +50,13 @@ export function planUpgrades(): void {
     areOthers('rule 12: no namespace', web, nowhere);
     const first = make('Pod', 'a', { metadata: { name: 'a', namespace: 'shop' } });
     const second = make('Pod', 'hopa', { metadata: { name: 'hopa', namespace: 's' } });
-    areOthers('rule 12: namespace and name are two things', first, second);
+    areOthers('rule 12: namespace and name are separate fields', first, second);
     const third = make('Pod', 'a-b', { metadata: { name: 'a-b', namespace: 'dev' } });
     const fourth = make('Pod', 'b', { metadata: { name: 'b', namespace: 'dev-a' } });
-    areOthers('rule 12: namespace and name are two things', third, fourth);
+    areOthers('rule 12: namespace and name are separate fields', third, fourth);
   });
 
-  it('the group tells objects apart, but not the version', () => {
+  it('distinguishes objects by group, but not by version', () => {
     const [old, now, other] = [
       'networking.k8s.io/v1beta1',
       'networking.k8s.io/v1',
@@ -69,7 +69,7 @@ export function planUpgrades(): void {
     areOthers('rule 12: another group', now!, other!);
   });
 
-  it('groups and kinds that look alike are others, and no namespace is the same as none', () => {
+  it('distinguishes similar groups and kinds, and matches objects with no namespace', () => {
     const of = (apiVersion: string) => make('Pod', 'web', { apiVersion });
     areOthers('rule 12: no group', of('v1'), of('apps/v1'));
     areOthers('rule 12: another group', of('my-apps/v1'), of('apps/v1'));
@@ -82,7 +82,7 @@ export function planUpgrades(): void {
     });
   });
 
-  it('the lists keep their order', () => {
+  it('preserves the order of the arrays', () => {
     const pods = (names: string) => [...names].map((name) => make('Pod', name));
     const plan = planUpgrade(pods('zbyax'), pods('dxcbae'));
     const namesOf = (objects: readonly ReleaseObject[]) =>
@@ -92,7 +92,7 @@ export function planUpgrades(): void {
     expect(namesOf(plan.deleted), 'rule 13: deleted').toEqual(['z', 'y']);
   });
 
-  it('a release can have many objects', () => {
+  it('handles a release with many objects', () => {
     const pods = Array.from({ length: 12 }, (_, i) => make('Pod', `web-${i}`));
     const { created, changed, deleted } = planUpgrade(pods, pods);
     expect(
@@ -101,7 +101,7 @@ export function planUpgrades(): void {
     ).toEqual({ created: 0, changed: 12, deleted: 0 });
   });
 
-  it('an object that must be kept is not deleted', () => {
+  it("doesn't delete an object that must be kept", () => {
     const keep = (value: string) =>
       make('Pod', value, {
         metadata: { name: 'disk', annotations: { 'helm.sh/resource-policy': value } },
@@ -113,23 +113,23 @@ export function planUpgrades(): void {
       deleted: [other],
     });
     const [from, to] = [keep('keep'), make('Pod', 'x', { metadata: { name: 'disk' } })];
-    expect(planUpgrade([from], [to]), 'rule 14: it can change').toEqual({
+    expect(planUpgrade([from], [to]), 'rule 14: it can still be changed').toEqual({
       ...nothing,
       changed: [{ from, to }],
     });
-    expect(planUpgrade([], [from]), 'rule 14: it can be created').toEqual({
+    expect(planUpgrade([], [from]), 'rule 14: it can still be created').toEqual({
       ...nothing,
       created: [from],
     });
   });
 
-  it('no other annotation and no label keeps an object', () => {
+  it("doesn't keep an object because of other annotations or labels", () => {
     const [annotations, labels] = [{ backup: 'keep' }, { 'helm.sh/resource-policy': 'keep' }];
     const web = make('Pod', 'web', { metadata: { name: 'web', annotations, labels } });
     expect(planUpgrade([web], []), 'rule 14').toEqual({ ...nothing, deleted: [web] });
   });
 
-  it('all kinds follow the same rules', () => {
+  it('applies the same rules to all kinds', () => {
     const kinds = [
       'Service',
       'PersistentVolumeClaim',
@@ -150,7 +150,7 @@ export function planUpgrades(): void {
     ).toEqual(kinds);
   });
 
-  it('both lists are unchanged afterwards', () => {
+  it("doesn't modify either array", () => {
     const makeLists = () =>
       [
         [make('Pod', 'b'), make('Pod', 'a')],

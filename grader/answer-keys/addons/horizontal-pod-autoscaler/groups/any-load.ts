@@ -33,7 +33,7 @@ const anyCase: fc.Arbitrary<Case> = fc
 
 /** Pods as workloads have them: many, of different sizes, some of them unknown (rules 4 to 7). */
 export function testAnyLoad(): void {
-  it('any Pods', () => {
+  it('handles random sets of Pods', () => {
     const property = fc.property(casesOf(anyCase, 60), (cases) => {
       const answers = callAll(cases.map((args) => ({ on: replicasForMetric, args })));
       for (const [i, each] of cases.entries())

@@ -29,18 +29,18 @@ const anyLife: fc.Arbitrary<Life> = fc.record({
 
 /** Windows as controllers use them: for months, and at today's date (rules 10 and 11). */
 export function testAnyWishes(): void {
-  it('any wishes, at any date', () => {
+  it('handles random recommendations at random times', () => {
     const property = fc.property(casesOf(anyLife, 30), (lives) => {
       for (const [i, answers] of highestOf(lives).entries()) {
         const model = new reference.ScaleDownWindow(lives[i]!.current, lives[i]!.start);
         const expected = callsOf(lives[i]!).map((args) => model.highest(...args));
-        expect(answers, 'rules 10 and 11: what each highest gives').toEqual(expected);
+        expect(answers, 'rules 10 and 11: the result of each call to highest').toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 
-  it('a wish that is too old is forgotten', () => {
+  it('discards expired recommendations', () => {
     let looks = 0;
     // A number that notices when it is used.
     const longAgo = { valueOf: () => ++looks && minute };
@@ -57,7 +57,7 @@ export function testAnyWishes(): void {
     ask(2, ...Array.from({ length: 500 }, (_, i) => 10 * minute + i * 15_000));
     looks = 0;
     ask(2, 140 * minute);
-    expect(looks, 'rule 10: how often the last call still looks at the 8 of two hours ago').toBe(0);
+    expect(looks, 'rule 10: how many times the last call reads the 8 from two hours ago').toBe(0);
   });
 }
 

@@ -5,43 +5,43 @@ const bounds = { minReplicas: 2, maxReplicas: 10 };
 
 /** How far and how fast (rules 12 to 14). */
 export function testLimits(): void {
-  it('what is between the bounds is allowed', () => {
+  it('allows any count within the bounds', () => {
     expect(limitReplicas(3, 5, bounds), 'rule 12').toBe(5);
     expect(limitReplicas(5, 3, bounds), 'rule 12').toBe(3);
   });
 
-  it('there are never too few and never too many', () => {
+  it('never goes below minReplicas or above maxReplicas', () => {
     expect(limitReplicas(3, 1, bounds), 'rule 12').toBe(2);
-    expect(limitReplicas(3, 0, bounds), 'rule 12: the Pods are idle, not switched off').toBe(2);
+    expect(limitReplicas(3, 0, bounds), 'rule 12: the Pods are idle, not turned off').toBe(2);
     expect(limitReplicas(8, 12, bounds), 'rule 12').toBe(10);
-    expect(limitReplicas(20, 20, bounds), 'rule 12: a person has scaled it to 20').toBe(10);
-    expect(limitReplicas(1, 1, bounds), 'rule 12: a person has scaled it to 1').toBe(2);
+    expect(limitReplicas(20, 20, bounds), 'rule 12: someone scaled it to 20').toBe(10);
+    expect(limitReplicas(1, 1, bounds), 'rule 12: someone scaled it to 1').toBe(2);
   });
 
-  it('the number at most doubles', () => {
+  it('at most doubles the count', () => {
     expect(limitReplicas(3, 9, bounds), 'rule 13').toBe(6);
     expect(limitReplicas(4, 9, bounds), 'rule 13').toBe(8);
     const large = { minReplicas: 1, maxReplicas: 5000 };
     expect(limitReplicas(900, 4000, large), 'rule 13: a large workload').toBe(1800);
   });
 
-  it('up to 4 Pods are always allowed', () => {
+  it('always allows scaling up to 4 Pods', () => {
     expect(limitReplicas(1, 9, { minReplicas: 1, maxReplicas: 10 }), 'rule 13').toBe(4);
     expect(limitReplicas(1, 9, { minReplicas: 1, maxReplicas: 3 }), 'rules 12 and 13').toBe(3);
   });
 
-  it('many Pods can go at once', () => {
-    expect(limitReplicas(9, 2, bounds), 'rule 13 only says how fast the number grows').toBe(2);
+  it('allows removing many Pods at once', () => {
+    expect(limitReplicas(9, 2, bounds), 'rule 13 limits only how fast the count grows').toBe(2);
   });
 
-  it('the lower bound can demand more', () => {
+  it('lets minReplicas override the growth limit', () => {
     expect(
       limitReplicas(3, 9, { minReplicas: 8, maxReplicas: 10 }),
       'rule 13: 8 is more than 6',
     ).toBe(8);
   });
 
-  it('what is switched off stays off', () => {
+  it('keeps a workload that was scaled to 0 at 0', () => {
     expect(limitReplicas(0, 5, bounds), 'rule 14').toBe(0);
     expect(limitReplicas(0, 0, bounds), 'rule 14').toBe(0);
   });

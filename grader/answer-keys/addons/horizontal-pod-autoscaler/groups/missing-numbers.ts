@@ -5,7 +5,7 @@ import { share, starting, unknown, using } from '../objects.ts';
 
 /** What is assumed of Pods of which nothing is known (rules 4 to 7). */
 export function testMissingNumbers(): void {
-  it('if all Pods are known, only the ratio counts', () => {
+  it('uses just the ratio when all Pods are known', () => {
     expect(replicasForMetric(2, [using(600), using(600)], share(30)), 'rule 4: 60 / 30').toBe(4);
     expect(
       replicasForMetric(3, [using(300), using(500), using(700)], share(30)),
@@ -19,7 +19,7 @@ export function testMissingNumbers(): void {
     expect(replicasForMetric(120, many, share(30)), 'rule 4: 60 / 30').toBe(240);
   });
 
-  it('a large Pod counts more than a small one', () => {
+  it('weights a large Pod more than a small one', () => {
     const small = using(100, { requested: 100, worstCase: 100 });
     expect(
       replicasForMetric(2, [small, using(230)], share(60)),
@@ -27,47 +27,47 @@ export function testMissingNumbers(): void {
     ).toBe(1);
   });
 
-  it('a target can be an amount', () => {
+  it('supports an absolute amount as the target', () => {
     const pods = [using(20_000), using(10_000), using(30_000)];
     const target = { type: 'AverageValue', value: 15_000 } as const;
     expect(replicasForMetric(3, pods, target), 'rule 4: 20000 / 15000').toBe(4);
   });
 
-  it('for an amount, a Pod counts even if it requests nothing', () => {
+  it('counts a Pod with no request when the target is an amount', () => {
     const pods = [using(900, { requested: 0 }), using(300)];
     const target = { type: 'AverageValue', value: 300 } as const;
     expect(replicasForMetric(2, pods, target), 'rule 4: 600 / 300').toBe(4);
   });
 
-  it('if no Pod is known, nothing is known', () => {
+  it('returns undefined when no Pod is known', () => {
     expect(replicasForMetric(2, [unknown, unknown], share(50)), 'rule 4').toBeUndefined();
     expect(replicasForMetric(2, [starting(900)], share(50)), 'rule 4').toBeUndefined();
     expect(replicasForMetric(2, [], share(50)), 'rule 4: there are no Pods').toBeUndefined();
   });
 
-  it('a Pod that uses nothing is known', () => {
+  it('treats a Pod with zero usage as known', () => {
     expect(replicasForMetric(2, [using(0), using(0)], share(50)), 'rule 4: 0 / 50').toBe(0);
   });
 
-  it('if there is too much load, a Pod without numbers counts as idle', () => {
+  it('counts a Pod without metrics as idle when load is high', () => {
     expect(
       replicasForMetric(3, [using(600), using(600), unknown], share(30)),
       'rule 5: 60 / 30 becomes 40 / 30',
     ).toBe(4);
   });
 
-  it('if there is too much load, a Pod that is starting counts as idle, whatever it uses', () => {
+  it('counts a starting Pod as idle when load is high, whatever it uses', () => {
     expect(
       replicasForMetric(3, [using(500), using(700), starting(900)], share(30)),
       'rule 5: 60 / 30 becomes 40 / 30',
     ).toBe(4);
     expect(
       replicasForMetric(3, [using(500), using(700), starting()], share(30)),
-      'rule 5: it has no numbers either',
+      'rule 5: it has no metrics either',
     ).toBe(4);
   });
 
-  it('if there is too little load, a Pod without numbers counts with its worst case', () => {
+  it('assumes the worst case for a Pod without metrics when load is low', () => {
     expect(
       replicasForMetric(4, [using(400), using(96), unknown, unknown], share(100)),
       'rule 6: 24 / 100 becomes 62 / 100',
@@ -84,18 +84,18 @@ export function testMissingNumbers(): void {
         [...Array.from({ length: 4 }, () => using(100)), ...twelve],
         share(155),
       ),
-      'rule 6: 12 Pods have no numbers, so 10 / 155 becomes 77 / 155',
+      'rule 6: 12 Pods have no metrics, so 10 / 155 becomes 77 / 155',
     ).toBe(8);
   });
 
-  it('if the load is exactly right, a Pod without numbers is no reason to remove one', () => {
+  it("doesn't scale down because of a Pod without metrics when load is on target", () => {
     expect(
       replicasForMetric(3, [using(500), using(500), unknown], share(50)),
       'rules 6 and 7: 50 / 50 is not above 1, and becomes 66 / 50',
     ).toBe(3);
   });
 
-  it('if there is too little load, Pods that are starting do not count', () => {
+  it('ignores starting Pods when load is low', () => {
     const pods = [using(100), using(300), using(500)];
     expect(
       replicasForMetric(5, [...pods, starting(900), starting()], share(50)),
@@ -107,21 +107,21 @@ export function testMissingNumbers(): void {
     ).toBe(5);
   });
 
-  it('if the worst case would need more Pods, nothing changes', () => {
+  it('changes nothing if the worst case would need more Pods', () => {
     expect(
       replicasForMetric(3, [using(100), using(100), unknown], share(30)),
       'rule 7: 10 / 30 becomes 40 / 30',
     ).toBe(3);
   });
 
-  it('if idle Pods would need fewer Pods, nothing changes', () => {
+  it('changes nothing if counting Pods as idle would need fewer Pods', () => {
     expect(
       replicasForMetric(3, [using(400), starting(500), starting(700)], share(30)),
       'rule 7: 40 / 30 becomes 13 / 30',
     ).toBe(3);
   });
 
-  it('the second ratio can also be too small to act', () => {
+  it('applies the tolerance to the second ratio', () => {
     const busy = Array.from({ length: 19 }, () => using(560));
     const why = 'rules 7 and 2: 56 / 50 becomes 53 / 50';
     expect(replicasForMetric(20, [...busy, unknown], share(50)), why).toBe(20);
@@ -129,7 +129,7 @@ export function testMissingNumbers(): void {
     expect(replicasForMetric(20, [...busy, starting()], share(50)), why).toBe(20);
   });
 
-  it('the first ratio only chooses the guess, even if it is close to 1', () => {
+  it("uses the first ratio only to choose the guess, even if it's close to 1", () => {
     const small = using(undefined, { worstCase: 100 });
     expect(
       replicasForMetric(4, [using(480), small, small, small], share(50)),
@@ -141,7 +141,7 @@ export function testMissingNumbers(): void {
     ).toBe(2);
   });
 
-  it('the guesses are the same for an amount, however large it is', () => {
+  it('makes the same guesses when the target is an amount, however large', () => {
     for (const unit of [1, 2 ** 30]) {
       const target = { type: 'AverageValue', value: 500 * unit } as const;
       const lost = using(undefined, { worstCase: 700 * unit });
@@ -156,14 +156,14 @@ export function testMissingNumbers(): void {
     }
   });
 
-  it('the Pods that count are multiplied, not current', () => {
+  it('multiplies by the number of Pods that count, not by current', () => {
     expect(
       replicasForMetric(2, [using(900), using(900), using(900)], share(50)),
       'rule 7: 90 / 50, with 3 Pods',
     ).toBe(6);
     expect(
       replicasForMetric(9, [using(900), using(900)], share(50)),
-      'rules 7 and 3: 4 would be fewer than now',
+      'rules 7 and 3: 4 would be below current',
     ).toBe(9);
     expect(
       replicasForMetric(4, [using(0), starting(0), unknown], share(100)),
@@ -171,14 +171,14 @@ export function testMissingNumbers(): void {
     ).toBe(1);
   });
 
-  it('the second ratio is multiplied with all Pods that count', () => {
+  it('multiplies the second ratio by all the Pods that count', () => {
     expect(
       replicasForMetric(3, [starting(100), using(2000), unknown], share(50)),
       'rule 7: 200 / 50 becomes 66 / 50, with 3 Pods',
     ).toBe(4);
   });
 
-  it('a large Pod counts more than a small one, also without numbers', () => {
+  it('weights a large Pod more than a small one, even without metrics', () => {
     const large = using(undefined, { requested: 4000, worstCase: 4000 });
     expect(
       replicasForMetric(3, [using(900), using(900), large], share(20)),
@@ -186,19 +186,19 @@ export function testMissingNumbers(): void {
     ).toBe(5);
   });
 
-  it('an old Pod that still exists during a rollout adds none', () => {
+  it("doesn't scale up because of an old Pod left over during a rollout", () => {
     expect(
       replicasForMetric(2, [using(100), using(100), unknown], share(50)),
       'rules 7 and 3: 10 / 50 becomes 40 / 50, with 3 Pods',
     ).toBe(2);
   });
 
-  it('one known Pod among many is enough', () => {
+  it('needs only one known Pod among many', () => {
     const pods = [using(100), ...Array.from({ length: 11 }, () => starting())];
     expect(replicasForMetric(12, pods, share(50)), 'rules 4 and 6: 10 / 50, with 1 Pod').toBe(1);
   });
 
-  it('the Pods are not changed', () => {
+  it("doesn't modify the Pods", () => {
     const pods = [using(600), unknown, starting(700)];
     const { args } = copyBack(replicasForMetric, 3, pods, share(30));
     expect(args[1]).toEqual(pods);

@@ -4,7 +4,7 @@ import { World } from '../world.ts';
 
 /** All functions together, as the given controller calls them. */
 export function testTheWholeController(): void {
-  it('a busy Deployment grows at once, and shrinks after five minutes', () => {
+  it('scales a busy Deployment up immediately, and down after five minutes', () => {
     const world = new World(HorizontalPodAutoscalerController, 1);
     world.load = 1900;
     world.look();
@@ -18,7 +18,7 @@ export function testTheWholeController(): void {
     expect(world.replicas, '4 Pods were needed 6 minutes ago').toBe(1);
   });
 
-  it('without numbers, nothing changes', () => {
+  it('changes nothing without metrics', () => {
     const world = new World(HorizontalPodAutoscalerController, 3);
     world.load = undefined;
     world.pass(10);

@@ -15,46 +15,46 @@ function ask(current: number, ...calls: (readonly [wanted: number, now: number])
 
 /** Pods go only if nobody has needed them for some minutes (rules 10 and 11). */
 export function testTheWindow(): void {
-  it('more Pods are there at once, and they stay while the window is open', () => {
+  it('scales up immediately, and holds that count for the window', () => {
     expect(ask(2, [8, minute], [3, 2 * minute], [4, 3 * minute]), 'rule 10').toEqual([8, 8, 8]);
     expect(ask(2, [10, minute], [9, 2 * minute]), 'rule 10: 10 is more than 9').toEqual([10, 10]);
   });
 
-  it('when the window has passed, the next highest one counts', () => {
+  it('falls back to the next highest recommendation when one expires', () => {
     expect(
       ask(1, [8, minute], [5, 3 * minute], [2, 6 * minute + 1], [2, 9 * minute]),
-      'rule 10: 8 is too old after 6 minutes, 5 after 8 minutes',
+      'rule 10: 8 has expired after 6 minutes, and 5 after 8 minutes',
     ).toEqual([8, 8, 5, 2]);
   });
 
-  it('what is exactly as old as the window still counts', () => {
+  it("keeps a recommendation that's exactly as old as the window", () => {
     expect(ask(1, [8, minute], [2, 6 * minute], [2, 6 * minute + 1]), 'rule 10').toEqual([8, 8, 2]);
   });
 
-  it('the same wish again begins a new wait', () => {
+  it('restarts the wait when a recommendation is repeated', () => {
     expect(
       ask(1, [8, 0], [8, 4 * minute], [2, 6 * minute], [2, 9 * minute], [2, 9 * minute + 1]),
-      'rule 10: the last 8 was wanted after 4 minutes',
+      'rule 10: the last 8 was recommended after 4 minutes',
     ).toEqual([8, 8, 8, 8, 2]);
   });
 
-  it('a new window remembers how many there are', () => {
+  it('remembers the initial replica count', () => {
     expect(
       ask(5, [2, 15_000], [2, 5 * minute], [2, 5 * minute + 1]),
-      'rule 11: 5 were there at 0',
+      'rule 11: there were 5 Pods at time 0',
     ).toEqual([5, 5, 2]);
   });
 
-  it('a new window remembers when it began', () => {
+  it('remembers when the window was created', () => {
     const answers = callAll([
       { new: ScaleDownWindow, args: [5, 60 * minute] },
       { on: 0, method: 'highest', args: [2, 65 * minute, 5 * minute] },
       { on: 0, method: 'highest', args: [2, 65 * minute + 1, 5 * minute] },
     ]);
-    expect(answers.slice(1), 'rule 11: 5 were there after 60 minutes').toEqual([5, 2]);
+    expect(answers.slice(1), 'rule 11: there were 5 Pods after 60 minutes').toEqual([5, 2]);
   });
 
-  it('a window works at any date', () => {
+  it('works at any date', () => {
     // In these windows, the last 32 bits of the time become a negative number, or begin again at 0.
     for (const start of [2 ** 31 - minute, Date.UTC(2026, 0), 415 * 2 ** 32 - minute]) {
       const answers = callAll([
@@ -65,21 +65,21 @@ export function testTheWindow(): void {
           args: [9, start + later, 5 * minute],
         })),
       ]);
-      expect(answers.slice(1), `rule 10: 10 were there at ${start}`).toEqual([10, 9]);
+      expect(answers.slice(1), `rule 10: there were 10 Pods at ${start}`).toEqual([10, 9]);
     }
   });
 
-  it('several wishes can become too old at once, and a lower one waits behind a higher one', () => {
+  it('expires several recommendations at once, and keeps a lower one behind a higher one', () => {
     expect(ask(9, [8, 1], [7, 2], [2, 6 * minute]), 'rule 10').toEqual([9, 9, 2]);
     expect(ask(9, [2, minute], [5, 2 * minute], [1, 6 * minute]), 'rule 10').toEqual([9, 9, 5]);
   });
 
-  it('two wishes at the same time both count', () => {
-    expect(ask(5, [2, 0]), 'rule 11: 5 were there at 0').toEqual([5]);
+  it('counts both of two recommendations made at the same time', () => {
+    expect(ask(5, [2, 0]), 'rule 11: there were 5 Pods at time 0').toEqual([5]);
     expect(ask(1, [8, minute], [2, minute]), 'rule 10').toEqual([8, 8]);
   });
 
-  it('two windows know nothing of each other', () => {
+  it('keeps separate windows independent', () => {
     const windowMs = 5 * minute;
     const [, , , second] = callAll([
       { new: ScaleDownWindow, args: [1, 0] },
@@ -87,10 +87,10 @@ export function testTheWindow(): void {
       { on: 0, method: 'highest', args: [9, 0, windowMs] },
       { on: 1, method: 'highest', args: [2, 0, windowMs] },
     ]);
-    expect(second, 'only the first one has heard of 9').toBe(2);
+    expect(second, 'only the first window was given 9').toBe(2);
   });
 
-  it('a window can have another length', () => {
+  it('supports other window lengths', () => {
     const answers = callAll([
       { new: ScaleDownWindow, args: [1, 0] },
       { on: 0, method: 'highest', args: [9, 0, 30_000] },
@@ -100,26 +100,26 @@ export function testTheWindow(): void {
     expect(answers.slice(1), 'rule 10: 30 seconds').toEqual([9, 9, 2]);
   });
 
-  it('a window can become shorter', () => {
+  it('allows the window to shrink', () => {
     const answers = callAll([
       { new: ScaleDownWindow, args: [9, 0] },
       { on: 0, method: 'highest', args: [2, minute, 5 * minute] },
       { on: 0, method: 'highest', args: [2, 2 * minute, minute] },
     ]);
-    expect(answers.slice(1), 'rule 10: the windowMs of each call counts').toEqual([9, 2]);
+    expect(answers.slice(1), 'rule 10: each call uses its own windowMs').toEqual([9, 2]);
   });
 
-  it('a window can be long, with hundreds of wishes in it', () => {
+  it('handles a long window with hundreds of recommendations', () => {
     const hour = 60 * minute;
     const times = Array.from({ length: 240 }, (_, number) => (number + 1) * 15_000);
     const answers = callAll([
       { new: ScaleDownWindow, args: [9, 0] },
       ...times.map((now) => ({ on: 0, method: 'highest', args: [2, now, hour] })),
     ]);
-    expect(answers.at(-1), 'rules 10 and 11: 9 were there an hour ago').toBe(9);
+    expect(answers.at(-1), 'rules 10 and 11: there were 9 Pods an hour ago').toBe(9);
   });
 
-  it('without a window, only the newest wish counts', () => {
+  it('uses only the latest recommendation when the window is 0', () => {
     const answers = callAll([
       { new: ScaleDownWindow, args: [9, 0] },
       { on: 0, method: 'highest', args: [2, 15_000, 0] },

@@ -72,7 +72,7 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
 
 /** Routers of clusters in which much begins alike (all rules). */
 export function checkAnyCluster(): void {
-  it('any Ingresses and requests', () => {
+  it('routes random requests with random Ingresses', () => {
     const property = fc.property(casesOf(anyCase, 20), (cases) => {
       const asked = cases.flatMap(({ ingresses, requests }) => {
         const made: Ingress[] = ingresses.map((each) => ingress(...each));

@@ -4,7 +4,7 @@ import { classes, ingress } from '../objects.ts';
 
 /** Checks which Ingresses are for this router. */
 export function checkOwnIngresses(): void {
-  it('the class of the Ingress names the router (rule 10)', () => {
+  it('accepts an Ingress only if its class names your router (rule 10)', () => {
     expect(isOwn(ingress('shop', [], { className: 'public' }), classes)).toBe(true);
     expect(
       isOwn(ingress('shop', [], { className: 'office' }), classes),
@@ -12,13 +12,13 @@ export function checkOwnIngresses(): void {
     ).toBe(false);
   });
 
-  it('the order of the classes does not matter (rule 10)', () => {
+  it('ignores the order of the classes (rule 10)', () => {
     const order = classes.toReversed();
     expect(isOwn(ingress('shop', [], { className: 'public' }), order)).toBe(true);
     expect(isOwn(ingress('shop', [], { className: 'office' }), order)).toBe(false);
   });
 
-  it('several classes can name your router (rule 10)', () => {
+  it('allows several classes to name your router (rule 10)', () => {
     const more = [...classes, { ...classes[0], metadata: { name: 'partners' } }];
     for (const className of ['public', 'partners'])
       expect(
@@ -28,7 +28,7 @@ export function checkOwnIngresses(): void {
     expect(isOwn(ingress('shop', [], { className: 'office' }), more)).toBe(false);
   });
 
-  it('if the class is missing, the Ingress is not yours (rule 10)', () => {
+  it('ignores an Ingress whose class is missing (rule 10)', () => {
     expect(isOwn(ingress('shop', [], { className: 'secret' }), classes)).toBe(false);
     expect(isOwn(ingress('shop', [], { className: 'public' }), []), 'There is no class').toBe(
       false,
@@ -39,18 +39,18 @@ export function checkOwnIngresses(): void {
     ).toBe(false);
     expect(
       isOwn(ingress('shop', [], { className: 'course.example/router' }), classes),
-      'This is the name of the router, not that of a class',
+      "This is the router's name, not a class name",
     ).toBe(false);
   });
 
-  it('an Ingress that names no class is not yours (rule 10)', () => {
+  it('ignores an Ingress that names no class (rule 10)', () => {
     const shop = ingress('shop', [], { className: '' });
     expect(isOwn(shop, classes)).toBe(false);
     expect(isOwn(shop, classes.slice(0, 1)), 'The only class names your router').toBe(false);
     expect(isOwn({ metadata: { name: 'shop' } }, classes), 'The Ingress has no spec').toBe(false);
   });
 
-  it('names that begin alike are different names (rule 10)', () => {
+  it('distinguishes names that share a prefix (rule 10)', () => {
     const controller = 'course.example/router-for-tests';
     const more = [{ metadata: { name: 'public2' }, spec: { controller } }, ...classes];
     const isOwnOf = (className: string) => isOwn(ingress('shop', [], { className }), more);
@@ -59,7 +59,7 @@ export function checkOwnIngresses(): void {
     expect(isOwnOf('publi'), 'There is no class publi').toBe(false);
   });
 
-  it('a class can have any name (rule 10)', () => {
+  it('allows a class to have any name (rule 10)', () => {
     const shop = ingress('shop', [], { className: 'constructor' });
     expect(isOwn(shop, classes), 'There is no such class').toBe(false);
     expect(isOwn(shop, [{ ...classes[0], metadata: { name: 'constructor' } }])).toBe(true);

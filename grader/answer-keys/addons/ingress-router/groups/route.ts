@@ -13,7 +13,7 @@ export function checkRoute(): void {
   const ask = (objects: Partial<RouterObjects>, asked: string): Target | undefined =>
     askRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
 
-  it('a request goes to the Service of the most specific rule (rule 11)', () => {
+  it('sends a request to the Service of the most specific rule (rule 11)', () => {
     const ingresses = [
       ingress('rest', ['Prefix shop.example/ old:80']),
       ingress('shop', ['Prefix shop.example/cart web:80']),
@@ -30,7 +30,7 @@ export function checkRoute(): void {
     });
   });
 
-  it('the Ingresses of other routers do not count (rule 11)', () => {
+  it('ignores the Ingresses of other routers (rule 11)', () => {
     const ingresses = [
       ingress('shop', ['Prefix shop.example/ web:80']),
       ingress('foreign', ['Exact shop.example/cart old:80'], { className: 'office' }),
@@ -39,7 +39,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses: ingresses.slice(1) }, 'shop.example/cart')).toBeUndefined();
   });
 
-  it('an Ingress counts as long as it exists (rule 11)', () => {
+  it('uses an Ingress for as long as it exists (rule 11)', () => {
     const shop = ingress('shop', ['Prefix / web:80']);
     const metadata = { ...shop.metadata, deletionTimestamp: '2026-12-21T09:00:00Z' };
     expect(
@@ -48,7 +48,7 @@ export function checkRoute(): void {
     ).toBe('default/shop');
   });
 
-  it('without a rule that fits, the default backend gets the request (rule 12)', () => {
+  it('uses the default backend when no rule matches (rule 12)', () => {
     const ingresses = [ingress('shop', ['Prefix shop.example/cart web:80', 'default old:80'])];
     const expected = { ingress: 'default/shop', service: 'default/old', port: 80 };
     expect(ask({ ingresses }, 'shop.example/help')).toEqual(expected);
@@ -56,7 +56,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses }, 'shop.example/cart')?.service).toBe('default/web');
   });
 
-  it('every rule that fits is better than a default backend, even an older one (rule 12)', () => {
+  it('prefers any matching rule to a default backend, even an older one (rule 12)', () => {
     const ingresses = [
       ingress('first', ['default old:80'], { minute: 1 }),
       ingress('second', ['Prefix / web:80'], { minute: 2 }),
@@ -64,7 +64,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses }, 'shop.example/')?.ingress).toBe('default/second');
   });
 
-  it('of several default backends, that of your oldest Ingress counts (rule 12)', () => {
+  it('uses the default backend of your oldest Ingress that has one (rule 12)', () => {
     const ingresses = [
       ingress('young', ['default web:80'], { minute: 4 }),
       ingress('old', ['default old:80'], { minute: 3 }),
@@ -74,22 +74,22 @@ export function checkRoute(): void {
     for (const order of [ingresses, ingresses.toReversed()])
       expect(
         ask({ ingresses: order }, 'blog.example/')?.ingress,
-        'From the oldest to the youngest, there are foreign, plain, old and young. The Ingress foreign is for another router, and plain has no default backend',
+        'From oldest to newest, the Ingresses are foreign, plain, old and young. The Ingress foreign is for another router, and plain has no default backend',
       ).toBe('default/old');
   });
 
-  it('the age alone decides between default backends, and not the hosts of their Ingresses (rule 12)', () => {
+  it('chooses between default backends by age, not by host (rule 12)', () => {
     const ingresses = [
       ingress('blog', ['Prefix blog.example/ web:80', 'default old:80'], { minute: 1 }),
       ingress('shop', ['Prefix shop.example/cart web:80', 'default web:80'], { minute: 2 }),
     ];
     expect(
       ask({ ingresses }, 'shop.example/help')?.ingress,
-      'No rule fits, and blog is older than shop',
+      'No rule matches, and blog is older than shop',
     ).toBe('default/blog');
   });
 
-  it('between equal rules or default backends, the age decides, then the name (rules 9 and 12)', () => {
+  it('breaks ties between rules or default backends by age, then by name (rules 9 and 12)', () => {
     for (const line of ['Prefix / web:80', 'default web:80']) {
       const ingresses = [
         ingress('a-young', [line], { minute: 2 }),
@@ -99,23 +99,23 @@ export function checkRoute(): void {
       for (const order of [ingresses, ingresses.toReversed()])
         expect(
           ask({ ingresses: order }, 'shop.example/')?.ingress,
-          'blue and green are of the same second, and older than a-young',
+          'blue and green were created in the same second, before a-young',
         ).toBe('default/blue');
     }
   });
 
-  it('the Service of a default backend is found like that of a rule (rules 13 and 14)', () => {
+  it("looks up a default backend's Service the same way as a rule's (rules 13 and 14)", () => {
     const ingresses = [ingress('shop', ['default web:http'], { namespace: 'team' })];
     const target = { ingress: 'team/shop', service: 'team/web' };
     const services = [web, serviceIn('team', 'web', 'http:81')];
     expect(ask({ ingresses, services }, 'shop.example/')).toEqual({ ...target, port: 81 });
     expect(
       ask({ ingresses }, 'shop.example/'),
-      'Only the namespace default has a Service web',
+      'The Service web exists only in the default namespace',
     ).toEqual({ ...target, port: undefined });
   });
 
-  it('names of Services, namespaces and ports that begin alike are others (rules 13 and 14)', () => {
+  it('distinguishes Service, namespace and port names that share a prefix (rules 13 and 14)', () => {
     const ingresses = [ingress('shop', ['Prefix / web:http'], { namespace: 'dev' })];
     const services = [
       serviceIn('dev2', 'web', 'http:81'),
@@ -126,7 +126,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses, services }, 'shop.example/')?.port).toBe(80);
   });
 
-  it('a default backend that is not a Service does not count (rule 12)', () => {
+  it("ignores a default backend that isn't a Service (rule 12)", () => {
     const resource = { kind: 'Bucket', name: 'pictures' };
     const bucket = ingress('bucket', [], { minute: 1 });
     const ingresses = [
@@ -137,14 +137,16 @@ export function checkRoute(): void {
     expect(ask({ ingresses: ingresses.slice(0, 1) }, 'shop.example/')).toBeUndefined();
   });
 
-  it('without a rule and a default backend, there is no answer (rule 12)', () => {
+  it('returns undefined with no matching rule and no default backend (rule 12)', () => {
     const ingresses = [ingress('shop', ['Prefix shop.example/cart web:80'])];
-    expect(ask({ ingresses }, 'shop.example/cart')?.service, 'This rule fits').toBe('default/web');
+    expect(ask({ ingresses }, 'shop.example/cart')?.service, 'This rule matches').toBe(
+      'default/web',
+    );
     expect(ask({ ingresses }, 'shop.example/help')).toBeUndefined();
     expect(ask({}, 'shop.example/')).toBeUndefined();
   });
 
-  it('the Service is in the namespace of the Ingress (rule 13)', () => {
+  it("looks for the Service in the Ingress's namespace (rule 13)", () => {
     const ingresses = [ingress('shop', ['Prefix / web:http'], { namespace: 'team' })];
     const services = [web, serviceIn('team', 'web', 'http:81')];
     expect(ask({ ingresses, services }, 'shop.example/')).toEqual({
@@ -154,11 +156,11 @@ export function checkRoute(): void {
     });
     expect(
       ask({ ingresses }, 'shop.example/'),
-      'Only the namespace default has a Service web',
+      'The Service web exists only in the default namespace',
     ).toEqual({ ingress: 'team/shop', service: 'team/web', port: undefined });
   });
 
-  it('Ingresses of the same name in two namespaces both count (rule 11)', () => {
+  it('uses Ingresses with the same name in different namespaces (rule 11)', () => {
     const ingresses = ['dev', 'live'].map((namespace) =>
       ingress('shop', [`Prefix ${namespace}.example/ web:80`], { namespace }),
     );
@@ -166,7 +168,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses }, 'live.example/')?.ingress, 'The second Ingress').toBe('live/shop');
   });
 
-  it('a port can have a number or a name (rule 14)', () => {
+  it('finds a port by number or by name (rule 14)', () => {
     const ingresses = [
       ingress('shop', [
         'Prefix /number web:8080',
@@ -185,14 +187,14 @@ export function checkRoute(): void {
     });
   });
 
-  it('if the Service does not have the port, there is no number (rule 14)', () => {
+  it("returns no port number if the Service doesn't have that port (rule 14)", () => {
     const ingresses = [ingress('shop', ['Prefix /number web:81', 'Prefix /name web:https'])];
     const expected = { ingress: 'default/shop', service: 'default/web', port: undefined };
     expect(ask({ ingresses }, 'shop.example/number')).toEqual(expected);
     expect(ask({ ingresses }, 'shop.example/name')).toEqual(expected);
   });
 
-  it('the number is that of the Service, not that of its Pods (rule 14)', () => {
+  it("matches a number against the Service's port, not the Pods' port (rule 14)", () => {
     const ports = [
       { name: 'http', port: 80, targetPort: 8080 },
       { name: 'admin', port: 8080, targetPort: 9090 },
@@ -200,11 +202,11 @@ export function checkRoute(): void {
     const services = [{ metadata: { namespace: 'default', name: 'web' }, spec: { ports } }];
     const ingresses = [ingress('shop', ['Prefix /admin web:8080', 'Prefix /pods web:9090'])];
     const portOf = (path: string) => ask({ ingresses, services }, `shop.example${path}`)?.port;
-    expect(portOf('/admin'), 'The Service has the port 8080').toBe(8080);
-    expect(portOf('/pods'), 'Only the Pods have the port 9090').toBeUndefined();
+    expect(portOf('/admin'), 'The Service has port 8080').toBe(8080);
+    expect(portOf('/pods'), 'Only the Pods have port 9090').toBeUndefined();
   });
 
-  it('the name is that of the Service’s port, not that of its Pods’ port (rule 14)', () => {
+  it("matches a name against the Service's port, not the Pods' port (rule 14)", () => {
     const ports = [
       { name: 'public', port: 80, targetPort: 'http' },
       { name: 'http', port: 8080, targetPort: 'admin' },
@@ -213,21 +215,21 @@ export function checkRoute(): void {
     const ingresses = [ingress('shop', ['Prefix / web:http'])];
     expect(
       ask({ ingresses, services }, 'shop.example/')?.port,
-      'The port http of the Service is 8080. The port 80 only has the targetPort http',
+      'The Service port named http is 8080. For port 80, http is only the targetPort',
     ).toBe(8080);
   });
 
-  it('the kind of the Service does not matter (rule 14)', () => {
+  it('works with any type of Service (rule 14)', () => {
     const ingresses = [ingress('shop', ['Prefix / web:http'])];
     const portOf = (spec: Service['spec']) =>
       ask({ ingresses, services: [{ ...web, spec }] }, 'shop.example/')?.port;
     const http = { name: 'http', port: 80 };
     expect(portOf({ clusterIP: 'None', ports: [http] }), 'The Service has no address').toBe(80);
     const ports = [{ ...http, nodePort: 30080 }];
-    expect(portOf({ type: 'NodePort', ports }), 'The Service has a nodePort, too').toBe(80);
+    expect(portOf({ type: 'NodePort', ports }), 'The Service also has a nodePort').toBe(80);
   });
 
-  it('the only port of a Service can be without a name (rule 14)', () => {
+  it('handles a Service whose only port has no name (rule 14)', () => {
     const services = [
       { metadata: { namespace: 'default', name: 'web' }, spec: { ports: [{ port: 80 }] } },
     ];
@@ -238,14 +240,14 @@ export function checkRoute(): void {
     expect(portOf('/right')).toBe(80);
     expect(
       portOf('/number'),
-      'The Ingress gives the number 81, and the Service has only the port 80',
+      'The Ingress specifies port 81, but the Service has only port 80',
     ).toBe(undefined);
-    expect(portOf('/name'), 'The Ingress gives the name http, and the port has no name').toBe(
+    expect(portOf('/name'), 'The Ingress specifies the name http, but the port has no name').toBe(
       undefined,
     );
   });
 
-  it('a Service can have no ports at all (rule 14)', () => {
+  it('handles a Service with no ports (rule 14)', () => {
     const ingresses = [ingress('shop', ['Prefix / web:80'])];
     const expected = { ingress: 'default/shop', service: 'default/web', port: undefined };
     const { metadata = {} } = web;
@@ -256,7 +258,7 @@ export function checkRoute(): void {
     expect(ask({ ingresses, services: [{ metadata }] }, 'a.example/')).toEqual(expected);
   });
 
-  it('if the Service is missing, the answer still names it (rule 14)', () => {
+  it("returns the Service's name even if the Service is missing (rule 14)", () => {
     const ingresses = [
       ingress('shop', ['Prefix shop.example/cart new:80', 'Prefix / web:80', 'default old:80']),
     ];
@@ -267,7 +269,7 @@ export function checkRoute(): void {
     });
   });
 
-  it('the objects stay as they are', () => {
+  it("doesn't modify the objects", () => {
     const objects = {
       ingresses: [
         ingress('young', ['Prefix / web:80', 'default web:80'], { minute: 2 }),
@@ -279,7 +281,7 @@ export function checkRoute(): void {
     for (const host of ['shop.example/', 'shop.example/cart'])
       expect(
         copyBack(route, objects, request(host)).args[0],
-        'Your code changed its arguments',
+        'Your code modified its arguments',
       ).toEqual(objects);
     const defaults = {
       ...objects,
@@ -290,7 +292,7 @@ export function checkRoute(): void {
     };
     expect(
       copyBack(route, defaults, request('shop.example/')).args[0],
-      'Your code changed its arguments',
+      'Your code modified its arguments',
     ).toEqual(defaults);
   });
 }

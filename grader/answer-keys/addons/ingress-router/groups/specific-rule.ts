@@ -11,14 +11,14 @@ export function checkSpecificRule(): void {
       const { host, path } = request(asked);
       const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
       const told = order.map(
-        ({ service, ingress }) => `${service.name}, of the Ingress ${ingress.metadata?.name}`,
+        ({ service, ingress }) => `${service.name}, from the Ingress ${ingress.metadata?.name}`,
       );
       attachCalls(() => [[call, ...told].join('\n  ')]);
-      expect(findRule(order, { host, path })?.service.name, 'The rule that wins').toBe(winner);
+      expect(findRule(order, { host, path })?.service.name, 'The winning rule').toBe(winner);
     }
   };
 
-  it('the longer path wins, whatever the order of the rules (rule 8)', () => {
+  it('prefers the longer path, whatever the order of the rules (rule 8)', () => {
     const rules = [
       'Prefix shop.example/cart',
       'Prefix shop.example/',
@@ -41,7 +41,7 @@ export function checkSpecificRule(): void {
     );
   });
 
-  it('only a rule whose host and path both fit can win (rule 7)', () => {
+  it('considers only rules whose host and path both match (rule 7)', () => {
     const rules = [rule('Prefix shop.example/cart'), rule('Prefix /help')];
     expectWinner('shop.example/help', rules, 'Prefix /help');
     expectWinner('blog.example/cart', rules, undefined);
@@ -50,7 +50,7 @@ export function checkSpecificRule(): void {
     expectWinner('shop11.example/', many, 'Prefix shop11.example/');
   });
 
-  it('Exact is better than Prefix with the same path (rule 8)', () => {
+  it('prefers Exact to Prefix for the same path (rule 8)', () => {
     const rules = [rule('Prefix shop.example/cart'), rule('Exact shop.example/cart')];
     expectWinner('shop.example/cart', rules, 'Exact shop.example/cart');
     expectWinner('shop.example/cart/pay', rules, 'Prefix shop.example/cart');
@@ -58,20 +58,20 @@ export function checkSpecificRule(): void {
     expectWinner('shop.example/cart', other, 'Exact /cart');
   });
 
-  it('Exact counts more than the length of the path (rule 8)', () => {
+  it('ranks Exact above path length (rule 8)', () => {
     const rules = [rule('Exact shop.example/cart'), rule('Prefix shop.example/cart/')];
     expectWinner('shop.example/cart', rules, 'Exact shop.example/cart');
     expectWinner('shop.example/cart/', rules, 'Prefix shop.example/cart/');
   });
 
-  it('between all other path types, only the length counts (rule 8)', () => {
+  it('compares only the length for all other path types (rule 8)', () => {
     const rules = [rule('Prefix /cart'), rule('ImplementationSpecific /cart/pay')];
     expectWinner('shop.example/cart/pay', rules, 'ImplementationSpecific /cart/pay');
     const other = [rule('ImplementationSpecific /cart'), rule('Prefix /cart/pay')];
     expectWinner('shop.example/cart/pay', other, 'Prefix /cart/pay');
   });
 
-  it('a whole host is better than one with a star, and this is better than an empty one (rule 8)', () => {
+  it('prefers an exact host to a wildcard, and a wildcard to an empty host (rule 8)', () => {
     const [whole, star, every] = [
       rule('Prefix shop.example/'),
       rule('Prefix *.example/'),
@@ -83,12 +83,12 @@ export function checkSpecificRule(): void {
     expectWinner('shop.example/', [star, every], 'Prefix *.example/');
   });
 
-  it('a whole host is better, even if it is short (rule 8)', () => {
+  it('prefers an exact host, even a short one (rule 8)', () => {
     const rules = [rule('Prefix a.example/'), rule('Prefix *.example/cart')];
     expectWinner('a.example/cart', rules, 'Prefix a.example/');
   });
 
-  it('capital letters, the port and the query do not change which rule wins (rules 1, 4 and 8)', () => {
+  it('picks the same rule regardless of case, port and query string (rules 1, 4 and 8)', () => {
     const texts = [
       'Exact shop.example/cart',
       'Prefix shop.example/cart',
@@ -100,7 +100,7 @@ export function checkSpecificRule(): void {
     expectWinner('Blog.Example:8080/cart?to=/pay', rules, texts[2]);
   });
 
-  it('with a star or an empty host, the path decides in the same way (rule 8)', () => {
+  it('ranks paths the same way for a wildcard or an empty host (rule 8)', () => {
     for (const host of ['*.example', '']) {
       const texts = [`Exact ${host}/cart`, `Prefix ${host}/cart`, `Prefix ${host}/`];
       const rules = texts.map((text) => rule(text));
@@ -109,7 +109,7 @@ export function checkSpecificRule(): void {
     }
   });
 
-  it('Prefix is not better than another path type, so the age decides (rules 8 and 9)', () => {
+  it('ranks Prefix equal to other path types, so age decides (rules 8 and 9)', () => {
     const types = ['Prefix /cart', 'ImplementationSpecific /cart'];
     for (const [old = '', young = ''] of [types, types.toReversed()])
       expectWinner(
@@ -119,7 +119,7 @@ export function checkSpecificRule(): void {
       );
   });
 
-  it('the host counts more than the path (rule 8)', () => {
+  it('ranks the host above the path (rule 8)', () => {
     expectWinner(
       'shop.example/cart',
       [rule('Prefix shop.example/'), rule('Exact *.example/cart'), rule('Exact /cart')],
@@ -132,7 +132,7 @@ export function checkSpecificRule(): void {
     );
   });
 
-  it('the host counts more than the path, however long this is (rule 8)', () => {
+  it('ranks the host above the path, however long the path is (rule 8)', () => {
     const path = '/cart'.repeat(1600);
     const rules = [
       { ...rule(`Exact *.example${path}`), service: { name: 'long' } },
@@ -140,11 +140,11 @@ export function checkSpecificRule(): void {
     ];
     expect(
       findRule(rules, request(`shop.example${path}`))?.service.name,
-      'The path of the rule long has 8000 characters, but its host has a star',
+      'The rule named long has an 8000-character path, but a wildcard host',
     ).toBe('short');
   });
 
-  it('if the best host has no path that fits, another host can win (rule 7)', () => {
+  it('falls back to another host if no path matches on the best one (rule 7)', () => {
     expectWinner(
       'shop.example/help',
       [rule('Prefix shop.example/cart'), rule('Prefix *.example/help'), rule('Prefix /')],
@@ -152,7 +152,7 @@ export function checkSpecificRule(): void {
     );
   });
 
-  it('of two equal rules, the one of the older Ingress wins (rule 9)', () => {
+  it('breaks a tie in favor of the older Ingress (rule 9)', () => {
     const old = owner('z-old', 1);
     const young = owner('a-young', 2);
     const rules = [rule('Prefix shop.example/', young), rule('Prefix shop.example/', old)];
@@ -163,7 +163,7 @@ export function checkSpecificRule(): void {
       ).toBe('z-old');
   });
 
-  it('if both Ingresses are of the same second, the first name in the alphabet wins (rule 9)', () => {
+  it('breaks a tie by name if both Ingresses were created in the same second (rule 9)', () => {
     const rules = [
       rule('Prefix shop.example/', owner('blue')),
       rule('Prefix shop.example/', owner('green')),
@@ -171,18 +171,18 @@ export function checkSpecificRule(): void {
     for (const order of [rules, rules.toReversed()])
       expect(
         findRule(order, request('shop.example/'))?.ingress.metadata?.name,
-        'The rules are equal, and the Ingresses blue and green are of the same second',
+        'The rules are equal, and the Ingresses blue and green were created in the same second',
       ).toBe('blue');
   });
 
-  it('the age decides only between equal rules (rules 8 and 9)', () => {
+  it('uses age only to break ties (rules 8 and 9)', () => {
     const old = owner('old', 1);
     const young = owner('young', 2);
     const rules = [rule('Prefix shop.example/', old), rule('Prefix shop.example/cart', young)];
     expectWinner('shop.example/cart', rules, 'Prefix shop.example/cart');
   });
 
-  it('inside one Ingress, the first of two equal rules wins (rule 9)', () => {
+  it('prefers the first of two equal rules within one Ingress (rule 9)', () => {
     const first = { ...rule('Prefix shop.example/'), service: { name: 'first' } };
     const second = { ...rule('Prefix shop.example/'), service: { name: 'second' } };
     const asked = request('shop.example/');
@@ -190,11 +190,11 @@ export function checkSpecificRule(): void {
     expect(findRule([second, first], asked)?.service.name).toBe('second');
   });
 
-  it('the list of rules stays as it is', () => {
+  it("doesn't modify the array of rules", () => {
     const rules = [rule('Prefix /'), rule('Exact shop.example/'), rule('Prefix shop.example/')];
     expect(
       copyBack(findRule, rules, request('shop.example/')).args[0],
-      'Your code changed its arguments',
+      'Your code modified its arguments',
     ).toEqual(rules);
   });
 }

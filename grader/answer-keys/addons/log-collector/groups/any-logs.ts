@@ -20,7 +20,7 @@ const anyTag = oneOf(['F', 'P', 'P:a', 'F:P', 'p']);
 
 /** Lines as programs print them (rules 1 to 3). */
 export function anyLines(): void {
-  it('any lines', () => {
+  it('parses random lines', () => {
     const anyLine = fc.tuple(anyStream, anyTag, anyText).map((words) => [time, ...words].join(' '));
     const property = fc.property(casesOf(anyLine, 40), (lines) => {
       const answers = callAll(lines.map((line) => ({ on: parseLine, args: [line] })));
@@ -32,7 +32,7 @@ export function anyLines(): void {
 
 /** Both streams, cut into many pieces (rules 4 to 6). */
 export function anyPieces(): void {
-  it('any pieces', () => {
+  it('joins random pieces', () => {
     const anyPiece: fc.Arbitrary<LogPiece> = fc.record({
       time: oneOf(['09:01', '09:02', '09:00']),
       stream: anyStream,
@@ -53,7 +53,7 @@ export function anyPieces(): void {
 
 /** Files whose ids begin alike, as numbers of inodes do (rules 7 to 9). */
 export function anyFiles(): void {
-  it('any files', () => {
+  it('finds the next place in random files', () => {
     const ids = ['12', '123', '1', '2', '1234', '23'];
     const anyPlace = fc.record({
       file: oneOf(ids),
@@ -76,7 +76,7 @@ type Event = 'collect' | 'rotate' | 'restart' | 'crash' | 'refuse' | readonly [s
 
 /** All together, while containers write, files go and the store is full now and then (rules 10 to 14). */
 export function anyLife(): void {
-  it('any life of a collector', () => {
+  it('handles random sequences of events', () => {
     const anyWrite = fc.tuple(oneOf(['web', 'web2']), oneOf(['F one', 'F one', 'P tw', 'F o']));
     const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       { weight: 2, arbitrary: anyWrite },

@@ -6,15 +6,18 @@ import { LogWorld, time } from '../world.ts';
 export function crashes(): void {
   const newWorld = () => new LogWorld(LogCollector);
 
-  it('a crash after the delivery doubles lines and loses none', () => {
+  it('duplicates lines but loses none after a crash that follows delivery', () => {
     const world = newWorld();
     world.print('one two');
-    expect(world.crash(), 'rule 12: it crashes before it can save').toEqual(['one', 'two']);
+    expect(world.crash(), 'rule 12: the collector crashes before it can save').toEqual([
+      'one',
+      'two',
+    ]);
     world.print('three');
     expect(world.collect(), 'rule 12: the new collector').toEqual(['one', 'two', 'three']);
   });
 
-  it('after a restart it goes on at the checkpoint', () => {
+  it('resumes at the checkpoint after a restart', () => {
     const world = newWorld();
     world.print('one');
     world.write(`${time} stderr P oo\n`);
@@ -25,16 +28,16 @@ export function crashes(): void {
     expect(world.collect(), 'rules 5 and 12').toEqual(['oops', 'two']);
   });
 
-  it('without its checkpoint, a log is read from its beginning', () => {
+  it('reads a log from the beginning if its checkpoint is gone', () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     world.collect();
     world.checkpoints.saved.clear();
     world.write(`${time} stdout F lo\n`);
-    expect(world.collect(), 'rule 8: only what is saved counts').toEqual(['Hello']);
+    expect(world.collect(), 'rule 8: only saved state counts').toEqual(['Hello']);
   });
 
-  it('what the store refuses comes again', () => {
+  it('resends lines that the store rejected', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -46,18 +49,15 @@ export function crashes(): void {
     expect(world.collect(), 'rule 13').toEqual(['two', 'three']);
   });
 
-  it('if send throws, no checkpoint is saved', () => {
+  it('saves no checkpoint if send throws', () => {
     const world = newWorld();
     world.print('one');
     world.store.crashes = true;
     world.collectOrCrash();
-    expect(
-      world.checkpoints.saved.get('web'),
-      'rule 12: send has not returned true',
-    ).toBeUndefined();
+    expect(world.checkpoints.saved.get('web'), "rule 12: send didn't return true").toBeUndefined();
   });
 
-  it('a long line comes whole after a refusal', () => {
+  it('resends a long line in full after a rejection', () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     world.collect();
@@ -68,20 +68,23 @@ export function crashes(): void {
     expect(world.collect(), 'rules 5 and 13').toEqual(['Hello']);
   });
 
-  it('while the store refuses, nothing else is read', () => {
+  it('reads nothing more once the store rejects lines', () => {
     const world = newWorld();
     world.disk.most = 50;
     world.print('one two three');
     world.print('four', 'db');
     world.store.room = 1;
     expect(world.collect(), 'rule 13').toEqual(['one']);
-    expect(world.disk.reads, 'rule 13: one read is refused, and it is the last').toHaveLength(2);
+    expect(
+      world.disk.reads,
+      'rule 13: the read whose lines are rejected must be the last',
+    ).toHaveLength(2);
     expect(world.checkpoints.saved.has('db'), 'rule 13').toBe(false);
     world.store.room = 9;
     expect(world.collect(), 'rule 13').toEqual(['two', 'three', 'four']);
   });
 
-  it('a file that is gone is counted when its place is saved', () => {
+  it('counts a deleted file only when the next checkpoint is saved', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -90,13 +93,13 @@ export function crashes(): void {
     world.deleteOldest();
     world.store.room = 0;
     world.collect();
-    expect(world.gaps, 'rule 14: the store refuses').toBe(0);
+    expect(world.gaps, 'rule 14: the store is rejecting lines').toBe(0);
     world.store.room = 9;
     world.collect();
     expect(world.gaps, 'rule 14').toBe(1);
   });
 
-  it('a log can be called constructor', () => {
+  it('handles a log named constructor', () => {
     const world = newWorld();
     world.print('one', 'constructor');
     world.print('two', '__proto__');

@@ -7,7 +7,7 @@ import { LogWorld, time } from '../world.ts';
 export function delivery(): void {
   const newWorld = () => new LogWorld(LogCollector);
 
-  it('each line arrives once', () => {
+  it('delivers each line once', () => {
     const world = newWorld();
     world.print('one two');
     expect(world.collect()).toEqual(['one', 'two']);
@@ -20,19 +20,19 @@ export function delivery(): void {
     });
   });
 
-  it('each text arrives as it is in the file', () => {
+  it('delivers the text exactly as it appears in the file', () => {
     const world = newWorld();
     world.write(`\n${time} stdout F 10 %\r\n${time} stdout F a\u2028b\n${time} stdout F \n`);
     expect(world.collect(), 'rules 2, 3 and 11').toEqual(['', '10 %\r', 'a\u2028b', '']);
   });
 
-  it('an empty line is a line to send', () => {
+  it('delivers an empty line', () => {
     const world = newWorld();
     world.write(`${time} stdout F \n`);
     expect(world.collect(), 'rules 2 and 10').toEqual(['']);
   });
 
-  it('a container can print the same line again', () => {
+  it('delivers repeated lines', () => {
     const world = newWorld();
     world.print('one one');
     expect(world.collect(), 'rule 10: both lines').toEqual(['one', 'one']);
@@ -40,41 +40,41 @@ export function delivery(): void {
     expect(world.collect(), 'rule 10: a third one').toEqual(['one']);
   });
 
-  it('lines arrive in the order in which they end', () => {
+  it('delivers lines in the order in which they end', () => {
     const world = newWorld();
     world.write('09:01 stdout P Hel\n09:02 stderr F oops\n09:03 stdout F lo\n');
     expect(world.collect(), 'rule 4').toEqual(['oops', 'Hello']);
   });
 
-  it('a node can have many logs', () => {
+  it('handles many logs on one node', () => {
     const world = newWorld();
     const paths = Array.from({ length: 12 }, (_, i) => `web-${i}`);
     for (const path of paths) world.print(`from-${path}`, path);
     expect(world.collect(), 'rule 10: 12 logs').toEqual(paths.map((path) => `from-${path}`));
   });
 
-  it('the lines of a text are sent together', () => {
+  it('sends all the lines from one read together', () => {
     const world = newWorld();
     world.print('one two three');
     world.store.room = 1;
-    expect(world.collect(), 'rule 10: one call of send').toEqual(['one', 'two', 'three']);
+    expect(world.collect(), 'rule 10: one call to send').toEqual(['one', 'two', 'three']);
   });
 
-  it('a text can have very many lines', () => {
+  it('handles a read with very many lines', () => {
     const world = newWorld();
     world.write('\n'.repeat(1001));
     attachCalls(() => ['collect([web])  // its file has 1001 empty lines']);
     expect(world.collect().length, 'rule 10: how many lines arrive').toBe(1001);
   });
 
-  it('a log without files does not stop the other logs', () => {
+  it('continues past a log that has no files', () => {
     const world = newWorld();
     world.disk.logs.set('web', []);
     world.print('one', 'db');
     expect(world.collect(), 'rule 10').toEqual(['one']);
   });
 
-  it('half a line waits for its rest', () => {
+  it('waits for the rest of an incomplete line', () => {
     const world = newWorld();
     world.print('one');
     world.write(`${time} stdout F tw`);
@@ -84,14 +84,14 @@ export function delivery(): void {
     expect(world.collect(), 'rule 11').toEqual(['two']);
   });
 
-  it('half a line does not stop the other logs', () => {
+  it('continues with other logs after an incomplete line', () => {
     const world = newWorld();
     world.write(`${time} stdout F tw`);
     world.print('one', 'db');
     expect(world.collect(), 'rule 11').toEqual(['one']);
   });
 
-  it('a log is read to its end, in several reads', () => {
+  it('reads a log to the end over several reads', () => {
     const world = newWorld();
     world.disk.most = 50;
     const texts = Array.from({ length: 12 }, (_, i) => `line-${i}`);
@@ -99,7 +99,7 @@ export function delivery(): void {
     expect(world.collect(), 'rule 10').toEqual(texts);
   });
 
-  it('all files of all logs are read, the oldest first', () => {
+  it('reads every file of every log, oldest first', () => {
     const world = newWorld();
     world.print('one');
     world.rotate();
@@ -112,7 +112,7 @@ export function delivery(): void {
     ).toEqual(['web', 'web', 'db']);
   });
 
-  it('the rest of an old file arrives, too', () => {
+  it('delivers the rest of a rotated file', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -122,7 +122,7 @@ export function delivery(): void {
     expect(world.collect(), 'rules 7 and 10').toEqual(['two', 'three']);
   });
 
-  it('a long line can begin in one file and end in the next', () => {
+  it('joins a long line that spans two files', () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     expect(world.collect(), 'rule 12').toEqual([]);
@@ -132,16 +132,16 @@ export function delivery(): void {
     expect(world.collect(), 'rules 5 and 12').toEqual(['Hello']);
   });
 
-  it('each log has its own long line', () => {
+  it("keeps each log's unfinished line separate", () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     world.print('one', 'db');
-    expect(world.collect(), 'rule 5: the piece is of another log').toEqual(['one']);
+    expect(world.collect(), 'rule 5: the piece belongs to another log').toEqual(['one']);
     world.write(`${time} stdout F lo\n`);
     expect(world.collect(), 'rule 5').toEqual(['Hello']);
   });
 
-  it('a piece that waits is not read again', () => {
+  it("doesn't reread a waiting piece", () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     world.collect();
@@ -155,7 +155,7 @@ export function delivery(): void {
     expect(world.disk.reads, 'rule 7').toEqual([]);
   });
 
-  it('a file that was emptied is read again from its beginning', () => {
+  it('rereads a truncated file from the beginning', () => {
     const world = newWorld();
     world.print('one two');
     world.collect();
@@ -165,7 +165,7 @@ export function delivery(): void {
     expect(world.gaps, 'rule 14: the file is still there').toBe(0);
   });
 
-  it('a file that is gone is counted once', () => {
+  it('counts a deleted file once', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -184,7 +184,7 @@ export function delivery(): void {
     expect(world.gaps, 'rule 14: nothing more is missing').toBe(1);
   });
 
-  it('a file that is gone is counted, also if the next one is empty', () => {
+  it('counts a deleted file even if the next one is empty', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -196,7 +196,7 @@ export function delivery(): void {
     expect(world.gaps, 'rule 14').toBe(1);
   });
 
-  it('each file that is gone is counted', () => {
+  it('counts every deleted file', () => {
     const world = newWorld();
     world.print('one');
     for (const text of ['two', 'three']) {
@@ -209,7 +209,7 @@ export function delivery(): void {
     expect(world.gaps, 'rule 14: two files').toBe(2);
   });
 
-  it('a file that is gone is counted with the next checkpoint, even if there is nothing to send', () => {
+  it('counts a deleted file at the next checkpoint, even with nothing to send', () => {
     const world = newWorld();
     world.print('one');
     world.collect();
@@ -219,10 +219,10 @@ export function delivery(): void {
     expect(world.gaps, 'rule 14: there is nothing to read, so nothing is saved').toBe(0);
     world.write(`${time} stdout P Hel\n`);
     world.collect();
-    expect(world.gaps, 'rules 12 and 14: a piece waits').toBe(1);
+    expect(world.gaps, 'rules 12 and 14: a piece is waiting').toBe(1);
   });
 
-  it('after a text in which all pieces wait, the log is read on', () => {
+  it('keeps reading after a read in which all pieces are waiting', () => {
     const world = newWorld();
     world.write(`${time} stdout P Hel\n`);
     world.rotate();
@@ -230,7 +230,7 @@ export function delivery(): void {
     expect(world.collect(), 'rules 10 and 12').toEqual(['Hello']);
   });
 
-  it('a piece that waits is not lost when its file is emptied or gone', () => {
+  it('keeps a waiting piece when its file is truncated or deleted', () => {
     for (const change of ['emptied', 'gone']) {
       const world = newWorld();
       world.write(`${time} stdout P Hello\n`);
@@ -245,7 +245,7 @@ export function delivery(): void {
     }
   });
 
-  it('a new log is no gap', () => {
+  it("doesn't count a new log as a gap", () => {
     const world = newWorld();
     world.print('one');
     world.collect();

@@ -15,7 +15,7 @@ function readTexts(texts: readonly string[]): string[] {
 export function logFormat(): void {
   const whole = (text: string) => ({ time: '', stream: 'stdout', full: true, text });
 
-  it('a line has a time, a stream, a tag and a text', () => {
+  it('parses the time, stream, tag and text', () => {
     expect(parseLine(`${time} stdout F ready`)).toEqual({
       time,
       stream: 'stdout',
@@ -25,7 +25,7 @@ export function logFormat(): void {
     expect(parseLine(`${time} stderr F oops`).stream, 'rule 1').toBe('stderr');
   });
 
-  it('the time stays as the runtime has written it', () => {
+  it('keeps the time exactly as the runtime wrote it', () => {
     for (const each of [
       '2026-12-21T09:00:00Z',
       '2026-12-21T09:00:00.123456789Z',
@@ -34,7 +34,7 @@ export function logFormat(): void {
       expect(parseLine(`${each} stdout F ready`).time, 'rules 1 to 3').toBe(each);
   });
 
-  it('the tag P means that the line goes on', () => {
+  it('treats the tag P as a partial line', () => {
     expect(parseLine(`${time} stderr P Hel`), 'rule 1').toEqual({
       time,
       stream: 'stderr',
@@ -43,7 +43,7 @@ export function logFormat(): void {
     });
   });
 
-  it('more words can follow the tag after colons', () => {
+  it('ignores colon-separated words after the tag', () => {
     expect(parseLine(`${time} stdout P:a:b-2 Hel`), 'rule 1').toEqual({
       time,
       stream: 'stdout',
@@ -53,25 +53,25 @@ export function logFormat(): void {
     expect(parseLine(`${time} stdout F:a lo`).full, 'rule 1').toBe(true);
   });
 
-  it('only the first letter of the tag counts, and it is a capital', () => {
+  it("reads only the tag's first letter, which must be uppercase", () => {
     expect(parseLine(`${time} stdout F:P lo`).full, 'rule 1').toBe(true);
     expect(parseLine(`${time} stdout P:F Hel`).full, 'rule 1').toBe(false);
     const line = `${time} stderr p Hel`;
     expect(parseLine(line), 'rule 3').toEqual(whole(line));
   });
 
-  it('the text can look like the words before it', () => {
+  it('accepts text that looks like a stream or a tag', () => {
     const texts = ['F', ' P two', 'stdout F', 'stderr', 'ü 🙂'];
     expect(readTexts(texts), 'rule 2').toEqual(texts);
   });
 
-  it('the text keeps all its spaces', () => {
+  it('preserves all spaces in the text', () => {
     const texts = ['two words', '  at main.js:3  ', '\ttab', ' ', ''];
     const read = readTexts(texts);
     expect(read, 'rule 2').toEqual(texts);
   });
 
-  it('the text can have any characters', () => {
+  it('accepts any characters in the text', () => {
     const texts = ['10 %\r20 %', 'a\u2028b', '\u001b[31mred', `${time} stdout P in a line`];
     const read = readTexts(texts);
     expect(read, 'rule 2').toEqual(texts);
@@ -79,7 +79,7 @@ export function logFormat(): void {
     expect(parseLine(line).full, 'rule 1: the tag is F, and the P is in the text').toBe(true);
   });
 
-  it('a line of another form is kept as it is', () => {
+  it('keeps a malformed line unchanged', () => {
     const lines = [
       'oops',
       '',

@@ -17,14 +17,14 @@ export function longLines(): void {
   const out = (time: string, text: string) => ({ time, stream: 'stdout', text }) as const;
   const err = (time: string, text: string) => ({ time, stream: 'stderr', text }) as const;
 
-  it('the pieces of a line are joined (rule 4)', () => {
+  it('joins the pieces of a line (rule 4)', () => {
     expect(joinPieces(pieces('out P Hel', 'out P lo', 'out F !', 'out F next'), {})).toEqual({
       lines: [out('t1', 'Hello!'), out('t4', 'next')],
       waiting: {},
     });
   });
 
-  it('the other stream can write between two pieces', () => {
+  it('allows the other stream to write between two pieces', () => {
     const mixed = pieces('out P Hel', 'err P oo', 'out F lo', 'err F ps');
     expect(joinPieces(mixed, {}), 'rule 4').toEqual({
       lines: [out('t1', 'Hello'), err('t2', 'oops')],
@@ -32,18 +32,18 @@ export function longLines(): void {
     });
   });
 
-  it('lines come in the order in which they end', () => {
+  it('returns lines in the order in which they end', () => {
     const { lines } = joinPieces(pieces('out P Hel', 'err F oops', 'out F lo'), {});
     expect(lines, 'rule 4').toEqual([err('t2', 'oops'), out('t1', 'Hello')]);
   });
 
-  it('a line without its end waits', () => {
+  it('puts an unfinished line in waiting', () => {
     const { lines, waiting } = joinPieces(pieces('out F one', 'out P Hel', 'err P oo'), {});
     expect(lines, 'rule 5').toEqual([out('t1', 'one')]);
     expect(waiting, 'rule 5').toEqual({ stdout: out('t2', 'Hel'), stderr: err('t3', 'oo') });
   });
 
-  it('the next call goes on with what waits', () => {
+  it('continues a waiting line in the next call', () => {
     const waiting = { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') };
     expect(joinPieces(pieces('out P lo', 'out F !'), waiting), 'rule 5').toEqual({
       lines: [out('t0', 'Hello!')],
@@ -52,7 +52,7 @@ export function longLines(): void {
     expect(joinPieces([], waiting), 'rule 5: no pieces').toEqual({ lines: [], waiting });
   });
 
-  it('the arguments stay as they are (rule 5)', () => {
+  it("doesn't modify the arguments (rule 5)", () => {
     const given = [
       pieces('out P lo', 'err F ps'),
       { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') },
@@ -60,20 +60,20 @@ export function longLines(): void {
     expect(copyBack(joinPieces, ...given).args, 'rule 5').toEqual(given);
   });
 
-  it('a full line can be empty', () => {
+  it('allows a full piece to be empty', () => {
     expect(joinPieces(pieces('out F', 'out P Hel', 'out F'), {}).lines, 'rule 4').toEqual([
       out('t1', ''),
       out('t2', 'Hel'),
     ]);
   });
 
-  it('the first piece can be empty', () => {
+  it('allows the first piece to be empty', () => {
     expect(joinPieces(pieces('out P', 'out F lo'), {}).lines, 'rule 4: the time').toEqual([
       out('t1', 'lo'),
     ]);
   });
 
-  it('an empty piece waits, too, and a stream can begin one line after the other', () => {
+  it('keeps an empty piece waiting, and joins consecutive lines on one stream', () => {
     expect(
       joinPieces(pieces('out P a', 'out F b', 'out P c', 'out F d', 'out P'), {}),
       'rules 4 and 5',
@@ -83,12 +83,12 @@ export function longLines(): void {
     });
   });
 
-  it('the first piece gives the time, even if the clock was set back', () => {
+  it("uses the first piece's time, even if the clock went backward", () => {
     const { lines } = joinPieces(pieces('out F lo'), { stdout: out('t9', 'Hel') });
     expect(lines, 'rule 4').toEqual([out('t9', 'Hello')]);
   });
 
-  it('a line that is too long does not wait', () => {
+  it('returns an overlong line without waiting for its end', () => {
     const piece = (length: number, full = false): LogPiece => ({
       time: 't1',
       stream: 'stdout',
@@ -109,7 +109,7 @@ export function longLines(): void {
       'joinPieces(two pieces with 50000 and 50009 characters, {})',
       'joinPieces(a piece with 50000 characters, and a full one with 50009, {})',
     ]);
-    expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character less').toEqual({
+    expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character under the limit').toEqual({
       lengthsOfLines: [],
       lengthThatWaits: longestLine - 1,
     });
