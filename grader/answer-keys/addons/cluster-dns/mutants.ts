@@ -102,7 +102,7 @@ export const mutants: Mutant[] = [
     name: 'silence-means-not-ready',
     find: 'conditions?.ready !== false',
     replace: 'conditions?.ready === true',
-    fails: ['Headless Services > treats an endpoint with no conditions as ready'],
+    fails: ['Headless Services > treats an endpoint with unknown readiness as ready'],
   },
   {
     name: 'an-endpoint-that-is-leaving-never-counts',

@@ -2,7 +2,7 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
 const specific = 'The most specific rule';
-const service = 'From the request to the Service';
+const service = 'Routing a request';
 
 /** Mistakes that people make with hosts, paths and the order of rules. */
 export const mutants: Mutant[] = [
@@ -101,64 +101,64 @@ export const mutants: Mutant[] = [
     name: 'the-first-rule-that-fits-wins',
     find: 'hostRank(b) - hostRank(a) ||',
     replace: 'a !== b ? 0 : hostRank(b) ||',
-    fails: [`${specific} > the longer path wins, whatever the order of the rules (rule 8)`],
+    fails: [`${specific} > prefers the longer path, whatever the order of the rules (rule 8)`],
   },
   {
     name: 'the-shorter-path-wins',
     find: 'b.path.length - a.path.length',
     replace: 'a.path.length - b.path.length',
-    fails: [`${specific} > the longer path wins, whatever the order of the rules (rule 8)`],
+    fails: [`${specific} > prefers the longer path, whatever the order of the rules (rule 8)`],
   },
   {
     name: 'the-path-counts-more-than-the-host',
     find: 'hostRank(b) - hostRank(a) ||\n        pathRank(b) - pathRank(a) ||\n        b.path.length - a.path.length ||',
     replace:
       'pathRank(b) - pathRank(a) ||\n        b.path.length - a.path.length ||\n        hostRank(b) - hostRank(a) ||',
-    fails: [`${specific} > the host counts more than the path (rule 8)`],
+    fails: [`${specific} > ranks the host above the path (rule 8)`],
   },
   {
     name: 'exact-is-no-better-than-prefix',
     find: 'pathRank(b) - pathRank(a) ||',
     replace: '',
-    fails: [`${specific} > Exact is better than Prefix with the same path (rule 8)`],
+    fails: [`${specific} > prefers Exact to Prefix for the same path (rule 8)`],
   },
   {
     name: 'the-length-counts-more-than-exact',
     find: 'pathRank(b) - pathRank(a) ||\n        b.path.length - a.path.length ||',
     replace: 'b.path.length - a.path.length ||\n        pathRank(b) - pathRank(a) ||',
-    fails: [`${specific} > Exact counts more than the length of the path (rule 8)`],
+    fails: [`${specific} > ranks Exact above path length (rule 8)`],
   },
   {
     name: 'the-longer-host-wins',
     find: 'hostRank(b) - hostRank(a) ||',
     replace: 'b.host.length - a.host.length ||',
-    fails: [`${specific} > a whole host is better, even if it is short (rule 8)`],
+    fails: [`${specific} > prefers an exact host, even a short one (rule 8)`],
   },
   {
     name: 'prefix-is-better-than-the-rest',
     find: "return pathType === 'Exact' ? 1 : 0;",
     replace: "return ['Prefix', 'Exact'].indexOf(pathType);",
-    fails: [`${specific} > between all other path types, only the length counts (rule 8)`],
+    fails: [`${specific} > compares only the length for all other path types (rule 8)`],
   },
   {
     name: 'a-star-is-as-good-as-no-host',
     find: "return host.startsWith('*.') ? 1 : 2;",
     replace: "return host.startsWith('*.') ? 0 : 2;",
     fails: [
-      `${specific} > a whole host is better than one with a star, and this is better than an empty one (rule 8)`,
+      `${specific} > prefers an exact host to a wildcard, and a wildcard to an empty host (rule 8)`,
     ],
   },
   {
     name: 'the-younger-ingress-wins',
     find: 'byAge(a.ingress, b.ingress)',
     replace: 'byAge(b.ingress, a.ingress)',
-    fails: [`${specific} > of two equal rules, the one of the older Ingress wins (rule 9)`],
+    fails: [`${specific} > breaks a tie in favor of the older Ingress (rule 9)`],
   },
   {
     name: 'the-name-decides-and-not-the-age',
     find: 'byAge(a.ingress, b.ingress)',
     replace: 'keyOf(a.ingress).localeCompare(keyOf(b.ingress))',
-    fails: [`${specific} > of two equal rules, the one of the older Ingress wins (rule 9)`],
+    fails: [`${specific} > breaks a tie in favor of the older Ingress (rule 9)`],
   },
   {
     name: 'compares-only-the-time',
@@ -166,7 +166,7 @@ export const mutants: Mutant[] = [
     replace:
       "Date.parse(a.ingress.metadata?.creationTimestamp ?? '') - Date.parse(b.ingress.metadata?.creationTimestamp ?? '')",
     fails: [
-      `${specific} > if both Ingresses are of the same second, the first name in the alphabet wins (rule 9)`,
+      `${specific} > breaks a tie by name if both Ingresses were created in the same second (rule 9)`,
     ],
   },
   {
@@ -174,7 +174,7 @@ export const mutants: Mutant[] = [
     find: '  const [first] = rules\n',
     replace:
       '  (rules as Rule[]).sort((a, b) => hostRank(b) - hostRank(a));\n  const [first] = rules\n',
-    fails: [`${specific} > the list of rules stays as it is`],
+    fails: [`${specific} > doesn't modify the array of rules`],
   },
   {
     name: 'every-class-is-its-own',
@@ -205,65 +205,61 @@ export const mutants: Mutant[] = [
     name: 'reads-the-ingresses-of-all-routers',
     find: 'objects.ingresses.filter((ingress) => isOwn(ingress, objects.classes))',
     replace: 'objects.ingresses',
-    fails: [`${service} > the Ingresses of other routers do not count (rule 11)`],
+    fails: [`${service} > ignores the Ingresses of other routers (rule 11)`],
   },
   {
     name: 'forgets-the-default-backend',
     find: ' ?? findDefault(own)',
     replace: '',
-    fails: [
-      `${service} > without a rule that fits, the default backend gets the request (rule 12)`,
-    ],
+    fails: [`${service} > uses the default backend when no rule matches (rule 12)`],
   },
   {
     name: 'the-first-default-backend-wins',
     find: 'of own.toSorted(byAge)',
     replace: 'of own',
-    fails: [
-      `${service} > of several default backends, that of your oldest Ingress counts (rule 12)`,
-    ],
+    fails: [`${service} > uses the default backend of your oldest Ingress that has one (rule 12)`],
   },
   {
     name: 'sorts-the-ingresses-in-place',
     find: 'const own = objects.ingresses.filter(',
     replace: 'const own = (objects.ingresses as Ingress[]).sort(byAge).filter(',
-    fails: [`${service} > the objects stay as they are`],
+    fails: [`${service} > doesn't modify the objects`],
   },
   {
     name: 'looks-for-the-service-in-all-namespaces',
     find: 'keyOf(each) === key',
     replace: 'each.metadata?.name === name',
-    fails: [`${service} > the Service is in the namespace of the Ingress (rule 13)`],
+    fails: [`${service} > looks for the Service in the Ingress's namespace (rule 13)`],
   },
   {
     name: 'does-not-look-for-names-of-ports',
     find: 'port?.name ? each.name === port.name : each.port === port?.number',
     replace: 'each.port === port?.number',
-    fails: [`${service} > a port can have a number or a name (rule 14)`],
+    fails: [`${service} > finds a port by number or by name (rule 14)`],
   },
   {
     name: 'no-name-is-the-same-name',
     find: 'port?.name ? each.name === port.name : each.port === port?.number',
     replace: 'each.name === port?.name || each.port === port?.number',
-    fails: [`${service} > the only port of a Service can be without a name (rule 14)`],
+    fails: [`${service} > handles a Service whose only port has no name (rule 14)`],
   },
   {
     name: 'answers-with-the-port-of-the-pods',
     find: 'port: found?.port }',
     replace: 'port: found?.targetPort as number | undefined }',
-    fails: [`${service} > a request goes to the Service of the most specific rule (rule 11)`],
+    fails: [`${service} > sends a request to the Service of the most specific rule (rule 11)`],
   },
   {
     name: 'believes-the-number-of-the-ingress',
     find: 'port: found?.port }',
     replace: 'port: found?.port ?? port?.number }',
-    fails: [`${service} > if the Service does not have the port, there is no number (rule 14)`],
+    fails: [`${service} > returns no port number if the Service doesn't have that port (rule 14)`],
   },
   {
     name: 'a-missing-service-is-no-answer',
     find: '  const found = service?.spec',
     replace: '  if (!service) return undefined;\n  const found = service?.spec',
-    fails: [`${service} > if the Service is missing, the answer still names it (rule 14)`],
+    fails: [`${service} > returns the Service's name even if the Service is missing (rule 14)`],
   },
   {
     name: 'a-star-stands-before-half-a-label',

@@ -55,7 +55,7 @@ export function headlessServices(): void {
     );
   });
 
-  it('treats an endpoint with no conditions as ready', () => {
+  it('treats an endpoint with unknown readiness as ready', () => {
     const endpointSlices = [slice('shop/db', '10.244.1.4 - unknown')];
     const { ask } = nameServer({ services: [db], endpointSlices });
     expect(ask(name), 'rule 7').toBe('NOERROR, A 10.244.1.4');
