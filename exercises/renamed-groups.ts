@@ -3,6 +3,16 @@
  * stored results, teachers' marks, old stubs and schools' own suites, so an entry is never removed.
  */
 export const renamedGroups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'addons/cluster-dns': {
+    'Other names': 'Aliases and Pod names',
+  },
+  'addons/horizontal-pod-autoscaler': {
+    'Missing numbers': 'Missing metrics',
+    'The window': 'Stabilization window',
+  },
+  'addons/ingress-router': {
+    'From the request to the Service': 'Routing a request',
+  },
   'apiserver/admission': {
     'One after the other': 'Mutating plugins',
     'Asked again': 'Reinvocation',
@@ -99,6 +109,17 @@ export const renamedGroups: Readonly<Record<string, Readonly<Record<string, stri
     'In a row': 'Thresholds',
     'When to ask': 'When to probe',
     'The life of a container': 'Container lifecycle',
+  },
+  'proxy/endpointslice-controller': {
+    'Which Pods': 'Listed Pods',
+    'Pods that stay': 'Existing Pods',
+  },
+  'proxy/service-proxy': {
+    'Which endpoints': 'Usable endpoints',
+    'One endpoint': 'DNAT to an endpoint',
+    'One of several': 'Load balancing',
+    'From outside': 'External traffic',
+    'Only on this node': 'Preserving the client IP',
   },
   'scheduler/node-resources-fit': {
     'What does not fit': 'Insufficient resources',

@@ -1,3 +1,4 @@
+// @seed 856200559
 import { describe } from 'vitest';
 import { anyCluster } from './groups/any-cluster.ts';
 import { clusterIps } from './groups/cluster-ips.ts';

@@ -1,3 +1,4 @@
+// @seed 1453521576
 import { describe } from 'vitest';
 import { checkAnyChart, checkAnyRelease } from './groups/any-chart.ts';
 import { computeValues } from './groups/charts.ts';

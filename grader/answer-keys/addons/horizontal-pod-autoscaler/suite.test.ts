@@ -1,3 +1,4 @@
+// @seed 1442350364
 import { describe } from 'vitest';
 import { testAnyLoad } from './groups/any-load.ts';
 import { testAnyWishes } from './groups/any-wishes.ts';

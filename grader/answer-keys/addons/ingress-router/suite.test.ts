@@ -1,3 +1,4 @@
+// @seed 595602749
 import { describe } from 'vitest';
 import { checkAnyCluster } from './groups/any-cluster.ts';
 import { checkHosts } from './groups/hosts.ts';

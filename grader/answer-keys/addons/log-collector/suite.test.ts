@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each is a step.
+// @seed 497365050
 import { describe } from 'vitest';
 import { anyFiles, anyLife, anyLines, anyPieces } from './groups/any-logs.ts';
 import { crashes } from './groups/crashes.ts';

@@ -1,4 +1,5 @@
 // The groups in the order of the brief. Each is a step.
+// @seed 775613513
 
 import { testConnections } from './groups/connections.ts';
 import { testKubeProxy } from './groups/kube-proxy.ts';

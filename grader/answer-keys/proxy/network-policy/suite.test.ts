@@ -1,3 +1,4 @@
+// @seed 618869349
 import { describe } from 'vitest';
 import { checkIsolation } from './groups/isolation.ts';
 import { checkPeers } from './groups/peers.ts';
