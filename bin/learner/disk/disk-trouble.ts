@@ -27,7 +27,14 @@ export function onDisk<T>(dir: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
-    const { code, path } = error as NodeJS.ErrnoException;
+    const {
+      code,
+      syscall,
+      path: source,
+      dest,
+    } = error as NodeJS.ErrnoException & { dest?: string };
+    // For a symbolic link, Node's `path` is what the link points to, which for a lock isn't a file at all.
+    const path = syscall === 'symlink' ? dest : source;
     const advice = code ? known[code] : undefined;
     if (!advice) throw error;
     const { problem, fix } = advice(dir, path ?? dir);
