@@ -1,38 +1,38 @@
 import { type FieldError, fieldErrorBody, fieldErrorText } from './field-error.ts';
 import type { ApiStatus } from './kubernetes.ts';
 
-/** A resource type of an API group; the core group is ''. `apiResources.pods` is one. */
+/** Identifies a resource within an API group, such as `apiResources.pods`. The core group is ''. */
 export interface GroupResource {
   readonly group: string;
   readonly resource: string;
 }
 
-/** A kind of an API group; the core group is ''. `apiResources.pods` is one. */
+/** Identifies a kind within an API group, such as `apiResources.pods`. The core group is ''. */
 export interface GroupKind {
   readonly group: string;
   readonly kind: string;
 }
 
 /**
- * What the apiserver answers instead of the thing asked for. `status` is the body of the answer
- * (a `Status` object); kubectl prints `Error from server (<reason>): <message>`.
+ * An error response from the apiserver. `status` is the response body (a `Status` object), which
+ * kubectl prints as `Error from server (<reason>): <message>`.
  *
- * | code | reason | means |
+ * | Code | Reason | Meaning |
  * |---|---|---|
- * | 400 | BadRequest | the request makes no sense; repeating it does not help |
- * | 401 | Unauthorized | the credential is wrong |
- * | 403 | Forbidden | we know who you are, and you may not |
- * | 404 | NotFound | no such object |
- * | 405 | MethodNotAllowed | this resource has no such verb |
- * | 409 | AlreadyExists | create: the name is taken |
- * | 409 | Conflict | update or delete: somebody changed the object since you read it; read again |
- * | 410 | Expired | that revision is compacted; list again |
- * | 422 | Invalid | the object breaks rules; `status.details.causes` names every field |
- * | 429 | TooManyRequests | later, after `status.details.retryAfterSeconds` |
- * | 500 | InternalError | the server failed |
- * | 504 | Timeout | not known whether it was done |
+ * | 400 | BadRequest | The request is malformed, and retrying won't help. |
+ * | 401 | Unauthorized | The credentials are invalid. |
+ * | 403 | Forbidden | The user is known but lacks permission. |
+ * | 404 | NotFound | The object doesn't exist. |
+ * | 405 | MethodNotAllowed | The resource doesn't support this verb. |
+ * | 409 | AlreadyExists | On create: the name is taken. |
+ * | 409 | Conflict | On update or delete: the object changed since you read it. Read it again. |
+ * | 410 | Expired | The revision has been compacted. List again. |
+ * | 422 | Invalid | Validation failed. `status.details.causes` lists every invalid field. |
+ * | 429 | TooManyRequests | Retry after `status.details.retryAfterSeconds`. |
+ * | 500 | InternalError | The server failed. |
+ * | 504 | Timeout | The request may or may not have taken effect. |
  *
- * Settled by apimachinery pkg/api/errors/errors.go.
+ * Upstream: apimachinery pkg/api/errors/errors.go.
  */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
@@ -48,18 +48,18 @@ export class ApiError extends Error {
     return this.status.code ?? 500;
   }
 
-  /** The machine's word for it, empty when the server gave none. Tell 409s apart by it. */
+  /** The machine-readable reason, or '' if the server sent none. Use it to tell 409s apart. */
   get reason(): string {
     return this.status.reason ?? '';
   }
 }
 
-/** 404: `deployments.apps "web" not found`. */
+/** Returns a 404 error: `deployments.apps "web" not found`. */
 export function notFound(resource: GroupResource, name: string): ApiError {
   return makeError(404, 'NotFound', resource, name, `${nameObject(resource, name)} not found`);
 }
 
-/** 409 for a create: `pods "web" already exists`. */
+/** Returns the 409 error for a create: `pods "web" already exists`. */
 export function alreadyExists(resource: GroupResource, name: string): ApiError {
   return makeError(
     409,
@@ -70,22 +70,25 @@ export function alreadyExists(resource: GroupResource, name: string): ApiError {
   );
 }
 
-/** What a conflict says when the resourceVersion was not the latest. */
+/** The message of a conflict caused by a stale resourceVersion. */
 export const objectModified =
   'the object has been modified; please apply your changes to the latest version and try again';
 
-/** 409 for a stale write: `Operation cannot be fulfilled on pods "web": <why>`. */
+/** Returns the 409 error for a stale write: `Operation cannot be fulfilled on pods "web": <why>`. */
 export function conflict(resource: GroupResource, name: string, why = objectModified): ApiError {
   const message = `Operation cannot be fulfilled on ${nameObject(resource, name)}: ${why}`;
   return makeError(409, 'Conflict', resource, name, message);
 }
 
-/** 410: the revision asked for is gone, for example `too old resource version: 3 (7)`. */
+/** Returns a 410 error for a revision that is no longer available: `too old resource version: 3 (7)`. */
 export function expired(message: string): ApiError {
   return new ApiError({ code: 410, reason: 'Expired', message });
 }
 
-/** 422: `Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1: must be ...`; all errors are told at once. */
+/**
+ * Returns a 422 error that lists all of `errors`: `Deployment.apps "web" is invalid: spec.replicas:
+ * Invalid value: -1: must be ...`.
+ */
 export function invalid(kind: GroupKind, name: string, errors: readonly FieldError[]): ApiError {
   const texts = [...new Set(errors.map(fieldErrorText))];
   const all = texts.length > 1 ? `[${texts.join(', ')}]` : texts.join('');
@@ -99,7 +102,10 @@ export function invalid(kind: GroupKind, name: string, errors: readonly FieldErr
   return new ApiError({ code: 422, reason: 'Invalid', message, details });
 }
 
-/** 403: `pods "web" is forbidden: <why>`. An empty name is left out; an empty resource (a path) as well. */
+/**
+ * Returns a 403 error: `pods "web" is forbidden: <why>`. The message omits the name if it's empty,
+ * and the resource if that's empty (as it is for a non-resource path).
+ */
 export function forbidden(resource: GroupResource, name: string, why: string): ApiError {
   const subject =
     name === '' ? groupQualified(resource.resource, resource.group) : nameObject(resource, name);
@@ -108,17 +114,20 @@ export function forbidden(resource: GroupResource, name: string, why: string): A
   return makeError(403, 'Forbidden', resource, name, message);
 }
 
-/** 401. The apiserver says `Unauthorized` and no more: why a credential failed is nobody's business. */
+/**
+ * Returns a 401 error. The apiserver responds with only `Unauthorized`, so that it doesn't reveal
+ * why the credentials failed.
+ */
 export function unauthorized(message = 'Unauthorized'): ApiError {
   return new ApiError({ code: 401, reason: 'Unauthorized', message });
 }
 
-/** 400. */
+/** Returns a 400 error. */
 export function badRequest(message: string): ApiError {
   return new ApiError({ code: 400, reason: 'BadRequest', message });
 }
 
-/** 405: `deletecollection is not supported on resources of kind "bindings"`. */
+/** Returns a 405 error: `deletecollection is not supported on resources of kind "bindings"`. */
 export function methodNotSupported(resource: GroupResource, action: string): ApiError {
   const kind = groupQualified(resource.resource, resource.group);
   const message = `${action} is not supported on resources of kind ${quote(kind)}`;

@@ -6,7 +6,7 @@ import type {
 } from './apiserver/webhook-configuration.ts';
 import type * as k8s from './kubernetes.ts';
 
-/** Which type the objects of a resource have, by the resource's name in URLs (plural, lower case). */
+/** Maps each resource name, as it appears in URLs (lowercase plural), to the type of its objects. */
 export interface ResourceTypes {
   configmaps: k8s.ConfigMap;
   endpoints: k8s.Endpoints;
@@ -58,21 +58,21 @@ export interface ResourceTypes {
   volumeattachments: k8s.VolumeAttachment;
 }
 
-/** A resource of the built-in API: `pods`, `deployments`. */
+/** The name of a built-in resource, such as `pods` or `deployments`. */
 export type ResourceName = keyof ResourceTypes;
 
-/** Where a resource stands in the API. `apiVersion` is `v1` or `<group>/<version>`. */
+/** Describes a resource's place in the API. `apiVersion` is `v1` or `<group>/<version>`. */
 export interface ApiResource<R extends string = string> {
   readonly resource: R;
   readonly group: string;
   readonly version: string;
   readonly apiVersion: string;
   readonly kind: string;
-  /** Whether its objects live in a namespace. */
+  /** Whether its objects belong to a namespace. */
   readonly namespaced: boolean;
 }
 
-/** Every resource of the built-in API that the course uses, with group, version and kind as in Kubernetes 1.32. */
+/** All built-in resources that the course uses, with their group, version and kind in Kubernetes 1.32. */
 export const apiResources: { readonly [R in ResourceName]: ApiResource<R> } = {
   configmaps: namespaced('', 'v1', 'configmaps', 'ConfigMap'),
   endpoints: namespaced('', 'v1', 'endpoints', 'Endpoints'),

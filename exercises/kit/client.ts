@@ -2,47 +2,50 @@ import type { ResourceName, ResourceTypes } from './api-resources.ts';
 import type { DeleteOptions, KubernetesList, Stored } from './kubernetes.ts';
 import type { ListOptions, ResourceWatchOptions, Watch } from './list-watch.ts';
 
-/** An object of a resource as the server hands it out. */
+/** An object of the given resource, as returned by the server. */
 export type StoredResource<R extends ResourceName> = Stored<ResourceTypes[R]>;
 
 /**
- * The three dialects of PATCH, by what the patch is: a list of JSON Patch operations (RFC 6902),
- * a JSON Merge Patch (RFC 7386), or a strategic merge patch, which knows how Kubernetes merges lists.
+ * A patch in one of three formats. These are JSON Patch (a list of operations, RFC 6902), JSON
+ * Merge Patch (RFC 7386) and strategic merge patch, which follows the Kubernetes rules for merging
+ * lists.
  */
 export type Patch =
   | { readonly type: 'json'; readonly patch: readonly JsonPatchOperation[] }
   | { readonly type: 'merge'; readonly patch: object }
   | { readonly type: 'strategic'; readonly patch: object };
 
-/** One step of a JSON Patch. `path` and `from` are JSON pointers: `/metadata/labels/app`. */
+/** One operation in a JSON Patch. `path` and `from` are JSON pointers, such as `/metadata/labels/app`. */
 export type JsonPatchOperation =
   | { op: 'add' | 'replace' | 'test'; path: string; value: unknown }
   | { op: 'remove'; path: string }
   | { op: 'move' | 'copy'; path: string; from: string };
 
 /**
- * The apiserver as a controller, the scheduler or the kubelet sees it. Every call is answered at once.
+ * The apiserver client used by controllers, the scheduler and the kubelet. Every call is
+ * synchronous.
  *
- * - `namespace` is '' for resources that have none (nodes); in `list` and `watch`, '' means all namespaces.
- * - Objects handed out belong to the caller, objects handed in stay the caller's: the server copies both.
- *   (What a Lister hands out is shared instead: copy it before changing it.)
- * - A write answers with the object as stored, with its new resourceVersion.
- * - All calls throw ApiError and nothing else; 404 NotFound wherever the object is not there.
+ * - `namespace` is '' for cluster-scoped resources, such as nodes. In `list` and `watch`, '' means
+ *   all namespaces.
+ * - The server copies objects in both directions, so you own what you pass in and what you get
+ *   back. (Objects from a Lister are shared, so copy those before modifying them.)
+ * - A write returns the object as stored, with its new resourceVersion.
+ * - Calls throw only ApiError. A missing object is always 404 NotFound.
  *
- * Settled by the registry: apiserver pkg/registry/generic/registry/store.go.
+ * Upstream: apiserver pkg/registry/generic/registry/store.go.
  */
 export interface Client {
-  /** One object, the latest. */
+  /** Returns the latest version of an object. */
   get<R extends ResourceName>(resource: R, namespace: string, name: string): StoredResource<R>;
 
-  /** All objects, or those that match, and the revision of the reading. */
+  /** Returns all objects, or those that match, along with the revision at which they were read. */
   list<R extends ResourceName>(
     resource: R,
     namespace?: string,
     options?: ListOptions,
   ): KubernetesList<StoredResource<R>>;
 
-  /** What happens from a revision on. See ListWatcher.watch. */
+  /** Watches for changes after a revision. See ListWatcher.watch. */
   watch<R extends ResourceName>(
     resource: R,
     namespace: string,
@@ -50,24 +53,28 @@ export interface Client {
   ): Watch<ResourceTypes[R]>;
 
   /**
-   * Stores a new object in its `metadata.namespace`, absent means `default`. The server sets uid, creationTimestamp,
-   * resourceVersion and, for a `generateName`, the name; a status in it is dropped. 409 AlreadyExists; 422 Invalid.
+   * Creates an object in its `metadata.namespace`, which defaults to `default`. The server sets
+   * uid, creationTimestamp and resourceVersion, generates a name if you use `generateName`, and
+   * drops any status. Throws 409 AlreadyExists or 422 Invalid.
    */
   create<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R>;
 
   /**
-   * Replaces all but the status. With a `metadata.resourceVersion` that is not the latest: 409 Conflict, nothing is
-   * changed, so read again and decide again. Without one: unconditionally. No difference: nothing is written, the resourceVersion stays.
+   * Replaces everything except the status. If `metadata.resourceVersion` is stale, throws 409
+   * Conflict and changes nothing, so read the object again and reconsider. Without a
+   * resourceVersion, the update is unconditional. If nothing differs, nothing is written and the
+   * resourceVersion stays the same.
    */
   update<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R>;
 
-  /** Replaces the status and nothing else; resourceVersion as in `update`. */
+  /** Replaces only the status. Checks the resourceVersion as `update` does. */
   updateStatus<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R>;
 
   /**
-   * Changes parts of an object, in its status too when `subresource` says so. With `scale`, only `spec.replicas` may change,
-   * and the role of the caller needs no more than this. The server reads, patches and writes,
-   * and repeats that when somebody else was faster. A `metadata.resourceVersion` in the patch must be the latest: 409 Conflict.
+   * Changes part of an object, or of its status if `subresource` is `status`. With `scale`, only
+   * `spec.replicas` may change, and the caller needs permission for nothing more. The server reads,
+   * patches and writes the object, retrying if another writer gets there first. Throws 409 Conflict
+   * if the patch contains a stale `metadata.resourceVersion`.
    */
   patch<R extends ResourceName>(
     resource: R,
@@ -78,11 +85,15 @@ export interface Client {
   ): StoredResource<R>;
 
   /**
-   * Deletes, or begins to: with finalizers, or a grace period (pods), the object stays with a deletionTimestamp until it is let go.
-   * `preconditions` (uid, resourceVersion) that do not hold: 409 Conflict.
+   * Deletes an object, or starts its deletion. An object with finalizers or a grace period (Pods)
+   * remains, with a deletionTimestamp, until it's released. Throws 409 Conflict if the
+   * `preconditions` (uid, resourceVersion) aren't met.
    */
   delete(resource: ResourceName, namespace: string, name: string, options?: DeleteOptions): void;
 
-  /** Gives a pod its node (POST pods/<name>/binding). 409 Conflict when it has one or is being deleted. */
+  /**
+   * Assigns a Pod to a node (POST pods/<name>/binding). Throws 409 Conflict if the Pod already has
+   * a node or is being deleted.
+   */
   bind(namespace: string, pod: string, node: string): void;
 }

@@ -1,19 +1,19 @@
 /**
- * Tells the time. Passed in wherever a decision depends on time; nothing reads the real clock.
- * What has `now` as a parameter instead needs no Clock.
+ * A source of the current time. It's passed in wherever a decision depends on time, so nothing
+ * reads the real clock. A function that takes `now` as a parameter doesn't need one.
  */
 export interface Clock {
-  /** Milliseconds since 1970-01-01T00:00:00Z, whole. Never goes back between two calls. */
+  /** Returns whole milliseconds since 1970-01-01T00:00:00Z. The value never decreases. */
   now(): number;
 }
 
-/** A clock that stands still until it is moved: for suites, simulations and replays. */
+/** A clock that moves only when you advance it, for use in tests, simulations and replays. */
 export interface ManualClock extends Clock {
-  /** Moves the clock on by whole milliseconds, 0 or more. */
+  /** Advances the clock. `ms` must be a non-negative integer. */
   advance(ms: number): void;
 }
 
-/** Makes a clock that stands at `start`: by default 2025-01-01T00:00:00Z, a whole second. */
+/** Creates a clock set to `start`, which defaults to exactly 2025-01-01T00:00:00Z. */
 export function manualClock(start = 1735689600000): ManualClock {
   let now = start;
   return {

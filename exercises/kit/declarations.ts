@@ -1,4 +1,4 @@
-// Runs when the package is built, never with the kit: it is not part of the kit's index.
+// Runs only when the package is built. The kit's index doesn't export this file.
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,8 +11,9 @@ const { resolve: find } = createRequire(import.meta.url);
 const upstream = dirname(find('kubernetes-types/package.json'));
 
 /**
- * Writes the kit's types to `outDir`: index.d.ts and all it needs, with relative imports only, so that a workspace
- * without any installation can map `course/kit` to it. `kit` is the kit's source folder. Throws Error when the kit does not type-check.
+ * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so
+ * a workspace can map `course/kit` to them without installing anything. `kit` is the kit's source
+ * directory. Throws Error if the kit doesn't type-check.
  */
 export function buildKitTypes(outDir: string, kit = here): void {
   emitDeclarations(outDir, kit);
@@ -60,7 +61,7 @@ function declarationFiles(dir: string): string[] {
 const upstreamImport = /(?<=from ['"])kubernetes-types\/([\w/]+)(?=['"])/g;
 const kitImport = /(from ['"]\.[^'"]*)\.ts(?=['"])/g;
 
-/** Makes the imports of one of the kit's own files relative; gives the upstream modules that it names. */
+/** Makes the imports in one of the kit's own files relative, and returns the upstream modules it imports. */
 function rewrite(file: string, outDir: string): string[] {
   const text = readFileSync(file, 'utf8');
   const up = relative(dirname(file), outDir).split(sep).join('/') || '.';
@@ -71,7 +72,7 @@ function rewrite(file: string, outDir: string): string[] {
   return Array.from(text.matchAll(upstreamImport), ([, module]) => module!);
 }
 
-/** The modules and all that they import, each once. */
+/** Returns the modules and their transitive imports, without duplicates. */
 function withImports(modules: readonly string[]): Set<string> {
   const all = new Set(modules);
   for (const module of all) for (const imported of upstreamImports(module)) all.add(imported);
@@ -85,7 +86,7 @@ function upstreamImports(module: string): string[] {
   return Array.from(imports, ([path]) => join(dirname(module), path).split(sep).join('/'));
 }
 
-/** The same two comments stand in every kind of object: a tenth of the whole. */
+/** These two comments are repeated in every kind and make up a tenth of the total size. */
 const repeatedComments =
   / *\/\*\* (APIVersion defines the versioned schema|Kind is a string value representing)[^\n]*\*\/\n/g;
 

@@ -1,6 +1,7 @@
 /**
- * Fields of the API that are maps of names to values. In a map, no entries and no map mean the same;
- * elsewhere an empty object says something: `namespaceSelector: {}` selects every namespace, none selects none.
+ * API fields that are maps, for which empty and absent mean the same thing. Elsewhere, an empty
+ * object is significant: `namespaceSelector: {}` selects every namespace, while omitting it selects
+ * none.
  */
 const mapFields = new Set([
   'labels',
@@ -21,11 +22,13 @@ const mapFields = new Set([
 ]);
 
 /**
- * Says whether two API objects, or parts of them, mean the same. Absent, undefined and null are the same; so are an
- * empty list and none, and an empty map of labels, annotations, requests and the like and none. The order of fields does
- * not matter, that of list entries does. Texts are compared as texts: for quantities there is compareQuantities.
- * Takes plain data: objects, arrays, scalars, bigints, bytes.
- * Settled by apimachinery third_party/forked/golang/reflect/deep_equal.go (Semantic.DeepEqual).
+ * Reports whether two API objects, or parts of them, are semantically equal. Absent, undefined and
+ * null are all equal, and so is an empty array or an empty map of labels, annotations, requests and
+ * the like. Field order doesn't matter, but array order does.
+ *
+ * Strings are compared literally, so use compareQuantities for quantities. Accepts plain data:
+ * objects, arrays, scalars, bigints and bytes.
+ * Upstream: apimachinery third_party/forked/golang/reflect/deep_equal.go (Semantic.DeepEqual).
  */
 export function deepEqual(a: unknown, b: unknown): boolean {
   return isFieldSame('', a, b);
@@ -65,7 +68,7 @@ function areFieldsSame(a: Fields, b: Fields): boolean {
   );
 }
 
-/** Own fields only: a label may be called `constructor`. */
+/** Reads own properties only, because a label may be named `constructor`. */
 function field(object: Fields, name: string): unknown {
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }

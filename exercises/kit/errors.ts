@@ -1,4 +1,4 @@
-/** Thrown by a stub until its step is written. The message names the step. */
+/** Thrown by a stub until you implement its step. The message names the step. */
 export class NotImplemented extends Error {
   override readonly name = 'NotImplemented';
   constructor(readonly step: string) {

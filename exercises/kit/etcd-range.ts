@@ -8,8 +8,9 @@ import {
 } from './etcd.ts';
 
 /**
- * Does a range take in `key`? Without `rangeEnd` it is `first` alone, else all keys from `first` up to but not including
- * `rangeEnd`, in the order of their bytes. With `fromKey` as `rangeEnd` it has no end.
+ * Reports whether a range contains `key`. Without `rangeEnd`, the range is just `first`. Otherwise,
+ * it runs from `first` up to but not including `rangeEnd`, in byte order. If `rangeEnd` is
+ * `fromKey`, there is no upper bound.
  */
 export function isInRange(key: string, first: string, rangeEnd?: string): boolean {
   if (rangeEnd === undefined) return key === first;
@@ -18,8 +19,9 @@ export function isInRange(key: string, first: string, rangeEnd?: string): boolea
 }
 
 /**
- * The answer to a range that has found these key-values, in any order: sorted, cut and stripped as `options` ask.
- * `revision` is that of the store. Upstream: etcd 3.4, etcdserver/apply.go, Range.
+ * Builds a range response from the key-value pairs found, which may be in any order. Sorts them,
+ * applies the limit and omits data as the options specify. `revision` is the store's revision.
+ * Upstream: etcd 3.4, etcdserver/apply.go, Range.
  */
 export function answerRange(
   found: readonly KeyValue[],
@@ -34,7 +36,7 @@ export function answerRange(
     sorted.sort(sort.order === 'ascend' ? ascending : (a, b) => ascending(b, a));
   }
   const cut = limit ? sorted.slice(0, limit) : sorted;
-  // Without values there would be nothing to sort by value, so they go last.
+  // Drop the values last, because sorting by value needs them.
   const kvs = keysOnly ? cut.map((kv) => ({ ...kv, value: '' })) : cut;
   return { revision, kvs, count, more: kvs.length < count };
 }

@@ -16,14 +16,17 @@ import type {
   WatchResponse,
 } from './etcd.ts';
 
-/** The parts of one etcd member: the store (with leases or without), the watch hub on it, and how transactions run. */
+/**
+ * The components of an etcd member: the store (with or without leases), its watch hub and the
+ * transaction function.
+ */
 export interface EtcdParts {
   readonly store: MultiVersionStore;
   readonly watches: Watchable;
   readonly txn: (store: MultiVersionStore, request: TxnRequest) => TxnResponse;
 }
 
-/** One etcd, as the apiserver sees it: the parts of the etcd exercises, joined. */
+/** Combines the components from the etcd exercises into the etcd server that the apiserver uses. */
 export class EtcdServer implements KeyValueStore {
   readonly #parts: EtcdParts;
 

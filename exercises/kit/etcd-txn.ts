@@ -14,8 +14,8 @@ import {
 const maxOps = 128;
 
 /**
- * Does a condition hold for what its key holds now? `kv` is absent when the key does not exist.
- *
+ * Reports whether a condition holds for its key's current state. `kv` is absent if the key doesn't
+ * exist.
  * Upstream: etcd 3.4, etcdserver/apply.go, applyCompare and compareKV.
  */
 export function conditionHolds(compare: Compare, kv?: KeyValue): boolean {
@@ -52,9 +52,8 @@ function numberOf(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): n
 }
 
 /**
- * Refuses what can be refused without looking into the store. It checks both branches, because nobody knows yet which will
- * run. Throws EtcdError `TooManyOps`, `EmptyKey`, `DuplicateKey`.
- *
+ * Runs the checks on a transaction that don't need the store. It checks both branches, since either
+ * one might run. Throws EtcdError `TooManyOps`, `EmptyKey` or `DuplicateKey`.
  * Upstream: etcd 3.4, etcdserver/api/v3rpc/key.go, checkTxnRequest and checkIntervals.
  */
 export function checkTxnRequest({ compare, success, failure }: TxnRequest): void {
@@ -65,7 +64,10 @@ export function checkTxnRequest({ compare, success, failure }: TxnRequest): void
   if (writesTwice(success) || writesTwice(failure)) throw new EtcdError('DuplicateKey');
 }
 
-/** Is a key put twice, or put and deleted? Two deletions are fine: the second finds nothing. */
+/**
+ * Reports whether a key is put twice, or both put and deleted. Deleting twice is fine: the second
+ * is a no-op.
+ */
 function writesTwice(operations: readonly RequestOp[]): boolean {
   const puts = operations.filter(({ op }) => op === 'put').map(({ key }) => key);
   const deletions = operations.filter((operation) => operation.op === 'deleteRange');
@@ -73,15 +75,15 @@ function writesTwice(operations: readonly RequestOp[]): boolean {
   return new Set(puts).size < puts.length || puts.some(isDeleted);
 }
 
-/** As etcd does, without a thought for `fromKey`: to it that is an end before every key, so the range covers none. */
+/** Like etcd, doesn't treat `fromKey` specially. It sorts before every key, so such a range covers nothing. */
 function covers({ key: first, rangeEnd }: { key: string } & KeyRange, key: string): boolean {
   if (rangeEnd === undefined) return key === first;
   return compareBytes(first, key) <= 0 && compareBytes(key, rangeEnd) < 0;
 }
 
 /**
- * Refuses operations that read at a revision which the store has not reached, or which is compacted. Throws EtcdError
- * `FutureRev`, `Compacted`.
+ * Rejects operations that read at a future or compacted revision. Throws EtcdError `FutureRev` or
+ * `Compacted`.
  */
 export function checkRevisions(
   store: Pick<MultiVersionStore, 'revision' | 'compactRevision'>,
@@ -94,7 +96,7 @@ export function checkRevisions(
   }
 }
 
-/** Carries out one operation of a transaction, on a store or through a write, and gives its response. */
+/** Runs one operation of a transaction against a store or an open write, and returns its response. */
 export function runOperation(on: KeyOperations, operation: RequestOp): ResponseOp {
   switch (operation.op) {
     case 'put':

@@ -1,53 +1,57 @@
-// The contracts of etcd: what its parts hand to each other, and what the rest of the cluster expects of it.
-// Names follow etcd 3.4's rpc.proto and kv.proto. Every request is answered at once, so no contract here is asynchronous.
-// An object that was handed over is never changed again, by neither side: what a revision held stays as it was. A store
-// may therefore hand out its own objects, and a caller may keep them.
+// The interfaces between etcd's components, and between etcd and the rest of the cluster. Names
+// follow etcd 3.4's rpc.proto and kv.proto. Every call is synchronous.
+//
+// Once an object has been passed or returned, neither side modifies it, so a revision's contents
+// never change. A store may therefore return its own objects, and callers may keep them.
 
-/** One version of a key, `mvccpb.KeyValue`. A key is not empty; a value may be. */
+/** One version of a key (`mvccpb.KeyValue`). The key is never empty, but the value may be. */
 export interface KeyValue {
   readonly key: string;
   readonly value: string;
-  /** Revision of the put that began the key's present life. */
+  /** The revision of the put that most recently created the key. */
   readonly createRevision: number;
-  /** Revision of the put that made this version. */
+  /** The revision of the put that wrote this version. */
   readonly modRevision: number;
-  /** Puts since the key's present life began, this one included: 1 for a new key. */
+  /** The number of puts since the key was last created, including this one. It's 1 for a new key. */
   readonly version: number;
-  /** Id of the lease that the key is attached to; 0 for none. */
+  /** The ID of the lease that the key is attached to, or 0 if there is none. */
   readonly lease: number;
 }
 
 const texts = {
-  /** A request names an empty key. */
+  /** The request has an empty key. */
   EmptyKey: 'etcdserver: key is not provided',
-  /** A put is to keep the value or lease of a key that does not exist. */
+  /** A put asks to keep the value or lease of a key that doesn't exist. */
   KeyNotFound: 'etcdserver: key not found',
-  /** A put brings a value and also asks to keep the old one. */
+  /** A put provides a value but also asks to keep the old one. */
   ValueProvided: 'etcdserver: value is provided',
-  /** A put brings a lease and also asks to keep the old one. */
+  /** A put provides a lease but also asks to keep the old one. */
   LeaseProvided: 'etcdserver: lease is provided',
-  /** One list of a transaction holds more than 128 entries. */
+  /** One of a transaction's lists has more than 128 entries. */
   TooManyOps: 'etcdserver: too many operations in txn request',
   /** A transaction writes the same key twice. */
   DuplicateKey: 'etcdserver: duplicate key given in txn request',
-  /** The revision asked for lies below the compacted one: list anew, then go on from there. */
+  /** The requested revision is below the compacted revision. List again and continue from there. */
   Compacted: 'etcdserver: mvcc: required revision has been compacted',
-  /** The revision asked for has not been reached yet. */
+  /** The store hasn't reached the requested revision yet. */
   FutureRev: 'etcdserver: mvcc: required revision is a future revision',
-  /** There is no room for more. Deletions are still taken. */
+  /** The database is full. Deletions are still accepted. */
   NoSpace: 'etcdserver: mvcc: database space exceeded',
-  /** The lease was never granted, was revoked, or ran out. */
+  /** The lease was never granted, was revoked or has expired. */
   LeaseNotFound: 'etcdserver: requested lease not found',
-  /** A lease is granted under an id that is taken. */
+  /** The requested lease ID is already in use. */
   LeaseExist: 'etcdserver: lease already exists',
-  /** A lease is granted for more than 9,000,000,000 seconds. */
+  /** The requested TTL is more than 9,000,000,000 seconds. */
   LeaseTTLTooLarge: 'etcdserver: too large lease TTL',
 } as const;
 
-/** Which refusal it is; etcd's own name for it without the leading `Err`. */
+/** Identifies an etcd error, using etcd's own name without the `Err` prefix. */
 export type EtcdErrorCode = keyof typeof texts;
 
-/** A request that etcd refuses. It has changed nothing. The message is the one that etcd 3.4's clients print. */
+/**
+ * Thrown when etcd rejects a request, in which case nothing has changed. The message matches what
+ * etcd 3.4's clients print.
+ */
 export class EtcdError extends Error {
   override readonly name = 'EtcdError';
   constructor(readonly code: EtcdErrorCode) {
@@ -55,10 +59,13 @@ export class EtcdError extends Error {
   }
 }
 
-/** As a `rangeEnd`: no end, every key from `key` on. */
+/** A `rangeEnd` that means no upper bound: every key from `key` onward. */
 export const fromKey = '\0';
 
-/** The `rangeEnd` that makes a range of exactly the keys that begin with `prefix`. Clients call it; etcd knows ranges only. */
+/**
+ * Returns the `rangeEnd` that selects exactly the keys starting with `prefix`. Clients need this
+ * because etcd itself supports only ranges.
+ */
 export function prefixEnd(prefix: string): string {
   const points = Array.from(prefix, (character) => character.codePointAt(0) as number);
   for (let last = points.pop(); last !== undefined; last = points.pop())
@@ -66,205 +73,238 @@ export function prefixEnd(prefix: string): string {
   return fromKey;
 }
 
-/** The next character; U+D800 to U+DFFF are none. */
+/** Returns the next code point, skipping the surrogates U+D800 to U+DFFF. */
 function successor(point: number): number {
   return point === 0xd7ff ? 0xe000 : point + 1;
 }
 
-/** Which keys: `key` alone without `rangeEnd`, else those from `key` up to but not including `rangeEnd`, in byte order. */
+/**
+ * Selects keys from `key` up to but not including `rangeEnd`, in byte order. Without `rangeEnd`, it
+ * selects only `key`.
+ */
 export interface KeyRange {
-  /** Never empty. `fromKey` for all keys from `key` on. */
+  /** Never empty. Use `fromKey` for all keys from `key` onward. */
   readonly rangeEnd?: string;
 }
 
 export interface PutOptions {
-  /** Lease to attach the key to; 0 or absent: none, and a former one is dropped. */
+  /**
+   * The lease to attach the key to. If 0 or absent, the key has no lease and is detached from any
+   * previous one.
+   */
   readonly lease?: number;
-  /** Keep the lease that the key has; `lease` is then absent or 0. Only a store that knows leases looks at it. */
+  /**
+   * Keeps the key's current lease. `lease` must then be absent or 0. Stores without lease support
+   * ignore this.
+   */
   readonly ignoreLease?: boolean;
-  /** Ask for the version that the put replaces. */
+  /** Whether to return the version that the put replaces. */
   readonly prevKv?: boolean;
 }
 
 export interface PutResponse {
-  /** The revision that the put made. */
+  /** The revision that the put created. */
   readonly revision: number;
-  /** Present when asked for and the key existed. */
+  /** The previous version, if it was requested and the key existed. */
   readonly prevKv?: KeyValue;
 }
 
 export interface RangeOptions extends KeyRange {
-  /** Read the store as it was at this revision; 0 or absent: as it is now. */
+  /** The revision to read at. If 0 or absent, reads the current state. */
   readonly revision?: number;
-  /** Give at most this many keys; 0 or absent: all. */
+  /** The maximum number of keys to return. If 0 or absent, there is no limit. */
   readonly limit?: number;
-  /** Order of the keys given; absent: by key, ascending. Applied before the limit. */
+  /** The sort order, applied before the limit. Defaults to ascending by key. */
   readonly sort?: { readonly target: SortTarget; readonly order: 'ascend' | 'descend' };
-  /** Give every value as empty. */
+  /** If true, every value is returned as ''. */
   readonly keysOnly?: boolean;
-  /** Give only `count`. */
+  /** If true, only `count` is returned. */
   readonly countOnly?: boolean;
 }
 
 export type SortTarget = 'key' | 'version' | 'create' | 'mod' | 'value';
 
 export interface RangeResponse {
-  /** The store's revision when the range was served, also when an older one was read. */
+  /** The store's revision when it served the request, even if an older revision was read. */
   readonly revision: number;
   readonly kvs: readonly KeyValue[];
-  /** How many keys the range holds, whatever the limit. */
+  /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
-  /** True when the limit left keys out. */
+  /** True if the limit excluded some keys. */
   readonly more: boolean;
 }
 
 export interface DeleteRangeOptions extends KeyRange {
-  /** Ask for what is deleted. */
+  /** Whether to return the deleted versions. */
   readonly prevKv?: boolean;
 }
 
 export interface DeleteRangeResponse {
-  /** The store's revision after the deletion: a new one only if there was something to delete. */
+  /** The store's revision after the request. It increases only if something was deleted. */
   readonly revision: number;
-  /** How many keys were deleted. */
+  /** The number of keys deleted. */
   readonly deleted: number;
-  /** Present when asked for: the versions deleted, by key. */
+  /** The deleted versions in key order, if they were requested. */
   readonly prevKvs?: readonly KeyValue[];
 }
 
 export interface CompactionResponse {
-  /** The store's revision, which a compaction does not change. */
+  /** The store's revision, which compaction doesn't change. */
   readonly revision: number;
 }
 
-/** Reads and writes by key. What a refusal says stands at `EtcdErrorCode`. */
+/** Reads and writes keys. See `EtcdErrorCode` for the errors. */
 export interface KeyOperations {
-  /** Throws EmptyKey. */
+  /** Writes a key. Throws EmptyKey. */
   put(key: string, value: string, options?: PutOptions): PutResponse;
-  /** Throws EmptyKey; Compacted or FutureRev for `options.revision`. */
+  /** Reads a key or range. Throws EmptyKey, or Compacted or FutureRev for `options.revision`. */
   range(key: string, options?: RangeOptions): RangeResponse;
-  /** Throws EmptyKey. */
+  /** Deletes a key or range. Throws EmptyKey. */
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse;
 }
 
 /**
- * A write under way, `mvcc.TxnWrite`. All it changes shares one revision, the one after that at which it began; a reader
- * outside sees all or nothing of it. Its ranges see what it has written so far, and their `revision` is the new one
- * from the first change on. Whoever opened it ends it, exactly once, before anybody opens another.
+ * An open write transaction (`mvcc.TxnWrite`). All its changes share one revision, the one after
+ * the revision it started at, and other readers see either all of them or none. Its own ranges see
+ * its writes so far, and report the new `revision` once it has made a change. The caller must end
+ * it exactly once, before another is opened.
  */
 export interface WriteTxn extends KeyOperations {
-  /** Makes the changes visible and gives the store's revision: the same as before if nothing changed. */
+  /** Makes the changes visible and returns the store's revision, which stays the same if nothing changed. */
   end(): number;
 }
 
 /**
- * One change, `mvccpb.Event`. Of a DELETE's `kv` only `key` and `modRevision` (the revision of the deletion) are set;
- * the rest is empty text and 0.
+ * A change to a key (`mvccpb.Event`). For a DELETE, `kv` has only `key` and `modRevision` (the
+ * revision of the deletion) set. Its other fields are '' or 0.
  */
 export interface KeyValueEvent {
   readonly type: 'PUT' | 'DELETE';
   readonly kv: KeyValue;
-  /** A watcher that asks for it gets what the key held one revision earlier, unless it held nothing or that is compacted. */
+  /**
+   * The key's state one revision earlier, if the watcher requested it. Absent if the key didn't
+   * exist then or that revision has been compacted.
+   */
   readonly prevKv?: KeyValue;
 }
 
-/** What a watch hub needs of a store: the changes and where they begin and end. */
+/** What a watch hub needs from a store: its changes and the range of revisions they cover. */
 export interface ChangeHistory {
-  /** Revision of the last finished write; 1 when there was none. */
+  /** The revision of the last completed write, or 1 if there hasn't been one. */
   readonly revision: number;
-  /** Revision of the last compaction; 0 when there was none. */
+  /** The revision of the last compaction, or 0 if there hasn't been one. */
   readonly compactRevision: number;
   /**
-   * Every finished change at or after `fromRevision`, in the order in which it was made, without `prevKv`. Empty when
-   * there is none yet. Throws Compacted when `fromRevision` is not above `compactRevision`: some would be missing.
+   * Returns every completed change at or after `fromRevision`, in order and without `prevKv`. The
+   * array is empty if there are none yet. Throws Compacted if `fromRevision` is at or below
+   * `compactRevision`, because some changes would be missing.
    */
   changes(fromRevision: number): readonly KeyValueEvent[];
   range(key: string, options?: RangeOptions): RangeResponse;
 }
 
-/** The store of versions under etcd's API, `mvcc.KV`: watch, transactions and leases are built on it. */
+/** The multi-version store behind etcd's API (`mvcc.KV`). Watches, transactions and leases are built on it. */
 export interface MultiVersionStore extends KeyOperations, ChangeHistory {
-  /** Opens a write of several changes. Until it ends, the opener writes through it alone. */
+  /** Opens a write transaction for several changes. Until it ends, the caller must write only through it. */
   write(): WriteTxn;
   /**
-   * Forgets what no reader at or after `revision` can ask for. Throws Compacted when `revision` is not above
-   * `compactRevision`, FutureRev when it is above `revision`.
+   * Discards history that no read at or after `revision` can need. Throws Compacted if `revision`
+   * is at or below `compactRevision`, and FutureRev if it's above the store's revision.
    */
   compact(revision: number): CompactionResponse;
 }
 
 /**
- * One condition of a transaction. Values are compared by bytes. A key that does not exist has 0 for each number and
- * fails every condition on its value.
+ * A condition in a transaction. Values are compared byte by byte. For a key that doesn't exist,
+ * every numeric target is 0 and every condition on the value fails.
  */
 export type Compare = { readonly key: string; readonly result: '=' | '!=' | '>' | '<' } & (
   | { readonly target: 'version' | 'create' | 'mod' | 'lease'; readonly than: number }
   | { readonly target: 'value'; readonly than: string }
 );
 
-/** One operation of a transaction. */
+/** An operation in a transaction. */
 export type RequestOp =
   | ({ readonly op: 'put'; readonly key: string; readonly value: string } & PutOptions)
   | ({ readonly op: 'range'; readonly key: string } & RangeOptions)
   | ({ readonly op: 'deleteRange'; readonly key: string } & DeleteRangeOptions);
 
-/** If all of `compare` hold then `success`, else `failure`. All three may be empty. */
+/**
+ * A transaction, which runs `success` if every condition in `compare` holds and `failure`
+ * otherwise. Any of the three may be empty.
+ */
 export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];
   readonly failure: readonly RequestOp[];
 }
 
-/** One response for each operation that ran, in order. */
+/** The response to one operation. A transaction returns one for each operation it ran, in order. */
 export type ResponseOp = PutResponse | RangeResponse | DeleteRangeResponse;
 
 export interface TxnResponse {
-  /** The store's revision after the transaction: a new one only if something changed. */
+  /** The store's revision after the transaction. It increases only if something changed. */
   readonly revision: number;
-  /** Which branch ran. */
+  /** True if `success` ran, and false if `failure` did. */
   readonly succeeded: boolean;
   readonly responses: readonly ResponseOp[];
 }
 
 export interface WatchOptions extends KeyRange {
-  /** First revision to report, past or to come; 0 or absent: the one after the store's at the call of `watch`. */
+  /**
+   * The first revision to report, which may be in the past or the future. If 0 or absent, it's the
+   * revision after the store's current one when `watch` is called.
+   */
   readonly startRevision?: number;
-  /** Ask for what each event replaced or deleted. */
+  /** Whether to include the version that each event replaced or deleted. */
   readonly prevKv?: boolean;
-  /** Leave out puts, deletions or both. */
+  /** Filters out puts, deletions or both. */
   readonly filters?: readonly ('noput' | 'nodelete')[];
 }
 
-/** What a watcher is told at once. The events of one revision are never spread over two responses. */
+/** A batch of events for a watcher. The events of one revision are never split across responses. */
 export interface WatchResponse {
   readonly watchId: number;
-  /** The store's revision when the response was made. */
+  /** The store's revision when the response was created. */
   readonly revision: number;
-  /** Oldest first; at least one, unless `canceled`. */
+  /** The events, oldest first. There is at least one unless `canceled` is set. */
   readonly events: readonly KeyValueEvent[];
-  /** True in the last response of a watcher that etcd ends. */
+  /** True in the final response when etcd cancels the watcher. */
   readonly canceled?: boolean;
-  /** With `canceled`: what lies below it is gone, and the watcher still needed some of it. List, then watch from there on. */
+  /**
+   * Set along with `canceled`. History below this revision is gone, and the watcher still needed
+   * some of it. List again, then watch from there.
+   */
   readonly compactRevision?: number;
 }
 
-/** A watcher is a cursor on the history of a key or range: replay first, then live, without a gap and without a double. */
+/**
+ * Manages watchers, which are cursors over the history of a key or range. A watcher replays past
+ * events and then follows new ones, with no gaps or duplicates.
+ */
 export interface Watchable {
-  /** Gives the new watcher's id, which no other ever had. Refuses nothing: a start that was compacted is told by `drain`. */
+  /**
+   * Starts a watcher and returns its ID, which is never reused. It rejects nothing: `drain` reports
+   * a compacted start revision.
+   */
   watch(key: string, options?: WatchOptions): number;
   /**
-   * Takes what the watcher has not seen yet, in order; empty when there is nothing, or no such watcher. A watcher that
-   * a compaction has passed gets one response, `canceled`, and has ended.
+   * Returns the responses that the watcher hasn't seen yet, in order. The array is empty if there
+   * are none or the watcher doesn't exist. A watcher that has fallen behind a compaction gets one
+   * `canceled` response and ends.
    */
   drain(watchId: number): readonly WatchResponse[];
-  /** Ends a watcher; it is silent from now on. Without such a watcher it does nothing. */
+  /** Cancels a watcher, which then receives no more events. Does nothing if the watcher doesn't exist. */
   cancel(watchId: number): void;
 }
 
-/** All of etcd that the apiserver's registry uses. */
+/** The subset of etcd that the apiserver's registry uses. */
 export interface KeyValueStore extends KeyOperations, Watchable {
-  /** Throws EmptyKey, DuplicateKey, TooManyOps; Compacted or FutureRev for one of its ranges. */
+  /**
+   * Runs a transaction. Throws EmptyKey, DuplicateKey or TooManyOps, or Compacted or FutureRev for
+   * one of its ranges.
+   */
   txn(request: TxnRequest): TxnResponse;
-  /** Throws Compacted, FutureRev. */
+  /** Compacts the history. Throws Compacted or FutureRev. */
   compact(revision: number): CompactionResponse;
 }

@@ -1,4 +1,4 @@
-/** What can be wrong with a field, by the names that a Status carries, and how each is printed. */
+/** Maps each type of field error, as named in a Status, to its printed form. */
 export const fieldErrorTypes = {
   FieldValueNotFound: 'Not found',
   FieldValueRequired: 'Required value',
@@ -12,24 +12,24 @@ export const fieldErrorTypes = {
 } as const;
 
 /**
- * One thing wrong with an object. `field` is a path: `spec.containers[0].name`,
- * `metadata.labels[app.kubernetes.io/name]`. `detail` may be empty.
- * Settled by apimachinery pkg/util/validation/field/errors.go.
+ * A validation error in one field of an object. `field` is a path, such as
+ * `spec.containers[0].name` or `metadata.labels[app.kubernetes.io/name]`. `detail` may be empty.
+ * Upstream: apimachinery pkg/util/validation/field/errors.go.
  */
 export interface FieldError {
   readonly type: keyof typeof fieldErrorTypes;
   readonly field: string;
-  /** The value that was refused. Not printed for Required, Forbidden and TooLong; leave it out there. */
+  /** The rejected value. Omit it for Required, Forbidden and TooLong, which don't print it. */
   readonly badValue?: unknown;
   readonly detail: string;
 }
 
-/** `spec.replicas: Invalid value: -1: must be greater than or equal to 0` */
+/** Formats a field error: `spec.replicas: Invalid value: -1: must be greater than or equal to 0`. */
 export function fieldErrorText(error: FieldError): string {
   return `${error.field}: ${fieldErrorBody(error)}`;
 }
 
-/** The text without the field: what stands in a Status as a cause's message. */
+/** Formats a field error without the field path, as in the message of a Status cause. */
 export function fieldErrorBody({ type, badValue, detail }: FieldError): string {
   const hidesValue = ['FieldValueRequired', 'FieldValueForbidden', 'FieldValueTooLong'].includes(
     type,

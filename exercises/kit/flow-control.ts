@@ -1,38 +1,44 @@
-/** A class of requests, such as those of nodes. Settled by k8s.io/api/flowcontrol/v1, PriorityLevelConfiguration. */
+/**
+ * A class of requests, such as those from nodes.
+ * Upstream: k8s.io/api/flowcontrol/v1, PriorityLevelConfiguration.
+ */
 export interface PriorityLevel {
   readonly name: string;
-  /** Its part of the seats, compared with the shares of the other levels. At least 1. */
+  /** Its share of the seats, relative to the other levels. At least 1. */
   readonly shares: number;
-  /** How many of its requests can wait. With 0, a request starts at once or is refused. */
+  /**
+   * The maximum number of its requests that can wait. If 0, a request either starts immediately or
+   * is rejected.
+   */
   readonly maxWaiting: number;
-  /** How many requests of one flow can wait. At most `maxWaiting`. */
+  /** The maximum number of waiting requests per flow. At most `maxWaiting`. */
   readonly maxWaitingPerFlow: number;
 }
 
-/** How much an apiserver does at a time, and for whom. */
+/** An apiserver's concurrency limit and the priority levels that share it. */
 export interface FlowLimits {
-  /** How many requests can run at the same time. At least 1. */
+  /** The number of requests that can run concurrently. At least 1. */
   readonly seats: number;
   readonly levels: readonly PriorityLevel[];
 }
 
-/** A request after a FlowSchema has matched it. */
+/** A request that has been classified by a FlowSchema. */
 export interface FlowRequest {
-  /** No other request has it. */
+  /** Unique among all requests. */
   readonly id: number;
   /** The name of its priority level. */
   readonly level: string;
-  /** Who asks, such as a user. The same text in another level is another flow. */
+  /** Identifies the sender, such as a user. The same string in a different level is a different flow. */
   readonly flow: string;
 }
 
-/** What becomes of a request. Until it gets a decision, it waits. */
+/** A decision to start or reject a request. The request waits until it gets one. */
 export type FlowDecision =
   | { readonly id: number; readonly do: 'start' }
   | {
       readonly id: number;
       readonly do: 'refuse';
-      /** The HTTP status and headers of the answer. */
+      /** The HTTP status code and headers of the response. */
       readonly code: number;
       readonly headers: Readonly<Record<string, string>>;
     };

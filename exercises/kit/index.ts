@@ -1,4 +1,4 @@
-// What a learner's file imports as `course/kit`.
+// The public API that learners import as `course/kit`.
 
 export * from './api-error.ts';
 export * from './api-group.ts';

@@ -3,47 +3,48 @@ import type { Stored, Unstructured } from '../kubernetes.ts';
 import type { User } from '../request.ts';
 
 /**
- * What a client wants to do with an object, after the apiserver has let it in.
- * Settled by apiserver pkg/admission/interfaces.go, Attributes.
+ * An operation that an authenticated and authorized client wants to perform on an object.
+ * Upstream: apiserver pkg/admission/interfaces.go, Attributes.
  */
 export interface AdmissionRequest {
-  /** CONNECT: somebody wants to speak with a container, and nothing is stored. */
+  /** CONNECT opens a connection to a container and stores nothing. */
   readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
   readonly resource: ApiResource;
   readonly namespace: string;
   readonly name: string;
-  /** What stands behind the object's name: `attach`. Absent: it is about the object itself. */
+  /** The subresource, such as `attach`. Absent if the request targets the object itself. */
   readonly subresource?: string;
   readonly user: User;
-  /** True: the client only wants to know what would happen, and nothing is stored. */
+  /** If true, the client only wants to see what would happen, and nothing is stored. */
   readonly dryRun: boolean;
   /** The object as it would be stored. Absent for a DELETE. */
   readonly object?: Unstructured;
-  /** What is stored now. Absent for a CREATE and a CONNECT. */
+  /** The currently stored object. Absent for a CREATE or a CONNECT. */
   readonly oldObject?: Stored<Unstructured>;
 }
 
 /**
- * A rule about what can be stored. It changes objects, checks them, or both. A webhook is one, too: its program is somewhere else.
- * Settled by apiserver pkg/admission/interfaces.go, and api admissionregistration/v1, types.go (MutatingWebhook).
+ * A policy that controls what can be stored by mutating objects, validating them, or both. A
+ * webhook is a plugin whose code runs outside the apiserver.
+ * Upstream: apiserver pkg/admission/interfaces.go, and api admissionregistration/v1, types.go (MutatingWebhook).
  */
 export interface AdmissionPlugin {
   readonly name: string;
-  /** Whether the plugin has a say in this request, as it is now. */
+  /** Reports whether the plugin applies to the request in its current form. */
   handles(request: AdmissionRequest): boolean;
-  /** Gives the object as the plugin wants it, in a copy. Throws ApiError to refuse it, and NoAnswerError. */
+  /** Returns a mutated copy of the object. Throws ApiError to reject it, and may throw NoAnswerError. */
   change?(request: AdmissionRequest): Unstructured;
-  /** Throws ApiError to refuse the request, and NoAnswerError. */
+  /** Validates the request. Throws ApiError to reject it, and may throw NoAnswerError. */
   check?(request: AdmissionRequest): void;
-  /** Whether it wants to see an object again that others have changed. Absent: `Never`. */
+  /** Whether to call the plugin again after other plugins modify the object. Defaults to `Never`. */
   readonly reinvocationPolicy?: 'Never' | 'IfNeeded';
-  /** What it does besides answering, such as writing a note somewhere. Absent: `None`. */
+  /** Whether the plugin does more than respond, such as writing a record elsewhere. Defaults to `None`. */
   readonly sideEffects?: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
-  /** What its silence means. Absent: `Fail`. */
+  /** What to do if the plugin doesn't respond. Defaults to `Fail`. */
   readonly failurePolicy?: 'Fail' | 'Ignore';
 }
 
-/** The program of a plugin cannot be reached, is too slow, or answers nonsense. The message says which. */
+/** Thrown when a plugin is unreachable, times out or sends an invalid response. The message says which. */
 export class NoAnswerError extends Error {
   override readonly name = 'NoAnswerError';
 }

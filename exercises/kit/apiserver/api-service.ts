@@ -1,23 +1,26 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
-/** A version of an API group, and who serves it. Settled by kube-aggregator apiregistration/v1, types.go. */
+/**
+ * Registers a version of an API group and the server that handles it.
+ * Upstream: kube-aggregator apiregistration/v1, types.go.
+ */
 export interface APIService extends KubernetesObject {
   spec?: {
-    /** The program that serves it; absent: the apiserver itself. */
+    /** The Service that serves this API. If absent, the apiserver serves it itself. */
     service?: { namespace?: string; name?: string; port?: number };
     group?: string;
     version?: string;
     insecureSkipTLSVerify?: boolean;
-    /** PEM text in base64. */
+    /** Base64-encoded PEM. */
     caBundle?: string;
-    /** Groups with higher numbers come first. */
+    /** Groups with a higher priority are listed first. */
     groupPriorityMinimum: number;
-    /** The same among the versions of a group. */
+    /** Versions with a higher priority are listed first within their group. */
     versionPriority: number;
   };
   status?: {
     conditions?: {
-      /** `Available`. */
+      /** The condition type: `Available`. */
       type: string;
       status: string;
       reason?: string;

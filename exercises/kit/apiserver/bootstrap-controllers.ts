@@ -6,8 +6,9 @@ import { deepEqual } from '../equality.ts';
 import { expiryOf, isUsable, secretText, tokenNamespace, tokenType } from './bootstrap-token.ts';
 
 /**
- * Signs `content` with the secret half of a bootstrap token: a JSON Web Signature whose middle part, the content, is left out.
- * Settled by RFC 7515, appendix F; cluster-bootstrap token/jws/jws.go.
+ * Signs `content` with the secret half of a bootstrap token. Returns a detached JSON Web Signature,
+ * which omits the middle part (the content).
+ * See RFC 7515, appendix F; cluster-bootstrap token/jws/jws.go.
  */
 export function signDetached(content: string, tokenId: string, tokenSecret: string): string {
   const header = base64url(JSON.stringify({ alg: 'HS256', kid: tokenId }));
@@ -18,8 +19,9 @@ export function signDetached(content: string, tokenId: string, tokenSecret: stri
 const signaturePrefix = 'jws-kubeconfig-';
 
 /**
- * One round of the controller bootstrap-signer: brings the signatures in the ConfigMap `kube-public/cluster-info` up to date.
- * Settled by kubernetes pkg/controller/bootstrap/bootstrapsigner.go and util.go.
+ * Runs the bootstrap-signer controller once, updating the signatures in the
+ * `kube-public/cluster-info` ConfigMap.
+ * Upstream: kubernetes pkg/controller/bootstrap/bootstrapsigner.go and util.go.
  */
 export function signClusterInfo(client: Client, now: number): void {
   unlessOvertaken(() => {
@@ -42,8 +44,9 @@ function signatures(client: Client, content: string, now: number): [key: string,
 }
 
 /**
- * One round of the controller token-cleaner: deletes the bootstrap tokens that have ended. Gives after how many milliseconds the
- * next one ends, undefined when none will. Settled by kubernetes pkg/controller/bootstrap/tokencleaner.go.
+ * Runs the token-cleaner controller once, deleting expired bootstrap tokens. Returns the number of
+ * milliseconds until the next token expires, or undefined if none will.
+ * Upstream: kubernetes pkg/controller/bootstrap/tokencleaner.go.
  */
 export function cleanTokens(client: Client, now: number): number | undefined {
   let next = Infinity;
@@ -51,7 +54,7 @@ export function cleanTokens(client: Client, now: number): number | undefined {
     if (secret.type !== tokenType) continue;
     const left = expiryOf(secret) - now;
     const { name, uid } = secret.metadata;
-    // The uid makes sure that it is the Secret we have looked at.
+    // The uid ensures that we delete the same Secret that we checked.
     const preconditions = { uid };
     if (left > 0) next = Math.min(next, left);
     else unlessOvertaken(() => client.delete('secrets', tokenNamespace, name, { preconditions }));
@@ -59,7 +62,7 @@ export function cleanTokens(client: Client, now: number): number | undefined {
   return next === Infinity ? undefined : next;
 }
 
-/** Somebody else was faster: the next round will see what they did. */
+/** Ignores a lost race with another writer. The next run will see that writer's change. */
 function unlessOvertaken(act: () => void): void {
   try {
     act();

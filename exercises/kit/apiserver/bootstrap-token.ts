@@ -3,21 +3,22 @@ import type { Secret } from '../kubernetes.ts';
 import type { User } from '../request.ts';
 import { parseTime } from '../time.ts';
 
-/** The Secret of that name as it is stored now, undefined when there is none. */
+/** Returns the currently stored Secret with this name, or undefined if there is none. */
 export type GetSecret = (namespace: string, name: string) => Secret | undefined;
 
 export const tokenType = 'bootstrap.kubernetes.io/token';
 export const tokenNamespace = 'kube-system';
 const extraGroup = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 
-/** A value in a Secret's data, as text; '' when it is not there. */
+/** Returns a value from a Secret's data as a decoded string, or '' if the key is missing. */
 export function secretText(secret: Secret, key: string): string {
   return utf8(fromBase64(secret.data?.[key] ?? ''));
 }
 
 /**
- * When a bootstrap token ends, in milliseconds since 1970: Infinity for never, -Infinity for a time that makes no sense.
- * Settled by cluster-bootstrap util/secrets/secrets.go, HasExpired.
+ * Returns when a bootstrap token expires, in milliseconds since 1970. Returns Infinity if it never
+ * expires, and -Infinity if its expiration time is invalid.
+ * Upstream: cluster-bootstrap util/secrets/secrets.go, HasExpired.
  */
 export function expiryOf(secret: Secret): number {
   const text = secretText(secret, 'expiration');
@@ -30,9 +31,11 @@ export function expiryOf(secret: Secret): number {
 }
 
 /**
- * The user of a bootstrap token, `abcdef.0123456789abcdef`, with which a machine that has nothing else yet asks to become a node.
- * Its first half finds the Secret, its second half must be what the Secret says. It never throws CredentialError: what is not in
- * order gives undefined. Settled by kubernetes plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
+ * Authenticates a bootstrap token and returns its user. A machine with no other credentials uses
+ * such a token, `abcdef.0123456789abcdef`, to join as a node. The first half identifies a Secret,
+ * and the second must match the value in that Secret. Returns undefined for an invalid token, and
+ * never throws CredentialError.
+ * Upstream: kubernetes plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
  */
 export function authenticateBootstrapToken(
   getSecret: GetSecret,
@@ -52,7 +55,7 @@ export function authenticateBootstrapToken(
   return { name: `system:bootstrap:${id}`, uid: '', groups, extra: {} };
 }
 
-/** What holds for logging in and for signing alike. */
+/** Runs the checks that authentication and signing have in common. */
 export function isUsable(secret: Secret, id: string, usage: string, now: number): boolean {
   return (
     secret.type === tokenType &&

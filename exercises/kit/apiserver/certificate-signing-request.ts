@@ -1,17 +1,20 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
-/** Somebody asks for a certificate. Settled by api certificates/v1, types.go, as all of this file. */
+/**
+ * A request for a signed certificate.
+ * Upstream: api certificates/v1, types.go (for this whole file).
+ */
 export interface CertificateSigningRequest extends KubernetesObject {
   spec: {
-    /** What `openssl req -new` writes, in base64. */
+    /** The output of `openssl req -new`, base64-encoded. */
     request: string;
-    /** Who is to sign: `kubernetes.io/kube-apiserver-client`. */
+    /** The requested signer, such as `kubernetes.io/kube-apiserver-client`. */
     signerName: string;
-    /** `client auth`, `digital signature`. */
+    /** The requested key usages, such as `client auth` or `digital signature`. */
     usages?: string[];
-    /** How long the certificate is to hold, at least 600. */
+    /** How long the certificate should be valid. The minimum is 600. */
     expirationSeconds?: number;
-    /** Who asks. The apiserver fills it in, as the next three. */
+    /** The requesting user. The apiserver sets this field and the next three. */
     username?: string;
     uid?: string;
     groups?: string[];
@@ -19,12 +22,12 @@ export interface CertificateSigningRequest extends KubernetesObject {
   };
   status?: {
     conditions?: CertificateSigningRequestCondition[];
-    /** PEM text in base64. */
+    /** The issued certificate, as base64-encoded PEM. */
     certificate?: string;
   };
 }
 
-/** What somebody has decided. */
+/** A decision about a CertificateSigningRequest. */
 export interface CertificateSigningRequestCondition {
   /** `Approved`, `Denied` or `Failed`. */
   type: string;

@@ -5,10 +5,13 @@ import type { User } from '../request.ts';
 import { credentialId } from './known-users.ts';
 
 /**
- * The user that the client's certificate names: the common name, with the organizations as groups. `authorities` are the
- * certificates, PEM text, of those whom we believe. Anybody can write any name into a certificate: the names count because an
- * authority has signed them. Gives undefined without a certificate, without authorities and without a common name. Throws
- * CredentialError. Settled by apiserver pkg/authentication/request/x509/x509.go.
+ * Authenticates a client certificate and returns its user. The common name is the user name, and
+ * the organizations are the groups. Anyone can put any name in a certificate, so it must be signed
+ * by one of `authorities`, the PEM certificates of the trusted authorities.
+ *
+ * Returns undefined if there is no certificate, no authority or no common name. Throws
+ * CredentialError if the certificate is invalid.
+ * Upstream: apiserver pkg/authentication/request/x509/x509.go.
  */
 export function authenticateCertificate(
   authorities: readonly string[],

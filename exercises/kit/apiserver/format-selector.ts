@@ -1,8 +1,9 @@
 import type { SelectorRequirement } from '../labels.ts';
 
 /**
- * Writes requirements as `kubectl -l` takes them, in their order: `a=1,d in (x,y),!g`. They are well formed.
- * Settled by apimachinery pkg/labels/selector.go, Requirement.String.
+ * Formats requirements, in order, in the syntax of `kubectl -l`: `a=1,d in (x,y),!g`. Assumes that
+ * they're well formed.
+ * Upstream: apimachinery pkg/labels/selector.go, Requirement.String.
  */
 export function formatSelector(requirements: readonly SelectorRequirement[]): string {
   return requirements.map(formatRequirement).join(',');

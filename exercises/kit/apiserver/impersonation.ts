@@ -3,7 +3,7 @@ import type { Credentials } from '../authentication.ts';
 import type { Authorizer, RequestAttributes, User } from '../request.ts';
 import { addStanding, serviceAccountGroups } from './known-users.ts';
 
-/** What is the same in all questions about being somebody else. */
+/** The attributes shared by all impersonation checks. */
 const impersonation = {
   isResourceRequest: true,
   path: '',
@@ -14,13 +14,15 @@ const impersonation = {
   subresource: '',
 };
 
-/** What says more about a user than the name, which has rights of its own. */
+/** A user's uid and extra fields have their own permissions, in this API group. */
 const details = { apiGroup: 'authentication.k8s.io' };
 
 /**
- * Whom the headers `impersonate-user`, `-group`, `-uid` and `-extra-<key>` ask to act as, or `user` when they ask for nobody. Whoever
- * can act as anybody can do anything: so `authorize` has to allow each part of the new identity by name. Throws ApiError: 403 when it
- * does not allow one, 500 when the headers make no sense. Settled by apiserver pkg/endpoints/filters/impersonation.go.
+ * Returns the user that a request asks to impersonate, or `user` if it doesn't ask. Reads the
+ * headers `impersonate-user`, `-group`, `-uid` and `-extra-<key>`. A user who could impersonate
+ * anyone could do anything, so `authorize` must allow each part of the new identity by name. Throws
+ * ApiError 403 if it denies any part, or 500 if the headers are inconsistent.
+ * Upstream: apiserver pkg/endpoints/filters/impersonation.go.
  */
 export function impersonate(user: User, { headers }: Credentials, authorize: Authorizer): User {
   const wanted = headers['impersonate-user']?.[0] ?? '';
@@ -49,7 +51,7 @@ export function impersonate(user: User, { headers }: Credentials, authorize: Aut
   return addStanding({ name: wanted, uid, groups: acting, extra });
 }
 
-/** `impersonate-extra-example.com%2Fteam: blue` says `example.com/team`. */
+/** Reads the extra fields. The header `impersonate-extra-example.com%2Fteam` sets `example.com/team`. */
 function readExtra(headers: Credentials['headers']): Record<string, string[]> {
   const prefix = 'impersonate-extra-';
   const own = Object.entries(headers).filter(([name]) => name.startsWith(prefix));

@@ -4,20 +4,24 @@ const authenticated = 'system:authenticated';
 const unauthenticated = 'system:unauthenticated';
 const anonymousName = 'system:anonymous';
 
-/** The user that a request without any credential has. Settled by apiserver pkg/authentication/request/anonymous/anonymous.go. */
+/**
+ * Returns the user for a request that has no credentials.
+ * Upstream: apiserver pkg/authentication/request/anonymous/anonymous.go.
+ */
 export function anonymousUser(): User {
   return { name: anonymousName, uid: '', groups: [unauthenticated], extra: {} };
 }
 
 /**
- * The user with the group `system:authenticated` at the end. A user who has this group already, or is anonymous, stays as they are.
- * Settled by apiserver pkg/authentication/group/authenticated_group_adder.go.
+ * Returns the user with `system:authenticated` appended to its groups. A user who is anonymous or
+ * already in that group is returned unchanged.
+ * Upstream: apiserver pkg/authentication/group/authenticated_group_adder.go.
  */
 export function addAuthenticated(user: User): User {
   return user.name === anonymousName ? user : addGroup(user, authenticated);
 }
 
-/** The user with the group that says whether anybody knows them. */
+/** Adds the group that marks the user as authenticated or unauthenticated. */
 export function addStanding(user: User): User {
   return addGroup(user, user.name === anonymousName ? unauthenticated : authenticated);
 }
@@ -27,10 +31,10 @@ function addGroup(user: User, group: string): User {
   return said ? user : { ...user, groups: [...user.groups, group] };
 }
 
-/** The groups of each service account in a namespace. */
+/** Returns the groups that every service account in a namespace belongs to. */
 export function serviceAccountGroups(namespace: string): string[] {
   return ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
 }
 
-/** Which credential a user has shown: a key of `extra`. */
+/** The key in `extra` that identifies the credential a user presented. */
 export const credentialId = 'authentication.kubernetes.io/credential-id';

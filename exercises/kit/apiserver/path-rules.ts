@@ -2,8 +2,9 @@ import type { PolicyRule } from '../kubernetes.ts';
 import type { RequestInfo } from '../request.ts';
 
 /**
- * Does this rule allow the request for a path such as `/healthz`? An entry that ends in `*` is the beginning of a path.
- * Settled by kubernetes pkg/apis/rbac/v1/evaluation_helpers.go, NonResourceURLMatches.
+ * Reports whether a rule allows a request for a non-resource path, such as `/healthz`. An entry
+ * that ends in `*` matches by prefix.
+ * Upstream: kubernetes pkg/apis/rbac/v1/evaluation_helpers.go, NonResourceURLMatches.
  */
 export function allowsPath(
   { verbs, nonResourceURLs = [] }: PolicyRule,

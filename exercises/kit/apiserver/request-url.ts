@@ -1,6 +1,6 @@
 import type { RequestInfo } from '../request.ts';
 
-/** What a request is about whose path names no resource. Its `path` and its `verb` are missing. */
+/** The RequestInfo of a non-resource request, without its `path` and `verb`. */
 export const noResource: Omit<RequestInfo, 'path' | 'verb'> = {
   isResourceRequest: false,
   apiPrefix: '',
@@ -12,17 +12,20 @@ export const noResource: Omit<RequestInfo, 'path' | 'verb'> = {
   name: '',
 };
 
-/** A URL as on the request line: `/api/v1/pods?watch=true`. */
+/** A parsed request URL, such as `/api/v1/pods?watch=true`. */
 export interface RequestUrl {
-  /** All before the `?`. */
+  /** Everything before the `?`. */
   readonly path: string;
-  /** What stands between the slashes of the path, decoded: `['api', 'v1', 'pods']`. */
+  /** The decoded path segments: `['api', 'v1', 'pods']`. */
   readonly parts: readonly string[];
-  /** `query.get('watch')` is the text `true`, or null if the URL has no `watch=`. */
+  /**
+   * The query parameters. `query.get('watch')` returns the string `true`, or null if the URL has no
+   * `watch=`.
+   */
   readonly query: URLSearchParams;
 }
 
-/** Takes a URL apart. */
+/** Parses a request URL. */
 export function readUrl(url: string): RequestUrl {
   const end = url.indexOf('?');
   const path = end < 0 ? url : url.slice(0, end);
@@ -30,7 +33,7 @@ export function readUrl(url: string): RequestUrl {
   return { path, parts, query: new URLSearchParams(end < 0 ? '' : url.slice(end + 1)) };
 }
 
-/** A part with a broken escape stays as it is: no object is called so. */
+/** Leaves a segment with an invalid escape unchanged, since no object can have that name. */
 function decodePart(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -40,8 +43,9 @@ function decodePart(part: string): string {
 }
 
 /**
- * The one name that a field selector allows: `web` for `metadata.name=web`. '' if it allows several, or makes no sense.
- * Settled by apimachinery pkg/fields/selector.go, RequiresExactMatch, and pkg/api/validation/path/name.go.
+ * Returns the single name that a field selector matches: `web` for `metadata.name=web`. Returns ''
+ * if the selector can match several names or is invalid.
+ * Upstream: apimachinery pkg/fields/selector.go, RequiresExactMatch, and pkg/api/validation/path/name.go.
  */
 export function selectedName(fieldSelector: string | null): string {
   const terms = (fieldSelector ?? '').split(',').filter(Boolean);

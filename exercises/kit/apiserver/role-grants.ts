@@ -8,19 +8,20 @@ import type {
   SubjectRulesReviewStatus,
 } from '../kubernetes.ts';
 
-/** A binding that counts for a user, and what it gives. */
+/** A binding that applies to a user, along with the role it grants. */
 export interface RoleGrant {
   readonly binding: RoleBinding | ClusterRoleBinding;
-  /** The first subject of the binding that is the user. */
+  /** The first of the binding's subjects that matches the user. */
   readonly subject: Subject;
-  /** The role that the binding names; undefined if there is no such role. */
+  /** The role that the binding refers to, or undefined if it doesn't exist. */
   readonly role: Role | ClusterRole | undefined;
 }
 
 /**
- * The reason of an authorizer's answer: the grant that allows the request, or what is wrong with the user's grants if none does.
- * `RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"`.
- * Settled by kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go, RBACAuthorizer.Authorize.
+ * Returns the `reason` for an authorizer's decision. It describes the grant that allows the
+ * request, as in `RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"`. If none
+ * does, it describes any problems with the user's grants.
+ * Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go, RBACAuthorizer.Authorize.
  */
 export function explainDecision(
   grants: readonly RoleGrant[],
@@ -31,7 +32,10 @@ export function explainDecision(
   return problem && `RBAC: ${problem}`;
 }
 
-/** All rules of the grants, as `kubectl auth can-i --list` prints them. Settled by RBACAuthorizer.RulesFor in the same file. */
+/**
+ * Returns all the rules in the grants, in the form that `kubectl auth can-i --list` prints.
+ * Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go, RBACAuthorizer.RulesFor.
+ */
 export function listRules(grants: readonly RoleGrant[]): SubjectRulesReviewStatus {
   const rules = rulesOf(grants);
   return {
@@ -48,7 +52,7 @@ export function listRules(grants: readonly RoleGrant[]): SubjectRulesReviewStatu
   };
 }
 
-/** The rules of all roles that the grants give. */
+/** Returns the rules of all the granted roles. */
 export function rulesOf(grants: readonly RoleGrant[]): PolicyRule[] {
   return grants.flatMap(({ role }) => role?.rules ?? []);
 }
@@ -62,7 +66,7 @@ function describeGrant({ binding: { metadata, roleRef }, subject }: RoleGrant): 
   return `${title} of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${subject.name}${suffix}"`;
 }
 
-/** Each problem once, in brackets if there are several; '' if there is none. */
+/** Lists each distinct problem, in brackets if there are several. Returns '' if there are none. */
 function describeProblems(grants: readonly RoleGrant[]): string {
   const broken = grants.filter(({ role }) => role === undefined);
   const texts = [...new Set(broken.map(({ binding }) => describeMissingRole(binding)))];

@@ -11,8 +11,9 @@ import {
 const maxInt64 = 2n ** 63n - 1n;
 
 /**
- * The integer in a text of digits, exact up to 2^63 - 1. For everything else, also for undefined, it is NaN, which is neither
- * greater nor less than any number. (Upstream reads a sign, too, but no label's value can begin with one.)
+ * Parses a string of digits as an exact integer, up to 2^63 - 1. For anything else, including
+ * undefined, returns NaN, which is neither greater nor less than any number. (Upstream also accepts
+ * a sign, but a label value can't start with one.)
  */
 export function integerOf(text: string | undefined): bigint | number {
   if (text === undefined || !/^\d+$/.test(text)) return Number.NaN;
@@ -20,13 +21,16 @@ export function integerOf(text: string | undefined): bigint | number {
   return value <= maxInt64 ? value : Number.NaN;
 }
 
-/** What is wrong with one part of a requirement, in words that follow the part's name. */
+/** A problem with one part of a requirement. `detail` is worded to follow the part's name. */
 export interface RequirementProblem {
   readonly part: 'key' | 'values';
   readonly detail: string;
 }
 
-/** Why no label can be as this requirement wants it. Settled by apimachinery pkg/labels/selector.go, NewRequirement. */
+/**
+ * Validates a requirement. Returns its problem, or undefined if it's valid.
+ * Upstream: apimachinery pkg/labels/selector.go, NewRequirement.
+ */
 export function requirementProblem({
   key,
   operator,
@@ -48,7 +52,7 @@ function countProblem(operator: SelectorOperator, values: readonly string[]): st
     : undefined;
 }
 
-/** The operators of a selector object. */
+/** The operators allowed in a selector object. */
 export const objectOperators: ReadonlyMap<string, SelectorOperator> = new Map<
   string,
   SelectorOperator
@@ -60,9 +64,9 @@ export const objectOperators: ReadonlyMap<string, SelectorOperator> = new Map<
 ]);
 
 /**
- * Throws an InvalidSelectorError if entries of a selector object make no sense: an unknown operator, a key or a value that no
- * label can have, too many or too few values. It names all of them.
- * Settled by apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
+ * Validates a selector object. Throws an InvalidSelectorError that lists every invalid entry: an
+ * unknown operator, an invalid label key or value, or the wrong number of values.
+ * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
 export function checkLabelSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector) {
   const errors = [
@@ -81,8 +85,8 @@ function labelError(key: string, value: string): FieldError | undefined {
 }
 
 /**
- * What is wrong with one expression of an object, by its first bad part: operator, key, values. `operators` are those that are
- * possible there, and what they are in a requirement.
+ * Returns the first error in an expression, checking its operator, key and values in that order.
+ * `operators` maps each allowed operator to its equivalent in a requirement.
  */
 export function expressionError(
   operators: ReadonlyMap<string, SelectorOperator>,

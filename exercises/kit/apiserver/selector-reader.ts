@@ -3,8 +3,10 @@ import { type SelectorRequirement, SelectorSyntaxError } from '../labels.ts';
 import { requirementProblem } from './selector-problems.ts';
 
 /**
- * The words and signs of a selector's text, one after the other: `app!=web` is `app`, `!=`, `web`. Blanks only separate them.
- * `in` and `notin` are words too. Settled by apimachinery pkg/labels/selector.go, Lexer.
+ * Splits a selector string into tokens and reads them in order. For example, `app!=web` becomes
+ * `app`, `!=` and `web`. A token is a word (including `in` and `notin`) or a symbol. Whitespace
+ * only separates tokens.
+ * Upstream: apimachinery pkg/labels/selector.go, Lexer.
  */
 export class SelectorReader {
   readonly #text: string;
@@ -16,19 +18,19 @@ export class SelectorReader {
     this.#tokens = text.match(/==|!=|[=!<>(),]|[^=!<>(), \t\r\n]+/g) ?? [];
   }
 
-  /** The next word or sign, which stays where it is. Undefined at the end of the text. */
+  /** The next token, without consuming it. Undefined at the end of the input. */
   get next(): string | undefined {
     return this.#tokens[this.#place];
   }
 
-  /** Takes the next word or sign if it is this one. Says whether it was. */
+  /** Consumes the next token if it equals `token`, and reports whether it did. */
   take(token: string): boolean {
     if (this.next !== token) return false;
     this.#place++;
     return true;
   }
 
-  /** Takes the next word and gives it. Undefined, and nothing is taken, if a sign or the end comes next. */
+  /** Consumes and returns the next word. At a symbol or the end, consumes nothing and returns undefined. */
   takeWord(): string | undefined {
     const { next } = this;
     if (next === undefined || /^[=!<>(),]/.test(next)) return undefined;
@@ -36,7 +38,7 @@ export class SelectorReader {
     return next;
   }
 
-  /** Throws a SelectorSyntaxError that says what comes next, and what you expected there: `a key`. */
+  /** Throws a SelectorSyntaxError that shows the next token and what you expected, such as `a key`. */
   refuse(expected: string): never {
     const found = this.next ?? 'the end';
     throw new SelectorSyntaxError(this.#text, `found ${found}, expected ${expected}`);
@@ -44,9 +46,9 @@ export class SelectorReader {
 }
 
 /**
- * Reads requirements with commas between them, each with `readOne`, and sorts them by key. Throws a SelectorSyntaxError if
- * anything is left over, or if no label can be as a requirement wants it.
- * Settled by apimachinery pkg/labels/selector.go, Parser.
+ * Parses comma-separated requirements, calling `readOne` for each, and returns them sorted by key.
+ * Throws SelectorSyntaxError if any input is left over or a requirement is invalid.
+ * Upstream: apimachinery pkg/labels/selector.go, Parser.
  */
 export function readSelector(
   text: string,
@@ -66,7 +68,7 @@ export function readSelector(
   return sortRequirements(requirements);
 }
 
-/** A sorted copy. Requirements on one key keep their order. */
+/** Returns a copy sorted by key. Requirements with the same key keep their order. */
 export function sortRequirements(
   requirements: readonly SelectorRequirement[],
 ): SelectorRequirement[] {

@@ -6,48 +6,51 @@ import type { User } from '../request.ts';
 import { parseTime } from '../time.ts';
 import { credentialId, serviceAccountGroups } from './known-users.ts';
 
-/** The name and the uid of an object that a token speaks of. */
+/** The name and uid of an object that a token refers to. */
 export interface ObjectClaim {
   readonly name: string;
   readonly uid: string;
 }
 
-/** What a token says. Times are seconds since 1970. Any part can be missing. */
+/** A token's claims, any of which may be missing. Times are in seconds since 1970. */
 export interface Claims {
-  /** Who has issued the token. */
+  /** The issuer. */
   readonly iss?: string;
-  /** For whom the token is meant. */
+  /** The audience: who the token is intended for. */
   readonly aud?: string | readonly string[];
-  /** When the token ends. */
+  /** When the token expires. */
   readonly exp?: number;
-  /** When the token begins. */
+  /** When the token becomes valid. */
   readonly nbf?: number;
   /** When the token was issued. */
   readonly iat?: number;
-  /** The id of the token. */
+  /** The token's ID. */
   readonly jti?: string;
-  /** The service account, and the Pod or the Secret with which the token ends. */
+  /** The service account, and the Pod or Secret that the token's lifetime is bound to. */
   readonly 'kubernetes.io'?: {
     readonly namespace?: string;
     readonly serviceaccount?: ObjectClaim;
     readonly pod?: ObjectClaim;
     readonly secret?: ObjectClaim;
-    /** Where the Pod is. */
+    /** The node that the Pod is on. */
     readonly node?: ObjectClaim;
   };
 }
 
-/** A token taken apart. Nothing of it is checked yet. */
+/** A token that has been parsed but not verified. */
 export interface ReadToken {
-  /** `alg` says how it is signed, `kid` with which key. */
+  /** `alg` is the signing algorithm, and `kid` identifies the key. */
   readonly header: { readonly alg?: string; readonly kid?: string };
   readonly claims: Claims;
-  /** The text that is signed: the first two parts with their dot. */
+  /** The signed string: the first two parts, joined by a dot. */
   readonly signed: string;
   readonly signature: Uint8Array;
 }
 
-/** Takes a JSON Web Token apart. Gives undefined for any other text. Settled by RFC 7519. */
+/**
+ * Parses a JSON Web Token. Returns undefined if the string isn't one.
+ * See RFC 7519.
+ */
 export function readToken(token: string): ReadToken | undefined {
   const parts = token.split('.');
   if (parts.length !== 3) return undefined;
@@ -65,7 +68,10 @@ export function readToken(token: string): ReadToken | undefined {
   }
 }
 
-/** Has one of the keys signed this token? If the token names a key (`kid`), only that key counts. */
+/**
+ * Reports whether one of the keys signed the token. If the token names a key (`kid`), only that key
+ * is tried.
+ */
 export function isSignedBy(
   keys: readonly PublicJwk[],
   { header, signed, signature }: ReadToken,
@@ -76,20 +82,21 @@ export function isSignedBy(
     .some((key) => verifySignature(alg, key, signed, signature));
 }
 
-/** The object of that name as it is stored now, undefined when there is none. */
+/** Returns the currently stored object with this name, or undefined if there is none. */
 export type Lookup = (
   resource: 'serviceaccounts' | 'pods' | 'secrets',
   namespace: string,
   name: string,
 ) => KubernetesObject | undefined;
 
-/** News of a deletion takes its time. */
+/** Allows time for a deletion to propagate. */
 const leewayMs = 60_000;
 
 /**
- * The service account that the claims name, as a user. Throws CredentialError if it does not exist any more, or the Pod or the
- * Secret that the claims name does not. Look at the signature first: anybody can write any claims.
- * Settled by kubernetes pkg/serviceaccount/claims.go, validator.Validate.
+ * Returns the user for the service account in the claims. Throws CredentialError if the service
+ * account, or a Pod or Secret named in the claims, no longer exists. Verify the signature first,
+ * because anyone can write claims.
+ * Upstream: kubernetes pkg/serviceaccount/claims.go, validator.Validate.
  */
 export function findServiceAccount(claims: Claims, lookup: Lookup, now: number): User {
   const { namespace = '', serviceaccount, pod, secret, node } = claims['kubernetes.io'] ?? {};
@@ -115,7 +122,7 @@ export function findServiceAccount(claims: Claims, lookup: Lookup, now: number):
   };
 }
 
-/** A name can be used again, a uid cannot: an object made anew under the old name is not the one that was meant. */
+/** Compares uids, because an object that was recreated under the same name is a different object. */
 function isAlive(object: KubernetesObject | undefined, claim: ObjectClaim, now: number): boolean {
   if (object?.metadata?.uid !== claim.uid) return false;
   const { deletionTimestamp } = object.metadata;

@@ -1,7 +1,7 @@
 import type { PolicyRule } from '../kubernetes.ts';
 import type { RequestInfo } from '../request.ts';
 
-/** The smallest part of a rule, and the request that a rule must allow to cover it. */
+/** The smallest unit of a rule, and the request that another rule must allow in order to cover it. */
 interface Piece {
   readonly rule: PolicyRule;
   readonly request: RequestInfo;
@@ -21,16 +21,19 @@ const noRequest: RequestInfo = {
 };
 
 /**
- * The smallest pieces of `wanted` that no rule of `owned` covers, for example `{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }`.
- * `allows` says whether a rule allows a request. In a piece, `*` is a text like others, so only a `*` of an owned rule covers it.
- * Settled by component-helpers auth/rbac/validation/policy_comparator.go, Covers.
+ * Splits `wanted` into its smallest rules and returns those that no rule in `owned` covers, such as
+ * `{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }`. `allows` reports whether a rule
+ * allows a request. A `*` in `wanted` is treated as a literal string, so only a `*` in an owned
+ * rule covers it.
+ * Upstream: component-helpers auth/rbac/validation/policy_comparator.go, Covers.
  */
 export function findUncoveredRules(
   owned: readonly PolicyRule[],
   wanted: readonly PolicyRule[],
   allows: (rule: PolicyRule, request: RequestInfo) => boolean,
 ): PolicyRule[] {
-  // A piece without names means any name: more than a request without a name, and more than any list of names.
+  // A piece without names applies to every name, which is broader than a request without a name and
+  // than any list of names.
   const covers = (rule: PolicyRule, piece: Piece) =>
     allows(rule, piece.request) &&
     (piece.rule.resourceNames !== undefined ||

@@ -1,22 +1,25 @@
 import type { KubernetesObject, LabelSelector } from '../kubernetes.ts';
 
-/** Which requests a webhook wants to see. `*` stands for all. Settled by api admissionregistration/v1, types.go, as all of this file. */
+/**
+ * Selects the requests that are sent to a webhook. `*` matches everything.
+ * Upstream: api admissionregistration/v1, types.go (for this whole file).
+ */
 export interface RuleWithOperations {
-  /** `CREATE`, `UPDATE`, `DELETE`. */
+  /** The operations to match, such as `CREATE`, `UPDATE` or `DELETE`. */
   operations?: string[];
   apiGroups?: string[];
   apiVersions?: string[];
-  /** `pods`, `pods/status`. */
+  /** The resources to match, such as `pods` or `pods/status`. */
   resources?: string[];
-  /** Absent: `*`. */
+  /** Defaults to `*`. */
   scope?: 'Cluster' | 'Namespaced' | '*';
 }
 
-/** A program that the apiserver asks before it stores an object. */
+/** An external program that the apiserver calls before it stores an object. */
 export interface Webhook {
-  /** A domain of at least three parts. */
+  /** A domain name with at least three segments. */
   name: string;
-  /** Either a URL or a Service. `caBundle` is a PEM text in base64, which vouches for the program's certificate. */
+  /** Either a URL or a Service. `caBundle` is base64-encoded PEM, used to verify the webhook's certificate. */
   clientConfig: {
     url?: string;
     service?: { namespace: string; name: string; path?: string; port?: number };
@@ -28,20 +31,20 @@ export interface Webhook {
   namespaceSelector?: LabelSelector;
   objectSelector?: LabelSelector;
   sideEffects: string;
-  /** From 1 to 30. Absent: 10. */
+  /** From 1 to 30. Defaults to 10. */
   timeoutSeconds?: number;
   admissionReviewVersions: string[];
-  /** Only of webhooks that change objects. */
+  /** Applies only to mutating webhooks. */
   reinvocationPolicy?: string;
   matchConditions?: { name: string; expression: string }[];
 }
 
-/** Webhooks that change objects. */
+/** Configures webhooks that modify objects. */
 export interface MutatingWebhookConfiguration extends KubernetesObject {
   webhooks?: Webhook[];
 }
 
-/** Webhooks that check objects. */
+/** Configures webhooks that validate objects. */
 export interface ValidatingWebhookConfiguration extends KubernetesObject {
   webhooks?: Webhook[];
 }

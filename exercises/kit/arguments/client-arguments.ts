@@ -14,7 +14,7 @@ import {
   variants,
 } from './shape.ts';
 
-/** `Pod`, `pod` and `Pods` for `pods`. Any other name can be that of a custom resource. */
+/** Common mistakes, such as `Pod`, `pod` and `Pods` for `pods`. Any other name might be a custom resource. */
 const misnamed = new Set(
   Object.entries(apiResources)
     .flatMap(([name, { kind }]) => [
@@ -30,7 +30,7 @@ const resource = shape(
   (value) => typeof value === 'string' && !misnamed.has(value),
 );
 
-// An absent name finds nothing, and callers can rely on that.
+// A missing name matches nothing, and callers may rely on that.
 const named = { resource, namespace: optional(text), name: optional(text) };
 const object = fields("{ metadata: { name: 'web' }, spec: { ... } }", {
   metadata: optional(anyObject),
@@ -51,7 +51,7 @@ const patch = variants(aMerge, 'type', {
   strategic: merge,
 });
 
-/** For whoever plays a Client: each check throws TypeError if an argument of that call is malformed. */
+/** Argument checks for Client implementations. Each throws TypeError if an argument is malformed. */
 export const clientArguments: Readonly<Record<keyof Client, ArgumentCheck>> = {
   get: signature('client.get', named),
   list: signature('client.list', { resource, 'namespace?': text, 'options?': selection }),

@@ -18,7 +18,7 @@ const key = shape(
   (value) => typeof value === 'string',
 );
 
-/** For whoever plays a WorkQueue: each check throws TypeError if an argument of that call is malformed. */
+/** Argument checks for WorkQueue implementations. Each throws TypeError if an argument is malformed. */
 export const queueArguments: Checks<'add' | 'addAfter' | 'addRateLimited' | 'done'> = {
   add: signature('queue.add', { key }),
   addAfter: signature('queue.addAfter', { key, ms: numeric }),
@@ -26,7 +26,7 @@ export const queueArguments: Checks<'add' | 'addAfter' | 'addRateLimited' | 'don
   done: signature('queue.done', { key: optional(key) }),
 };
 
-/** The same for an Informer. */
+/** Argument checks for Informer implementations. */
 export const informerArguments: Checks<'get' | 'list' | 'addEventHandler'> = {
   get: signature('informer.get', { namespace: optional(text), name: optional(text) }),
   list: signature('informer.list', { 'namespace?': text }),
@@ -35,7 +35,7 @@ export const informerArguments: Checks<'get' | 'list' | 'addEventHandler'> = {
   }),
 };
 
-/** The same for Expectations. */
+/** Argument checks for Expectations implementations. */
 export const expectationsArguments: Checks<
   'expectCreations' | 'expectDeletions' | 'creationObserved' | 'deletionObserved' | 'satisfied'
 > = {
@@ -46,7 +46,7 @@ export const expectationsArguments: Checks<
   satisfied: signature('satisfied', { key }),
 };
 
-/** The same for an EventRecorder. */
+/** Argument checks for EventRecorder implementations. */
 export const recorderArguments: Checks<'event'> = {
   event: signature('events.event', {
     object: anyObject,

@@ -1,20 +1,20 @@
-// What the type checker would say of an argument, said at run time, for people whose editor shows no types.
-// A shape refuses only what cannot work: a field more is fine, and so is `'5'` for a number.
+// Runtime versions of the type checker's argument errors, for learners whose editors don't show
+// types. A shape rejects only what can't work: extra fields are fine, and so is `'5'` for a number.
 
-/** The part of a value that is wrong. */
+/** The invalid part of a value. */
 interface Fault {
-  /** The way to it from the argument: `.compare[0].target`. */
+  /** Its path within the argument, such as `.compare[0].target`. */
   readonly path: string;
   readonly value: unknown;
   readonly wanted: string;
-  /** The nearest thing around it that has an example. */
+  /** The example of the nearest enclosing shape that has one. */
   readonly example?: string | undefined;
 }
 
-/** Finds the first fault of a value; undefined if it has none. */
+/** Returns the first problem with a value, or undefined if it's valid. */
 export type Shape = (value: unknown) => Fault | undefined;
 
-/** The values that pass `fits`. `wanted` ends the sentence "It must be". */
+/** Accepts the values for which `fits` is true. `wanted` completes the sentence "It must be". */
 export function shape(wanted: string, fits: (value: unknown) => boolean): Shape {
   return (value) => (fits(value) ? undefined : { path: '', value, wanted });
 }
@@ -43,7 +43,7 @@ export function optional(present: Shape): Shape {
   return (value) => (value === undefined || value === null ? undefined : present(value));
 }
 
-/** An array of such items. Other collections pass unread, because reading can use them up. */
+/** Accepts an array of `item`. Other iterables pass unchecked, because iterating might consume them. */
 export function listOf(item: Shape): Shape {
   const list = shape('an array', (value) => isRecord(value) && Symbol.iterator in value);
   return (value) => {
@@ -56,7 +56,7 @@ export function listOf(item: Shape): Shape {
   };
 }
 
-/** An object with at least these fields. `example` is code that shows a right one. */
+/** Accepts an object with at least these fields. `example` is the code of a valid value. */
 export function fields(example: string, shapes: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(shapes);
   return (value) => {
@@ -69,7 +69,7 @@ export function fields(example: string, shapes: Readonly<Record<string, Shape>>)
   };
 }
 
-/** One of several shapes, which the field `tag` chooses. */
+/** Accepts one of several shapes, selected by the `tag` field. */
 export function variants(
   example: string,
   tag: string,
@@ -79,7 +79,7 @@ export function variants(
   return (value) => tagged(value) ?? shapes[(value as Record<string, string>)[tag]!]!(value);
 }
 
-/** An object whose fields are all optional. One that has only other fields was meant as something else. */
+/** Accepts an object whose fields are all optional, but not one that has only unknown fields. */
 export function someOf(example: string, ...names: readonly string[]): Shape {
   const wanted = `an object with ${names.join(' or ')}`;
   const fits = (value: unknown) =>
@@ -87,10 +87,13 @@ export function someOf(example: string, ...names: readonly string[]): Shape {
   return (value) => (fits(value) ? undefined : { path: '', value, wanted, example });
 }
 
-/** Throws TypeError for a malformed argument: which one, its value, and the right shape. */
+/** Throws TypeError if an argument is malformed, showing its name, its value and the expected shape. */
 export type ArgumentCheck = (...args: readonly unknown[]) => void;
 
-/** The check of a call's arguments, in the order of `parameters`. A name that ends in `?` can be left out. */
+/**
+ * Returns a check for a call's arguments, in the order of `parameters`. A trailing `?` marks one as
+ * optional.
+ */
 export function signature(
   call: string,
   parameters: Readonly<Record<string, Shape>>,
@@ -124,7 +127,7 @@ function show(value: unknown): string {
     const json = JSON.stringify(value) ?? String(value);
     return json.length > longestValue ? `${json.slice(0, longestValue)}...` : json;
   } catch {
-    // It holds itself, or a bigint.
+    // The value is circular or contains a bigint.
     return String(value);
   }
 }

@@ -2,37 +2,38 @@ import type { Pod } from '../kubernetes.ts';
 import { quantityMilliValue } from '../quantity/arithmetic.ts';
 import { parseTime } from '../time.ts';
 
-/** What a Pod uses of a resource. All amounts are thousandths: of a core, or of a byte. */
+/** A Pod's usage of one resource. All amounts are in millicores or thousandths of a byte. */
 export interface PodLoad {
-  /** Undefined if there is no measurement. */
+  /** The measured usage, or undefined if there is no measurement. */
   readonly used?: number | undefined;
-  /** What its containers request. */
+  /** The sum of its containers' requests. */
   readonly requested: number;
-  /** What it could be using at most, as far as you can guess: its whole request, or the target if this is more. */
+  /** The highest usage to assume for it: its full request or the target, whichever is greater. */
   readonly worstCase: number;
-  /** It has just started, or it is not ready yet, so what it uses now says little about later. */
+  /** True if the Pod has just started or isn't ready yet, so its current usage is a poor predictor. */
   readonly isStarting: boolean;
 }
 
-/** What a HorizontalPodAutoscaler wants Pods to use on average. */
+/** The average usage per Pod that a HorizontalPodAutoscaler aims for. */
 export interface LoadTarget {
-  /** `Utilization`: a percentage of what the Pods request. `AverageValue`: an amount, in thousandths. */
+  /** `Utilization` is a percentage of the Pods' requests. `AverageValue` is an amount, in thousandths. */
   readonly type: 'Utilization' | 'AverageValue';
   readonly value: number;
 }
 
-/** The newest measurement of a Pod, as `metrics.k8s.io` gives it. */
+/** A Pod's latest measurement, as reported by `metrics.k8s.io`. */
 export interface PodMeasurement {
   readonly metadata: { readonly name?: string };
   readonly timestamp: string;
-  /** Over which time before that its CPU was measured: `15s`. */
+  /** The interval before `timestamp` over which CPU usage was measured, such as `15s`. */
   readonly window: string;
   readonly containers: readonly { readonly name: string; readonly usage: object }[];
 }
 
 /**
- * What Pods use on average, in the unit of the target: 30 is 30 % for a `Utilization`. Each Pod must have a `used`.
- * Settled by kubernetes v1.32, pkg/controller/podautoscaler/metrics/utilization.go.
+ * Returns the Pods' average usage in the target's unit. For a `Utilization` target, 30 means 30%.
+ * `used` must be set for every Pod.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/metrics/utilization.go.
  */
 export function averageLoad(pods: readonly PodLoad[], { type }: LoadTarget): number {
   const used = sumOf(pods.map((pod) => pod.used ?? 0));
@@ -40,7 +41,7 @@ export function averageLoad(pods: readonly PodLoad[], { type }: LoadTarget): num
   return Math.floor((100 * used) / sumOf(pods.map(({ requested }) => requested)));
 }
 
-/** Whether it is known what a Pod uses, and whether that says anything. */
+/** Reports whether a Pod's usage is both known and meaningful. */
 export function isMeasured({ used, isStarting }: PodLoad): boolean {
   return used !== undefined && !isStarting;
 }
@@ -49,26 +50,30 @@ function sumOf(amounts: readonly number[]): number {
   return amounts.reduce((sum, amount) => sum + amount, 0);
 }
 
-/** What PodLoads are made from. */
+/** The inputs for computing PodLoads. */
 export interface LoadSources {
   readonly pods: readonly Pod[];
   readonly measurements: readonly PodMeasurement[];
   /** `cpu` or `memory`. */
   readonly resource: string;
-  /** Only the container of this name counts. All count if it is absent. */
+  /** If set, only the container with this name is counted. Otherwise, all of them are. */
   readonly container?: string | undefined;
   readonly target: LoadTarget;
-  /** In milliseconds. */
+  /** The current time, in milliseconds. */
   readonly now: number;
-  /** So long after its start, a Pod can be busy with starting. 5 minutes if it is absent. */
+  /** How long after its start a Pod may still be initializing. Defaults to 5 minutes. */
   readonly startingMs?: number;
-  /** A Pod that was not ready so soon after its start, and has not changed since, has never been ready. 30 seconds if it is absent. */
+  /**
+   * A Pod that turned unready within this long of its start, and hasn't changed since, is treated
+   * as never having been ready. Defaults to 30 seconds.
+   */
   readonly firstReadyMs?: number;
 }
 
 /**
- * What the Pods use. Pods that have failed or are being deleted are left out. Throws Error if a request is missing that
- * the target needs. Settled by kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, groupPods.
+ * Returns each Pod's usage, skipping Pods that have failed or are being deleted. Throws Error if a
+ * resource request that the target needs is missing.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, groupPods.
  */
 export function podLoads(sources: LoadSources): PodLoad[] {
   const { pods, measurements, target } = sources;

@@ -4,8 +4,8 @@ import { isMeasured, type LoadSources, type LoadTarget, podLoads } from './pod-l
 import type { ScalerMetric } from './scaler-status.ts';
 
 /**
- * What is known about a metric of a HorizontalPodAutoscaler, or why nothing is known.
- * Settled by kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeStatusForResourceMetricGeneric.
+ * Returns the data for one of a HorizontalPodAutoscaler's metrics, or the reason there is none.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go, computeStatusForResourceMetricGeneric.
  */
 export function readMetric(
   spec: MetricSpec,

@@ -23,12 +23,12 @@ import {
   whyRescaled,
 } from './scaler-status.ts';
 
-/** What a metrics server tells of the Pods of a namespace. */
+/** Provides a metrics server's measurements for the Pods in a namespace. */
 export interface PodMeasurements {
   pods(namespace: string): { readonly items: readonly PodMeasurement[] };
 }
 
-/** What a ScalerControl needs. */
+/** The dependencies of a ScalerControl. */
 export interface ScalerControlParts {
   readonly client: Client;
   readonly clock: Clock;
@@ -36,19 +36,19 @@ export interface ScalerControlParts {
   readonly metrics: PodMeasurements;
 }
 
-/** A HorizontalPodAutoscaler, with all that it decides by. */
+/** A HorizontalPodAutoscaler, along with all the inputs to its decision. */
 export interface ScalerView {
   readonly scaler: Stored<HorizontalPodAutoscaler>;
-  /** So many replicas its target has now. */
+  /** The target's current replica count. */
   readonly current: number;
   readonly minReplicas: number;
   readonly maxReplicas: number;
-  /** So long it waits before it removes Pods, in milliseconds. */
+  /** How long to wait before scaling down, in milliseconds. */
   readonly windowMs: number;
   readonly metrics: readonly ScalerMetric[];
 }
 
-/** What can be scaled, by its kind. */
+/** The resource for each kind that can be scaled. */
 const scalable = {
   Deployment: 'deployments',
   ReplicaSet: 'replicasets',
@@ -61,8 +61,8 @@ interface Scalable {
 }
 
 /**
- * The hands of the horizontal pod autoscaler: it reads, writes and tells people, and decides nothing.
- * All methods throw ApiError when the apiserver refuses.
+ * Reads, writes and records events for the horizontal pod autoscaler. It makes no decisions. Every
+ * method throws ApiError if the apiserver rejects a request.
  */
 export class ScalerControl {
   readonly #parts: ScalerControlParts;
@@ -71,7 +71,10 @@ export class ScalerControl {
     this.#parts = parts;
   }
 
-  /** The HorizontalPodAutoscaler with this key. Undefined if it is gone, or if its target cannot be found, which its status then says. */
+  /**
+   * Returns the HorizontalPodAutoscaler with this key. Returns undefined if it's gone, or if its
+   * target can't be found, which is then recorded in its status.
+   */
   find(key: string): ScalerView | undefined {
     const { namespace, name } = splitKey(key);
     const scaler = unlessGone(() =>
@@ -97,7 +100,7 @@ export class ScalerControl {
     };
   }
 
-  /** Scales the target to `steps.next`, if it has another size, and says in the status how that came about. */
+  /** Scales the target to `steps.next` if its size differs, and records the reasons in the status. */
   apply(view: ScalerView, steps: ScalingSteps): void {
     const { clock, events } = this.#parts;
     const { scaler, current } = view;
@@ -137,7 +140,7 @@ export class ScalerControl {
     }
   }
 
-  /** The object that is to be scaled. */
+  /** Returns the object to scale. */
   #findTarget(scaler: Stored<HorizontalPodAutoscaler>): Scalable | undefined {
     const { kind = '', name = '' } = scaler.spec?.scaleTargetRef ?? {};
     const { namespace = '' } = scaler.metadata;

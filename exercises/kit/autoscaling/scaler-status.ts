@@ -8,33 +8,33 @@ import { formatQuantity } from '../quantity/format.ts';
 import { formatTime } from '../time.ts';
 import { averageLoad, isMeasured, type LoadTarget, type PodLoad } from './pod-load.ts';
 
-/** A metric of a HorizontalPodAutoscaler, with what is known of the Pods. */
+/** One of a HorizontalPodAutoscaler's metrics, along with the data for its Pods. */
 export interface ScalerMetric {
-  /** For people: `cpu resource utilization (percentage of request)`. */
+  /** A human-readable name, such as `cpu resource utilization (percentage of request)`. */
   readonly title: string;
   readonly resource: string;
-  /** The only container that counts, for a metric of the type `ContainerResource`. */
+  /** For a `ContainerResource` metric, the only container that is counted. */
   readonly container?: string;
   readonly target: LoadTarget;
-  /** None if there is a `problem`. */
+  /** Empty if there is a `problem`. */
   readonly pods: readonly PodLoad[];
-  /** Why nothing can be said about this metric. */
+  /** Why this metric is unavailable. */
   readonly problem?: { readonly reason: string; readonly message: string };
 }
 
-/** How a number of replicas came about, step by step. */
+/** The steps in calculating a replica count. */
 export interface ScalingSteps {
-  /** What each metric alone wants, undefined if it is unknown. */
+  /** The count that each metric proposes, or undefined where it's unknown. */
   readonly proposals: readonly (number | undefined)[];
-  /** What all metrics together want, undefined if it is unknown. */
+  /** The count for all metrics combined, or undefined if it's unknown. */
   readonly wanted: number | undefined;
-  /** After the window. */
+  /** The count after applying the stabilization window. */
   readonly stable: number;
-  /** After the limits: so many replicas there will be. */
+  /** The final count, after applying the limits. */
   readonly next: number;
 }
 
-/** What a status is made from. */
+/** The inputs for computing a status. */
 export interface ScalingNews extends ScalingSteps {
   readonly current: number;
   readonly minReplicas: number;
@@ -44,13 +44,16 @@ export interface ScalingNews extends ScalingSteps {
 
 type News = readonly [type: string, status: 'True' | 'False', reason: string, message: string];
 
-/** What an apiserver says about the size of a target that was found. */
+/** The condition for a target whose current scale was read successfully. */
 export const foundScale: News = [
   ...(['AbleToScale', 'True', 'SucceededGetScale'] as const),
   "the HPA controller was able to get the target's current scale",
 ];
 
-/** The conditions after a look, and what has been measured. Settled by kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go. */
+/**
+ * Returns the conditions and measured metrics that result from a sync.
+ * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go.
+ */
 export function tellScaling(news: ScalingNews): { conditions: News[]; metrics: MetricStatus[] } {
   const told = news.metrics.map(tellMetric);
   const metrics = told.some(({ type }) => type) ? told : [];
@@ -69,7 +72,7 @@ export function tellScaling(news: ScalingNews): { conditions: News[]; metrics: M
   };
 }
 
-/** Why the number of replicas changes, for the event that tells of it. */
+/** Returns why the replica count is changing, for use in the event message. */
 export function whyRescaled(news: ScalingNews): string {
   const { current, minReplicas, maxReplicas, next, wanted, proposals, metrics } = news;
   if (current > maxReplicas) return 'Current number of replicas above Spec.MaxReplicas';
@@ -79,7 +82,7 @@ export function whyRescaled(news: ScalingNews): string {
   return `${highest} above target`;
 }
 
-/** The status with these news. A condition that stays as it was keeps its time. */
+/** Returns the status with these updates applied. An unchanged condition keeps its transition time. */
 export function nextScalerStatus(
   before: HorizontalPodAutoscalerStatus | undefined,
   news: readonly News[],
@@ -142,7 +145,7 @@ function tellLimit({ stable, next, minReplicas, maxReplicas }: ScalingNews): New
   return ['ScalingLimited', 'False', 'DesiredWithinRange', message];
 }
 
-/** Its place in the list says which metric it is, so one without numbers is there, too, and empty. */
+/** Metrics are identified by position, so one without data still gets an empty entry. */
 function tellMetric({ resource, container, target, pods }: ScalerMetric): MetricStatus {
   const measured = pods.filter(isMeasured);
   if (measured.length === 0) return { type: '' };

@@ -11,9 +11,9 @@ interface Expected {
 }
 
 /**
- * What controllers have ordered and not yet seen. What each method means stands at Expectations.
- *
- * Settled by kubernetes v1.32, pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
+ * Tracks the changes that controllers have requested but not yet observed. See Expectations for the
+ * methods.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
  */
 export class ControllerExpectations implements Expectations {
   readonly #clock: Clock;
@@ -39,7 +39,7 @@ export class ControllerExpectations implements Expectations {
     if (expected) expected.creations -= 1;
   }
 
-  /** By name: the same deletion is seen twice, when it begins and when the object is gone. */
+  /** Tracked by name, because each deletion is observed twice: when it starts and when the object is gone. */
   deletionObserved(key: string, child: string): void {
     expectationsArguments.deletionObserved(key, child);
     this.#expected.get(key)?.deletions.delete(child);

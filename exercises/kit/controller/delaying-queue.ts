@@ -2,25 +2,26 @@ import { queueArguments } from '../arguments/controller-arguments.ts';
 import type { Clock } from '../clock.ts';
 import type { WorkQueue } from './work-queue.ts';
 
-/** The part of a work queue that knows nothing of time. */
+/** The methods of a work queue that don't involve time. */
 export type PlainQueue = Pick<WorkQueue, 'add' | 'get' | 'done' | 'length'>;
 
 /**
- * Gives a plain queue the methods that add a key later: after some time, or after a back-off that grows with each failure.
- * There is no timer. Each method first adds the keys whose time has come, in the order of their times, so that nobody can
- * tell the difference.
+ * Extends a plain queue with methods that add a key later. The delay is either fixed or a backoff
+ * that grows with each failure.
  *
- * Settled by client-go v0.32, util/workqueue (delaying_queue.go, rate_limiting_queue.go).
+ * There is no timer. Instead, each method first adds any keys that are due, earliest first, which
+ * has the same observable effect.
+ * Upstream: client-go v0.32, util/workqueue (delaying_queue.go, rate_limiting_queue.go).
  */
 export class DelayingQueue implements WorkQueue {
   readonly #clock: Clock;
   readonly #queue: PlainQueue;
   readonly #backoffMs: (requeues: number) => number;
-  /** When the time of a key comes: the earliest that was asked for. */
+  /** When each key is due: the earliest time requested for it. */
   readonly #readyAt = new Map<string, number>();
   readonly #requeues = new Map<string, number>();
 
-  /** `backoffMs` says how long a key waits that was added with rate limit so many times before. */
+  /** `backoffMs` returns a key's delay, given the number of times it has already been rate limited. */
   constructor(clock: Clock, queue: PlainQueue, backoffMs: (requeues: number) => number) {
     this.#clock = clock;
     this.#queue = queue;

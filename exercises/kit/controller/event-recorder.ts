@@ -1,11 +1,16 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
 /**
- * Tells people what was done to an object and why; `kubectl describe` shows it. Nothing depends on it and it throws only for a malformed argument.
- * Settled by client-go tools/record/event.go.
+ * Records events, which tell users what happened to an object and why. They appear in
+ * `kubectl describe`. Nothing depends on them, and the recorder throws only if an argument is
+ * malformed.
+ * Upstream: client-go tools/record/event.go.
  */
 export interface EventRecorder {
-  /** `reason` is one word in UpperCamelCase, for machines (`SuccessfulCreate`); `message` a sentence for people. */
+  /**
+   * Records an event. `reason` is a machine-readable UpperCamelCase word, such as
+   * `SuccessfulCreate`, and `message` is a human-readable sentence.
+   */
   event(
     object: KubernetesObject,
     type: 'Normal' | 'Warning',

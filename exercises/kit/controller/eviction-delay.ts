@@ -1,12 +1,13 @@
 import type { Taint, Toleration } from '../kubernetes.ts';
 
-/** Says whether a toleration tolerates a taint: the exercise `scheduler/taints-tolerations`. */
+/** Reports whether a toleration tolerates a taint. You implement this in `scheduler/taints-tolerations`. */
 export type TolerationMatcher = (toleration: Toleration, taint: Taint) => boolean;
 
 /**
- * A Pod's tolerations with those that the apiserver adds when the Pod is created: 300 seconds for a node that is not ready
- * or unreachable, unless the Pod has a toleration of its own for that.
- * Settled by kubernetes v1.32, plugin/pkg/admission/defaulttolerationseconds/admission.go.
+ * Returns a Pod's tolerations plus the defaults that the apiserver adds on creation. The defaults
+ * tolerate a not-ready or unreachable node for 300 seconds. Each is added only if the Pod has no
+ * toleration of its own for that taint.
+ * Upstream: kubernetes v1.32, plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
 export function defaultTolerations(tolerations: readonly Toleration[] | undefined): Toleration[] {
   const own = tolerations ?? [];
@@ -21,14 +22,16 @@ export function defaultTolerations(tolerations: readonly Toleration[] | undefine
   return [...own, ...added];
 }
 
-/** Without a key a toleration is about every key, and without an effect about every effect. */
+/** A toleration with no key matches every key, and one with no effect matches every effect. */
 function isAbout({ key, effect }: Toleration, wanted: string): boolean {
   return (!key || key === wanted) && (!effect || effect === 'NoExecute');
 }
 
 /**
- * How many milliseconds a Pod with these tolerations can stay on a node with these taints, undefined for ever.
- * Settled by kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go, processPodOnNode and getMinTolerationTime.
+ * Returns how many milliseconds a Pod with these tolerations may stay on a node with these taints,
+ * or undefined if it may stay forever.
+ * Upstream: kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go, processPodOnNode and
+ * getMinTolerationTime.
  */
 export function evictionDelayMs(
   tolerations: readonly Toleration[] | undefined,

@@ -1,23 +1,33 @@
 /**
- * What a controller has ordered and not yet seen in its cache. The cache lags behind the controller's own writes: without
- * this it would count the Pods it has just created as missing, and create them again. `key` is that of the controller's
- * object (`default/web`), `child` that of an object it deletes (`default/web-x7k2p`).
- * Settled by kubernetes pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
+ * Tracks the changes that a controller has requested but not yet seen in its cache. The cache lags
+ * behind the controller's own writes, so without this record, the controller would count newly
+ * created Pods as missing and create them again.
+ *
+ * `key` identifies the controller's object (`default/web`), and `child` identifies an object that
+ * it deletes (`default/web-x7k2p`).
+ * Upstream: kubernetes pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
  */
 export interface Expectations {
-  /** `count` objects are about to be created for this key. Replaces what was expected before, deletions too. */
+  /** Expects `count` creations for this key. Replaces all earlier expectations, including deletions. */
   expectCreations(key: string, count: number): void;
-  /** These objects are about to be deleted for this key. Replaces what was expected before, creations too. */
+  /**
+   * Expects these objects to be deleted for this key. Replaces all earlier expectations, including
+   * creations.
+   */
   expectDeletions(key: string, children: readonly string[]): void;
-  /** One of them was seen as an add, or its creation failed and will never be seen. */
+  /** Records that an expected object has appeared, or that its creation failed and it never will. */
   creationObserved(key: string): void;
-  /** The deletion of `child` was seen, or failed. A second time, or a child that nobody expected, changes nothing. */
+  /**
+   * Records that the deletion of `child` was observed or failed. Repeated calls and unexpected
+   * children have no effect.
+   */
   deletionObserved(key: string, child: string): void;
   /**
-   * May the controller trust its cache for this key? True when all was seen, when nothing was ever expected,
-   * and when the expectation is older than five minutes: then an event was lost and waiting would not end.
+   * Reports whether the controller can trust its cache for this key. That's the case if everything
+   * expected has been observed, if nothing was ever expected, or if the expectations are more than
+   * five minutes old (an event was lost, and the wait would never end).
    */
   satisfied(key: string): boolean;
-  /** The controller's object is gone. */
+  /** Discards the expectations for a key. Call it when the controller's object is gone. */
   forget(key: string): void;
 }

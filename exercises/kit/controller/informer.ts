@@ -1,20 +1,25 @@
 import type { KubernetesObject, Stored } from '../kubernetes.ts';
 
 /**
- * A cache of all objects of a resource, as new as the last event that arrived: it may lag behind the server.
- * The objects are shared with everybody who reads the cache: copy one (`structuredClone`) before changing it.
- * Settled by client-go listers and tools/cache/store.go.
+ * A cache of all the objects of one resource. It reflects the last event received, so it may lag
+ * behind the server. The objects are shared with every other reader, so copy one with
+ * `structuredClone` before modifying it.
+ * Upstream: client-go listers and tools/cache/store.go.
  */
 export interface Lister<T extends KubernetesObject = KubernetesObject> {
-  /** The object, undefined when the cache has none. `namespace` is '' for resources without. */
+  /**
+   * Returns the cached object, or undefined if there is none. `namespace` is '' for cluster-scoped
+   * resources.
+   */
   get(namespace: string, name: string): Stored<T> | undefined;
-  /** All objects, or those of one namespace, in no promised order. */
+  /** Returns all objects, or those in one namespace, in no particular order. */
   list(namespace?: string): Stored<T>[];
 }
 
 /**
- * The last known state of an object whose deletion the informer did not see, because the watch was broken:
- * only the next list showed that it is gone. client-go calls it DeletedFinalStateUnknown.
+ * The last known state of an object whose deletion the informer missed. This happens when the watch
+ * breaks and only the next list reveals that the object is gone. client-go calls it
+ * DeletedFinalStateUnknown.
  */
 export interface Tombstone<T extends KubernetesObject = KubernetesObject> {
   readonly key: string;
@@ -22,22 +27,32 @@ export interface Tombstone<T extends KubernetesObject = KubernetesObject> {
 }
 
 /**
- * What an informer tells. It calls after its cache has changed, one call at a time, per object in the order of its revisions.
- * The calls must be short and not throw: put the key into a queue and return. Objects are the cache's: do not change them.
- * Settled by client-go tools/cache/controller.go, ResourceEventHandler.
+ * Receives notifications from an informer. Handlers are called one at a time, after the cache has
+ * been updated, and in revision order for each object. They must be quick and must not throw, so
+ * add the key to a queue and return. Don't modify the objects, which belong to the cache.
+ * Upstream: client-go tools/cache/controller.go, ResourceEventHandler.
  */
 export interface ResourceEventHandler<T extends KubernetesObject = KubernetesObject> {
   onAdd?(object: Stored<T>, isInInitialList: boolean): void;
-  /** Also when nothing changed: on each resync, and on a new list after a broken watch. Compare resourceVersions. */
+  /**
+   * Also called when nothing has changed: on every resync, and on the relist after a broken watch.
+   * Compare resourceVersions to detect this.
+   */
   onUpdate?(before: Stored<T>, after: Stored<T>): void;
-  /** A Tombstone (it has `lastKnown`) when the deletion itself was missed. */
+  /** Receives a Tombstone (which has `lastKnown`) if the deletion itself was missed. */
   onDelete?(object: Stored<T> | Tombstone<T>): void;
 }
 
-/** A cache that keeps itself up to date by list and watch and tells what changed. A controller is given one per resource. */
+/**
+ * A cache that stays up to date using list and watch, and notifies handlers of changes. A
+ * controller receives one for each resource.
+ */
 export interface Informer<T extends KubernetesObject = KubernetesObject> extends Lister<T> {
-  /** From now on `handler` hears of every change; first, of everything in the cache as an add. */
+  /** Registers a handler for all future changes. It first receives an add for every object in the cache. */
   addEventHandler(handler: ResourceEventHandler<T>): void;
-  /** True once the first list is in the cache. A controller does nothing before: an empty cache is not an empty cluster. */
+  /**
+   * Reports whether the initial list has been cached. Controllers wait for this, because an empty
+   * cache doesn't mean an empty cluster.
+   */
   hasSynced(): boolean;
 }

@@ -5,7 +5,7 @@ const notReady = 'node.kubernetes.io/not-ready';
 const unreachable = 'node.kubernetes.io/unreachable';
 const unschedulable = 'node.kubernetes.io/unschedulable';
 
-/** The taint that a condition with this status asks for. */
+/** Maps a condition and its status to the corresponding taint key. */
 const taintKeys: ReadonlyMap<string, string> = new Map([
   ['Ready False', notReady],
   ['Ready Unknown', unreachable],
@@ -17,8 +17,9 @@ const taintKeys: ReadonlyMap<string, string> = new Map([
 const ownKeys = [unschedulable, ...taintKeys.values()];
 
 /**
- * The NoSchedule taints that a node should have by its conditions and `spec.unschedulable`, and all other taints that it has.
- * Settled by kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoScheduleTaintingPass.
+ * Returns the NoSchedule taints that a node's conditions and `spec.unschedulable` call for, along
+ * with all its other taints.
+ * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoScheduleTaintingPass.
  */
 export function withConditionTaints(node: Node): Taint[] {
   const conditions = node.status?.conditions ?? [];
@@ -32,22 +33,22 @@ export function withConditionTaints(node: Node): Taint[] {
   return [...kept, ...added.map((key) => ({ key, effect: 'NoSchedule' }))];
 }
 
-/** An eviction taint tells Pods to leave: the key for what `Ready` says, with effect NoExecute. */
+/** An eviction taint is a NoExecute taint whose key reflects the `Ready` condition. */
 function isEvictionTaint({ key, effect }: Taint): boolean {
   return effect === 'NoExecute' && (key === notReady || key === unreachable);
 }
 
-/** Says whether the node has the NoExecute taint `not-ready` or `unreachable`. */
+/** Reports whether the node has a `not-ready` or `unreachable` NoExecute taint. */
 export function hasEvictionTaint({ spec }: Node): boolean {
   return (spec?.taints ?? []).some(isEvictionTaint);
 }
 
-/** The node's taints without its eviction taint. */
+/** Returns the node's taints without its eviction taint. */
 export function withoutEvictionTaint({ spec }: Node): Taint[] {
   return (spec?.taints ?? []).filter((taint) => !isEvictionTaint(taint));
 }
 
-/** The node's taints with the eviction taint that its `Ready` asks for, and not the other one. */
+/** Returns the node's taints with the eviction taint that matches `Ready`, and without the other one. */
 export function withEvictionTaint(node: Node, now: number): Taint[] {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   const key = taintKeys.get(`Ready ${ready}`);

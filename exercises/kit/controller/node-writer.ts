@@ -14,8 +14,9 @@ export interface NodeWriterParts {
 }
 
 /**
- * Writes what the node lifecycle controller has decided, if it is not there yet. The controller looks at all nodes again
- * every few seconds. So if the apiserver refuses a write, only `setTaints` throws; the others leave it for the next time.
+ * Writes the node lifecycle controller's decisions, skipping any that are already in place. If the
+ * apiserver rejects a write, only `setTaints` throws. The other methods leave it for the next pass,
+ * since the controller rechecks every node every few seconds.
  */
 export class NodeWriter {
   readonly #parts: NodeWriterParts;
@@ -24,24 +25,30 @@ export class NodeWriter {
     this.#parts = parts;
   }
 
-  /** Gives the node these taints and no others. Throws ApiError. */
+  /** Replaces the node's taints. Throws ApiError if the write is rejected. */
   setTaints(node: Stored<Node>, taints: Taint[]): void {
     if (deepEqual(taints, node.spec?.taints)) return;
     this.#parts.client.update('nodes', { ...node, spec: { ...node.spec, taints } });
   }
 
-  /** Gives the node the eviction taint that its `Ready` asks for, `not-ready` or `unreachable`, and removes the other one. */
+  /**
+   * Adds the eviction taint that matches the node's `Ready` condition (`not-ready` or
+   * `unreachable`) and removes the other one.
+   */
   giveEvictionTaint(node: Stored<Node>): void {
     const taints = withEvictionTaint(node, this.#parts.clock.now());
     unlessRefused(() => this.setTaints(node, taints));
   }
 
-  /** Removes the eviction taint of the node. All other taints stay. */
+  /** Removes the node's eviction taint and keeps all its other taints. */
   removeEvictionTaint(node: Stored<Node>): void {
     unlessRefused(() => this.setTaints(node, withoutEvictionTaint(node)));
   }
 
-  /** Sets `Ready` and the like to Unknown. Returns the node as it is now, undefined if the apiserver refuses. */
+  /**
+   * Sets `Ready` and the kubelet's other conditions to Unknown. Returns the resulting node, or
+   * undefined if the apiserver rejects the write.
+   */
   markSilent(node: Stored<Node>): Stored<Node> | undefined {
     const conditions = silentConditions(node, this.#parts.clock.now());
     if (deepEqual(conditions, node.status?.conditions)) return node;
@@ -49,7 +56,7 @@ export class NodeWriter {
     return unlessRefused(() => this.#parts.client.updateStatus('nodes', { ...node, status }));
   }
 
-  /** Sets the Pods on nodes whose `Ready` is Unknown to not ready, so that Services send them no more requests. */
+  /** Marks Pods as not ready if their node's `Ready` is Unknown, so that Services stop sending them traffic. */
   markPodsNotReady(nodes: readonly Stored<Node>[]): void {
     const { client, pods, clock } = this.#parts;
     const unknown = new Set(nodes.filter(isUnknown).map(({ metadata }) => metadata.name));

@@ -6,8 +6,9 @@ const checkKeyOf = signature('keyOf', { object: whole });
 const checkControllerOf = signature('controllerOf', { object: whole });
 
 /**
- * The text that stands for an object in a cache or a queue: `default/web`, or `node-1` for an object without a namespace.
- * Settled by client-go tools/cache/store.go, MetaNamespaceKeyFunc.
+ * Returns the key that identifies an object in a cache or queue. It looks like `default/web`, or
+ * `node-1` for an object with no namespace.
+ * Upstream: client-go tools/cache/store.go, MetaNamespaceKeyFunc.
  */
 export function keyOf(object: KubernetesObject): string {
   checkKeyOf(object);
@@ -15,7 +16,10 @@ export function keyOf(object: KubernetesObject): string {
   return namespace ? `${namespace}/${name}` : name;
 }
 
-/** Namespace ('' for none) and name of a key. Throws Error for a text with more than one `/`. Undoes keyOf. */
+/**
+ * Splits a key from `keyOf` into its namespace ('' if none) and name. Throws Error if the key has
+ * more than one `/`.
+ */
 export function splitKey(key: string): { namespace: string; name: string } {
   const parts = key.split('/');
   if (parts.length > 2) throw new Error(`unexpected key format: ${JSON.stringify(key)}`);
@@ -24,8 +28,9 @@ export function splitKey(key: string): { namespace: string; name: string } {
 }
 
 /**
- * The one owner that manages an object, undefined when nobody does: the owner reference with `controller: true`.
- * Compare owners by `uid`: a name can be used again. Settled by apimachinery pkg/apis/meta/v1/controller_ref.go.
+ * Returns the owner reference with `controller: true`, or undefined if the object has no
+ * controller. Compare owners by `uid`, because names can be reused.
+ * Upstream: apimachinery pkg/apis/meta/v1/controller_ref.go.
  */
 export function controllerOf(object: KubernetesObject): OwnerReference | undefined {
   checkControllerOf(object);

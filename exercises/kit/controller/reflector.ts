@@ -10,36 +10,38 @@ import type {
   WatchEvent,
 } from '../list-watch.ts';
 
-/** An event that is about an object: no BOOKMARK and no ERROR. */
+/** A watch event that carries an object, which excludes BOOKMARK and ERROR. */
 export type ObjectEvent<T extends KubernetesObject = KubernetesObject> =
   | AddedEvent<T>
   | ModifiedEvent<T>
   | DeletedEvent<T>;
 
-/** The cache that a reflector keeps up to date. It is called for one thing at a time. */
+/** The cache that a reflector keeps up to date. Its methods are called one at a time. */
 export interface ReflectorStore<T extends KubernetesObject = KubernetesObject> {
-  /** The first list has arrived: all objects that exist. */
+  /** Called with the initial list of all objects. */
   fill(objects: readonly Stored<T>[]): void;
-  /** The watch brought an event. A resync brings each object of the cache once more, as MODIFIED. */
+  /** Called for each watch event. A resync redelivers every cached object as MODIFIED. */
   apply(event: ObjectEvent<T>): void;
-  /** Events were lost, so there is a new list: all objects that exist now. */
+  /** Called with a new list of all current objects after events were lost. */
   replace(objects: readonly Stored<T>[]): void;
-  /** All objects in the cache, for a resync. */
+  /** Returns all cached objects, for a resync. */
   list(): readonly Stored<T>[];
 }
 
-/** How an informer is run. */
+/** Options for running an informer. */
 export interface InformerOptions {
   readonly clock: Clock;
-  /** A resync comes when so many milliseconds have passed since the last one, or since the last list. Absent or 0: never. */
+  /** Milliseconds from the last resync or list to the next resync. If absent or 0, there are no resyncs. */
   readonly resyncMs?: number;
 }
 
 /**
- * Lists and watches one resource and gives a cache what it finds out. It has no timer and no thread: everything happens in `poll`.
+ * Lists and watches one resource, and passes the results to a cache. It has no timer or thread, so
+ * all the work happens in `poll`.
  *
- * Settled by client-go v0.32, tools/cache/reflector.go (Reflector) and delta_fifo.go (Resync). Simpler here: upstream lists
- * again after most errors, here only after 410; and upstream asks for the latest state at once, here in the next poll.
+ * This version is simplified. It relists only after a 410, whereas upstream relists after most
+ * errors, and it requests the latest state on the next poll rather than immediately.
+ * Upstream: client-go v0.32, tools/cache/reflector.go (Reflector) and delta_fifo.go (Resync).
  */
 export class Reflector<T extends KubernetesObject = KubernetesObject> {
   readonly #listWatcher: ListWatcher<T>;
@@ -47,7 +49,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   readonly #store: ReflectorStore<T>;
   #synced = false;
   #mustList = true;
-  /** The newest revision seen. '0' asks for any state that the server has at hand. */
+  /** The latest revision seen. '0' accepts whatever state the server has available. */
   #revision = '0';
   #revisionExpired = false;
   #watch: Watch<T> | undefined;
@@ -60,8 +62,8 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   }
 
   /**
-   * One turn: at most one list, one watch opened and one drain, then a resync if it is time. Throws what `list` or `watch`
-   * throw; then the next turn tries again.
+   * Lists, opens a watch and drains it, each at most once, then resyncs if a resync is due. Errors
+   * from `list` or `watch` propagate, and the next poll retries.
    */
   poll(): void {
     if (this.#mustList) this.#list();
@@ -74,7 +76,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
     this.#resyncIfDue();
   }
 
-  /** True once the first list is in the cache. */
+  /** Reports whether the initial list has been cached. */
   hasSynced(): boolean {
     return this.#synced;
   }
@@ -90,7 +92,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
     this.#resyncedAt = this.#options.clock.now();
   }
 
-  /** Never older than what was seen, or the cache would go back in time. */
+  /** Never accepts a state older than the last one seen, which would move the cache back in time. */
   #askForList() {
     try {
       const resourceVersion = this.#revisionExpired ? '' : this.#revision;
@@ -110,7 +112,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
     this.#revision = event.object.metadata.resourceVersion;
   }
 
-  /** From the cache: the server is not asked. */
+  /** Resyncs from the cache, without contacting the server. */
   #resyncIfDue(): void {
     const { clock, resyncMs = 0 } = this.#options;
     if (resyncMs === 0 || clock.now() - this.#resyncedAt < resyncMs) return;

@@ -2,7 +2,7 @@ import { deepEqual } from '../equality.ts';
 import type { Node, NodeCondition, Pod, Stored } from '../kubernetes.ts';
 import { formatTime } from '../time.ts';
 
-/** Only the kubelet can know these conditions. Others write NetworkUnavailable. */
+/** The conditions that only the kubelet can report. Other components set NetworkUnavailable. */
 const kubeletConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
 const stopped = {
@@ -17,8 +17,9 @@ const never = {
 };
 
 /**
- * The conditions that a silent node should have. What only its kubelet can know becomes Unknown.
- * Settled by kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
+ * Returns the conditions for a node that has stopped reporting. The kubelet's conditions become
+ * Unknown.
+ * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
  */
 export function silentConditions(node: Stored<Node>, now: number): NodeCondition[] {
   const lastTransitionTime = formatTime(now);
@@ -36,7 +37,7 @@ export function silentConditions(node: Stored<Node>, now: number): NodeCondition
   ];
 }
 
-/** The Pod as one that is not ready from now on, undefined if it was not ready before. */
+/** Returns a copy of the Pod marked as not ready, or undefined if it already wasn't ready. */
 export function markedNotReady(pod: Stored<Pod>, now: number): Stored<Pod> | undefined {
   const before = pod.status?.conditions ?? [];
   const conditions = before.map((each) =>

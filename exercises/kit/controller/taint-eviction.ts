@@ -11,19 +11,20 @@ export interface TaintEvictionParts {
   readonly client: Client;
   readonly nodes: Informer<Node>;
   readonly pods: Informer<Pod>;
-  /** Keys of Pods. Whoever runs the controller takes them out. */
+  /** A queue of Pod keys, consumed by the code that runs the controller. */
   readonly queue: WorkQueue;
   readonly clock: Clock;
   readonly tolerates: TolerationMatcher;
 }
 
 /**
- * Deletes Pods from nodes whose NoExecute taints they do not tolerate, or no longer.
- * Settled by kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go; here plans and deletions go by uid.
+ * Evicts Pods that don't tolerate their node's NoExecute taints, or whose tolerations have expired.
+ * This version tracks evictions and deletes Pods by uid.
+ * Upstream: kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go.
  */
 export class TaintEvictionController implements Controller {
   readonly #parts: TaintEvictionParts;
-  /** By key: when the Pod with this uid has to go. A new Pod of the same name is another Pod. */
+  /** Scheduled evictions by key. The uid distinguishes a new Pod with the same name. */
   readonly #plans = new Map<string, { readonly uid: string; readonly at: number }>();
 
   constructor(parts: TaintEvictionParts) {
@@ -41,7 +42,10 @@ export class TaintEvictionController implements Controller {
     });
   }
 
-  /** Plans, carries out or drops the eviction of a Pod. A plan keeps its time, unless the Pod has to go at once. */
+  /**
+   * Schedules, performs or cancels a Pod's eviction. A scheduled time stays fixed unless the Pod
+   * must be evicted immediately.
+   */
   sync(key: string): SyncResult {
     const now = this.#parts.clock.now();
     const { namespace, name } = splitKey(key);

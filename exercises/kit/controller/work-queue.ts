@@ -1,38 +1,45 @@
 /**
- * Keys of objects to look at. A key is in it once, however often it is added, and is worked on by one at a time:
- * added while somebody works on it, it comes back when they are done.
- * Settled by client-go util/workqueue (queue.go, delaying_queue.go, rate_limiting_queue.go).
+ * A queue of the keys of objects to process. A key is queued only once, no matter how often it's
+ * added, and only one worker processes it at a time. If it's added during processing, it's requeued
+ * when that worker is done.
+ * Upstream: client-go util/workqueue (queue.go, delaying_queue.go, rate_limiting_queue.go).
  */
 export interface WorkQueue {
-  /** Adds a key, at the end. */
+  /** Adds a key to the back of the queue. */
   add(key: string): void;
-  /** Adds a key once `ms` milliseconds have passed; at once for 0 or less. */
+  /** Adds a key after `ms` milliseconds, or immediately if `ms` is 0 or less. */
   addAfter(key: string, ms: number): void;
   /** Adds a key after a delay that grows with each failure since the last `forget`. */
   addRateLimited(key: string): void;
-  /** The key has been dealt with: the next failure counts as the first. Does not take it out of the queue. */
+  /** Resets a key's backoff, so its next failure counts as the first. Doesn't remove the key from the queue. */
   forget(key: string): void;
-  /** How often the key was added with rate limit since the last `forget`. */
+  /** Returns the number of `addRateLimited` calls for the key since the last `forget`. */
   numRequeues(key: string): number;
-  /** Takes the first key whose time has come, undefined when there is none. Whoever takes it calls `done`. */
+  /** Takes the first key that is due, or returns undefined if there is none. You must call `done` afterward. */
   get(): string | undefined;
-  /** Nobody works on the key any more. */
+  /** Marks the key as no longer being processed. */
   done(key: string): void;
-  /** How many keys wait and could be taken now. */
+  /** Returns the number of waiting keys that could be taken now. */
   length(): number;
 }
 
 /**
- * What decides: brings the cluster one step closer to what the object with this key says. Level-triggered: it looks at
- * the state, not at what changed, and doing it again changes nothing.
+ * Moves the cluster one step closer to the desired state of the object with a given key. It's
+ * level-triggered, meaning that it acts on the current state rather than on what changed, and it's
+ * idempotent.
  */
 export interface Controller {
   /**
-   * Whoever runs the controller takes a key from its queue, calls this, then `done`. It returns: `forget`, and `addAfter`
-   * when asked for. It throws (an ApiError, mostly): `addRateLimited`. An object that is gone is no error.
+   * Reconciles one object. The caller takes a key from the queue, calls `sync`, and then calls
+   * `done`. If `sync` returns, the caller calls `forget`, plus `addAfter` if requested. If it
+   * throws (usually an ApiError), the caller calls `addRateLimited`. A missing object isn't an
+   * error.
    */
   sync(key: string): SyncResult;
 }
 
-/** When to look at the key again though nothing happens, in milliseconds from now; nothing: only when something happens. */
+/**
+ * When to sync the key again even if nothing changes, in milliseconds from now. If undefined, the
+ * key is synced again only after a change.
+ */
 export type SyncResult = { readonly requeueAfterMs: number } | undefined;

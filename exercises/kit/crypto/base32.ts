@@ -2,14 +2,20 @@ import { encodeBytes } from './radix.ts';
 
 const lower = 'abcdefghijklmnopqrstuvwxyz234567';
 
-/** How to write base32: upper case with padding unless told otherwise, as Go's base32.StdEncoding and kube-proxy write it. */
+/**
+ * Options for base32 encoding. The default is uppercase with padding, as in Go's base32.StdEncoding
+ * and kube-proxy.
+ */
 export interface Base32Options {
   readonly lowerCase?: boolean;
-  /** Fill up with `=` to a multiple of 8 characters; true when absent. */
+  /** Whether to pad with `=` to a multiple of 8 characters. Defaults to true. */
   readonly padding?: boolean;
 }
 
-/** Bytes as base32 text. A text stands for its UTF-8 bytes. Settled by RFC 4648, section 6. */
+/**
+ * Encodes bytes as base32. A string is first encoded as UTF-8.
+ * See RFC 4648, section 6.
+ */
 export function base32(data: string | Uint8Array, options: Base32Options = {}): string {
   const { lowerCase = false, padding = true } = options;
   const characters = lowerCase ? lower : lower.toUpperCase();

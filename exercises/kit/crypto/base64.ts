@@ -4,27 +4,40 @@ const lettersAndDigits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz01
 const standard: Alphabet = { characters: `${lettersAndDigits}+/`, bits: 6, group: 4 };
 const forUrls: Alphabet = { characters: `${lettersAndDigits}-_`, bits: 6, group: 0 };
 
-/** Bytes as base64 text with padding: the values in a Secret's `data`. A text stands for its UTF-8 bytes. Settled by RFC 4648, section 4. */
+/**
+ * Encodes bytes as padded base64, the format of a Secret's `data`. A string is first encoded as
+ * UTF-8.
+ * See RFC 4648, section 4.
+ */
 export function base64(data: string | Uint8Array): string {
   return encodeBytes(data, standard);
 }
 
-/** Undoes base64. Throws Error `illegal base64 data at input byte N`; the padding must be there. */
+/**
+ * Decodes base64, which must be padded. Throws Error `illegal base64 data at input byte N` on
+ * invalid input.
+ */
 export function fromBase64(text: string): Uint8Array {
   return decodeText(text, standard);
 }
 
-/** Bytes as base64 text for URLs, without padding: the three parts of a JSON Web Token. Settled by RFC 4648, section 5, and RFC 7515, appendix C. */
+/**
+ * Encodes bytes as unpadded, URL-safe base64, the format of the three parts of a JSON Web Token.
+ * See RFC 4648, section 5, and RFC 7515, appendix C.
+ */
 export function base64url(data: string | Uint8Array): string {
   return encodeBytes(data, forUrls);
 }
 
-/** Undoes base64url. Throws Error `illegal base64 data at input byte N`; padding is not allowed. */
+/**
+ * Decodes base64url, which must not be padded. Throws Error `illegal base64 data at input byte N`
+ * on invalid input.
+ */
 export function fromBase64url(text: string): Uint8Array {
   return decodeText(text, forUrls);
 }
 
-/** The text whose UTF-8 bytes these are. Bytes that are not UTF-8 become U+FFFD. */
+/** Decodes UTF-8 bytes into a string. Invalid bytes become U+FFFD. */
 export function utf8(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }

@@ -1,30 +1,36 @@
 import { X509Certificate } from 'node:crypto';
 
-/** What an X.509 certificate says. Nothing of it is to be believed before `isIssuedBy` a known authority. */
+/** The contents of an X.509 certificate. Don't trust them until `isIssuedBy` confirms a known authority. */
 export interface Certificate {
-  /** The subject's CN, the last if there are several: a user's name. '' when there is none. */
+  /** The subject's CN, used as the user name. It's the last CN if there are several, or '' if there is none. */
   readonly commonName: string;
-  /** The subject's O values in their order: a user's groups. */
+  /** The subject's O values, in order, used as the user's groups. */
   readonly organizations: readonly string[];
-  /** First moment of validity, in milliseconds since 1970. */
+  /** The start of the validity period (inclusive), in milliseconds since 1970. */
   readonly notBefore: number;
-  /** Last moment of validity, in milliseconds since 1970. */
+  /** The end of the validity period (inclusive), in milliseconds since 1970. */
   readonly notAfter: number;
-  /** Whether it may vouch for other certificates. */
+  /** Whether it may sign other certificates. */
   readonly isAuthority: boolean;
-  /** What the key may be used for, as object identifiers, when the certificate limits it: `clientAuth` must be there to log in. */
+  /**
+   * The key's permitted uses as object identifiers, if the certificate restricts them.
+   * Authentication then requires `clientAuth`.
+   */
   readonly extendedKeyUsage: readonly string[] | undefined;
-  /** The certificate itself (DER): `sha256` of it is its fingerprint. */
+  /** The certificate in DER form. Its `sha256` is the fingerprint. */
   readonly raw: Uint8Array;
 }
 
-/** The extended key usage of somebody who connects, id-kp-clientAuth. */
+/** The extended key usage for client authentication, id-kp-clientAuth. */
 export const clientAuth = '1.3.6.1.5.5.7.3.2';
 
-/** Reads a certificate from PEM text; the first, when there are several. Throws Error for any other text. Settled by RFC 5280. */
+/**
+ * Parses the first certificate in a PEM string. Throws Error if the string isn't a certificate.
+ * See RFC 5280.
+ */
 export function parseCertificate(pem: string): Certificate {
   const certificate = readPem(pem);
-  // The legacy form is the only one that keeps names apart: in `subject` a name could contain another.
+  // Only the legacy form keeps the names separate. In `subject`, one name could contain another.
   const subject = certificate.toLegacyObject().subject as unknown as Record<string, Names>;
   return {
     commonName: listNames(subject.CN).at(-1) ?? '',
@@ -38,8 +44,9 @@ export function parseCertificate(pem: string): Certificate {
 }
 
 /**
- * Says whether the authority issued the certificate and its signature is right. Both are PEM text.
- * Not whether either is valid now, nor what it may be used for. Throws Error for text that is no certificate.
+ * Reports whether the authority issued the certificate and the signature is valid. Both arguments
+ * are PEM strings. Doesn't check validity periods or permitted uses. Throws Error if either string
+ * isn't a certificate.
  */
 export function isIssuedBy(pem: string, authorityPem: string): boolean {
   const certificate = readPem(pem);

@@ -1,12 +1,15 @@
-/** A way to write bytes as text: each character of the alphabet stands for so many bits. */
+/** A binary-to-text encoding in which each character represents `bits` bits. */
 export interface Alphabet {
   readonly characters: string;
   readonly bits: 5 | 6;
-  /** Characters in a full group, which `=` fills up to; 0: no filling up. */
+  /** The output is padded with `=` to a multiple of this length. 0 means no padding. */
   readonly group: 0 | 4 | 8;
 }
 
-/** Writes bytes, or the UTF-8 bytes of a text, most significant bit first; zero bits fill up the last character. */
+/**
+ * Encodes bytes, or a string's UTF-8 bytes, most significant bit first. Pads the last character
+ * with zero bits.
+ */
 export function encodeBytes(
   data: string | Uint8Array,
   { characters, bits, group }: Alphabet,
@@ -28,7 +31,10 @@ export function encodeBytes(
   return group === 0 ? text : text.padEnd(Math.ceil(text.length / group) * group, '=');
 }
 
-/** Undoes encodeBytes. Throws Error for any text that it cannot have written, spare bits aside. */
+/**
+ * Reverses encodeBytes. Throws Error for input that it couldn't have produced, ignoring unused
+ * trailing bits.
+ */
 export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
   const { characters, bits, group } = alphabet;
   const end = unfilledLength(text, group);
@@ -45,10 +51,11 @@ export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
     count -= 8;
     bytes[written++] = held >> count;
   }
-  // Go blames the start of a group that is not full, or the end if some of its padding is there.
+  // Go reports the start of an incomplete group, or the end of the input if the group is partly
+  // padded.
   if (group > 0 && text.length % group !== 0)
     throw corrupt(end < text.length ? text.length : end - (end % group));
-  // A last character that adds no byte is one that no encoder writes.
+  // No encoder produces a final character that doesn't contribute to a byte.
   if (count >= bits) throw corrupt(end);
   return bytes;
 }
@@ -58,7 +65,7 @@ function unfilledLength(text: string, group: number): number {
   return text.length - (/=*$/.exec(text)![0].length % group);
 }
 
-/** The text of Go's encoding/base64, which the apiserver passes on. */
+/** Uses the message from Go's encoding/base64, which the apiserver passes through. */
 function corrupt(at: number): Error {
   return new Error(`illegal base64 data at input byte ${at}`);
 }

@@ -1,6 +1,9 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
 
-/** A public key as a JSON Web Key (RFC 7517), the form in which an issuer publishes it. Numbers are base64url. */
+/**
+ * A public key as a JSON Web Key (RFC 7517), the format that issuers publish. Numbers are
+ * base64url-encoded.
+ */
 export type PublicJwk =
   | { readonly kty: 'RSA'; readonly n: string; readonly e: string; readonly kid?: string }
   | {
@@ -11,13 +14,19 @@ export type PublicJwk =
       readonly kid?: string;
     };
 
-/** A public key as PEM text (`-----BEGIN PUBLIC KEY-----` or a certificate) or as a JSON Web Key. */
+/**
+ * A public key, either as a PEM string (`-----BEGIN PUBLIC KEY-----` or a certificate) or as a JSON
+ * Web Key.
+ */
 export type PublicKey = string | PublicJwk;
 
-/** The key pair of an issuer as a JSON Web Key on the curve P-256: `d` is the secret part. */
+/** An issuer's key pair, as a JSON Web Key on the P-256 curve. `d` is the private part. */
 export type PrivateJwk = Extract<PublicJwk, { kty: 'EC' }> & { readonly d: string };
 
-/** Signs the first two parts of a JSON Web Token (with their dot) with ES256. Settled by RFC 7518, section 3.4. */
+/**
+ * Signs the first two parts of a JSON Web Token, joined by a dot, using ES256.
+ * See RFC 7518, section 3.4.
+ */
 export function makeSignature(key: PrivateJwk, data: string): Uint8Array {
   const privateKey = createPrivateKey({ key: { ...key }, format: 'jwk' });
   const options = { key: privateKey, dsaEncoding: 'ieee-p1363' } as const;
@@ -25,10 +34,11 @@ export function makeSignature(key: PrivateJwk, data: string): Uint8Array {
 }
 
 /**
- * Says whether a JSON Web Token's signature is the key's over `data` (the first two parts with their dot).
- * False for any other signature, for a key of another type than the algorithm's, and for every algorithm but RS256 and ES256:
- * `none` and HS256 are never right under a public key. Throws Error when the key cannot be read.
- * Settled by RFC 7518, sections 3.3 and 3.4.
+ * Reports whether `signature` is the key's signature of `data`, the first two parts of a JSON Web
+ * Token joined by a dot. Also returns false if the key's type doesn't match the algorithm, or if
+ * the algorithm isn't RS256 or ES256 (`none` and HS256 are never valid with a public key). Throws
+ * Error if the key can't be parsed.
+ * See RFC 7518, sections 3.3 and 3.4.
  */
 export function verifySignature(
   algorithm: string,
@@ -39,7 +49,7 @@ export function verifySignature(
   const publicKey = readKey(key);
   if (algorithmOf(publicKey) !== algorithm) return false;
   const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
-  // An ES256 signature is the two numbers side by side, not their ASN.1 form.
+  // An ES256 signature is the two numbers concatenated, not their ASN.1 encoding.
   return verify('sha256', bytes, { key: publicKey, dsaEncoding: 'ieee-p1363' }, signature);
 }
 
@@ -58,7 +68,7 @@ function excerpt(key: PublicKey): string {
   return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text);
 }
 
-/** The only algorithm that this key may be used with. */
+/** Returns the only algorithm that this key may be used with. */
 function algorithmOf(key: KeyObject): string | undefined {
   if (key.asymmetricKeyType === 'rsa') return 'RS256';
   const onP256 = key.asymmetricKeyDetails?.namedCurve === 'prime256v1';

@@ -1,9 +1,9 @@
 import type { Pod } from '../kubernetes.ts';
 
 /**
- * The name of the node for which a DaemonSet's Pod was made: where it is, or the one in its node affinity, as long as the
- * scheduler has not placed it. '' if the Pod names none.
- * Settled by kubernetes v1.32, pkg/controller/daemon/util/daemonset_util.go, GetTargetNodeName.
+ * Returns the name of the node that a DaemonSet's Pod was created for. That's the node it's on or,
+ * until it's scheduled, the node in its node affinity. Returns '' if the Pod doesn't name one.
+ * Upstream: kubernetes v1.32, pkg/controller/daemon/util/daemonset_util.go, GetTargetNodeName.
  */
 export function targetNode({ spec }: Pod): string {
   if (spec?.nodeName) return spec.nodeName;

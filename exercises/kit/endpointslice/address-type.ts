@@ -1,16 +1,19 @@
 import type { Service } from '../kubernetes.ts';
 
-/** Which addresses an EndpointSlice holds. It can never be changed. */
+/** The type of addresses in an EndpointSlice. It can't be changed after creation. */
 export type AddressType = 'IPv4' | 'IPv6';
 
-/** The families of a Service. The apiserver fills in `ipFamilies`; without them, the family of its cluster IP, or both. */
+/**
+ * Returns a Service's IP families. The apiserver fills in `ipFamilies`. If that's missing, returns
+ * the family of the cluster IP, or both families if there is no cluster IP.
+ */
 export function addressTypes({ spec }: Service): AddressType[] {
   const { ipFamilies = [], clusterIP = '' } = spec ?? {};
   if (ipFamilies.length > 0) return ipFamilies as AddressType[];
   return clusterIP && clusterIP !== 'None' ? [familyOf(clusterIP)] : ['IPv4', 'IPv6'];
 }
 
-/** Of which family an address is. */
+/** Returns the IP family of an address. */
 export function familyOf(ip: string): AddressType {
   return ip.includes(':') ? 'IPv6' : 'IPv4';
 }

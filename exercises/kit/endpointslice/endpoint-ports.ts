@@ -1,8 +1,8 @@
 import type { EndpointPort, Pod, Service, ServicePort } from '../kubernetes.ts';
 
 /**
- * On which ports a Pod serves the ports of a Service. A port whose name the Pod does not know is left out.
- *
+ * Returns the ports on which a Pod serves a Service's ports. Skips named ports that the Pod doesn't
+ * define.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, getEndpointPorts and FindPort.
  */
 export function endpointPorts({ spec }: Service, pod: Pod): EndpointPort[] {
@@ -15,7 +15,7 @@ export function endpointPorts({ spec }: Service, pod: Pod): EndpointPort[] {
   return served ?? [];
 }
 
-/** A name is looked for in the containers first, then in the init containers that run beside them. */
+/** Looks up a named port in the regular containers first, then in the sidecars. */
 function targetPort(servicePort: ServicePort, { spec }: Pod): number | undefined {
   const { port, targetPort = port, protocol = 'TCP' } = servicePort;
   if (typeof targetPort === 'number') return targetPort;
@@ -27,7 +27,10 @@ function targetPort(servicePort: ServicePort, { spec }: Pod): number | undefined
     ?.containerPort;
 }
 
-/** A text that is the same for the same ports. For no ports, the real apiserver sends null. */
+/**
+ * Returns a string that is equal for equal lists of ports. Accepts null, which the real apiserver
+ * sends when there are no ports.
+ */
 export function portsKey(ports?: readonly EndpointPort[] | null): string {
   return JSON.stringify(
     (ports ?? []).map(({ name, port, protocol, appProtocol }) => [

@@ -2,9 +2,9 @@ import type { Endpoint, Node, Pod, Service, Stored } from '../kubernetes.ts';
 import { type AddressType, familyOf } from './address-type.ts';
 
 /**
- * How a Pod is listed in slices of one family: its addresses, name, node, zone and hostname. Its conditions are missing.
- * `node` is where it runs, if that is known. What is absent or empty is left out.
- *
+ * Returns a Pod's endpoint for slices of one IP family, without its conditions. It includes the
+ * Pod's addresses, name, node, zone and hostname, omitting any that are missing or empty. `node` is
+ * the node it runs on, if known.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  */
 export function podEndpoint(

@@ -8,8 +8,7 @@ const headless = 'service.kubernetes.io/headless';
 const controllerName = 'endpointslice-controller.k8s.io';
 
 /**
- * The labels of a Service's slices: its own, and three that it cannot overrule.
- *
+ * Returns the labels for a Service's slices: the Service's own, plus three that it can't override.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, setEndpointSliceLabels.
  */
 export function sliceLabels({ metadata, spec }: Stored<Service>): StringMap {
@@ -23,7 +22,7 @@ export function sliceLabels({ metadata, spec }: Stored<Service>): StringMap {
   };
 }
 
-/** A new slice of a Service, without endpoints. */
+/** Returns a new slice for a Service, with no endpoints. */
 export function newSlice(
   service: Stored<Service>,
   addressType: AddressType,
@@ -45,8 +44,9 @@ export function newSlice(
 }
 
 /**
- * A copy of a stored slice with the labels, ports and endpoints of `fresh`. All else stays as it was: its name, and the
- * resourceVersion, without which an update could overwrite what others wrote.
+ * Returns a copy of a stored slice with the labels, ports and endpoints of `fresh`. Everything else
+ * is kept, including the name and the resourceVersion, which stops an update from overwriting other
+ * writers' changes.
  */
 export function rewriteSlice(
   slice: Stored<EndpointSlice>,
@@ -62,12 +62,12 @@ export function rewriteSlice(
   };
 }
 
-/** Whether a slice belongs to this very Service, and not to an older one of the same name. */
+/** Reports whether a slice belongs to this Service, rather than to an earlier one with the same name. */
 export function isSliceOf({ metadata }: Stored<EndpointSlice>, service: Stored<Service>): boolean {
   return metadata.ownerReferences?.some(({ uid }) => uid === service.metadata.uid) === true;
 }
 
-/** The key of the Service whose slice this is; undefined if people or another controller look after it. */
+/** Returns the key of a slice's Service, or undefined if a user or another controller manages the slice. */
 export function serviceKeyOf({ metadata }: Stored<EndpointSlice>): string | undefined {
   const { [serviceName]: name, [managedBy]: by } = metadata.labels ?? {};
   if (by !== controllerName || !name) return undefined;

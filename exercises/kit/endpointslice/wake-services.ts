@@ -6,7 +6,7 @@ import type { EndpointSlice, Pod, Service, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { serviceKeyOf } from './slice.ts';
 
-/** Where news of a Service's Pods and slices come from, and the queue that its key goes into. */
+/** The informers that report changes affecting a Service, and the queue that receives its key. */
 export interface ServiceNews {
   readonly services: Informer<Service>;
   readonly pods: Informer<Pod>;
@@ -15,20 +15,24 @@ export interface ServiceNews {
   readonly expectations: Expectations;
 }
 
-/** Whether the controller makes slices for a Service. Without a selector, somebody else lists its endpoints. */
+/**
+ * Reports whether the controller creates slices for a Service. If the Service has no selector,
+ * someone else manages its endpoints.
+ */
 export function hasSelector({ spec }: Service): boolean {
   return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0;
 }
 
-/** Whether a Service's selector matches the labels of a Pod. */
+/** Reports whether a Service's selector matches a Pod's labels. */
 export function selectsPod({ spec }: Service, { metadata }: Stored<Pod>): boolean {
   const { selector: matchLabels } = spec ?? {};
   return matchesLabelSelector(matchLabels && { matchLabels }, metadata.labels);
 }
 
 /**
- * From now on, whatever can change the slices of a Service puts its key into the queue: its own changes, those of its
- * slices, and those of Pods that it selects or selected. A slice that arrives is one expected creation seen.
+ * Registers handlers that enqueue a Service's key whenever its slices may need to change. They
+ * react to changes to the Service, its slices, and any Pods that it selects or used to select. Each
+ * new slice fulfills one expected creation.
  */
 export function wakeServices(news: ServiceNews): void {
   const { services, pods, endpointSlices, queue, expectations } = news;

@@ -4,25 +4,26 @@ import type { Expectations } from '../controller/expectations.ts';
 import { keyOf } from '../controller/object-key.ts';
 import type { EndpointSlice, Service, Stored } from '../kubernetes.ts';
 
-/** Slices to write, each list in any order. */
+/** The slices to write. Each array may be in any order. */
 export interface SliceChanges {
   /** New slices. */
   readonly create: readonly EndpointSlice[];
-  /** Stored slices, as they should be from now on. */
+  /** Existing slices, in their desired state. */
   readonly update: readonly Stored<EndpointSlice>[];
-  /** Stored slices that are no longer needed, as they were. */
+  /** Existing slices that are no longer needed, unmodified. */
   readonly delete: readonly Stored<EndpointSlice>[];
 }
 
-/** What slices are written with. */
+/** The dependencies for writing slices. */
 export interface SliceWriting {
   readonly client: Client;
   readonly expectations: Expectations;
 }
 
 /**
- * Creates, then updates, then deletes. A slice that is gone already counts as deleted; any other refusal comes out, and
- * nothing more is written. For a Service that is being deleted nothing is created.
+ * Creates, updates and deletes slices, in that order. Deleting a slice that is already gone counts
+ * as success. Any other error is thrown and stops further writes. Creates nothing for a Service
+ * that is being deleted.
  */
 export function writeSlices(
   { client, expectations }: SliceWriting,
@@ -54,7 +55,7 @@ function createSlices(
       created += 1;
     }
   } finally {
-    // Refused or never tried: these slices will never arrive.
+    // These slices were rejected or never attempted, so they'll never reach the cache.
     for (; created < slices.length; created++) expectations.creationObserved(key);
   }
 }

@@ -7,27 +7,30 @@ import { deepEqual } from '../equality.ts';
 import type { KubernetesObject, OwnerReference, Stored } from '../kubernetes.ts';
 import { unlessGone } from '../unless-gone.ts';
 
-/** What a ClusterObjects needs. */
+/** The dependencies of a ClusterObjects. */
 export interface ClusterObjectsParts {
   readonly client: Client;
-  /** Gets the uid of each object that has changed. */
+  /** Receives the uid of every object that changes. */
   readonly queue: WorkQueue;
-  /** The caches of all objects that can have owners or be one, by resource: `pods`, `nodes`. */
+  /** The caches of all objects that can own or be owned, keyed by resource, such as `pods` or `nodes`. */
   readonly informers: { readonly [R in ResourceName]?: Informer };
-  /** Absent: people have defined none. */
+  /** The custom resources. Absent if there are none. */
   readonly defined?: DefinedKinds;
 }
 
-/** The resources that people have defined. For the client they have names like `widgets.example.com`. */
+/** The cluster's custom resources. The client refers to them by names such as `widgets.example.com`. */
 export interface DefinedKinds {
-  /** Calls `take` for each of them, now or later, with its cache. The last one with a kind counts. */
+  /**
+   * Calls `take` with each current and future resource and its cache. If several share a kind, the
+   * last one wins.
+   */
   onResource(take: (type: ApiResource<ResourceName>, informer: Informer) => void): void;
 }
 
-/** An object is new, is gone, or has changed in what decides about its end. */
+/** Indicates that an object was added, removed or changed in a way that affects garbage collection. */
 export interface ObjectChange {
   readonly uid: string;
-  /** The uids of its owners now; none if the object is gone. */
+  /** The uids of its current owners. Empty if the object is gone. */
   readonly owners: readonly string[];
 }
 
@@ -37,8 +40,9 @@ interface Known {
 }
 
 /**
- * All objects of the cluster by uid, whatever their kind, for the garbage collector. It reads and writes, and decides nothing.
- * Each write is only carried out if the object is still as it was in the cache; otherwise it throws ApiError 409.
+ * Gives the garbage collector access to all objects by uid, regardless of kind. It reads and writes
+ * but makes no decisions. A write succeeds only if the object still matches the cached version, and
+ * throws ApiError 409 otherwise.
  */
 export class ClusterObjects {
   readonly #client: Client;
@@ -58,28 +62,32 @@ export class ClusterObjects {
     });
   }
 
-  /** The changes since the last call, oldest first. */
+  /** Returns the changes since the last call, oldest first. */
   takeChanges(): readonly ObjectChange[] {
     const changes = this.#changes;
     this.#changes = [];
     return changes;
   }
 
-  /** The object as the cache has it, undefined if it is gone or was not seen yet. It is shared, so do not change it. */
+  /**
+   * Returns the cached object, or undefined if it's gone or hasn't been seen yet. It's shared, so
+   * don't modify it.
+   */
   get(uid: string): Stored | undefined {
     return this.#known.get(uid)?.object;
   }
 
   /**
-   * The object that has the kind and the name of the reference now, undefined if there is none. It can be another object than
-   * the owner, with another uid. If the owner's kind has namespaces, only the namespace of `dependent` counts.
-   * The cache can lag behind, so the apiserver is asked about an owner that is not there.
+   * Returns the object that currently has the reference's kind and name, or undefined if there is
+   * none. It may have a different uid, in which case it isn't the owner. For a namespaced kind,
+   * only the namespace of `dependent` is searched. Because the cache may lag, an owner that isn't
+   * cached is looked up in the apiserver.
    */
   findOwner(reference: OwnerReference, dependent: Stored): KubernetesObject | undefined {
     const { uid, name } = reference;
     const { namespace = '' } = dependent.metadata;
     const type = this.#findType(reference);
-    // Nobody can know what has become of such an owner, so it counts as there.
+    // There is no way to check on such an owner, so assume that it exists.
     if (!type || (type.namespaced && !namespace)) return { metadata: { name, uid } };
     const where = type.namespaced ? namespace : '';
     const known = this.#known.get(uid);
@@ -92,18 +100,21 @@ export class ClusterObjects {
       : unlessGone(() => this.#client.get(type.resource, where, name) as Stored);
   }
 
-  /** Gives the object these owner references and no others. */
+  /** Replaces the object's owner references. */
   setOwners(object: Stored, ownerReferences: readonly OwnerReference[]): void {
     this.#patch(object, { ownerReferences });
   }
 
-  /** Removes a finalizer. If it was the last one of a deleted object, the object is gone. */
+  /** Removes a finalizer. A deleted object disappears when its last finalizer is removed. */
   release(object: Stored, finalizer: string): void {
     const finalizers = object.metadata.finalizers?.filter((each) => each !== finalizer);
     this.#patch(object, { finalizers });
   }
 
-  /** Deletes the object. With `Foreground`, it gets the finalizer `foregroundDeletion` and waits for its dependents. */
+  /**
+   * Deletes the object. With `Foreground`, it gets the `foregroundDeletion` finalizer and waits for
+   * its dependents.
+   */
   delete(object: Stored, propagationPolicy?: 'Foreground'): void {
     const { uid, resourceVersion, namespace = '', name } = object.metadata;
     const resource = this.#known.get(uid)?.resource;
@@ -125,7 +136,7 @@ export class ClusterObjects {
     informer.addEventHandler({
       onAdd: (object) => this.#keep({ resource, object }),
       onUpdate: (before, object) => {
-        // The old object is gone, and the new one has its name.
+        // The old object is gone, and a new one has taken its name.
         if (before.metadata.uid !== object.metadata.uid) this.#forget(before);
         this.#keep({ resource, object });
       },
@@ -133,7 +144,7 @@ export class ClusterObjects {
     });
   }
 
-  /** An owner is found in whatever version of its group it is named. */
+  /** Matches on group and kind, ignoring the version in the reference. */
   #findType({ apiVersion, kind }: OwnerReference): ApiResource<ResourceName> | undefined {
     const group = groupOf({ apiVersion });
     return this.#types.findLast((type) => type.kind === kind && type.group === group);
@@ -158,7 +169,7 @@ export class ClusterObjects {
   }
 }
 
-/** What decides about the end of an object. */
+/** Returns the fields that affect garbage collection. */
 function findTies(object: Stored | undefined) {
   const { deletionTimestamp, finalizers = [], ownerReferences = [] } = object?.metadata ?? {};
   return { isDeleted: Boolean(deletionTimestamp), finalizers, ownerReferences };

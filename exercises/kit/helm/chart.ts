@@ -1,10 +1,10 @@
 import type { JsonObject } from '../patch/json-object.ts';
 
-/** A chart, as far as values are concerned. */
+/** The parts of a chart that determine its values. */
 export interface Chart {
   readonly name: string;
-  /** Its file `values.yaml`. */
+  /** The contents of its `values.yaml`. */
   readonly values: JsonObject;
-  /** The charts in its folder `charts`. */
+  /** The charts in its `charts` directory. */
   readonly subcharts: readonly Chart[];
 }

@@ -1,17 +1,17 @@
-/** The way to a value: a text names a field of a table, a number an entry of a list. */
+/** The path to a value. A string selects a field in a table, and a number selects an entry in a list. */
 export type SettingPath = readonly (string | number)[];
 
-/** One `name=value` of a text such as `--set` has it. */
+/** One `name=value` pair from a string such as the argument to `--set`. */
 export interface Setting {
   readonly path: SettingPath;
-  /** As it was written. A list is written as `{a,b}`. */
+  /** The value as written. The syntax for a list is `{a,b}`. */
   readonly value: string | readonly string[];
 }
 
-/** A text that cannot be read as settings. */
+/** Thrown when a string can't be parsed as settings. */
 export class SettingError extends Error {
   override readonly name = 'SettingError';
-  /** The whole text. */
+  /** The full input. */
   readonly text: string;
 
   constructor(text: string, problem: string) {
@@ -24,8 +24,8 @@ const largestIndex = 65_536;
 const longestPath = 31;
 
 /**
- * Splits `a.b=1,c[0]={x,y}` into its settings. A backslash takes the meaning from the sign behind it. Throws SettingError.
- *
+ * Parses a string such as `a.b=1,c[0]={x,y}` into settings. A backslash escapes the next character.
+ * Throws SettingError if the string is invalid.
  * Upstream: helm pkg/strvals/parser.go.
  */
 export function readSettings(text: string): Setting[] {
@@ -49,7 +49,7 @@ class SettingReader {
     return this.#place >= this.#signs.length;
   }
 
-  /** Reads up to the `=` and over it. */
+  /** Reads up to and including the `=`. */
   readPath(): SettingPath {
     const path: (string | number)[] = [];
     let end: string | undefined = '.';
@@ -70,7 +70,7 @@ class SettingReader {
     return path;
   }
 
-  /** Reads up to the comma and over it. */
+  /** Reads up to and including the comma. */
   readValue(): string | string[] {
     if (this.#signs[this.#place] !== '{') return this.#readUntil(',').text;
     this.#place++;
@@ -94,7 +94,7 @@ class SettingReader {
     return Number(text);
   }
 
-  /** `end` is the sign that ended it; undefined for the end of the text. */
+  /** `end` is the delimiter that was found, or undefined at the end of the input. */
   #readUntil(ends: string): { text: string; end: string | undefined } {
     let text = '';
     while (!this.isAtEnd) {

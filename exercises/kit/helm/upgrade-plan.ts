@@ -1,14 +1,14 @@
 import type { ObjectMeta, Unstructured } from '../kubernetes.ts';
 
-/** An object as the templates of a chart made it. */
+/** An object rendered from a chart's templates. */
 export interface ReleaseObject extends Unstructured {
   readonly metadata: ObjectMeta;
 }
 
-/** What an upgrade does with the objects of a release. */
+/** The changes that an upgrade makes to a release's objects. */
 export interface UpgradePlan {
   readonly created: readonly ReleaseObject[];
-  /** Each object as it was installed, and as it is wanted now. */
+  /** The installed and desired versions of each object. */
   readonly changed: readonly { readonly from: ReleaseObject; readonly to: ReleaseObject }[];
   readonly deleted: readonly ReleaseObject[];
 }

@@ -1,6 +1,9 @@
 import { isObject, type JsonObject } from '../patch/json-object.ts';
 
-/** A copy of a table without the fields that are null, also in the tables inside. Lists stay as they are. */
+/**
+ * Returns a copy of a table without its null fields, including those in nested tables. Arrays are
+ * unchanged.
+ */
 export function withoutNull(table: JsonObject): JsonObject {
   const fields = Object.entries(table).filter(([, value]) => value !== null);
   return Object.fromEntries(

@@ -2,15 +2,15 @@ import { chanceOf, type PacketHost } from './packet.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName, IptablesTarget } from './rule.ts';
 import { passRule, type Traveller } from './traveller.ts';
 
-/** What becomes of a traveller in a chain. Rules that throw dice make several of one. */
+/** The results of sending a traveller through a chain. Random rules split one traveller into several. */
 interface Ways {
-  /** Those with a verdict. */
+  /** Travellers that have reached a verdict. */
   readonly ended: Traveller[];
-  /** Those that go on where the chain was called. */
+  /** Travellers that return to the calling chain. */
   readonly back: Traveller[];
 }
 
-/** Sends a traveller through a chain and all that it calls. */
+/** Sends a traveller through a chain and every chain it jumps to. */
 export function walkChain(
   rules: IptablesRules,
   host: PacketHost,
@@ -42,7 +42,7 @@ export function walkChain(
   return { ended, back: [...back, ...going] };
 }
 
-/** One traveller before one rule: it meets all conditions, or misses one, or after dice both. */
+/** Tests a traveller against a rule. It matches, misses or, with a random condition, does both. */
 function meet(
   one: Traveller,
   step: { table: IptablesTableName; chain: string; rule: IptablesRule },
@@ -55,7 +55,7 @@ function meet(
     if (chance < 1) missed.push(passRule(going, { ...step, unmet: match.text }, 1 - chance));
     if (chance === 0) return { missed };
     going = { ...going, probability: going.probability * chance };
-    // Remembered is remembered, even if a later condition does not hold.
+    // The source stays on the list even if a later condition fails.
     if (match.kind === 'remember') going = rememberList(going, match.list);
   }
   return { hit: passRule(going, step, 1), missed };

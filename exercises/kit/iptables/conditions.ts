@@ -7,7 +7,10 @@ type Read = (value: string) => IptablesCondition | false | undefined;
 
 const states = ['NEW', 'ESTABLISHED', 'RELATED', 'INVALID', 'UNTRACKED', 'DNAT', 'SNAT'];
 
-/** Each option that is a condition by itself; nothing for a value that iptables would refuse. */
+/**
+ * A parser for each option that is a condition on its own. It returns no condition for a value that
+ * iptables would reject.
+ */
 const readers: Readonly<Record<string, Read>> = {
   '-s': (network) => isNetwork(network) && { kind: 'source', network },
   '-d': (network) => isNetwork(network) && { kind: 'destination', network },
@@ -27,7 +30,7 @@ const readers: Readonly<Record<string, Read>> = {
   },
 };
 
-/** The conditions among a rule's options, in the order in which the kernel asks them. */
+/** Returns the conditions in a rule's options, in the order that the kernel evaluates them. */
 export function matchesOf(options: readonly Option[]): IptablesMatch[] {
   const matches: IptablesMatch[] = [];
   for (const [at, { name, value, not }] of options.entries()) {
@@ -42,7 +45,7 @@ export function matchesOf(options: readonly Option[]): IptablesMatch[] {
   return [...matches.filter(isOfPacket), ...matches.filter((match) => !isOfPacket(match))];
 }
 
-/** The match `recent` is written in several options that are one condition. */
+/** Parses the `recent` match, whose several options form a single condition. */
 function recentOf(following: readonly Option[]): IptablesMatch {
   const next = following.findIndex(({ name }) => name === '-m');
   const own = next < 0 ? following : following.slice(0, next);
@@ -67,7 +70,7 @@ function recentOf(following: readonly Option[]): IptablesMatch {
   return { kind: 'recent', list, seconds: age, not, text: `${not ? '! ' : ''}--rcheck ${list}` };
 }
 
-/** `0x4000` or `0x4000/0x4000`; without a mask, all bits count. */
+/** Parses `0x4000` or `0x4000/0x4000`. The mask defaults to all bits. */
 export function markOf(text: string): { value: number; mask: number } | undefined {
   const [value = '', mask = '0xffffffff', ...more] = text.split('/');
   const isMark = (part: string) => /^(0x[\da-f]{1,8}|\d{1,9})$/i.test(part);

@@ -1,18 +1,21 @@
-/** A text that `iptables-restore` would refuse. Nothing of it counts then, as with the real one. */
+/**
+ * Thrown for input that `iptables-restore` would reject. As with the real tool, none of the input
+ * takes effect.
+ */
 export class IptablesError extends Error {
   override readonly name = 'IptablesError';
   constructor(
-    /** Counted from 1. */
+    /** The line number, starting at 1. */
     readonly line: number,
     readonly problem: string,
-    /** The line itself. */
+    /** The text of the line. */
     readonly text: string,
   ) {
     super(`line ${line}: ${problem}\n  ${text}`);
   }
 }
 
-/** What is wrong with one line; who reads the text knows which. */
+/** An error in a single line. The parser adds the line number. */
 export class Refusal extends Error {
   override readonly name = 'Refusal';
 }

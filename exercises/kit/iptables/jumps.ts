@@ -3,7 +3,7 @@ import type { IptablesChain, IptablesRule, IptablesRules } from './rule.ts';
 
 type Chains = ReadonlyMap<string, IptablesChain>;
 
-/** Where the kernel allows the targets that it does not allow everywhere: in chains that it comes to from there. */
+/** For each restricted target, the built-in chains from which the kernel allows it to be reached. */
 const places: Readonly<Record<string, readonly string[]>> = {
   DNAT: ['nat PREROUTING', 'nat OUTPUT'],
   MASQUERADE: ['nat POSTROUTING'],
@@ -11,7 +11,10 @@ const places: Readonly<Record<string, readonly string[]>> = {
   DROP: ['filter INPUT', 'filter FORWARD', 'filter OUTPUT'],
 };
 
-/** Checks what one rule alone does not show: every jump has a chain to go to, none leads round in a circle, and every target is allowed where it is met. */
+/**
+ * Runs the checks that span several rules: every jump goes to an existing chain, there are no
+ * loops, and every target is allowed where it's reached.
+ */
 export function checkJumps(tables: IptablesRules): void {
   for (const table of ['nat', 'filter'] as const)
     for (const [name, { policy }] of tables[table])
@@ -22,7 +25,10 @@ export function checkJumps(tables: IptablesRules): void {
   }
 }
 
-/** `from` is the kernel's chain where the packet came in; the table alone for a chain that no packet may ever reach. */
+/**
+ * `from` is the built-in chain where the packet entered, or just the table for a chain that may be
+ * unreachable.
+ */
 function follow(
   chains: Chains,
   name: string,

@@ -1,4 +1,7 @@
-/** Does iptables-restore accept these lines in the table `nat`? So version 1.8.9 (nf_tables) answers; test/e2e/packets asks the real one. */
+/**
+ * Whether iptables-restore 1.8.9 (nf_tables) accepts these lines in the `nat` table.
+ * test/e2e/packets checks them against the real tool.
+ */
 export const natAnswers: readonly (readonly [accepted: boolean, ...lines: string[]])[] = [
   [true, '-A PREROUTING -p tcp --dport 80 -j ACCEPT'],
   [true, '-A PREROUTING -m tcp -p tcp --dport 80 -j ACCEPT'],

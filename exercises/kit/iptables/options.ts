@@ -9,7 +9,10 @@ export interface Option {
 
 const protocols = ['tcp', 'udp', 'sctp'];
 
-/** Which module knows an option, whether a value follows it, and whether `!` may stand before it. Those of '' are iptables' own. */
+/**
+ * For each option: its module, whether it takes a value, and whether `!` may precede it. Module ''
+ * is iptables itself.
+ */
 const known: Readonly<
   Record<string, readonly [module: string, form: 'value' | 'flag', not?: '!']>
 > = {
@@ -43,7 +46,10 @@ const known: Readonly<
 
 const matches = ['comment', 'addrtype', 'statistic', 'recent', 'mark', 'conntrack', ...protocols];
 
-/** Takes the words after `-A CHAIN` apart. An option counts only after its module was named, as with the real one. */
+/**
+ * Parses the words after `-A CHAIN`. As in real iptables, an option is valid only after its module
+ * is named.
+ */
 export function optionsOf(words: readonly string[]): Option[] {
   const options: Option[] = [];
   const loaded = new Set(['']);
@@ -61,7 +67,7 @@ export function optionsOf(words: readonly string[]): Option[] {
     if (name === '-m' && !matches.includes(value))
       throw new Refusal(`the tracer does not know the match ${value}`);
     if (name === '-m' || name === '-p' || name === '-j') loaded.add(moduleOf(value));
-    // A match that is named again begins anew.
+    // Naming a match again starts a new instance of it.
     if (name === '-m') given = given.filter((each) => known[each]?.[0] !== value);
     else if (given.includes(name)) throw new Refusal(`${name} stands there twice`);
     else given.push(name);
@@ -71,19 +77,19 @@ export function optionsOf(words: readonly string[]): Option[] {
   return options;
 }
 
-/** A word without a dash is mostly the value of an option that was written into the value before it. */
+/** A word without a dash is usually the value of an option that got joined to the previous value. */
 function explainUnknown(name: string, before: Option | undefined): string {
   if (!name.startsWith('-') && before && /\S-(j|m|p|-[a-z-]+)$/.test(before.value))
     return `a space is missing in ${before.value}`;
   return `the tracer does not know the option ${name}`;
 }
 
-/** All protocols have ports, and know the same options. */
+/** All supported protocols have ports and take the same options. */
 function moduleOf(value: string): string {
   return protocols.includes(value.toLowerCase()) ? 'tcp' : value;
 }
 
-/** What each match cannot do without: one of these. */
+/** Each of these matches requires at least one of the listed options. */
 const needs: Readonly<Record<string, readonly string[]>> = {
   comment: ['--comment'],
   addrtype: ['--src-type', '--dst-type'],
@@ -91,7 +97,7 @@ const needs: Readonly<Record<string, readonly string[]>> = {
   conntrack: ['--ctstate'],
 };
 
-/** Checks what the modules want to be given together. */
+/** Checks for options that a module requires together. */
 function checkTogether(options: readonly Option[]): void {
   const hasOption = (name: string, value?: string) =>
     options.some(

@@ -1,32 +1,38 @@
 import { isInNetwork } from './network.ts';
 import type { IptablesCondition, IptablesMatch } from './rule.ts';
 
-/** The first packet of a connection; later ones go the same way without being asked about the rules of `nat`. */
+/** The first packet of a connection. Later packets take the same path without going through the `nat` rules. */
 export interface Packet {
-  /** An IPv4 address. One of the node's own: the node itself sends it. Any other: it arrives, from a Pod here or from elsewhere. */
+  /**
+   * An IPv4 address. If it's one of the node's own, the node is sending the packet. Otherwise, the
+   * packet is arriving from a local Pod or from elsewhere.
+   */
   readonly source: string;
   readonly destination: string;
   readonly protocol: 'tcp' | 'udp' | 'sctp';
-  /** Where it wants to go. */
+  /** The destination port. */
   readonly port: number;
 }
 
-/** The node whose rules are asked. */
+/** The node whose rules are being evaluated. */
 export interface PacketHost {
-  /** Its own IPv4 addresses; 127.0.0.0/8 always belongs to it. Its Pods have others. */
+  /** The node's own IPv4 addresses, not including its Pods'. 127.0.0.0/8 is always local. */
   readonly addresses: readonly string[];
-  /** What `recent` remembers: by list and source, how many seconds ago it was last put there. */
+  /**
+   * The state of the `recent` match: seconds since each source was last added, keyed by list and
+   * then source.
+   */
   readonly recent?: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-/** A packet on its way, with what the rules have done to it so far. */
+/** A packet in transit, with the changes that rules have made to it so far. */
 export interface PacketState extends Packet {
   readonly mark: number;
-  /** Has a DNAT given it another destination? */
+  /** Whether DNAT has rewritten its destination. */
   readonly redirected: boolean;
-  /** Is the source to be replaced by the node's own? */
+  /** Whether its source will be replaced with the node's address. */
   readonly masqueraded: boolean;
-  /** The lists of `recent` that its source was put on. */
+  /** The `recent` lists that its source has been added to. */
   readonly remembered: readonly string[];
 }
 
@@ -34,7 +40,7 @@ export function isLocal(address: string, host: PacketHost): boolean {
   return host.addresses.includes(address) || isInNetwork(address, '127.0.0.0/8');
 }
 
-/** How probable it is that the packet meets a condition: 0 or 1, but for dice. */
+/** Returns the probability that the packet meets a condition. It's 0 or 1 unless the condition is random. */
 export function chanceOf(match: IptablesMatch, packet: PacketState, host: PacketHost): number {
   const chance = Number(plainChance(match, packet, host));
   return match.not ? 1 - chance : chance;

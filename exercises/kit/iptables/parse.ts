@@ -12,9 +12,9 @@ interface Draft {
 }
 
 /**
- * Reads what `iptables-restore` takes, or `iptables-save` gives: the tables `nat` and `filter`, and of matches and
- * targets those that kube-proxy uses. IPv4 only. Throws an IptablesError where the real one would refuse, and for
- * what only this reader does not know.
+ * Parses `iptables-restore` input or `iptables-save` output. Supports only IPv4, the `nat` and
+ * `filter` tables, and the matches and targets that kube-proxy uses. Throws IptablesError for
+ * anything that the real tool would reject or this parser doesn't support.
  */
 export function parseIptables(text: string): IptablesRules {
   const tables = { nat: kernelChains('nat'), filter: kernelChains('filter') };
@@ -36,7 +36,7 @@ export function parseIptables(text: string): IptablesRules {
   return tables;
 }
 
-/** Gives the table in which the next line stands. */
+/** Parses one line and returns the table that the next line belongs to. */
 function readLine(
   line: string,
   number: number,
@@ -48,7 +48,7 @@ function readLine(
     const name = line.slice(1);
     if (name !== 'nat' && name !== 'filter')
       throw new Refusal('the tracer knows the tables nat and filter');
-    // As with the real one, what stood in the table before is gone.
+    // As with the real tool, this discards the table's previous contents.
     tables[name] = kernelChains(name);
     return name;
   }
@@ -68,7 +68,7 @@ function kernelChains(table: IptablesTableName): Map<string, Draft> {
   return new Map(hooks[table].map((name) => [name, { policy: 'ACCEPT', rules: [] }]));
 }
 
-/** A line such as `:KUBE-SERVICES - [0:0]`. */
+/** Parses a line such as `:KUBE-SERVICES - [0:0]`. */
 function declare(chains: Map<string, Draft>, written: string): void {
   const [name = '', policy] = written.slice(1).split(/\s+/);
   if (name.length === 0 || name.length > 28)
@@ -82,7 +82,7 @@ function declare(chains: Map<string, Draft>, written: string): void {
   else throw new Refusal(`a chain is declared as ":${name} ${isKernels ? 'ACCEPT' : '-'} [0:0]"`);
 }
 
-/** A line such as `-A KUBE-SERVICES -d 10.96.0.10 -j KUBE-SVC-X`. */
+/** Parses a line such as `-A KUBE-SERVICES -d 10.96.0.10 -j KUBE-SVC-X`. */
 function append(chains: Map<string, Draft>, text: string, line: number): void {
   const words = wordsOf(text);
   if (!words) throw new Refusal('a quote is never closed');
@@ -96,7 +96,7 @@ function append(chains: Map<string, Draft>, text: string, line: number): void {
   chain.rules.push({ line, text, matches: matchesOf(options), ...(target && { target }) });
 }
 
-/** A rule can only jump to a chain that was declared above it, and not to one of the kernel's own. */
+/** A rule can jump only to a chain declared above it, and never to a built-in chain. */
 function checkJump(chain: Draft | undefined, name: string): void {
   if (!chain) throw new Refusal(`there is no chain ${name} in this table to jump to`);
   if (chain.policy)

@@ -6,7 +6,7 @@ import type { IptablesTarget } from './rule.ts';
 
 const unreachable = /^icmp-((net|host|port|proto)-unreachable|(net|host|admin)-prohibited)$/;
 
-/** What a rule does with a packet that it matches; undefined when it only counts. */
+/** Returns what a rule does with a matching packet, or undefined if the rule only counts packets. */
 export function targetOf(options: readonly Option[]): IptablesTarget | undefined {
   const name = options.find((option) => option.name === '-j')?.value;
   switch (name) {
@@ -28,7 +28,7 @@ export function targetOf(options: readonly Option[]): IptablesTarget | undefined
   }
 }
 
-/** With a reset only a TCP connection can be refused. */
+/** Only TCP connections can be rejected with a reset. */
 function readReject(options: readonly Option[]): IptablesTarget {
   const how = options.find((option) => option.name === '--reject-with')?.value ?? '';
   const isTcp = options.some(

@@ -1,12 +1,15 @@
 import type { PacketOutcome, PacketStep } from './traveller.ts';
 
-/** An end in a few words: `to 10.180.0.1:80, masqueraded`, or `REJECT`. */
+/** Formats an outcome briefly, such as `to 10.180.0.1:80, masqueraded` or `REJECT`. */
 export function tellOutcome({ verdict, masqueraded, destination, port }: PacketOutcome): string {
   if (verdict !== 'ACCEPT') return verdict;
   return `to ${destination}:${port}${masqueraded ? ', masqueraded' : ''}`;
 }
 
-/** All ends of a packet, sorted, each with how often it comes about: `33.3% to 10.180.0.1:80`. What happens always has no number. */
+/**
+ * Formats a packet's outcomes, sorted and with their probabilities: `33.3% to 10.180.0.1:80`. An
+ * outcome that is certain has no percentage.
+ */
 export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
   const shares = new Map<string, number>();
   for (const outcome of outcomes) {
@@ -21,7 +24,10 @@ export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
     .sort();
 }
 
-/** A rule that was met, in a line: `nat: -A KUBE-SERVICES ...`; if it was not carried out, with what did not hold. */
+/**
+ * Formats a step as one line: `nat: -A KUBE-SERVICES ...`. If the rule didn't match, adds the
+ * condition that failed.
+ */
 export function tellStep({ table, rule, unmet }: PacketStep): string {
   return `${table}: ${rule.text}${unmet === undefined ? '' : ` (not: ${unmet})`}`;
 }

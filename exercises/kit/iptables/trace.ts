@@ -6,8 +6,9 @@ import { outcomeOf, type PacketOutcome, type Traveller } from './traveller.ts';
 type Hook = readonly [table: IptablesTableName, chain: string];
 
 /**
- * All ends that the first packet of a connection can come to, each with its probability: nothing is left to chance.
- * Like the kernel, it asks `nat` for the destination, then `filter` for permission, then `nat` again for the source.
+ * Returns every possible outcome for the first packet of a connection, with its probability. The
+ * result is deterministic. Like the kernel, it consults `nat` for the destination, then `filter`
+ * for permission, then `nat` again for the source.
  */
 export function tracePacket(
   rules: IptablesRules,
@@ -30,7 +31,10 @@ export function tracePacket(
     .map(outcomeOf);
 }
 
-/** Which chains the kernel asks when `nat` has settled the destination: did the node send the packet, and does it arrive here? */
+/**
+ * Returns the chains that run after `nat` has set the destination. They depend on whether the node
+ * sent the packet and whether it's the recipient.
+ */
 function laterHooks(sent: boolean, arrives: boolean): Hook[] {
   if (!arrives)
     return [

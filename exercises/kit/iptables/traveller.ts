@@ -1,41 +1,41 @@
 import type { PacketState } from './packet.ts';
 import type { IptablesRule, IptablesTableName } from './rule.ts';
 
-/** A rule that the packet met. */
+/** A rule that was evaluated for a packet. */
 export interface PacketStep {
   readonly table: IptablesTableName;
   readonly chain: string;
   readonly rule: IptablesRule;
-  /** Absent: all conditions held, and the rule was carried out. Else the first one that did not, as it is written. */
+  /** The first condition that failed, as written. Absent if the rule matched and was applied. */
   readonly unmet?: string;
 }
 
-/** One way that a packet can end. */
+/** One possible outcome for a packet. */
 export interface PacketOutcome extends PacketState {
-  /** How probable this end is; those of all ends sum up to 1. */
+  /** The probability of this outcome. The probabilities of all outcomes add up to 1. */
   readonly probability: number;
-  /** ACCEPT: on its way to `destination` and `port`, whether or not somebody is there. */
+  /** ACCEPT means that the packet is sent to `destination` and `port`, whether or not anything is listening. */
   readonly verdict: 'ACCEPT' | 'DROP' | 'REJECT';
-  /** Every rule that it met, in order. */
+  /** Every rule that was evaluated, in order. */
   readonly steps: readonly PacketStep[];
 }
 
-/** A packet on one of its possible ways. */
+/** A packet on one of its possible paths. */
 export interface Traveller {
   readonly probability: number;
   readonly packet: PacketState;
   readonly past: Past | undefined;
-  /** Absent while rules are asked. */
+  /** Absent while rules are still being evaluated. */
   readonly verdict?: PacketOutcome['verdict'];
 }
 
-/** Ways that part share their past: a hundred endpoints do not need a hundred copies of it. */
+/** Paths that diverge share their history, so that a hundred endpoints don't need a hundred copies of it. */
 interface Past {
   readonly step: PacketStep;
   readonly before: Past | undefined;
 }
 
-/** The traveller after one more rule, which so much of it met. */
+/** Returns the traveller with one more step recorded and its probability multiplied by `share`. */
 export function passRule(one: Traveller, step: PacketStep, share: number): Traveller {
   const past = { step, before: one.past };
   return { ...one, probability: one.probability * share, past };

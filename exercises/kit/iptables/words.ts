@@ -1,6 +1,9 @@
 const quoted = /"((?:[^"\\]|\\.)*)"/g;
 
-/** The words of a line, as `iptables-restore` takes them apart: at blanks, but not within double quotes. Undefined: a quote is never closed. */
+/**
+ * Splits a line into words as `iptables-restore` does: at whitespace, except inside double quotes.
+ * Returns undefined if a quote is never closed.
+ */
 export function wordsOf(text: string): string[] | undefined {
   if (text.replaceAll(quoted, '').includes('"')) return undefined;
   const words = text.match(/(?:[^\s"]|"(?:[^"\\]|\\.)*")+/g) ?? [];

@@ -1,9 +1,9 @@
 import type { WeightedServer } from './weighted-round-robin.ts';
 
 /**
- * The ipvs scheduler `sh`: the address of a client says which server it gets, as long as the list stays the same. The
- * servers take the buckets in turn, each as many as it weighs. One with weight 0 has a bucket, too, whose clients get nobody.
- *
+ * The IPVS `sh` (source hashing) scheduler. A client's address determines its server as long as the
+ * server list doesn't change. Buckets are assigned to the servers in turn, each taking as many as
+ * its weight. A server with weight 0 still takes one bucket, whose clients get no server.
  * Upstream: linux, net/netfilter/ipvs/ip_vs_sh.c.
  */
 export function chooseBySource(
@@ -17,20 +17,27 @@ export function chooseBySource(
   return server?.weight ? server.address : undefined;
 }
 
-/** Which of the 256 buckets of the source hash a client belongs to. Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey. */
+/**
+ * Returns which of the 256 source hash buckets a client falls into.
+ * Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey.
+ */
 export function sourceBucket(client: string): number {
   return Math.imul(ipNumber(client), 0x61c88647) >>> 24;
 }
 
-/** Which of the 256 buckets of the kernel's table of virtual servers a Service is in. Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey. */
+/**
+ * Returns a Service's bucket in the kernel's 256-bucket table of virtual servers.
+ * Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey.
+ */
 export function serviceBucket(service: string): number {
   const port = Number(service.split(':')[1]);
   return (ipNumber(service) ^ (port >> 8) ^ port) & 255;
 }
 
 /**
- * How many entries are compared until the Service of a new connection is found: by iptables in a chain of one rule for
- * each, and by ipvs in its table. `services` are addresses such as `10.96.0.10:53`, oldest first; `wanted` is one of them.
+ * Counts the comparisons needed to find the Service for a new connection. `chain` is for iptables,
+ * with one rule per Service, and `table` is for the IPVS hash table. `services` holds addresses
+ * such as `10.96.0.10:53`, oldest first, and `wanted` is one of them.
  */
 export function comparisons(
   services: readonly string[],
@@ -40,7 +47,7 @@ export function comparisons(
   return { chain: services.indexOf(wanted) + 1, table: bucket.indexOf(wanted) + 1 };
 }
 
-/** The four bytes of an IPv4 address as one number. */
+/** Converts an IPv4 address to a 32-bit number. */
 function ipNumber(address: string): number {
   const ip = address.split(':')[0]!;
   return ip.split('.').reduce((number, byte) => number * 256 + Number(byte), 0);

@@ -1,4 +1,4 @@
-/** A server with its weight, a whole number. 0 means: no new connections. */
+/** A server with an integer weight. A weight of 0 means that it gets no new connections. */
 export interface WeightedServer {
   readonly address: string;
   readonly weight: number;
