@@ -1,31 +1,32 @@
-// The Kubernetes API's own types, under their upstream names. Types only: nothing here exists at run time.
-// They are those of the package `kubernetes-types`, whose newest is 1.30: fields that came in 1.31 and 1.32 are not in them.
+// The Kubernetes API types, under their upstream names. Nothing here exists at runtime. They come
+// from the `kubernetes-types` package, whose latest version is 1.30, so fields added in 1.31 and
+// 1.32 are missing.
 import type * as authorization from 'kubernetes-types/authorization/v1';
 import type { ListMeta, ObjectMeta } from 'kubernetes-types/meta/v1';
 
-/** ValidatingAdmissionPolicy and what binds it. */
+/** ValidatingAdmissionPolicy and its binding. */
 export type {
   MatchResources,
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from 'kubernetes-types/admissionregistration/v1';
-/** `100m`, `1Gi`: the text form; `parseQuantity` reads it. */
+/** A quantity as a string, such as `100m` or `1Gi`. Use `parseQuantity` to parse it. */
 export type { Quantity } from 'kubernetes-types/api/resource';
 /** Deployment, ReplicaSet, DaemonSet, StatefulSet, ControllerRevision. */
 export type * from 'kubernetes-types/apps/v1';
 /** TokenRequest, TokenReview, UserInfo. */
 export type * from 'kubernetes-types/authentication/v1';
-/** SubjectAccessReview and its attributes. Of what a user may do, the package has lost a part: see ResourceRule. */
+/** SubjectAccessReview and its attributes. The package omits some permission fields; see ResourceRule. */
 export type * from 'kubernetes-types/authorization/v1';
 /** HorizontalPodAutoscaler and its metrics. */
 export type * from 'kubernetes-types/autoscaling/v2';
 /** Job, CronJob. */
 export type * from 'kubernetes-types/batch/v1';
-/** Lease: heartbeats of nodes, locks of leaders. */
+/** Lease, used for node heartbeats and leader election. */
 export type * from 'kubernetes-types/coordination/v1';
-/** Pod, Node, Service, Namespace, Secret, Event and all of the core group. */
+/** Pod, Node, Service, Namespace, Secret, Event and the rest of the core group. */
 export type * from 'kubernetes-types/core/v1';
-/** The core group's EndpointPort has only name, port and protocol; this one is an EndpointSlice's. */
+/** This EndpointPort is the one from EndpointSlice. The core group's has only a name, port and protocol. */
 export type {
   Endpoint,
   EndpointConditions,
@@ -35,7 +36,7 @@ export type {
   EndpointSliceList,
   ForZone,
 } from 'kubernetes-types/discovery/v1';
-/** `Status` is called ApiStatus here, because the scheduler's plugins have a Status of their own. */
+/** `Status` is exported as ApiStatus, because scheduler plugins have their own Status type. */
 export type {
   APIGroup,
   APIGroupList,
@@ -68,7 +69,10 @@ export type * from 'kubernetes-types/policy/v1';
 export type * from 'kubernetes-types/rbac/v1';
 /** PriorityClass. */
 export type * from 'kubernetes-types/scheduling/v1';
-/** StorageClass and what volumes of drivers need. Its TokenRequest is a driver's; ours is authentication's. */
+/**
+ * StorageClass and the types for volume drivers. The kit's TokenRequest comes from authentication,
+ * not from this group.
+ */
 export type {
   CSIDriver,
   CSINode,
@@ -78,35 +82,35 @@ export type {
   VolumeAttachment,
 } from 'kubernetes-types/storage/v1';
 
-/** What a user may do with resources. The package's own has neither `verbs` nor `resources`. */
+/** The actions that a user may perform on resources. The package's own type lacks `verbs` and `resources`. */
 export interface ResourceRule extends authorization.ResourceRule {
-  /** `get`, `list` and so on; `*` is all. */
+  /** Verbs such as `get` and `list`. `*` means all verbs. */
   verbs: string[];
-  /** `pods`, `pods/log`, `*`. */
+  /** Resources such as `pods`, `pods/log` or `*`. */
   resources?: string[];
 }
 
-/** All that a user may do, as far as it is known. */
+/** All the actions that a user is known to be allowed to perform. */
 export interface SubjectRulesReviewStatus extends authorization.SubjectRulesReviewStatus {
   resourceRules: ResourceRule[];
 }
 
-/** Asks for all that the asking user may do in a namespace. */
+/** A request to list everything that the current user may do in a namespace. */
 export interface SelfSubjectRulesReview extends authorization.SelfSubjectRulesReview {
   status?: SubjectRulesReviewStatus;
 }
 
-/** What every API object has. Any object of the API fits. */
+/** The fields common to all API objects. Any API object is assignable to this type. */
 export interface KubernetesObject {
   apiVersion?: string;
   kind?: string;
   metadata?: ObjectMeta;
 }
 
-/** An object as the apiserver hands it out: these fields of its metadata are always set. */
+/** An object as returned by the apiserver, which always sets the metadata fields in StoredMeta. */
 export type Stored<T extends KubernetesObject = KubernetesObject> = T & { metadata: StoredMeta };
 
-/** Metadata of a stored object. `namespace` is absent for kinds that live in no namespace. */
+/** The metadata of a stored object. `namespace` is absent for cluster-scoped kinds. */
 export interface StoredMeta extends ObjectMeta {
   name: string;
   readonly uid: string;
@@ -114,12 +118,12 @@ export interface StoredMeta extends ObjectMeta {
   readonly creationTimestamp: string;
 }
 
-/** An object whose kind is not known when the code is written: any field, of any type. */
+/** An object whose kind isn't known at compile time. It can have any fields, of any type. */
 export interface Unstructured extends KubernetesObject {
   [field: string]: unknown;
 }
 
-/** A list as the apiserver sends it: the items and the revision at which they were read. */
+/** A list response from the apiserver: the items and the revision at which they were read. */
 export interface KubernetesList<T extends KubernetesObject = KubernetesObject> {
   apiVersion?: string;
   kind?: string;
@@ -127,5 +131,5 @@ export interface KubernetesList<T extends KubernetesObject = KubernetesObject> {
   items: T[];
 }
 
-/** Labels or annotations: plain names to plain text. */
+/** A map from strings to strings, used for labels and annotations. */
 export type StringMap = Record<string, string>;

@@ -1,20 +1,27 @@
 import { type FieldError, fieldErrorText } from './field-error.ts';
 
-/** How a requirement compares. The names are upstream's (apimachinery pkg/selection/operator.go). */
+/**
+ * The operator in a selector requirement. The names match upstream (apimachinery
+ * pkg/selection/operator.go).
+ */
 export type SelectorOperator = '=' | '==' | '!=' | 'in' | 'notin' | 'exists' | '!' | 'gt' | 'lt';
 
 /**
- * One condition on labels, as the text form and the object form of a selector both become: `zone in (a,b)` is
- * `{ key: 'zone', operator: 'in', values: ['a', 'b'] }`. A selector is a list of them, all of which must hold.
+ * One condition on labels. Both selector strings and selector objects convert to a list of these,
+ * all of which must hold. For example, `zone in (a,b)` becomes
+ * `{ key: 'zone', operator: 'in', values: ['a', 'b'] }`.
  */
 export interface SelectorRequirement {
   readonly key: string;
   readonly operator: SelectorOperator;
-  /** One or more for `in` and `notin`, none for `exists` and `!`, one for the others. */
+  /**
+   * One or more values for `in` and `notin`, none for `exists` and `!`, and exactly one for the
+   * other operators.
+   */
   readonly values: readonly string[];
 }
 
-/** A selector's text that cannot be read: `problem` says what stands there and what should. */
+/** Thrown when a selector string can't be parsed. `problem` says what was found and what was expected. */
 export class SelectorSyntaxError extends Error {
   override readonly name = 'SelectorSyntaxError';
   constructor(
@@ -25,7 +32,7 @@ export class SelectorSyntaxError extends Error {
   }
 }
 
-/** A selector that makes no sense, so that nobody can say what it matches. Carries everything wrong with it. */
+/** Thrown when a selector is invalid and can't be evaluated. `errors` lists all of its problems. */
 export class InvalidSelectorError extends Error {
   override readonly name = 'InvalidSelectorError';
   constructor(readonly errors: readonly FieldError[]) {
@@ -36,7 +43,10 @@ export class InvalidSelectorError extends Error {
 const name = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-/** What is wrong with a label's key (`zone`, `topology.kubernetes.io/zone`); undefined when it is legal. */
+/**
+ * Validates a label key, such as `zone` or `topology.kubernetes.io/zone`. Returns the problem, or
+ * undefined if the key is valid.
+ */
 export function labelKeyProblem(key: string): string | undefined {
   const parts = key.split('/');
   if (parts.length > 2) return 'must have at most one /';
@@ -48,7 +58,7 @@ export function labelKeyProblem(key: string): string | undefined {
   return undefined;
 }
 
-/** What is wrong with a label's value (`eu-1a`, or empty); undefined when it is legal. */
+/** Validates a label value, such as `eu-1a` or ''. Returns the problem, or undefined if the value is valid. */
 export function labelValueProblem(value: string): string | undefined {
   if (value === '' || isName(value)) return undefined;
   return 'must be empty, or at most 63 characters of a-z, A-Z, 0-9, -, _ or ., the first and the last a letter or digit';

@@ -1,65 +1,79 @@
-// The contract of etcd's leases: what the server, the store and the lessor hand to each other. Names follow etcd 3.4's
-// rpc.proto and lease/lessor.go. `now` is the caller's clock in milliseconds; only differences between two readings
-// count, and a new leader's clock may show less than the old one's. Every TTL is in seconds.
+// The interfaces between etcd's server, store and lessor. Names follow etcd 3.4's rpc.proto and
+// lease/lessor.go.
+//
+// `now` is the caller's clock, in milliseconds. Only the difference between two readings matters,
+// and a new leader's clock may be behind the old leader's. All TTLs are in seconds.
 import type { WriteTxn } from './etcd.ts';
 
-/** What a lessor needs of a store: to open a write and delete in it, `lease.RangeDeleter`. */
+/** What a lessor needs from a store: a write transaction in which to delete keys (`lease.RangeDeleter`). */
 export interface RangeDeleter {
-  /** Whoever opened it ends it, exactly once. */
+  /** Opens a write transaction, which the caller must end exactly once. */
   write(): Pick<WriteTxn, 'deleteRange' | 'end'>;
 }
 
 export interface LeaseGrantResponse {
   readonly id: number;
-  /** Seconds that the lease was granted for: what was asked, or the least that there is. */
+  /** The granted TTL in seconds: the requested TTL or the minimum, whichever is greater. */
   readonly ttl: number;
 }
 
 export interface LeaseKeepAliveResponse {
   readonly id: number;
-  /** Seconds left from now on. */
+  /** The remaining time, in seconds. */
   readonly ttl: number;
 }
 
 export interface LeaseRevokeResponse {
-  /** The store's revision afterwards: a new one only if a key was deleted. */
+  /** The store's revision after the request. It increases only if a key was deleted. */
   readonly revision: number;
 }
 
 export interface LeaseTimeToLiveResponse {
   readonly id: number;
-  /** Whole seconds left, rounded down; 0 or less when it has run out; -1 when there is no such lease. */
+  /**
+   * The remaining seconds, rounded down. It's 0 or less if the lease has expired, and -1 if it
+   * doesn't exist.
+   */
   readonly ttl: number;
-  /** Seconds that it was granted for; 0 when there is no such lease. */
+  /** The granted TTL in seconds, or 0 if the lease doesn't exist. */
   readonly grantedTtl: number;
-  /** The keys attached, in any order. */
+  /** The attached keys, in any order. */
   readonly keys: readonly string[];
 }
 
-/** All leases of one etcd member, `lease.Lessor`. What a refusal says stands at `EtcdErrorCode`. */
+/** Manages all the leases of an etcd member (`lease.Lessor`). See `EtcdErrorCode` for the errors. */
 export interface Leases {
-  /** Throws LeaseNotFound for id 0, LeaseTTLTooLarge, LeaseExist. */
+  /** Grants a lease. Throws LeaseNotFound (for ID 0), LeaseTTLTooLarge or LeaseExist. */
   grant(id: number, ttl: number, now: number): LeaseGrantResponse;
-  /** The leader is asked. Throws LeaseNotFound, also for a lease that has run out and was not revoked yet. */
+  /**
+   * Renews a lease. Called on the leader. Throws LeaseNotFound, even for an expired lease that
+   * hasn't been revoked yet.
+   */
   keepAlive(id: number, now: number): LeaseKeepAliveResponse;
-  /** Ends the lease and deletes all its keys at one revision. Throws LeaseNotFound. */
+  /** Revokes a lease and deletes all its keys in a single revision. Throws LeaseNotFound. */
   revoke(id: number): LeaseRevokeResponse;
-  /** The leader is asked. Refuses nothing. */
+  /** Returns a lease's remaining time. Called on the leader, and never rejects a request. */
   timeToLive(id: number, now: number): LeaseTimeToLiveResponse;
-  /** The ids of all leases, the first to run out first. */
+  /** Returns the IDs of all leases, soonest to expire first. */
   leases(): readonly number[];
-  /** False for a lease that was never granted or was revoked, and for 0. */
+  /**
+   * Reports whether a lease exists. Returns false for ID 0 and for leases that were revoked or
+   * never granted.
+   */
   has(id: number): boolean;
-  /** Notes that `key` hangs on the lease, and on no other any more. Throws LeaseNotFound. */
+  /** Attaches `key` to the lease, detaching it from any other. Throws LeaseNotFound. */
   attach(key: string, id: number): void;
-  /** Notes that `key` hangs on no lease. */
+  /** Detaches `key` from its lease. */
   detach(key: string): void;
-  /** The lease on which `key` hangs; 0 for none. */
+  /** Returns the ID of the lease that `key` is attached to, or 0 if there is none. */
   leaseOf(key: string): number;
-  /** Leases that have run out at `now` and wait to be revoked. It changes nothing. */
+  /** Returns the leases that have expired by `now` and are waiting to be revoked. Changes nothing. */
   expired(now: number): readonly number[];
-  /** This member leads from now on. Every lease gets its full time again, and `extend` milliseconds more. */
+  /**
+   * Called when this member becomes the leader. Resets every lease to its full TTL plus `extend`
+   * milliseconds.
+   */
   promote(now: number, extend?: number): void;
-  /** This member no longer leads. Nothing runs out here. */
+  /** Called when this member stops being the leader. Leases no longer expire on it. */
   demote(): void;
 }

@@ -1,67 +1,88 @@
 import type { ApiStatus, KubernetesList, KubernetesObject, Stored } from './kubernetes.ts';
 
-/** What to list. Settled by the API concepts page, "Resource versions" and "Retrieving large results sets in chunks". */
+/**
+ * Options for a list request.
+ * See the API concepts page, "Resource versions" and "Retrieving large results sets in chunks".
+ */
 export interface ListOptions {
-  /** Selector text, `app=web,tier!=db`; empty or absent selects all. Nonsense is ApiError 400. */
+  /**
+   * A label selector, such as `app=web,tier!=db`. If empty or absent, it selects everything. An
+   * invalid selector causes ApiError 400.
+   */
   labelSelector?: string;
-  /** Selector text over fields, `status.phase=Running`, `metadata.name=web`. */
+  /** A field selector, such as `status.phase=Running` or `metadata.name=web`. */
   fieldSelector?: string;
   /**
-   * How fresh: absent or '' the latest state; '0' any state that the server has at hand;
-   * another one at least as new as that, and with `continue` not allowed.
+   * How fresh the result must be. Absent or '' requests the latest state, and '0' accepts any state
+   * that the server has available. Any other value requests a state at least that new, and can't be
+   * combined with `continue`.
    */
   resourceVersion?: string;
-  /** `Exact`: the state at that very resourceVersion; ApiError 410 Expired when it is compacted. */
+  /**
+   * `Exact` requests the state at exactly that resourceVersion, and causes ApiError 410 Expired if
+   * it's been compacted.
+   */
   resourceVersionMatch?: 'Exact' | 'NotOlderThan';
-  /** At most so many items; the answer's `metadata.continue` asks for the rest. Absent or 0: all. */
+  /**
+   * The maximum number of items to return. Use the response's `metadata.continue` to fetch the
+   * rest. If absent or 0, there is no limit.
+   */
   limit?: number;
-  /** The rest of an earlier list, at the revision of its first page. ApiError 410 Expired when that is compacted. */
+  /**
+   * A token that continues an earlier list at the revision of its first page. Causes ApiError 410
+   * Expired if that revision has been compacted.
+   */
   continue?: string;
 }
 
-/** What to watch. */
+/** Options for a watch request. */
 export interface ResourceWatchOptions {
   labelSelector?: string;
   fieldSelector?: string;
   /**
-   * Events after this revision, which is that of a list. Absent or '' or '0': first an ADDED for everything there is,
-   * in no promised order, then what happens. One that is compacted: see WatchEvent, ERROR.
+   * Reports the events after this revision, which comes from a list. If it's absent, '' or '0', the
+   * watch starts with an ADDED event for every existing object, in no particular order, and then
+   * reports changes. If it has been compacted, see ERROR in WatchEvent.
    */
   resourceVersion?: string;
-  /** Send a BOOKMARK now and then, so that a quiet watch knows a fresh revision to resume from. */
+  /** Requests occasional BOOKMARK events, so that an idle watch has a recent revision to resume from. */
   allowWatchBookmarks?: boolean;
 }
 
-/** An object was created, or began to match the selector. It has the revision of that change. */
+/** An object was created or started matching the selector. It carries the revision of that change. */
 export interface AddedEvent<T extends KubernetesObject> {
   type: 'ADDED';
   object: Stored<T>;
 }
 
-/** An object changed: its new state. */
+/** An object was modified. The event carries its new state. */
 export interface ModifiedEvent<T extends KubernetesObject> {
   type: 'MODIFIED';
   object: Stored<T>;
 }
 
 /**
- * An object was deleted, or ceased to match the selector: its last state that matched,
- * with the resourceVersion of the change that removed it.
+ * An object was deleted or stopped matching the selector. The event carries its last matching
+ * state, with the resourceVersion of the change that removed it.
  */
 export interface DeletedEvent<T extends KubernetesObject> {
   type: 'DELETED';
   object: Stored<T>;
 }
 
-/** Nothing happened up to this revision: the object has a resourceVersion and nothing else to look at. */
+/**
+ * Marks that there are no further events up to this revision. Only the object's resourceVersion is
+ * meaningful.
+ */
 export interface BookmarkEvent {
   type: 'BOOKMARK';
   object: { kind?: string; apiVersion?: string; metadata: { resourceVersion: string } };
 }
 
 /**
- * The watch cannot go on; it is the last event. Code 410 (Expired or Gone): the revision is compacted,
- * list again. Any other code: watch again from the last revision seen.
+ * The final event of a watch that can't continue. Code 410 (Expired or Gone) means that the
+ * revision has been compacted, so list again. For any other code, watch again from the last
+ * revision you saw.
  */
 export interface ErrorEvent {
   type: 'ERROR';
@@ -69,8 +90,8 @@ export interface ErrorEvent {
 }
 
 /**
- * One event of a watch, one line on the wire. Tell them apart by `type`.
- * Settled by apimachinery pkg/watch/watch.go and the API concepts page, "Efficient detection of changes".
+ * A watch event, sent as one line on the wire. Use `type` to tell the variants apart.
+ * Upstream: apimachinery pkg/watch/watch.go and the API concepts page, "Efficient detection of changes".
  */
 export type WatchEvent<T extends KubernetesObject = KubernetesObject> =
   | AddedEvent<T>
@@ -80,29 +101,40 @@ export type WatchEvent<T extends KubernetesObject = KubernetesObject> =
   | ErrorEvent;
 
 /**
- * A running watch, read by asking: whoever opened it calls `drain` whenever it is their turn.
- * No event is lost or doubled, however long nobody asks. The caller owns the events.
+ * An open watch, which you poll by calling `drain`. No event is lost or duplicated, no matter how
+ * long you wait between calls. The caller owns the events.
  */
 export interface Watch<T extends KubernetesObject = KubernetesObject> {
-  /** The events since the last call, oldest first; [] when nothing happened. Never throws: errors come as ERROR events. */
+  /**
+   * Returns the events since the last call, oldest first, or [] if there are none. Never throws:
+   * errors arrive as ERROR events.
+   */
   drain(): WatchEvent<T>[];
   /**
-   * True when no event will come any more and all have been drained: after an ERROR, after `stop`, or because
-   * the server closed the stream, as real ones do every few minutes. The last is no error: watch again from the last revision seen.
+   * Reports whether the watch has ended and all its events have been drained. A watch ends after an
+   * ERROR, after `stop`, or when the server closes the stream, which real servers do every few
+   * minutes. A closed stream isn't an error, so watch again from the last revision you saw.
    */
   ended(): boolean;
-  /** Ends the watch and forgets what was not drained. Calling it again does nothing. */
+  /** Stops the watch and discards any undrained events. Calling it again does nothing. */
   stop(): void;
 }
 
 /**
- * The two calls that an informer lives on, for one resource (and one namespace, or all).
- * `list` says what there is and at which revision; `watch` from that revision says what happened since, without a gap.
- * Settled by client-go tools/cache/listwatch.go and reflector.go.
+ * The two calls that an informer needs, for one resource in one namespace or all of them. `list`
+ * returns the current objects and their revision, and `watch` reports every change since that
+ * revision, with no gaps.
+ * Upstream: client-go tools/cache/listwatch.go and reflector.go.
  */
 export interface ListWatcher<T extends KubernetesObject = KubernetesObject> {
-  /** The objects, in no promised order, and in `metadata.resourceVersion` the revision of the reading. Throws ApiError. The caller owns the list. */
+  /**
+   * Returns the objects in no particular order, with the revision they were read at in
+   * `metadata.resourceVersion`. The caller owns the list. Throws ApiError on failure.
+   */
   list(options?: ListOptions): KubernetesList<Stored<T>>;
-  /** Starts a watch. Throws ApiError for a request that makes no sense (400) or is refused (401, 403), not for a compacted revision. */
+  /**
+   * Starts a watch. Throws ApiError if the request is malformed (400) or denied (401, 403), but not
+   * if the revision has been compacted.
+   */
   watch(options: ResourceWatchOptions): Watch<T>;
 }

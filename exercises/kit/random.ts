@@ -1,17 +1,21 @@
 /**
- * A source of chance. Passed in wherever the real component throws dice; nothing throws its own,
- * so that a run with the same seed is the same run.
+ * A source of randomness. It's passed in wherever the real component makes a random choice. Nothing
+ * uses any other source, so the same seed always produces the same run.
  */
 export interface Random {
-  /** A number in [0, 1), evenly spread. */
+  /** Returns a uniformly distributed number in [0, 1). */
   next(): number;
-  /** A whole number in [0, n), evenly spread, like Go's rand.Intn. Throws RangeError unless n is a whole number from 1 to 2^32. */
+  /**
+   * Returns a uniformly distributed integer in [0, n), like Go's rand.Intn. Throws RangeError
+   * unless `n` is an integer from 1 to 2^32.
+   */
   intn(n: number): number;
 }
 
 /**
- * Chance from a seed: the same seed gives the same numbers on every machine. For suites and simulations, not for secrets.
- * The generator is mulberry32: 32 bits of state, period 2^32.
+ * Creates a generator that produces the same numbers for the same seed on every machine. Use it for
+ * tests and simulations, never for secrets. The algorithm is mulberry32, with 32 bits of state and
+ * a period of 2^32.
  */
 export function seededRandom(seed: number): Random {
   let state = seed >>> 0;

@@ -7,18 +7,21 @@ import type { ListOptions, ResourceWatchOptions, Watch } from './list-watch.ts';
 import type { ResourceRegistry } from './registry.ts';
 import { formatTime } from './time.ts';
 
-/** Applies a patch to an object as it is stored. Gives the patched copy; throws ApiError for a patch that makes no sense. */
+/** Applies a patch to a stored object and returns the patched copy. Throws ApiError if the patch is invalid. */
 export type Patcher = (object: Unstructured, patch: Patch, resource: ResourceName) => Unstructured;
 
-/** What a RegistryClient needs. Without a patcher every patch is 405. */
+/** The dependencies of a RegistryClient. Without a patcher, every patch fails with 405. */
 export interface RegistryClientParts {
-  /** The registry of a resource: always the same one. Throws ApiError when the server has no such resource. */
+  /**
+   * Returns a resource's registry, always the same instance. Throws ApiError if the server has no
+   * such resource.
+   */
   readonly registryOf: (resource: ResourceName) => ResourceRegistry;
   readonly clock: Clock;
   readonly patcher?: Patcher;
 }
 
-/** A Client that goes straight to the registries, without network and guards: one registry for each resource. */
+/** A Client that calls each resource's registry directly, with no network or access checks. */
 export class RegistryClient implements Client {
   readonly #parts: RegistryClientParts;
 
@@ -58,7 +61,7 @@ export class RegistryClient implements Client {
     return this.#of(resource).updateStatus(object);
   }
 
-  /** Reads, patches and writes on the condition that nobody was faster, or else begins anew. */
+  /** Reads, patches and writes the object, starting over if another writer got there first. */
   patch<R extends ResourceName>(
     resource: R,
     namespace: string,
@@ -90,8 +93,9 @@ export class RegistryClient implements Client {
   }
 
   /**
-   * Writes the node, then the condition PodScheduled, so the Pod changes twice, where the real server writes once.
-   * Settled by kubernetes pkg/registry/core/pod/storage/storage.go, setPodNodeAndMetadata.
+   * Writes the node name and then the PodScheduled condition. The Pod therefore changes twice,
+   * whereas the real server writes once.
+   * Upstream: kubernetes pkg/registry/core/pod/storage/storage.go, setPodNodeAndMetadata.
    */
   bind(namespace: string, pod: string, node: string): void {
     const pods = this.#of('pods');
@@ -114,19 +118,19 @@ export class RegistryClient implements Client {
     return { ...pod, status: { ...pod.status, conditions: [...others, condition] } };
   }
 
-  /** A registry serves one resource and knows its objects by no other type. */
+  /** Each registry serves one resource, so its objects always have that resource's type. */
   #of<R extends ResourceName>(resource: R): ResourceRegistry<ResourceTypes[R]> {
     const registry: unknown = this.#parts.registryOf(resource);
     return registry as ResourceRegistry<ResourceTypes[R]>;
   }
 }
 
-/** What has a size. */
+/** An object with a replica count. */
 interface Scalable extends Unstructured {
   readonly spec?: { readonly replicas?: number };
 }
 
-/** The stored object with the size that a patch asks for. Whatever else the patch changes is dropped. */
+/** Returns the stored object with the patch's replica count, dropping the patch's other changes. */
 function onlyResized(stored: Stored<Scalable>, patched: Scalable): Unstructured {
   const { uid, resourceVersion } = patched.metadata ?? {};
   const metadata = { ...stored.metadata, uid, resourceVersion } as Stored['metadata'];
@@ -134,12 +138,12 @@ function onlyResized(stored: Stored<Scalable>, patched: Scalable): Unstructured 
   return { ...stored, metadata, spec: { ...stored.spec, replicas } } as Unstructured;
 }
 
-/** A patch that names a uid means that very object: what has taken its name since is another one. */
+/** A patch that includes a uid applies only to that object, not to a later one with the same name. */
 function refuseOtherUid(resource: ResourceName, { metadata }: Stored, patched: Unstructured): void {
   const { uid } = patched.metadata ?? {};
   if (uid === metadata.uid) return;
   const detail = 'field is immutable';
-  // A resource that people have defined is none of the built-in ones.
+  // Custom resources aren't in `apiResources`.
   const type = apiResources[resource] ?? { group: '', kind: resource };
   throw invalid(type, metadata.name, [
     { type: 'FieldValueInvalid', field: 'metadata.uid', badValue: uid, detail },

@@ -9,51 +9,70 @@ import type {
 } from './kubernetes.ts';
 import type { ListOptions, ResourceWatchOptions, Watch } from './list-watch.ts';
 
-/** The part of ListOptions and ResourceWatchOptions that says which objects are meant. */
+/** The fields of ListOptions and ResourceWatchOptions that select objects. */
 export type ObjectSelection = Pick<ListOptions, 'labelSelector' | 'fieldSelector'>;
 
 /**
- * Says whether an object is meant by the texts of a selection; without any text it is. Throws ApiError 400 for nonsense.
- * Settled by apiserver pkg/storage/selection_predicate.go, SelectionPredicate.
+ * Reports whether an object matches a selection's selector strings. With no selectors, every object
+ * matches. Throws ApiError 400 if a selector is invalid.
+ * Upstream: apiserver pkg/storage/selection_predicate.go, SelectionPredicate.
  */
 export type ObjectMatcher = (object: KubernetesObject, selection: ObjectSelection) => boolean;
 
 /**
- * What is special about one resource; everything else is the same for all of them. Each hook may be missing: then there is
- * nothing special. Hooks change nothing of what they are given, they give a changed copy.
- * Settled by apiserver pkg/registry/rest (RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy).
+ * The behavior that is specific to one resource. Everything else is shared by all resources. Every
+ * hook is optional, and omitting one means no special handling. Hooks never modify their arguments;
+ * they return a modified copy.
+ * Upstream: apiserver pkg/registry/rest (RESTCreateStrategy, RESTUpdateStrategy, RESTGracefulDeleteStrategy).
  */
 export interface ResourceStrategy {
   readonly resource: ApiResource;
-  /** Fills in what was left out: `replicas: 1`. */
+  /** Fills in defaults, such as `replicas: 1`. */
   default?(object: Unstructured): Unstructured;
-  /** Changes the object as the cluster wishes, or refuses it by throwing ApiError, mostly 403. `old` is what is stored; absent for a create. */
+  /**
+   * Applies the cluster's policies to the object, or rejects it by throwing ApiError (usually 403).
+   * `old` is the stored object, and is absent for a create.
+   */
   admit?(object: Unstructured, old?: Stored<Unstructured>): Unstructured;
-  /** Everything that is wrong with the object; `old` as in `admit`, for fields that must not change. Empty: nothing. */
+  /**
+   * Returns all validation errors, or an empty array if there are none. `old` is the same as in
+   * `admit`, and is used to check immutable fields.
+   */
   validate?(object: Unstructured, old?: Stored<Unstructured>): readonly FieldError[];
-  /** How many seconds the object may take to end after a first delete. `asked`: what the client wishes. Missing hook: 0. */
+  /**
+   * Returns how many seconds the object has to terminate after its first delete. `asked` is the
+   * period that the client requested. Without this hook, the period is 0.
+   */
   gracePeriodSeconds?(object: Stored<Unstructured>, asked?: number): number;
 }
 
 /**
- * All requests about one resource, behind the guards: whoever calls has been let in. `namespace` is '' for resources that
- * have none; in `list` and `watch`, '' means all namespaces. A request is refused with an ApiError; what fails in etcd goes
- * through as it is. Who owns what: see Client.
- * Settled by apiserver pkg/registry/generic/registry/store.go, Store.
+ * Handles all requests for one resource, after they have passed the access checks.
+ *
+ * `namespace` is '' for cluster-scoped resources. In `list` and `watch`, '' means all namespaces. A
+ * rejected request throws ApiError, and etcd errors propagate unchanged. See Client for who owns
+ * the objects.
+ * Upstream: apiserver pkg/registry/generic/registry/store.go, Store.
  */
 export interface ResourceRegistry<T extends KubernetesObject = Unstructured> {
-  /** The latest state. 404. */
+  /** Returns the latest version of an object. Throws 404 if it doesn't exist. */
   get(namespace: string, name: string): Stored<T>;
-  /** Those that are meant by the options, and the revision of the reading. 410 when that is compacted. */
+  /**
+   * Returns the objects that match the options and the revision they were read at. Throws 410 if
+   * that has been compacted.
+   */
   list(namespace?: string, options?: ListOptions): KubernetesList<Stored<T>>;
-  /** What happens from a revision on. */
+  /** Watches for changes after a revision. */
   watch(namespace?: string, options?: ResourceWatchOptions): Watch<T>;
-  /** Stores a new object. 409 AlreadyExists, 422 Invalid. */
+  /** Creates an object. Throws 409 AlreadyExists or 422 Invalid. */
   create(object: T): Stored<T>;
-  /** Replaces all but the status. 404, 409 Conflict, 422. */
+  /** Replaces everything except the status. Throws 404, 409 Conflict or 422. */
   update(object: T): Stored<T>;
-  /** Replaces the status and nothing else. 404, 409 Conflict, 422. */
+  /** Replaces only the status. Throws 404, 409 Conflict or 422. */
   updateStatus(object: T): Stored<T>;
-  /** Deletes, or begins to. Gives the object that stays for now, undefined when it is gone. 404, 409 Conflict. */
+  /**
+   * Deletes an object, or starts its deletion. Returns the object if it remains for now, or
+   * undefined if it's gone. Throws 404 or 409 Conflict.
+   */
   delete(namespace: string, name: string, options?: DeleteOptions): Stored<T> | undefined;
 }

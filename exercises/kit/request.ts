@@ -1,50 +1,63 @@
 /**
- * What a request is about, read from its method and URL. Texts are '' where they do not apply.
- * Settled by apiserver pkg/endpoints/request/requestinfo.go.
+ * The attributes of a request, parsed from its method and URL. Strings that don't apply are ''.
+ * Upstream: apiserver pkg/endpoints/request/requestinfo.go.
  */
 export interface RequestInfo {
-  /** False for `/healthz`, `/api`, `/apis/apps` and all that names no resource; then only `path` and `verb` count. */
+  /**
+   * False for non-resource paths, such as `/healthz`, `/api` and `/apis/apps`. Only `path` and
+   * `verb` apply to those.
+   */
   isResourceRequest: boolean;
   /** The URL's path, without the query. */
   path: string;
-  /** get, list, watch, create, update, patch, delete, deletecollection; the HTTP method in lower case for other paths. */
+  /**
+   * One of get, list, watch, create, update, patch, delete or deletecollection. For a non-resource
+   * path, it's the lowercase HTTP method.
+   */
   verb: string;
-  /** `api` for the core group, `apis` for all others. */
+  /** `api` for the core group, and `apis` for all others. */
   apiPrefix: string;
-  /** '' is the core group. */
+  /** '' for the core group. */
   apiGroup: string;
   apiVersion: string;
-  /** '' for cluster-wide resources and for all namespaces. */
+  /** '' for cluster-scoped resources and for requests across all namespaces. */
   namespace: string;
   resource: string;
-  /** `status`, `log`, `scale`; '' for the resource itself. */
+  /** A subresource such as `status`, `log` or `scale`, or '' for the resource itself. */
   subresource: string;
   /**
-   * '' where the URL names no object: for list, watch, deletecollection, and create. But a create of a subresource
-   * (`pods/exec`) has the name of its object, a list or watch that of `metadata.name=` in its field selector.
+   * The object's name, or '' if the URL doesn't name one, as in list, watch, deletecollection and
+   * create. However, a create on a subresource (`pods/exec`) has its object's name, and a list or
+   * watch takes the name from `metadata.name=` in its field selector.
    */
   name: string;
 }
 
-/** Who makes a request. Settled by apiserver pkg/authentication/user/user.go. */
+/**
+ * The user making a request.
+ * Upstream: apiserver pkg/authentication/user/user.go.
+ */
 export interface User {
   name: string;
-  /** '' when the authenticator knows none. */
+  /** '' if the authenticator doesn't provide one. */
   uid: string;
   groups: string[];
   extra: Record<string, string[]>;
 }
 
-/** What an authorizer is asked: who wants to do what. */
+/** The input to an authorizer: who wants to do what. */
 export interface RequestAttributes extends RequestInfo {
   user: User;
 }
 
-/** An authorizer's answer. `reason` is for people and may be ''. */
+/** An authorizer's decision. `reason` is human-readable and may be ''. */
 export interface Decision {
   allowed: boolean;
   reason: string;
 }
 
-/** Answers whether a request may be done. Never throws: what it cannot find out is a no, with the reason. */
+/**
+ * Decides whether a request is allowed. Never throws: if it can't tell, it denies the request and
+ * gives the reason.
+ */
 export type Authorizer = (attributes: RequestAttributes) => Decision;

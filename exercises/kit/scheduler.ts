@@ -1,11 +1,14 @@
 import type { Node, Pod } from './kubernetes.ts';
 
 /**
- * What a scheduler plugin says about a pod, or about a pod on a node. The codes are upstream's
+ * A scheduler plugin's verdict on a Pod, or on a Pod and a node. The codes match upstream
  * (kube-scheduler framework, `Code`):
- * `Success`; `Unschedulable` (no, but evicting pods might help); `UnschedulableAndUnresolvable`
- * (no, and evicting pods would change nothing); `Error` (the plugin itself failed);
- * `Wait`, `Skip` and `Pending` belong to other extension points.
+ *
+ * - `Success`: the check passed.
+ * - `Unschedulable`: the Pod doesn't fit, but evicting Pods might help.
+ * - `UnschedulableAndUnresolvable`: the Pod doesn't fit, and evicting Pods wouldn't help.
+ * - `Error`: the plugin itself failed.
+ * - `Wait`, `Skip` and `Pending`: used by other extension points.
  */
 export type StatusCode =
   | 'Success'
@@ -16,22 +19,23 @@ export type StatusCode =
   | 'Skip'
   | 'Pending';
 
-/** A plugin's answer. `reasons` is empty on success; otherwise it explains the code to a person. */
+/** A plugin's result. `reasons` is empty on success, and otherwise holds a human-readable explanation. */
 export interface Status {
   readonly code: StatusCode;
   readonly reasons: readonly string[];
 }
 
 /**
- * A node and the Pods on it, as the scheduler keeps them in memory: those that are bound to it and those that it has
- * assumed to be. Pods that have ended are not among them. Upstream's NodeInfo (kube-scheduler framework).
+ * A node and its Pods, as the scheduler tracks them in memory. It includes bound and assumed Pods,
+ * but not Pods that have finished.
+ * Upstream: kube-scheduler framework, NodeInfo.
  */
 export interface NodeInfo {
   readonly node: Node;
   readonly pods: readonly Pod[];
 }
 
-/** What happened in the cluster that may make room for a Pod that was refused. Upstream's ClusterEvent knows more kinds. */
+/** A cluster event that may make room for an unschedulable Pod. Upstream's ClusterEvent has more types. */
 export type SchedulingEvent =
   | 'NodeAdd'
   | 'NodeUpdate'
@@ -40,27 +44,34 @@ export type SchedulingEvent =
   | 'AssignedPodDelete';
 
 /**
- * A plugin of the scheduler: a rule with a name. `nodeInfos` are all nodes as they were when the attempt began.
- * Upstream's FilterPlugin, ScorePlugin and EnqueueExtensions (kube-scheduler framework, interface.go), in one.
+ * A scheduler plugin: a named scheduling rule. `nodeInfos` holds all nodes as they were when the
+ * attempt began. Combines upstream's FilterPlugin, ScorePlugin and EnqueueExtensions
+ * (kube-scheduler framework, interface.go).
  */
 export interface SchedulerPlugin {
   readonly name: string;
-  /** May the Pod run on this node? Success, Unschedulable, UnschedulableAndUnresolvable; Error when the plugin itself failed. */
+  /**
+   * Decides whether the Pod may run on this node. Returns Success, Unschedulable or
+   * UnschedulableAndUnresolvable, or Error if the plugin itself failed.
+   */
   filter?(pod: Pod, nodeInfo: NodeInfo, nodeInfos: readonly NodeInfo[]): Status;
-  /** How good is each of the feasible nodes? In their order, whole numbers. */
+  /** Returns an integer score for each feasible node, in the same order. */
   score?(pod: Pod, feasible: readonly NodeInfo[], nodeInfos: readonly NodeInfo[]): number[];
-  /** Brings the scores of `score`, all together, to 0 to maxNodeScore. Without it they have to be there already. */
+  /**
+   * Scales all the results of `score` to the range 0 to maxNodeScore. Without this method, they
+   * must already be in that range.
+   */
   normalizeScore?(pod: Pod, scores: readonly number[]): number[];
-  /** How much its scores count; 1 when absent. */
+  /** The weight of its scores. Defaults to 1. */
   readonly weight?: number;
-  /** The events that may turn its no into a yes; absent: every event may. */
+  /** The events that may make a Pod it rejected schedulable. If absent, any event may. */
   readonly events?: readonly SchedulingEvent[];
 }
 
-/** A plugin has failed, so that nobody can say where the Pod may run. */
+/** Thrown when a plugin fails, so the scheduler can't determine where the Pod may run. */
 export class PluginError extends Error {
   override readonly name = 'PluginError';
 }
 
-/** The best score a plugin may give a node, upstream's MaxNodeScore. The worst is 0. */
+/** The highest score that a plugin may give a node (upstream's MaxNodeScore). The lowest is 0. */
 export const maxNodeScore = 100;

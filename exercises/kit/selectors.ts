@@ -2,10 +2,11 @@ import { anyObject, signature, someOf } from './arguments/shape.ts';
 import type { LabelSelector, LabelSelectorRequirement, StringMap } from './kubernetes.ts';
 
 /**
- * Says whether labels match the selector of an object (`spec.selector`, `namespaceSelector`). No selector (undefined)
- * matches nothing, an empty one (`{}`) everything. Throws Error for a selector that makes no sense.
- * Exercise apiserver/label-selectors builds one; later parts are given it.
- * Settled by apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
+ * Reports whether labels match a selector object, such as `spec.selector` or `namespaceSelector`.
+ * An undefined selector matches nothing, and an empty one (`{}`) matches everything. Throws Error
+ * if the selector is invalid. You implement one in apiserver/label-selectors, and later components
+ * receive it.
+ * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
 export type LabelSelectorMatcher = (
   selector: LabelSelector | undefined,
@@ -13,9 +14,12 @@ export type LabelSelectorMatcher = (
 ) => boolean;
 
 /**
- * Whether labels match a selector. It is in the kit because some parts ask it for every Pod, and a call to another
- * part's function would be too slow for that. Throws Error for an operator that does not exist, In and NotIn
- * without values, Exists and DoesNotExist with some. It does not check keys and values; the apiserver has.
+ * Reports whether labels match a selector. Throws Error for an unknown operator, for In or NotIn
+ * without values, and for Exists or DoesNotExist with values. It doesn't validate keys or values,
+ * because the apiserver already has.
+ *
+ * It's in the kit because some components call it for every Pod, and calling another component's
+ * function would be too slow.
  */
 export const matchesLabelSelector: LabelSelectorMatcher = (selector, labels = {}) => {
   if (!selector) return false;

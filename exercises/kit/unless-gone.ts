@@ -1,6 +1,6 @@
 import { ApiError } from './api-error.ts';
 
-/** What the apiserver answers; undefined if it says that there is no such object. */
+/** Returns the result of an apiserver request, or undefined if the object doesn't exist (404). */
 export function unlessGone<T>(ask: () => T): T | undefined {
   try {
     return ask();

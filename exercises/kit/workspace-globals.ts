@@ -1,8 +1,9 @@
 /**
- * Declarations of what a learner's file finds at run time beyond the language itself. A workspace has neither Node's
- * types nor the browser's: with the latter a forgotten import of `Node` or `Event` would go unnoticed.
+ * Declares the globals that a learner's code can use at runtime, beyond the language itself. A
+ * workspace has neither Node's types nor the browser's, which would hide a forgotten import of
+ * `Node` or `Event`.
  */
-export const workspaceGlobals = `/** What you print is shown beside the test that printed it. */
+export const workspaceGlobals = `/** Anything you print is shown next to the test that printed it. */
 interface Console {
   log(...data: unknown[]): void;
   info(...data: unknown[]): void;
@@ -10,7 +11,7 @@ interface Console {
   warn(...data: unknown[]): void;
   error(...data: unknown[]): void;
   trace(...data: unknown[]): void;
-  /** With \`{ depth: null }\`, it prints all levels of an object. */
+  /** Pass \`{ depth: null }\` to print every level of an object. */
   dir(
     item: unknown,
     options?: { depth?: number | null; maxArrayLength?: number | null; [option: string]: unknown },
@@ -28,22 +29,22 @@ interface Console {
 }
 declare var console: Console;
 
-/** A copy that shares nothing with the original. */
+/** Returns a deep copy that shares nothing with the original. */
 declare function structuredClone<T>(value: T): T;
 
-/** Text to UTF-8 bytes. */
+/** Encodes strings as UTF-8 bytes. */
 interface TextEncoder {
   encode(text?: string): Uint8Array;
 }
 declare var TextEncoder: { new (): TextEncoder };
 
-/** UTF-8 bytes to text. */
+/** Decodes UTF-8 bytes into strings. */
 interface TextDecoder {
   decode(bytes?: Uint8Array): string;
 }
 declare var TextDecoder: { new (): TextDecoder };
 
-/** The parameters after the ? of a URL, decoded. */
+/** The decoded query parameters of a URL (the part after the ?). */
 interface URLSearchParams extends Iterable<[string, string]> {
   get(name: string): string | null;
   getAll(name: string): string[];
@@ -51,7 +52,7 @@ interface URLSearchParams extends Iterable<[string, string]> {
 }
 declare var URLSearchParams: { new (query?: string): URLSearchParams };
 
-/** A URL in its parts. A path alone needs a base: \`new URL('/api/v1/pods', 'http://host')\`. */
+/** A parsed URL. A bare path needs a base: \`new URL('/api/v1/pods', 'http://host')\`. */
 interface URL {
   readonly pathname: string;
   readonly search: string;

@@ -5,17 +5,17 @@ export interface WeightedServer {
 }
 
 /**
- * The ipvs scheduler `wrr`: in a full turn, each server is chosen as often as it weighs, the heavy ones first.
- *
+ * The IPVS `wrr` (weighted round robin) scheduler. In a full cycle, each server is chosen in
+ * proportion to its weight, starting with the heaviest.
  * Upstream: linux, net/netfilter/ipvs/ip_vs_wrr.c.
  */
 export class WeightedRoundRobin {
-  /** The place of the last choice; -1 is before the front of the list. */
+  /** The index of the last server chosen, or -1 before the start of the list. */
   #last = -1;
-  /** The weight that a server must have at the moment. It sinks with each pass over the list. */
+  /** The minimum weight that a server currently needs. It drops with each pass over the list. */
   #bar = 0;
 
-  /** The next server, or undefined if none takes new connections. */
+  /** Returns the next server, or undefined if none accepts new connections. */
   choose(servers: readonly WeightedServer[]): string | undefined {
     const { top, step } = findBars(servers);
     if (top === 0) return undefined;
@@ -29,7 +29,10 @@ export class WeightedRoundRobin {
     }
   }
 
-  /** To be called after each change of the list. The search begins at the front again, and the bar stays if it can. */
+  /**
+   * Call this whenever the list changes. Restarts the search from the front, keeping the weight
+   * threshold if possible.
+   */
   restart(servers: readonly WeightedServer[]): void {
     const { top, step } = findBars(servers);
     this.#last = -1;
@@ -38,7 +41,7 @@ export class WeightedRoundRobin {
   }
 }
 
-/** The highest bar, and by how much it sinks: the greatest common divisor of the weights. */
+/** Returns the highest threshold and the step it drops by, which is the weights' greatest common divisor. */
 function findBars(servers: readonly WeightedServer[]): { top: number; step: number } {
   const weights = servers.map(({ weight }) => weight);
   const step = weights.reduce(divisorOf, 0) || 1;

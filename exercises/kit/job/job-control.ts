@@ -14,7 +14,7 @@ import { jobFinalizer, podOutcome } from './job-pods.ts';
 import { isJobFinished, jobStartTime } from './job-status.ts';
 import { jobPod } from './own-job-pod.ts';
 
-/** What a JobControl needs. */
+/** The dependencies of a JobControl. */
 export interface JobControlParts {
   readonly client: Client;
   readonly clock: Clock;
@@ -22,8 +22,9 @@ export interface JobControlParts {
 }
 
 /**
- * The hands of a Job's controller: it sends the requests and tells people about them, and decides nothing. It asks the
- * apiserver and not a cache, so it knows at once what it has changed. All methods throw ApiError when the apiserver refuses.
+ * Sends requests and records events for the Job controller. It makes no decisions. It reads from
+ * the apiserver rather than a cache, so it sees its own changes immediately. Every method throws
+ * ApiError if the apiserver rejects a request.
  */
 export class JobControl {
   readonly #parts: JobControlParts;
@@ -32,20 +33,23 @@ export class JobControl {
     this.#parts = parts;
   }
 
-  /** The Job with this key, undefined if there is nothing to do for it: it is gone, is being deleted, or has ended. */
+  /**
+   * Returns the Job with this key, or undefined if it needs no work because it's gone, being
+   * deleted or finished.
+   */
   find(key: string): Stored<Job> | undefined {
     const { namespace, name } = splitKey(key);
     const job = unlessGone(() => this.#parts.client.get('jobs', namespace, name));
     return job && !job.metadata.deletionTimestamp && !isJobFinished(job) ? job : undefined;
   }
 
-  /** The Pods that the Job controls. */
+  /** Returns the Pods that the Job controls. */
   pods({ metadata }: Stored<Job>): Stored<Pod>[] {
     const { items } = this.#parts.client.list('pods', metadata.namespace);
     return items.filter((pod) => controllerOf(pod)?.uid === metadata.uid);
   }
 
-  /** Writes the status, if it says anything new. */
+  /** Writes the status if it has changed. */
   writeStatus(job: Stored<Job>, status: JobStatus): void {
     const { client, events } = this.#parts;
     if (deepEqual(status, job.status ?? {})) return;
@@ -60,7 +64,10 @@ export class JobControl {
     }
   }
 
-  /** Removes the finalizer of the Job from a Pod, so that the Pod can disappear. It is fine if the Pod is already gone. */
+  /**
+   * Removes the Job's finalizer from a Pod so that the Pod can be removed. It's fine if the Pod is
+   * already gone.
+   */
   removeFinalizer({ metadata }: Stored<Pod>): void {
     const { namespace = '', name, uid } = metadata;
     const patch = { metadata: { uid, '$deleteFromPrimitiveList/finalizers': [jobFinalizer] } };
@@ -69,14 +76,15 @@ export class JobControl {
     );
   }
 
-  /** Deletes the Pods that still work. They count as failed. */
+  /** Deletes the Pods that are still active. They count as failed. */
   endPods(job: Stored<Job>, pods: readonly Stored<Pod>[]): void {
     for (const pod of pods) if (!podOutcome(pod)) this.#delete(job, pod);
   }
 
   /**
-   * Creates or deletes Pods, until `wanted` of them are active. It creates none before `notBefore`, in milliseconds. Deleted
-   * Pods do not count as failed. Says when to look again though nothing has changed.
+   * Creates or deletes Pods until `wanted` of them are active. Creates none before `notBefore`, a
+   * time in milliseconds. Pods that it deletes don't count as failed. Returns when to sync again
+   * even if nothing changes.
    */
   adjust(
     job: Stored<Job>,

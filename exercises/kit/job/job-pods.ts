@@ -1,20 +1,21 @@
 import type { ContainerStatus, Pod } from '../kubernetes.ts';
 import { parseTime } from '../time.ts';
 
-/** Keeps a Pod in the apiserver until its Job has counted it. */
+/** The finalizer that keeps a Pod in the apiserver until its Job has counted it. */
 export const jobFinalizer = 'batch.kubernetes.io/job-tracking';
 
-/** Says whether a Pod still has the finalizer of its Job. */
+/** Reports whether a Pod still has its Job's finalizer. */
 export function hasJobFinalizer({ metadata }: Pod): boolean {
   return metadata?.finalizers?.includes(jobFinalizer) ?? false;
 }
 
-/** How a Pod has ended. */
+/** The result of a finished Pod. */
 export type PodOutcome = 'succeeded' | 'failed';
 
 /**
- * How a Pod of a Job has ended, undefined while it is active. A Pod that is deleted before it has succeeded has failed.
- * Settled by kubernetes v1.32, pkg/controller/job/job_controller.go, isPodFailed.
+ * Returns the outcome of a Job's Pod, or undefined if it's still active. A Pod that is deleted
+ * before it succeeds counts as failed.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, isPodFailed.
  */
 export function podOutcome({ metadata, status }: Pod): PodOutcome | undefined {
   if (status?.phase === 'Succeeded') return 'succeeded';
@@ -22,8 +23,9 @@ export function podOutcome({ metadata, status }: Pod): PodOutcome | undefined {
 }
 
 /**
- * When a Pod has ended, in milliseconds: when its last container did, or as near to that as the Pod tells.
- * Settled by kubernetes v1.32, pkg/controller/job/backoff_utils.go, getFinishedTime.
+ * Returns when a Pod finished, in milliseconds. That's when its last container exited, or the best
+ * estimate available from the Pod.
+ * Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils.go, getFinishedTime.
  */
 export function podEndTime(pod: Pod): number {
   const { metadata = {}, status } = pod;
@@ -38,7 +40,7 @@ export function podEndTime(pod: Pod): number {
   return creationTimestamp ? parseTime(creationTimestamp) : 0;
 }
 
-/** All containers but those that end before the others begin. */
+/** Returns the statuses of the regular containers and sidecars, leaving out other init containers. */
 function longContainers({ spec, status }: Pod): ContainerStatus[] {
   const sidecars = (spec?.initContainers ?? [])
     .filter(({ restartPolicy }) => restartPolicy === 'Always')

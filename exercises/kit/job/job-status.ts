@@ -3,19 +3,19 @@ import { isPodReady } from '../replicaset/pod-worth.ts';
 import { formatTime } from '../time.ts';
 import { podOutcome } from './job-pods.ts';
 
-/** Why a Job has ended, and what the API says then. */
+/** The API's message for each reason that a Job can finish. */
 const messages = {
   CompletionsReached: 'Reached expected number of succeeded pods',
   BackoffLimitExceeded: 'Job has reached the specified backoff limit',
   DeadlineExceeded: 'Job was active longer than specified deadline',
 } as const;
 
-/** Why a Job has ended: the reason in its condition `Complete` or `Failed`. */
+/** Why a Job finished: the reason in its `Complete` or `Failed` condition. */
 export type JobEnd = keyof typeof messages;
 
-/** What is new about a Job. */
+/** The latest observations about a Job. */
 export interface JobNews {
-  /** The fields of the status that count Pods. */
+  /** The status fields that count Pods. */
   readonly counts: {
     readonly succeeded: number;
     readonly failed: number;
@@ -28,15 +28,19 @@ export interface JobNews {
   readonly end?: JobEnd | undefined;
 }
 
-/** When the Job began, or went on after it was suspended. Undefined if it is suspended and has never begun. */
+/**
+ * Returns when the Job started or was last resumed. Returns undefined if it's suspended and has
+ * never started.
+ */
 export function jobStartTime({ spec, status }: Job, now: number): string | undefined {
   const isNew = !status?.startTime || isTrue(status, 'Suspended');
   return isNew && !spec?.suspend ? formatTime(now) : status?.startTime;
 }
 
 /**
- * Why the Job ends, if that was decided before, or if its containers were started again too often.
- * Settled by kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastBackoffLimitOnFailure.
+ * Returns why the Job is finishing, if that was already decided or its containers have restarted
+ * too often.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastBackoffLimitOnFailure.
  */
 export function knownJobEnd({ spec, status }: Job, pods: readonly Pod[]): JobEnd | undefined {
   const isDecision = ({ type }: JobCondition) =>
@@ -55,15 +59,15 @@ export function knownJobEnd({ spec, status }: Job, pods: readonly Pod[]): JobEnd
   return restarts > 0 && restarts >= backoffLimit ? 'BackoffLimitExceeded' : undefined;
 }
 
-/** Says whether a Job has ended and nothing of it is left to do. */
+/** Reports whether a Job has finished and needs no more work. */
 export function isJobFinished({ status }: Job): boolean {
   return isTrue(status, 'Complete') || isTrue(status, 'Failed');
 }
 
 /**
- * The status that a Job should have. A Job that ends says so twice: first that it is certain, and then, when no Pod is left
- * and all are counted, that it is over. Settled by kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and
- * enactJobFinished.
+ * Computes a Job's next status. A Job finishes in two stages: one condition is set when the outcome
+ * is certain, and another once no Pods are left and all have been counted.
+ * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and enactJobFinished.
  */
 export function nextJobStatus(job: Job, news: JobNews, now: number): JobStatus {
   const { counts, pods, end } = news;
@@ -98,7 +102,10 @@ function isTerminating({ metadata, status }: Pod): boolean {
   return metadata?.deletionTimestamp !== undefined && !isOver;
 }
 
-/** All conditions that the Job has, with `Suspended` as it is now. One that was never suspended does not say so. */
+/**
+ * Returns the Job's conditions with `Suspended` updated. A Job that was never suspended doesn't get
+ * that condition.
+ */
 function suspension({ spec, status }: Job, now: number): JobCondition[] {
   const others = (status?.conditions ?? []).filter(({ type }) => type !== 'Suspended');
   const before = status?.conditions?.find(({ type }) => type === 'Suspended');
@@ -118,7 +125,7 @@ function endConditions(
 ): JobCondition[] {
   const types =
     end === 'CompletionsReached' ? ['SuccessCriteriaMet', 'Complete'] : ['FailureTarget', 'Failed'];
-  // Others can have decided it, for a reason of their own.
+  // Something else may have set the condition, with its own reason.
   const decided = status?.conditions?.find(
     ({ type, reason }) => type === types[0] && reason === end,
   );

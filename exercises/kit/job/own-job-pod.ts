@@ -1,7 +1,7 @@
 import type { Job, Pod, Stored } from '../kubernetes.ts';
 import { jobFinalizer } from './job-pods.ts';
 
-/** A new Pod, made from the Job's template. */
+/** Returns a new Pod built from the Job's template. */
 export function jobPod({ metadata: { name, namespace, uid }, spec }: Stored<Job>): Pod {
   const { metadata, spec: podSpec } = spec?.template ?? {};
   const { labels, annotations, finalizers = [] } = metadata ?? {};

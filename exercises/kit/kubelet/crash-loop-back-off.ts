@@ -7,19 +7,22 @@ const longestWait = 300_000;
 const healthyAfter = 600_000;
 
 /**
- * Makes containers that end again and again wait before they start again: 0 seconds the first time, then 10, 20, 40 and so on,
- * at most 300. The kubelet has one for all of its Pods. Each container of each Pod (by `uid`) waits for itself, and one with
- * another image begins at 0.
- * Settled by kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, doBackOff, and k8s.io/client-go/util/flowcontrol/backoff.go.
+ * Delays the restart of containers that keep exiting. The delay is 0 seconds the first time, then
+ * 10, 20, 40 and so on, up to 300. The kubelet uses one instance for all its Pods. Each container
+ * in each Pod (by `uid`) has its own backoff, which resets to 0 if the image changes.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, doBackOff, and
+ * k8s.io/client-go/util/flowcontrol/backoff.go.
  */
 export class CrashLoopBackOff {
-  /** When a container was last allowed to start again, and how long it waits after its next end. */
+  /** When each container was last allowed to restart, and how long it must wait after its next exit. */
   readonly #restarts = new Map<string, { readonly at: number; readonly wait: number }>();
 
   /**
-   * Asks to start a container that stands in `start`, at `now` in milliseconds since 1970.
-   * 0: the kubelet starts it now, and this counts as one time. Otherwise the milliseconds that are left of its wait, which
-   * begins when the container ends; nothing changes, and the kubelet asks again.
+   * Asks to start a container listed in `start`. `now` is in milliseconds since 1970.
+   *
+   * Returns 0 if the kubelet should start it now, and counts the attempt. Otherwise, returns the
+   * milliseconds left in its backoff, which begins when the container exits. In that case, nothing
+   * changes and the kubelet asks again later.
    */
   tryStart(pod: Pod, container: Container, status: RuntimePodStatus, now: number): number {
     const ended = status.containers.find(
@@ -29,7 +32,7 @@ export class CrashLoopBackOff {
     const end = ended.finishedAt!;
     const key = [pod.metadata!.uid, container.name, hashContainer(container)].join('/');
     const last = this.#restarts.get(key);
-    // One that has run for so long was healthy.
+    // A container that ran this long counts as healthy.
     if (!last || end - last.at > healthyAfter) {
       this.#restarts.set(key, { at: now, wait: firstWait });
       return 0;

@@ -1,27 +1,37 @@
 /**
- * What the kubelet has to do next about one Pod: the difference between its spec and what the runtime tells.
- * It is done in this order: kill, make the sandbox, start. Then the kubelet looks again.
- * Settled by kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go (podActions, SyncPod).
+ * The actions that the kubelet must take next for a Pod. They close the gap between its spec and
+ * the state reported by the runtime. The kubelet kills, creates the sandbox and starts containers,
+ * in that order, and then checks again.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go (podActions, SyncPod).
  */
 export interface PodActions {
-  /** Stop everything: all containers of the Pod and its sandboxes. `kill` then says nothing more. */
+  /** Whether to stop all of the Pod's containers and sandboxes. If true, `kill` adds nothing. */
   readonly killPod: boolean;
-  /** Make a new sandbox, after `killPod`. Init containers of the old one are removed, so that they run again. */
+  /**
+   * Whether to create a new sandbox, after `killPod`. The old sandbox's init containers are removed
+   * so that they run again.
+   */
   readonly createSandbox: boolean;
-  /** The attempt of the sandbox in which the containers run, or will run. */
+  /** The attempt number of the sandbox that the containers run in, or will run in. */
   readonly attempt: number;
-  /** Containers to stop, each once, in any order. */
+  /** The containers to stop, in any order and without duplicates. */
   readonly kill: readonly ContainerToKill[];
-  /** Names of the containers to start, in the order of the spec, init containers first. Each may have to wait for its back-off. */
+  /**
+   * The names of the containers to start, in spec order with init containers first. Each may have
+   * to wait for its backoff.
+   */
   readonly start: readonly string[];
 }
 
 /** A container to stop, and why. */
 export interface ContainerToKill {
-  /** Its id in the runtime. */
+  /** The container's ID in the runtime. */
   readonly id: string;
   readonly reason: KillReason;
 }
 
-/** `Unknown`: nobody can tell whether it runs, and there must not be two of it. */
+/**
+ * Why a container must be stopped. `Unknown` means that it may still be running, and there must
+ * never be two copies.
+ */
 export type KillReason = 'SpecChanged' | 'LivenessProbe' | 'StartupProbe' | 'Unknown';

@@ -1,11 +1,12 @@
-/** What a probe asks about a container: is it up, is it alive, can it take traffic? */
+/** What a probe checks: whether a container has started, is alive, or is ready for traffic. */
 export type ProbeType = 'startup' | 'liveness' | 'readiness';
 
 /**
- * What the kubelet believes about a container; `unknown` only of a startup probe that has not decided yet.
- * Settled by kubernetes pkg/kubelet/prober/results/results_manager.go.
+ * The kubelet's current probe result for a container. It's `unknown` only for a startup probe that
+ * is still undecided.
+ * Upstream: kubernetes pkg/kubelet/prober/results/results_manager.go.
  */
 export type ProbeResult = 'success' | 'failure' | 'unknown';
 
-/** What the probe workers believe at present; undefined when none of this type has seen this container. */
+/** Returns the probe workers' current result, or undefined if no worker of this type has seen the container. */
 export type ProbeResults = (type: ProbeType, containerID: string) => ProbeResult | undefined;

@@ -1,44 +1,54 @@
 /**
- * What a container runtime tells about one Pod on its node, as the kubelet reads it over the Container Runtime Interface.
- * It is the past and present of the containers, not what is wanted: that is in the Pod's spec.
- * Settled by kubernetes pkg/kubelet/container/runtime.go (PodStatus, Status) and cri-api runtime/v1.
+ * A Pod's status as the container runtime reports it to the kubelet over the Container Runtime
+ * Interface. It describes the containers' past and present state. The desired state is in the Pod's
+ * spec.
+ * Upstream: kubernetes pkg/kubelet/container/runtime.go (PodStatus, Status) and cri-api runtime/v1.
  */
 export interface RuntimePodStatus {
-  /** The Pod's sandboxes, newest first; [] before the first. */
+  /** The Pod's sandboxes, newest first. Empty until the first one is created. */
   readonly sandboxes: readonly RuntimeSandbox[];
-  /** The Pod's containers of all kinds and attempts that are still known, newest first. Ended ones stay until they are removed. */
+  /**
+   * All of the Pod's known containers, of every type and attempt, newest first. Exited containers
+   * stay until they're removed.
+   */
   readonly containers: readonly RuntimeContainer[];
 }
 
-/** The room in which a Pod's containers run: its network namespace and address. Real ones are held by a `pause` process. */
+/**
+ * The environment that a Pod's containers run in: its network namespace and IP address. In a real
+ * cluster, a `pause` process keeps it alive.
+ */
 export interface RuntimeSandbox {
   readonly id: string;
-  /** 0 for the Pod's first sandbox, one more for each that replaces it. */
+  /** 0 for the Pod's first sandbox, increasing by 1 with each replacement. */
   readonly attempt: number;
   readonly state: 'Ready' | 'NotReady';
-  /** '' until the network plugin has given one. A sandbox of a Pod with `hostNetwork` has none. */
+  /** '' until the network plugin assigns an address. The sandbox of a `hostNetwork` Pod never gets one. */
   readonly ip: string;
 }
 
-/** One run of a container: a container that is started again is a new one, with a new id. */
+/** One run of a container. A restart creates a new container with a new ID. */
 export interface RuntimeContainer {
   readonly id: string;
-  /** Its name in the Pod's spec. */
+  /** The container's name in the Pod's spec. */
   readonly name: string;
-  /** `Created`: made, not started. `Unknown`: the runtime has lost track of it. */
+  /** `Created` means not started yet. `Unknown` means that the runtime has lost track of the container. */
   readonly state: 'Created' | 'Running' | 'Exited' | 'Unknown';
-  /** Milliseconds since 1970, as Clock tells them. */
+  /** In milliseconds since 1970, as returned by Clock. */
   readonly createdAt: number;
-  /** Absent while it is `Created`. */
+  /** Absent while the state is `Created`. */
   readonly startedAt?: number;
-  /** Only of an `Exited` one. */
+  /** Set only if the state is `Exited`. */
   readonly finishedAt?: number;
-  /** Only of an `Exited` one: 0 is success. */
+  /** Set only if the state is `Exited`. 0 means success. */
   readonly exitCode?: number;
-  /** For machines: `Completed`, `Error`, `OOMKilled`; '' if none. */
+  /** A machine-readable reason, such as `Completed`, `Error` or `OOMKilled`, or '' if there is none. */
   readonly reason: string;
-  /** Hash of the part of the container's spec from which it was made; another hash means that it has to be made again. */
+  /**
+   * A hash of the spec fields that the container was created from. If the hash changes, it must be
+   * recreated.
+   */
   readonly specHash: string;
-  /** How often the container was started before this one. */
+  /** The number of times the container was started before this run. */
   readonly restartCount: number;
 }

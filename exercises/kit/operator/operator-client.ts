@@ -10,7 +10,7 @@ import type {
 import type { ListOptions } from '../list-watch.ts';
 import type { Website } from './website.ts';
 
-/** The resources that the operator of Websites can read and write, with the types of their objects. */
+/** Maps each resource that the Website operator can read and write to the type of its objects. */
 export interface OperatorTypes {
   'websites.course.example': Website;
   configmaps: ConfigMap;
@@ -18,46 +18,56 @@ export interface OperatorTypes {
   services: Service;
 }
 
-/** The name of one of these resources. */
+/** The name of a resource that the operator can access. */
 export type OperatorResource = keyof OperatorTypes;
 
-/** A `Client` for these resources. Each call is answered at once with the newest state, or throws ApiError. */
+/**
+ * A `Client` for the operator's resources. Every call is synchronous, and either returns the latest
+ * state or throws ApiError.
+ */
 export interface OperatorClient {
-  /** 404 NotFound if there is no such object. */
+  /** Returns an object. Throws 404 NotFound if it doesn't exist. */
   get<R extends OperatorResource>(
     resource: R,
     namespace: string,
     name: string,
   ): Stored<OperatorTypes[R]>;
 
-  /** The namespace '' means all namespaces. */
+  /** Lists objects. The namespace '' means all namespaces. */
   list<R extends OperatorResource>(
     resource: R,
     namespace?: string,
     options?: ListOptions,
   ): KubernetesList<Stored<OperatorTypes[R]>>;
 
-  /** The object has a `metadata.name` or a `metadata.generateName`. 409 AlreadyExists if the name is taken. */
+  /**
+   * Creates an object, which needs a `metadata.name` or `metadata.generateName`. Throws 409
+   * AlreadyExists if the name is taken.
+   */
   create<R extends OperatorResource>(
     resource: R,
     object: OperatorTypes[R],
   ): Stored<OperatorTypes[R]>;
 
-  /** Replaces all but the status. 409 Conflict if the object has a `metadata.resourceVersion` that is not the newest. */
+  /**
+   * Replaces everything except the status. Throws 409 Conflict if the object has a stale
+   * `metadata.resourceVersion`.
+   */
   update<R extends OperatorResource>(
     resource: R,
     object: OperatorTypes[R],
   ): Stored<OperatorTypes[R]>;
 
-  /** Replaces only the status. 409 Conflict as in `update`. */
+  /** Replaces only the status. Throws 409 Conflict as `update` does. */
   updateStatus<R extends OperatorResource>(
     resource: R,
     object: OperatorTypes[R],
   ): Stored<OperatorTypes[R]>;
 
   /**
-   * Changes parts of an object. It is refused if it has a `metadata.resourceVersion` or a `metadata.uid` that the object
-   * does not have. A custom resource takes no strategic patch.
+   * Changes part of an object. The patch is rejected if it contains a `metadata.resourceVersion` or
+   * `metadata.uid` that doesn't match the object's. Custom resources don't support strategic merge
+   * patches.
    */
   patch<R extends OperatorResource>(
     resource: R,
@@ -67,7 +77,10 @@ export interface OperatorClient {
     subresource?: 'status',
   ): Stored<OperatorTypes[R]>;
 
-  /** An object with finalizers stays, with a `deletionTimestamp`. 409 Conflict if the `preconditions` do not hold. */
+  /**
+   * Deletes an object. One with finalizers remains, with a `deletionTimestamp`. Throws 409 Conflict
+   * if the `preconditions` aren't met.
+   */
   delete(
     resource: OperatorResource,
     namespace: string,

@@ -1,7 +1,10 @@
 import type { ApiResource } from '../api-resources.ts';
 import type { Condition, ObjectMeta, Unstructured } from '../kubernetes.ts';
 
-/** A custom resource: one page, and the web servers that show it. `websiteDefinition` defines it. */
+/**
+ * A custom resource that describes one page and the web servers that serve it. It's defined by
+ * `websiteDefinition`.
+ */
 export interface Website {
   apiVersion?: 'course.example/v1';
   kind?: 'Website';
@@ -10,24 +13,24 @@ export interface Website {
   status?: WebsiteStatus;
 }
 
-/** What a user wants. The apiserver fills in the defaults, so a stored Website has all three fields. */
+/** The desired state of a Website. The apiserver applies defaults, so a stored Website has all three fields. */
 export interface WebsiteSpec {
-  /** The page. */
+  /** The content of the page. */
   html: string;
-  /** How many web servers run, from 0 up. The default is 1. */
+  /** The number of web servers, 0 or more. Defaults to 1. */
   replicas: number;
-  /** The image of the web server. The default is `nginx:1.27`. */
+  /** The web server's image. Defaults to `nginx:1.27`. */
   image: string;
 }
 
-/** What the operator reports. The apiserver drops all other fields. */
+/** The status that the operator reports. The apiserver drops any other fields. */
 export interface WebsiteStatus {
   /** `http://<name of the Service>.<namespace>` */
   url?: string;
   conditions?: Condition[];
 }
 
-/** Where Websites stand in the API. A client calls them `websites.course.example`. */
+/** The API resource for Websites. Clients refer to it as `websites.course.example`. */
 export const websiteResource: ApiResource<'websites'> = {
   resource: 'websites',
   group: 'course.example',
@@ -37,10 +40,10 @@ export const websiteResource: ApiResource<'websites'> = {
   namespaced: true,
 };
 
-/** The label of each object that is made for a Website. Its value is the name of the Website. */
+/** The label on every object created for a Website. Its value is the Website's name. */
 export const websiteLabel = 'course.example/website';
 
-/** The ConfigMap that lists the Websites of all namespaces. */
+/** The ConfigMap that lists the Websites in all namespaces. */
 export const websiteDirectory = { namespace: 'kube-public', name: 'websites' } as const;
 
 const text = { type: 'string' };
@@ -73,7 +76,7 @@ const websiteSchema = {
   description: 'One page, and the web servers that show it.',
   required: ['spec'],
   properties: {
-    // A Service can have such a name, also with some letters more.
+    // Such a name is also a valid Service name, even with a few characters added.
     metadata: {
       type: 'object',
       properties: { name: { ...text, maxLength: 40, pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$' } },
@@ -88,7 +91,7 @@ const websiteSchema = {
 
 const { group, resource: plural, version, kind } = websiteResource;
 
-/** The CustomResourceDefinition of Websites. */
+/** The CustomResourceDefinition for Websites. */
 export const websiteDefinition: Unstructured = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',

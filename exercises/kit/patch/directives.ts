@@ -2,21 +2,21 @@ import { badRequest } from '../api-error.ts';
 import { isObject, type JsonObject } from './json-object.ts';
 import type { FieldSchema, PatchSchema } from './patch-schema.ts';
 
-/** What a strategic merge patch says of an object besides its values. */
+/** The directives that a strategic merge patch specifies for an object, separated from its values. */
 export interface Directives {
   /** `$patch`: what happens to the object as a whole. */
   readonly action: 'merge' | 'replace' | 'delete';
-  /** `$retainKeys`: the only fields that can stay. */
+  /** `$retainKeys`: the only fields to keep. */
   readonly retained: readonly unknown[] | undefined;
-  /** `$setElementOrder/<field>`: the order of lists, by field. */
+  /** `$setElementOrder/<field>`: the order of each list, keyed by field. */
   readonly orders: ReadonlyMap<string, readonly unknown[]>;
-  /** `$deleteFromPrimitiveList/<field>`: plain values to take out of lists, by field. */
+  /** `$deleteFromPrimitiveList/<field>`: the primitive values to remove from each list, keyed by field. */
   readonly deleted: ReadonlyMap<string, readonly unknown[]>;
-  /** The patch without all that. */
+  /** The patch without its directives. */
   readonly values: JsonObject;
 }
 
-/** Tells the directives of a patch from its values. Throws ApiError 400 for those that make no sense. */
+/** Separates a patch's directives from its values. Throws ApiError 400 if a directive is invalid. */
 export function readDirectives(patch: JsonObject, schema: PatchSchema): Directives {
   const entries = Object.entries(patch);
   const plain = entries.filter(([name]) => !isDirective(name));
@@ -44,7 +44,7 @@ export function readDirectives(patch: JsonObject, schema: PatchSchema): Directiv
   };
 }
 
-/** A copy of a value that is new in the object: without directives, and without fields that are null. */
+/** Returns a copy of a value that a patch adds to an object, with directives and null fields removed. */
 export function newValue<T>(value: T): T {
   return dropDirectives(value) as T;
 }
@@ -64,7 +64,10 @@ function readAction({ $patch = 'merge' }: JsonObject): Directives['action'] {
   throw badRequest(`unknown patch type: ${JSON.stringify($patch)}`);
 }
 
-/** An object that the API replaces as a whole says so from here on, and each entry of a merged list has its key. */
+/**
+ * Adds `$patch: replace` to an object that the API replaces whole, and checks that merged list
+ * entries have their key.
+ */
 function readValue(name: string, value: unknown, field: FieldSchema | undefined): unknown {
   if (isObject(value) && field?.strategy === 'replace') return { ...value, $patch: 'replace' };
   if (!Array.isArray(value) || field?.mergeKey === undefined) return value;

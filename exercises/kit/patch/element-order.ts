@@ -1,22 +1,23 @@
 import { badRequest } from '../api-error.ts';
 import { isObject } from './json-object.ts';
 
-/** Where the entries of a merged list come from. */
+/** The sources of a merged list's entries. */
 export interface Origin {
   /** The list before the patch. */
   readonly before: readonly unknown[];
   /** The list in the patch. */
   readonly patch: readonly unknown[];
-  /** `$setElementOrder`, if the patch has it. Otherwise the order of its list counts. */
+  /** The patch's `$setElementOrder`, if any. Otherwise, the order of the patch's list is used. */
   readonly order: readonly unknown[] | undefined;
-  /** By which field entries are told apart; absent for plain values. */
+  /** The field that identifies an entry. Absent for primitive values. */
   readonly mergeKey: string | undefined;
 }
 
 /**
- * Puts the entries that the patch names into its order. The others, which only the server knows, stay behind the same neighbours
- * as before, as far as that goes. So a new entry comes first if the patch names no other.
- * Settled by apimachinery pkg/util/strategicpatch/patch.go, normalizeElementOrder.
+ * Sorts the entries that the patch names into the patch's order. Entries that exist only on the
+ * server stay behind the same neighbors where possible. As a result, a new entry comes first if the
+ * patch names no others.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, normalizeElementOrder.
  */
 export function orderEntries(
   list: readonly unknown[],
@@ -46,7 +47,7 @@ export function orderEntries(
   return [...result, ...others];
 }
 
-/** The patch and the order it gives must agree. */
+/** Checks that the patch's list is consistent with the order it specifies. */
 function checkOrder(ids: readonly unknown[], ranks: ReadonlyMap<unknown, number>): void {
   const found = ids.map((id) => ranks.get(id) ?? Number.NaN);
   if (!found.every((rank, i) => (i === 0 ? rank >= 0 : rank >= found[i - 1]!)))

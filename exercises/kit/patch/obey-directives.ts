@@ -3,7 +3,7 @@ import { orderEntries } from './element-order.ts';
 import { isObject, type JsonObject } from './json-object.ts';
 import type { PatchSchema } from './patch-schema.ts';
 
-/** Gives a copy of the object with the values of a patch in it. */
+/** Returns a copy of the object with a patch's values merged in. */
 export type MergeFields = (
   object: JsonObject,
   patch: JsonObject,
@@ -11,10 +11,11 @@ export type MergeFields = (
 ) => JsonObject;
 
 /**
- * A copy of an object with a strategic merge patch applied. It checks the patch, does what its directives say of this object
- * (`$patch`, `$retainKeys`, `$deleteFromPrimitiveList`, `$setElementOrder`), and has `mergeFields` do the rest. Entries of lists
- * keep their `$patch: delete` or `replace`. Throws ApiError 400 for a patch that makes no sense.
- * Settled by apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
+ * Returns a copy of an object with a strategic merge patch applied. It validates the patch, applies
+ * the directives for this object (`$patch`, `$retainKeys`, `$deleteFromPrimitiveList` and
+ * `$setElementOrder`), and leaves the rest to `mergeFields`. List entries keep their
+ * `$patch: delete` or `replace`. Throws ApiError 400 if the patch is invalid.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  */
 export function obeyDirectives(
   object: JsonObject,
@@ -44,7 +45,7 @@ interface MergedList {
   readonly schema: PatchSchema;
 }
 
-/** Takes plain values out of a list, and puts the rest into order. */
+/** Removes the deleted primitive values from a list and orders the rest. */
 function arrangeList(
   list: readonly unknown[],
   { name, before, directives, schema }: MergedList,

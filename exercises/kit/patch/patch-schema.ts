@@ -1,12 +1,12 @@
-/** What the API says about the fields of an object, by their names. */
+/** The API's patch rules for an object's fields, keyed by field name. */
 export type PatchSchema = ReadonlyMap<string, FieldSchema>;
 
-/** How the new value of a field meets the old one in a strategic merge patch. */
+/** How a strategic merge patch combines a field's new value with the old one. */
 export interface FieldSchema {
-  /** For a list: whether new entries go in between the old ones, or a new list takes the place of the old one. */
+  /** For a list, whether new entries are merged with the old ones or the new list replaces the old one. */
   readonly strategy: 'merge' | 'replace';
-  /** For a merged list of objects: entries with the same value in this field are the same entry. Absent for plain values. */
+  /** For a merged list of objects, the field that identifies an entry. Absent for primitive values. */
   readonly mergeKey?: string;
-  /** The fields of the object, or those of each entry of the list. */
+  /** The schema of the object's fields, or of each list entry's fields. */
   readonly fields?: PatchSchema;
 }

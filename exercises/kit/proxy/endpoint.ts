@@ -2,24 +2,26 @@ import type { Endpoint, EndpointSlice } from '../kubernetes.ts';
 import type { ServicePortInfo } from './service-port.ts';
 
 /**
- * One endpoint of one port of a Service, as a proxy on one node sees it.
- *
+ * An endpoint of one Service port, as seen by the proxy on a particular node.
  * Upstream: kubernetes v1.32, pkg/proxy/endpoint.go and endpointslicecache.go.
  */
 export interface EndpointInfo {
-  /** `10.180.0.1:80` */
+  /** The IP address and port, such as `10.180.0.1:80`. */
   readonly address: string;
-  /** Takes new connections. */
+  /** Whether it accepts new connections. */
   readonly ready: boolean;
-  /** Would be ready if its Pod were not being deleted. */
+  /** Whether it would be ready if its Pod weren't being deleted. */
   readonly serving: boolean;
-  /** Its Pod is being deleted. */
+  /** Whether its Pod is being deleted. */
   readonly terminating: boolean;
-  /** Is it on this node? */
+  /** Whether it's on this node. */
   readonly local: boolean;
 }
 
-/** The endpoints of a port, in the order of their addresses, those of IPv4 only. One that several slices list counts once. */
+/**
+ * Returns a port's IPv4 endpoints, sorted by address. An endpoint listed in several slices appears
+ * only once.
+ */
 export function endpointInfos(
   port: ServicePortInfo,
   slices: readonly EndpointSlice[],
@@ -42,7 +44,7 @@ export function endpointInfos(
   return [...found.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
 }
 
-/** Conditions that nobody states count as those of a healthy endpoint. */
+/** Unset conditions default to those of a healthy endpoint. */
 function infoOf(
   { addresses, conditions, nodeName }: Endpoint,
   port: number,

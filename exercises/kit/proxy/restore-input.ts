@@ -1,15 +1,14 @@
 import { fields, listOf, signature, text } from '../arguments/shape.ts';
 
-/** Rules of both tables, each a line such as `-A KUBE-SERVICES ... -j ...`. */
+/** The rules for both tables. Each is a line such as `-A KUBE-SERVICES ... -j ...`. */
 export interface ProxyRules {
   readonly nat: readonly string[];
   readonly filter: readonly string[];
 }
 
 /**
- * The text that `iptables-restore` takes, from the rules for the Services: with the lines that are the same in every
- * cluster, and with a declaration for each chain that has rules.
- *
+ * Builds the input for `iptables-restore` from the Service rules. Adds the lines that are the same
+ * in every cluster, and declares every chain that has rules.
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, iptablesJumpChains and syncProxyRules.
  */
 export function restoreInput(rules: ProxyRules): string {
@@ -43,7 +42,8 @@ export function restoreInput(rules: ProxyRules): string {
         '-A KUBE-POSTROUTING -j MARK --xor-mark 0x4000',
         '-A KUBE-POSTROUTING -j MASQUERADE --random-fully',
         ...nat,
-        // Last, so that a packet for an address that a Service names itself never counts as one for a node port.
+        // This comes last, so that a packet sent to one of a Service's own addresses is never
+        // treated as node port traffic.
         '-A KUBE-SERVICES -m addrtype --dst-type LOCAL ! -d 127.0.0.0/8 -j KUBE-NODEPORTS',
       ],
     ),

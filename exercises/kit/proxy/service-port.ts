@@ -1,29 +1,34 @@
 import type { Service, ServicePort } from '../kubernetes.ts';
 
 /**
- * One port of one Service, with what a proxy wants to know.
- *
+ * The information that a proxy needs about one Service port.
  * Upstream: kubernetes v1.32, pkg/proxy/serviceport.go, BaseServicePortInfo.
  */
 export interface ServicePortInfo {
-  /** `namespace/service:port`; without the colon when the port has no name. */
+  /** `namespace/service:port`, without the colon if the port has no name. */
   readonly name: string;
   readonly protocol: 'tcp' | 'udp' | 'sctp';
   readonly clusterIP: string;
   readonly port: number;
-  /** Absent: there is none. */
+  /** Absent if there is no node port. */
   readonly nodePort?: number;
-  /** The Service's `externalIPs` and the addresses that its load balancer has, on which it has the same `port`. */
+  /** The Service's `externalIPs` and load balancer addresses, all of which use the same `port`. */
   readonly externalIPs: readonly string[];
-  /** `Local`: only endpoints on this node may be used for connections to the cluster IP. */
+  /** If `Local`, connections to the cluster IP may use only endpoints on this node. */
   readonly internalPolicy: 'Cluster' | 'Local';
-  /** The same for connections to the node port and the external addresses. */
+  /** If `Local`, connections to the node port and external addresses may use only endpoints on this node. */
   readonly externalPolicy: 'Cluster' | 'Local';
-  /** For how many seconds a client comes to the same endpoint again; absent: each connection is for itself. */
+  /**
+   * How many seconds a client sticks to the same endpoint. If absent, each connection is routed
+   * independently.
+   */
   readonly affinitySeconds?: number;
 }
 
-/** All ports that a proxy has to serve. Headless Services and those of the type `ExternalName` have none: DNS alone serves them. */
+/**
+ * Returns all the ports that a proxy must serve. Headless and `ExternalName` Services have none,
+ * because DNS alone handles them.
+ */
 export function servicePortInfos(services: readonly Service[]): ServicePortInfo[] {
   return services
     .filter(isProxied)

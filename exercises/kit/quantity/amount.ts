@@ -1,14 +1,14 @@
-/** How a quantity was written, and is written again: `12M`, `12Mi` or `12e6`. */
+/** The notation that a quantity was written in and will be formatted in: `12M`, `12Mi` or `12e6`. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 
-/** A quantity as a number. Plain data: it can be stored, sent and compared. */
+/** A parsed quantity. It's plain data, so you can store, send and compare it. */
 export interface Amount {
-  /** The exact value in billionths (10^-9): nothing smaller can be said. */
+  /** The exact value in billionths (10^-9), the smallest unit that can be represented. */
   readonly nano: bigint;
   readonly format: QuantityFormat;
 }
 
-/** Billionths in one. */
+/** The number of billionths in 1. */
 export const nanosInOne = 1_000_000_000n;
 
 /** Divides, rounding away from zero. */
@@ -18,7 +18,7 @@ export function divideUp(dividend: bigint, divisor: bigint): bigint {
   return dividend < 0n ? quotient - 1n : quotient + 1n;
 }
 
-/** The size of a number, without its sign. */
+/** Returns the absolute value. */
 export function magnitude(n: bigint): bigint {
   return n < 0n ? -n : n;
 }

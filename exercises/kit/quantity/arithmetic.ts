@@ -3,35 +3,43 @@ import type { Quantity } from '../kubernetes.ts';
 import { type Amount, divideUp, nanosInOne } from './amount.ts';
 import { parseQuantity } from './parse.ts';
 
-/** A quantity, read or not. All functions here take either, and throw QuantityError for a text that is none. */
+/**
+ * A quantity, either as a string or parsed. The arithmetic functions accept both, and throw
+ * QuantityError for an invalid string.
+ */
 export type QuantityLike = Quantity | Amount;
 
 /**
- * The whole value, rounded up (away from zero): bytes of memory, pieces of a device. `1Ki` is 1024, `100m` is 1.
- * Exact up to 2^53 (8Pi). Settled by quantity.go, Value.
+ * Returns the value as an integer, rounded away from zero. Use it for bytes of memory or numbers of
+ * devices. `1Ki` is 1024, and `100m` is 1. The result is exact up to 2^53 (8Pi).
+ * Upstream: quantity.go, Value.
  */
 export function quantityValue(quantity: QuantityLike): number {
   return Number(divideUp(amountOf('quantityValue', quantity).nano, nanosInOne));
 }
 
-/** The value in thousandths, rounded up (away from zero): milli-CPUs. `2` is 2000, `0.0001` is 1. Settled by quantity.go, MilliValue. */
+/**
+ * Returns the value in thousandths (millicores, for CPU), rounded away from zero. `2` is 2000, and
+ * `0.0001` is 1.
+ * Upstream: quantity.go, MilliValue.
+ */
 export function quantityMilliValue(quantity: QuantityLike): number {
   return Number(divideUp(amountOf('quantityMilliValue', quantity).nano, nanosInOne / 1000n));
 }
 
-/** Below 0 when a is less than b, 0 when they are equal however they are written, above 0 when a is more. */
+/** Returns -1 if `a` is less than `b`, 0 if they're equal regardless of notation, and 1 if `a` is greater. */
 export function compareQuantities(a: QuantityLike, b: QuantityLike): -1 | 0 | 1 {
   const left = amountOf('compareQuantities', a).nano;
   const right = amountOf('compareQuantities', b).nano;
   return left === right ? 0 : left < right ? -1 : 1;
 }
 
-/** a + b, exactly, written as `a` is; when `a` is 0, as `b`. */
+/** Returns exactly a + b, in the format of `a`, or of `b` if `a` is 0. */
 export function addQuantities(a: QuantityLike, b: QuantityLike): Amount {
   return combineAmounts(amountOf('addQuantities', a), amountOf('addQuantities', b), 1n);
 }
 
-/** a - b, exactly, written as in addQuantities. May be below 0. */
+/** Returns exactly a - b, which may be negative. The format is chosen as in addQuantities. */
 export function subtractQuantities(a: QuantityLike, b: QuantityLike): Amount {
   return combineAmounts(amountOf('subtractQuantities', a), amountOf('subtractQuantities', b), -1n);
 }

@@ -9,9 +9,10 @@ import {
 } from './suffix.ts';
 
 /**
- * Writes a quantity in canonical form: no fraction, the largest suffix that needs none, in the amount's format;
- * a binary amount that is not whole or is below 1024 is written as a decimal one. `0.5` becomes `500m`, `1024Mi` becomes `1Gi`.
- * Settled by apimachinery pkg/api/resource/quantity.go, CanonicalizeBytes.
+ * Formats a quantity in canonical form. It keeps the amount's format and uses the largest suffix
+ * that needs no fraction: `0.5` becomes `500m`, and `1024Mi` becomes `1Gi`. A binary amount that is
+ * fractional or below 1024 is formatted as decimal.
+ * Upstream: apimachinery pkg/api/resource/quantity.go, CanonicalizeBytes.
  */
 export function formatQuantity({ nano, format }: Amount): Quantity {
   if (nano === 0n) return '0';

@@ -2,11 +2,11 @@ import type { Quantity } from '../kubernetes.ts';
 import { type Amount, divideUp, magnitude, nanosInOne } from './amount.ts';
 import { readSuffix } from './suffix.ts';
 
-/** A text is not a quantity. The message is what Kubernetes says of it. */
+/** Thrown when a string isn't a valid quantity. The message matches the one from Kubernetes. */
 export class QuantityError extends Error {
   override readonly name = 'QuantityError';
   constructor(
-    /** The text as given. */
+    /** The input string. */
     readonly text: string,
     why: string,
   ) {
@@ -18,13 +18,14 @@ const shape = /^([+-]?)(\d*)(?:\.(\d*))?((?:[eEinumkKMGTP]+[-+]?|[-+])\d*)?$/;
 const wrongFormat =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const wrongSuffix = "unable to parse quantity's suffix";
-/** Binary quantities end at the largest 64-bit integer; larger ones become it. */
+/** Binary quantities are capped at the largest 64-bit integer. */
 const largestBinary = (2n ** 63n - 1n) * nanosInOne;
 
 /**
- * Reads a quantity: `100m`, `0.5`, `2`, `1e3`, `2k`, `1Gi`. What is finer than a billionth is rounded up (away from zero),
- * so that nothing asked for becomes nothing. Throws QuantityError. Exponents of more than three digits are refused.
- * Settled by apimachinery pkg/api/resource/quantity.go, ParseQuantity.
+ * Parses a quantity, such as `100m`, `0.5`, `2`, `1e3`, `2k` or `1Gi`. Anything finer than a
+ * billionth is rounded away from zero, so a nonzero request never becomes zero. Throws
+ * QuantityError if the string is invalid or its exponent has more than three digits.
+ * Upstream: apimachinery pkg/api/resource/quantity.go, ParseQuantity.
  */
 export function parseQuantity(text: Quantity): Amount {
   const match = text === '' ? null : shape.exec(text);
@@ -36,7 +37,7 @@ export function parseQuantity(text: Quantity): Amount {
   const digits = BigInt(whole + fraction) * nanosInOne;
   const nano = scaleNumber(digits, scale.base, scale.exponent, 10n ** BigInt(fraction.length));
   const capped = scale.format === 'BinarySI' && nano > largestBinary ? largestBinary : nano;
-  // A binary quantity below one could only be printed rounded, so it becomes a decimal one.
+  // A binary quantity below 1 couldn't be printed without rounding, so it becomes decimal.
   const tiny = scale.format === 'BinarySI' && magnitude(nano) < nanosInOne && nano !== 0n;
   return {
     nano: sign === '-' ? -capped : capped,

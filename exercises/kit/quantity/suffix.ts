@@ -1,22 +1,22 @@
 import type { QuantityFormat } from './amount.ts';
 
-/** What a suffix says: the number before it is times base^exponent. */
+/** The meaning of a suffix: the number before it is multiplied by base^exponent. */
 export interface Scale {
   readonly base: 2n | 10n;
   readonly exponent: number;
   readonly format: QuantityFormat;
 }
 
-/** Suffixes of thousands, by exponent / 3, from -3. */
+/** Decimal suffixes, ordered by exponent / 3, starting at -3. */
 const decimal = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
-/** Suffixes of 1024s, by exponent / 10. */
+/** Binary suffixes, indexed by exponent / 10. */
 const binary = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
-/** The greatest exponents that have a suffix: what is larger gets more digits instead. */
+/** The largest exponents that have a suffix. Larger values use more digits instead. */
 export const largestDecimalExponent = 18;
 export const largestBinaryPower = 6;
 
-/** What a suffix means, undefined when it is none. */
+/** Parses a suffix, or returns undefined if it's invalid. */
 export function readSuffix(suffix: string): Scale | undefined {
   if (decimal.includes(suffix))
     return { base: 10n, exponent: (decimal.indexOf(suffix) - 3) * 3, format: 'DecimalSI' };
@@ -27,17 +27,17 @@ export function readSuffix(suffix: string): Scale | undefined {
   return undefined;
 }
 
-/** `m` for 10^-3; the exponent is a multiple of 3 from -9 to 18. */
+/** Returns the suffix for an exponent, such as `m` for 10^-3. The exponent is a multiple of 3 from -9 to 18. */
 export function decimalSuffix(exponent: number): string {
   return decimal[exponent / 3 + 3]!;
 }
 
-/** `Mi` for 1024^2. */
+/** Returns the suffix for a power of 1024, such as `Mi` for 1024^2. */
 export function binarySuffix(power: number): string {
   return binary[power]!;
 }
 
-/** `e6` for 10^6, nothing for 10^0. */
+/** Returns an exponent suffix, such as `e6` for 10^6, or '' for 10^0. */
 export function exponentSuffix(exponent: number): string {
   return exponent === 0 ? '' : `e${exponent}`;
 }

@@ -3,13 +3,13 @@ import type { Message } from './message.ts';
 import { Network } from './network.ts';
 import { Trace } from './trace.ts';
 
-/** What a cluster needs of a node: an ElectionHalf will do, and a RaftNode. */
+/** The methods that a cluster needs from a node. Both ElectionHalf and RaftNode implement them. */
 export interface ClusterNode {
   tick(): Message[];
   step(message: Message): Message[];
 }
 
-/** One call that is due on a node. */
+/** A call that is due to be made on a node. */
 export interface NodeCall<Node extends ClusterNode> {
   readonly id: number;
   readonly on: Node;
@@ -17,10 +17,16 @@ export interface NodeCall<Node extends ClusterNode> {
   readonly args: readonly [] | readonly [Message];
 }
 
-/** Makes a node. `before` is the same node as it was when it stopped: what was on its disk can be read from it. */
+/**
+ * Creates a node. On a restart, `before` is the node as it was when it stopped, so you can read its
+ * persisted state.
+ */
 export type StartNode<Node extends ClusterNode> = (id: number, before?: Node) => Node;
 
-/** Nodes and the network between them, with a trace of all that happens; a `BlankTrace` keeps none of it. */
+/**
+ * A set of nodes and the network between them, with a trace of every event. Use a `BlankTrace` to
+ * record nothing.
+ */
 export class Cluster<Node extends ClusterNode> {
   readonly network: Network;
   readonly #running = new Map<number, Node>();
@@ -36,7 +42,7 @@ export class Cluster<Node extends ClusterNode> {
     for (const id of ids) this.#running.set(id, startNode(id));
   }
 
-  /** The ids of the nodes that run, in the order of `ids`. */
+  /** The IDs of the running nodes, in the order of `ids`. */
   get running(): readonly number[] {
     return this.ids.filter((id) => this.#running.has(id));
   }
@@ -45,14 +51,17 @@ export class Cluster<Node extends ClusterNode> {
     return this.ids.filter((id) => this.#stopped.has(id));
   }
 
-  /** A node that runs, or as it was when it stopped. Throws RangeError for an id that is not of this cluster. */
+  /**
+   * Returns a running node, or a stopped one as it was when it stopped. Throws RangeError if the ID
+   * isn't in this cluster.
+   */
   node(id: number): Node {
     const node = this.#running.get(id) ?? this.#stopped.get(id);
     if (!node) throw new RangeError(`this cluster has no node ${id}, only ${this.ids.join(', ')}`);
     return node;
   }
 
-  /** Stops a node as a crash does: what it has in memory is gone, and so is what arrives meanwhile. */
+  /** Simulates a crash. The node loses its in-memory state and any messages that arrive while it's down. */
   stop(id: number): void {
     const node = this.#running.get(id);
     if (!node) return;
@@ -61,7 +70,7 @@ export class Cluster<Node extends ClusterNode> {
     this.trace.note({ what: 'stopped', node: id });
   }
 
-  /** Starts a node that was stopped. */
+  /** Restarts a stopped node. */
   start(id: number): void {
     const before = this.#stopped.get(id);
     if (!before) return;
@@ -70,7 +79,10 @@ export class Cluster<Node extends ClusterNode> {
     this.trace.note({ what: 'started', node: id });
   }
 
-  /** A tick passes. Gives the calls that are due: for each node what arrives, then its tick. Then call `took`. */
+  /**
+   * Advances one tick and returns the calls that are due: each node's incoming messages, then its
+   * tick. Call `took` afterward.
+   */
   due(): NodeCall<Node>[] {
     this.trace.tick += 1;
     const arrivals = this.network.arrivals();
@@ -85,12 +97,15 @@ export class Cluster<Node extends ClusterNode> {
     return calls;
   }
 
-  /** Sends what nodes gave, one list for each call that was due. */
+  /** Sends the messages that the nodes returned, given as one array for each call that was due. */
   took(gave: readonly (readonly Message[])[]): void {
     for (const messages of gave) for (const message of messages) this.network.send(message);
   }
 
-  /** A tick passes, and all that is due is done. For several clusters at once there is `lockstep`. */
+  /**
+   * Advances one tick and makes all the calls that are due. To run several clusters together, use
+   * `lockstep`.
+   */
   tick(): void {
     this.took(performInPlace(this.due()));
   }
@@ -101,10 +116,10 @@ export class Cluster<Node extends ClusterNode> {
   }
 }
 
-/** Makes calls on nodes and gives what each gave, in the same order. */
+/** Makes calls on nodes and returns their results in the same order. */
 export type Perform<Node extends ClusterNode> = (calls: readonly NodeCall<Node>[]) => Message[][];
 
-/** Calls one after the other, here. */
+/** Makes the calls locally, one at a time. */
 export function performInPlace<Node extends ClusterNode>(
   calls: readonly NodeCall<Node>[],
 ): Message[][] {
@@ -113,13 +128,13 @@ export function performInPlace<Node extends ClusterNode>(
   );
 }
 
-/** What happens around each tick of a cluster. */
+/** Hooks that run around each tick of a cluster. */
 export interface Lockstep<Node extends ClusterNode> {
-  /** Makes the calls of all clusters together; by default one after the other. */
+  /** Makes the calls for all clusters in one batch. By default, they're made one at a time. */
   readonly perform?: Perform<Node>;
-  /** Before a tick of a cluster: the time for faults and proposals. `number` is its place in the list. */
+  /** Runs before each tick of a cluster. Inject faults and proposals here. `number` is the cluster's index. */
   before?(cluster: Cluster<Node>, number: number): void;
-  /** After it: what its nodes were called with and what they gave. */
+  /** Runs after each tick, with the calls made on the nodes and their results. */
   after?(
     cluster: Cluster<Node>,
     number: number,
@@ -128,7 +143,10 @@ export interface Lockstep<Node extends ClusterNode> {
   ): void;
 }
 
-/** Lets several clusters go on by so many ticks, all by one and then all by the next: one `perform` a tick for all of them. */
+/**
+ * Advances several clusters together, one tick at a time, with a single `perform` call per tick for
+ * all of them.
+ */
 export function lockstep<Node extends ClusterNode>(
   clusters: readonly Cluster<Node>[],
   ticks: number,

@@ -2,19 +2,19 @@ import type { Random } from '../random.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
 import { fairWeather } from './network.ts';
 
-/** How often what goes wrong: the chance of each in a tick. */
+/** The probability of each fault or recovery per tick. */
 export interface FaultRates {
   /** A node stops. */
   readonly stop: number;
-  /** A stopped node starts again. */
+  /** A stopped node restarts. */
   readonly start: number;
-  /** The network falls into two parts. */
+  /** The network is partitioned in two. */
   readonly part: number;
-  /** The network is whole again. */
+  /** The partition heals. */
   readonly mend: number;
 }
 
-/** Lets go wrong in a cluster what chance wants to, once a tick. */
+/** Injects random faults into a cluster. Call it once per tick. */
 export function disturb<Node extends ClusterNode>(
   cluster: Cluster<Node>,
   random: Random,
@@ -27,7 +27,10 @@ export function disturb<Node extends ClusterNode>(
   if (happens(rates.mend)) cluster.network.mendAll();
 }
 
-/** All nodes run, all links work, nothing is lost any more. What is under way stays under way. */
+/**
+ * Restarts all stopped nodes, restores all links and stops losing messages. Messages in flight stay
+ * in flight.
+ */
 export function calm<Node extends ClusterNode>(cluster: Cluster<Node>): void {
   cluster.network.weather = fairWeather;
   cluster.network.mendAll();

@@ -2,76 +2,98 @@ import type { Entry, Message } from './message.ts';
 
 export type RaftRole = 'follower' | 'candidate' | 'leader';
 
-/** Where a log ends: what an election needs to know of it. 0 and 0 for an empty log. Settled by the Raft paper, section 5.4.1. */
+/**
+ * The position of a log's last entry, which is all that an election needs. Both fields are 0 for an
+ * empty log.
+ * See the Raft paper, section 5.4.1.
+ */
 export interface LogEnd {
   readonly lastIndex: number;
   readonly lastTerm: number;
 }
 
-/** What an election starts from. Settled by etcd raft/raft.go, `Config`. */
+/**
+ * The configuration for a node's elections.
+ * Upstream: etcd raft/raft.go, `Config`.
+ */
 export interface ElectionConfig {
-  /** This node. */
+  /** This node's ID. */
   readonly id: number;
-  /** The whole cluster, this node included. */
+  /** The IDs of all nodes in the cluster, including this one. */
   readonly voters: readonly number[];
-  /** T: an election timeout is a number of ticks drawn from [T, 2T). */
+  /** T, where each election timeout is a random number of ticks in [T, 2T). */
   readonly electionTick: number;
-  /** A leader's heartbeats go out every so many ticks. */
+  /** The number of ticks between a leader's heartbeats. */
   readonly heartbeatTick: number;
-  /** For `seededRandom`: all chance of this node comes from it. */
+  /** The seed for `seededRandom`, which is this node's only source of randomness. */
   readonly seed: number;
-  /** This node's log. It grows meanwhile: read it when you need it. */
+  /** This node's log. It grows over time, so read it when you need it. */
   readonly log: LogEnd;
-  /** What was on disk when the node was last stopped; absent for a new node. */
+  /** The state on disk when the node last stopped. Absent for a new node. */
   readonly hardState?: { readonly term: number; readonly vote: number };
 }
 
 /**
- * Who leads: terms, votes and timers. Of a node's two halves this one sees every message first.
- * Settled by the Raft paper, sections 5.2 and 5.4.1.
+ * The half of a node that handles leader election: terms, votes and timers. It sees every message
+ * before the other half does.
+ * See the Raft paper, sections 5.2 and 5.4.1.
  */
 export interface ElectionHalf {
   readonly role: RaftRole;
   readonly term: number;
-  /** The leader of this term as far as known; 0 for nobody. */
+  /** The known leader of this term, or 0 if there is none. */
   readonly leader: number;
-  /** Whom this node voted for in this term; 0 for nobody. `term` and `vote` must survive a restart. */
+  /**
+   * The node that this one voted for in this term, or 0 if it hasn't voted. `term` and `vote` must
+   * survive a restart.
+   */
   readonly vote: number;
-  /** Time passes. A leader's heartbeats, the first ones as soon as it has won, go out with `commit: 0`; RaftNode sets it. */
+  /**
+   * Advances time by one tick. A leader's heartbeats, which start as soon as it wins, are sent with
+   * `commit: 0`. RaftNode fills in the real value.
+   */
   tick(): Message[];
   /**
-   * Takes any message: a higher term, votes, and every sign of a leader. Answers votes, and a MsgApp or MsgHeartbeat
-   * of an older term with a rejecting MsgAppResp of its own term. The log is none of its business.
+   * Processes any message, handling higher terms, votes and any sign of a leader. Responds to vote
+   * requests, and rejects a MsgApp or MsgHeartbeat from an older term with a MsgAppResp that
+   * carries its own term. It leaves the log to the other half.
    */
   step(message: Message): Message[];
 }
 
-/** What a log has again after a restart; everything in it was on disk before any message told of it. */
+/** The log state that is restored after a restart. All of it was on disk before any message referred to it. */
 export interface SavedLog {
   readonly entries: readonly Entry[];
   readonly commit: number;
-  /** Index of the last entry that was applied; 0 for none. */
+  /** The index of the last applied entry, or 0 if there is none. */
   readonly applied: number;
 }
 
 /**
- * What is agreed: the log. It is told of role and term by RaftNode and given only messages of the current term:
- * MsgApp, MsgHeartbeat and their answers. Settled by the Raft paper, sections 5.3 and 5.4.2.
+ * The half of a node that replicates the log. RaftNode notifies it of role and term changes, and
+ * passes it only messages from the current term: MsgApp, MsgHeartbeat and their responses.
+ * See the Raft paper, sections 5.3 and 5.4.2.
  */
 export interface ReplicationHalf extends LogEnd {
-  /** Index of the last entry that is committed; 0 for none. */
+  /** The index of the last committed entry, or 0 if there is none. */
   readonly commit: number;
-  /** The election is won: appends an entry without data and sends it to all. */
+  /** Called when this node wins an election. Appends an empty entry and sends it to all peers. */
   becomeLeader(term: number): Message[];
-  /** Somebody else leads or will lead (0: not known who). */
+  /** Called when another node is or will be the leader. `leader` is 0 if unknown. */
   becomeFollower(term: number, leader: number): void;
-  /** A leader appends an entry and sends it to all. RaftNode calls it on leaders only. */
+  /** Appends an entry and sends it to all peers. RaftNode calls this only on the leader. */
   propose(data: string): Message[];
   step(message: Message): Message[];
-  /** The commit index to tell a peer in a heartbeat: no more than the peer is known to have. */
+  /**
+   * Returns the commit index to send a peer in a heartbeat, which never exceeds what the peer is
+   * known to have.
+   */
   commitFor(peer: number): number;
-  /** The entries that were committed since the last call, in order, each once in a node's life. */
+  /**
+   * Returns the entries committed since the last call, in order. Each is returned once in a node's
+   * lifetime.
+   */
   takeCommitted(): Entry[];
-  /** The whole log, from index 1 on. It must survive a restart, and so must `commit`. */
+  /** The entire log, starting at index 1. Both it and `commit` must survive a restart. */
   readonly entries: readonly Entry[];
 }

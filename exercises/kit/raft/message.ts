@@ -1,6 +1,7 @@
-// The messages of Raft, named as in etcd's raft.proto. Node ids are whole numbers from 1; 0 stands for nobody.
+// Raft messages, named as in etcd's raft.proto. Node IDs are positive integers, and 0 means no
+// node.
 
-/** One entry of the log. Indexes count from 1. A new leader's own first entry has no data (''). */
+/** A log entry. Indexes start at 1. The first entry that a new leader appends has empty data (''). */
 export interface Entry {
   readonly index: number;
   readonly term: number;
@@ -14,20 +15,26 @@ interface Envelope {
   readonly term: number;
 }
 
-/** RequestVote: `index` and `logTerm` are those of the candidate's last entry, 0 and 0 for an empty log. */
+/**
+ * A RequestVote message. `index` and `logTerm` describe the candidate's last entry, and are both 0
+ * for an empty log.
+ */
 export interface MsgVote extends Envelope {
   readonly type: 'MsgVote';
   readonly index: number;
   readonly logTerm: number;
 }
 
-/** The answer to MsgVote. */
+/** The response to MsgVote. */
 export interface MsgVoteResp extends Envelope {
   readonly type: 'MsgVoteResp';
   readonly reject: boolean;
 }
 
-/** AppendEntries: `index` and `logTerm` are those of the entry before `entries`, which may be none. `commit` is the leader's. */
+/**
+ * An AppendEntries message. `index` and `logTerm` describe the entry just before `entries`, which
+ * may be empty. `commit` is the leader's commit index.
+ */
 export interface MsgApp extends Envelope {
   readonly type: 'MsgApp';
   readonly index: number;
@@ -37,9 +44,10 @@ export interface MsgApp extends Envelope {
 }
 
 /**
- * The answer to MsgApp. Accepted: `index` is the last entry that the message covered. Rejected: `index` is the one that was
- * asked about, and `rejectHint` with `logTerm` are index and term of the last entry that may match; 0 and 0 for none. The
- * leader goes back to it, or further if its own term there is higher.
+ * The response to MsgApp. On success, `index` is the last entry that the message covered. On
+ * rejection, `index` is the index from the request, and `rejectHint` and `logTerm` are the index
+ * and term of the last entry that may match (both 0 if there is none). The leader backs up to that
+ * entry, or further if its own term at that index is higher.
  */
 export interface MsgAppResp extends Envelope {
   readonly type: 'MsgAppResp';
@@ -49,16 +57,16 @@ export interface MsgAppResp extends Envelope {
   readonly logTerm: number;
 }
 
-/** Sign of life of a leader. `commit` is never more than the receiver is known to have. */
+/** A leader's heartbeat. `commit` never exceeds what the receiver is known to have. */
 export interface MsgHeartbeat extends Envelope {
   readonly type: 'MsgHeartbeat';
   readonly commit: number;
 }
 
-/** The answer to MsgHeartbeat. */
+/** The response to MsgHeartbeat. */
 export interface MsgHeartbeatResp extends Envelope {
   readonly type: 'MsgHeartbeatResp';
 }
 
-/** What nodes send each other. Any message may be lost, doubled, delayed or overtaken. */
+/** A message between nodes. Any message may be lost, duplicated, delayed or reordered. */
 export type Message = MsgVote | MsgVoteResp | MsgApp | MsgAppResp | MsgHeartbeat | MsgHeartbeatResp;

@@ -2,34 +2,38 @@ import type { Random } from '../random.ts';
 import type { Message } from './message.ts';
 import type { Trace } from './trace.ts';
 
-/** How a network treats messages. */
+/** The network conditions that messages are subject to. */
 export interface Weather {
-  /** Chance in [0, 1] that a message is lost. */
+  /** The probability, in [0, 1], that a message is lost. */
   readonly loss: number;
-  /** Chance in [0, 1] that a message arrives twice. */
+  /** The probability, in [0, 1], that a message arrives twice. */
   readonly duplication: number;
-  /** The fewest and the most ticks that a message is under way, at least 1. Where they differ, messages overtake each other. */
+  /**
+   * The minimum and maximum ticks that a message is in flight, at least 1. If they differ, messages
+   * may be reordered.
+   */
   readonly delay: readonly [number, number];
 }
 
-/** Nothing is lost or doubled, and everything arrives at the next tick. */
+/** A perfect network: nothing is lost or duplicated, and every message arrives on the next tick. */
 export const fairWeather: Weather = { loss: 0, duplication: 0, delay: [1, 1] };
 
-/** A message under way. */
+/** A message in flight. */
 export interface Flight {
-  /** Unlike that of any other flight of this network. */
+  /** Unique within this network. */
   readonly id: number;
   readonly message: Message;
   readonly sentAt: number;
   readonly arrivesAt: number;
 }
 
-/** More messages than this are never under way at once; further ones are lost. */
+/** The maximum number of messages in flight. Any more are dropped. */
 const capacity = 1000;
 
 /**
- * The network between the nodes of a cluster. It loses, doubles, delays and reorders messages as its weather says,
- * and it can be cut. The same seed and the same calls give the same run.
+ * A simulated network between a cluster's nodes. It drops, duplicates, delays and reorders messages
+ * according to its `weather`, and its links can be cut. The same seed and calls always produce the
+ * same run.
  */
 export class Network {
   weather = fairWeather;
@@ -42,7 +46,7 @@ export class Network {
     private readonly trace: Trace,
   ) {}
 
-  /** What is under way, first sent first. */
+  /** The messages in flight, in the order they were sent. */
   get flights(): readonly Flight[] {
     return this.#flights;
   }
@@ -60,7 +64,10 @@ export class Network {
     this.#launch(message);
   }
 
-  /** Takes what arrives at the trace's present tick, first sent first. A cut link lets nothing arrive. */
+  /**
+   * Removes and returns the messages that arrive on the current tick, in the order they were sent.
+   * Nothing arrives over a cut link.
+   */
   arrivals(): Message[] {
     const due = this.#flights.filter(({ arrivesAt }) => arrivesAt <= this.trace.tick);
     this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > this.trace.tick);
@@ -71,7 +78,10 @@ export class Network {
     return this.#cuts.size > 0 && this.#cuts.has(link(a, b));
   }
 
-  /** Nothing passes between two nodes any more; what is under way is lost unless the link is mended first. */
+  /**
+   * Cuts the link between two nodes. Messages in flight are lost unless the link is restored before
+   * they arrive.
+   */
   cut(a: number, b: number): void {
     this.#cuts.add(link(a, b));
     this.trace.note({ what: 'cut', link: [a, b] });
@@ -82,7 +92,7 @@ export class Network {
     this.trace.note({ what: 'mended', link: [a, b] });
   }
 
-  /** Cuts all links between the groups, and no others. */
+  /** Partitions the network so that exactly the links between the groups are cut. */
   part(...groups: readonly (readonly number[])[]): void {
     this.#cuts.clear();
     for (const [i, group] of groups.entries())
@@ -96,14 +106,14 @@ export class Network {
     this.trace.note({ what: 'whole' });
   }
 
-  /** Lets one message under way arrive so many ticks later. */
+  /** Delays a message in flight by `ticks`. */
   delay(id: number, ticks: number): void {
     this.#flights = this.#flights.map((flight) =>
       flight.id === id ? { ...flight, arrivesAt: flight.arrivesAt + ticks } : flight,
     );
   }
 
-  /** Loses one message under way. */
+  /** Drops a message in flight. */
   lose(id: number): void {
     const lost = this.#flights.find((flight) => flight.id === id);
     this.#flights = this.#flights.filter((flight) => flight !== lost);

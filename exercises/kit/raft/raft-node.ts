@@ -1,7 +1,10 @@
 import type { ElectionHalf, RaftRole, ReplicationHalf } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
-/** A proposal was made to a node that does not lead, or nobody leads. Propose again, to the leader. */
+/**
+ * Thrown when a proposal goes to a node that isn't the leader, or when there is no leader. Retry on
+ * the leader.
+ */
 export class ProposalDropped extends Error {
   override readonly name = 'ProposalDropped';
   constructor() {
@@ -9,7 +12,7 @@ export class ProposalDropped extends Error {
   }
 }
 
-/** What a node must have on disk before it sends the messages of a call. */
+/** The state that a node must write to disk before sending the messages that a call returned. */
 export interface HardState {
   readonly term: number;
   readonly vote: number;
@@ -17,9 +20,10 @@ export interface HardState {
 }
 
 /**
- * A node of a Raft cluster: an election and a log joined. Whoever runs it calls `tick` at even intervals (100 ms in etcd)
- * and `step` for each message that arrives; both give the messages to send, which may get lost.
- * Settled by etcd raft/rawnode.go.
+ * A Raft node, which combines the election and replication halves. Call `tick` at regular intervals
+ * (100 ms in etcd) and `step` for each incoming message. Both return the messages to send, which
+ * may be lost.
+ * Upstream: etcd raft/rawnode.go.
  */
 export class RaftNode {
   constructor(
@@ -35,7 +39,7 @@ export class RaftNode {
     return this.election.term;
   }
 
-  /** The leader of this term as far as known; 0 for nobody. */
+  /** The known leader of this term, or 0 if there is none. */
   get leader(): number {
     return this.election.leader;
   }
@@ -55,18 +59,21 @@ export class RaftNode {
     return [...answers, ...this.replication.step(message)];
   }
 
-  /** Appends an entry to the leader's log. Throws ProposalDropped unless this node leads. */
+  /** Appends an entry to the leader's log. Throws ProposalDropped if this node isn't the leader. */
   propose(data: string): Message[] {
     if (this.election.role !== 'leader') throw new ProposalDropped();
     return this.replication.propose(data);
   }
 
-  /** The entries that were committed since the last call, to be applied in this order. */
+  /** Returns the entries committed since the last call, in the order they must be applied. */
   takeCommitted(): Entry[] {
     return this.replication.takeCommitted();
   }
 
-  /** Lets the election decide, then tells the log if anything changed: only a log that knows it leads can say what peers have. */
+  /**
+   * Runs the election step, then notifies the log of any change. The log can report what peers have
+   * only once it knows that it's the leader.
+   */
   private elect(decide: () => Message[]): Message[] {
     const before = this.standing();
     const messages = decide();

@@ -1,7 +1,10 @@
 import type { RaftRole } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
-/** The properties that Raft keeps at every moment (the paper's Figure 3), and the rule that the first one rests on. */
+/**
+ * The properties that Raft guarantees at all times (Figure 3 in the paper), plus the voting rule
+ * that the first one depends on.
+ */
 export const safetyProperties = {
   'One vote': 'a node votes for at most one candidate in a term',
   'Election safety': 'a term has at most one leader',
@@ -14,34 +17,35 @@ export const safetyProperties = {
 
 export type SafetyProperty = keyof typeof safetyProperties;
 
-/** How a property was broken. */
+/** A violation of a safety property. */
 export interface Violation {
   readonly property: SafetyProperty;
-  /** The term in which it was broken. */
+  /** The term in which the violation occurred. */
   readonly term: number;
-  /** What was seen, as a sentence. */
+  /** A sentence that describes what was observed. */
   readonly seen: string;
 }
 
-/** A node as it is after a call. */
+/** A node's state after a call. */
 export interface NodeView {
   readonly id: number;
   readonly role: RaftRole;
   readonly term: number;
-  /** Its whole log, from index 1 on. */
+  /** Its entire log, starting at index 1. */
   readonly log: readonly Entry[];
   readonly commit: number;
 }
 
 interface Led {
   readonly id: number;
-  /** The leader's log as last seen; absent where nobody has looked. */
+  /** The leader's log when it was last inspected. Absent if it never was. */
   log?: readonly Entry[];
 }
 
 /**
- * Looks on while a cluster runs and notes each safety property that it breaks. Show it the messages that nodes send,
- * the nodes after each call, the entries that they apply, as far as there are any: each is enough for some of the properties.
+ * Monitors a running cluster and records every safety violation. Pass it whichever of these you
+ * have: the messages that nodes send, each node's state after a call, and the entries that nodes
+ * apply. Each is enough to check some of the properties.
  */
 export class Safety {
   readonly violations: Violation[] = [];
@@ -51,7 +55,7 @@ export class Safety {
   readonly #committed = new Map<number, { entry: Entry; term: number }>();
   readonly #applied = new Map<number, { entry: Entry; by: number }>();
 
-  /** A message that a node sends: it gives away who leads and who votes for whom. */
+  /** Checks a message that a node sent, which reveals who the leader is and who voted for whom. */
   sent(message: Message): void {
     const { type, from, to, term } = message;
     if (type === 'MsgVote') this.#votesFor(from, term, from);
@@ -59,7 +63,7 @@ export class Safety {
     if (type === 'MsgHeartbeat' || type === 'MsgApp') this.#leads(from, term);
   }
 
-  /** A node after a call. */
+  /** Checks a node's state after a call. */
   looked({ id, role, term, log, commit }: NodeView): void {
     this.#matches(id, log);
     if (role === 'leader') this.#appendsOnly(id, term, log);
@@ -67,7 +71,7 @@ export class Safety {
     if (role === 'leader') this.#isComplete(id, term, log);
   }
 
-  /** An entry that a node applies. */
+  /** Checks an entry that a node applied. */
   applied(id: number, entry: Entry): void {
     const other = this.#applied.get(entry.index);
     if (!other) this.#applied.set(entry.index, { entry, by: id });

@@ -1,6 +1,6 @@
 import type { Entry, Message } from './message.ts';
 
-/** What a message says, as a sentence without its full stop; `to` lists all who get the same. */
+/** Describes a message as a sentence, with no final period. `to` lists all recipients of the same message. */
 export function sentenceOf(message: Message, to: readonly number[] = [message.to]): string {
   const { from, term } = message;
   const others = listed(to);
@@ -24,12 +24,12 @@ export function sentenceOf(message: Message, to: readonly number[] = [message.to
   }
 }
 
-/** A message as a thing: `the vote request of node 1 in term 2`. */
+/** Describes a message as a noun phrase, such as `the vote request of node 1 in term 2`. */
 export function nameOf(message: Message): string {
   return `the ${nouns[message.type]} of node ${message.from} in term ${message.term}`;
 }
 
-/** `node 2`, `nodes 2 and 3`, `nodes 2, 3 and 4`. */
+/** Formats node IDs as `node 2`, `nodes 2 and 3` or `nodes 2, 3 and 4`. */
 export function listed(ids: readonly number[]): string {
   if (ids.length < 2) return `node ${ids[0] ?? 'nobody'}`;
   return `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;

@@ -1,7 +1,7 @@
 import type { Message } from './message.ts';
 import { listed, nameOf, sentenceOf } from './sentences.ts';
 
-/** Something that happened in a cluster. */
+/** An event in a cluster. */
 export type ClusterEvent =
   | { readonly what: 'sent' | 'arrived' | 'doubled'; readonly message: Message }
   | { readonly what: 'lost'; readonly message: Message; readonly why: string }
@@ -11,12 +11,12 @@ export type ClusterEvent =
   | { readonly what: 'parted'; readonly groups: readonly (readonly number[])[] }
   | { readonly what: 'whole' };
 
-/** A cluster event with its time in ticks. */
+/** A cluster event and the tick on which it happened. */
 export type TracedEvent = ClusterEvent & { readonly tick: number };
 
-/** What happened in a cluster, in order: for a failure's message, a simulation, a replay. */
+/** An ordered record of a cluster's events, used for failure messages, simulations and replays. */
 export class Trace {
-  /** The present tick. */
+  /** The current tick. */
   tick = 0;
   readonly #events: TracedEvent[] = [];
 
@@ -28,7 +28,10 @@ export class Trace {
     this.#events.push({ ...event, tick: this.tick });
   }
 
-  /** The events from number `first` on as sentences, or those that are `wanted`; the same message to several nodes is one. */
+  /**
+   * Describes the events from index `first` onward as sentences, keeping those that `wanted`
+   * accepts. The same message sent to several nodes becomes one sentence.
+   */
   sentences(first = 0, wanted: (event: TracedEvent) => boolean = () => true): string[] {
     const events = this.#events.slice(first).filter(wanted);
     const told: string[] = [];
@@ -41,12 +44,12 @@ export class Trace {
   }
 }
 
-/** A trace that stays empty: for a cluster that runs for days. */
+/** A trace that records nothing, for clusters that run for days. */
 export class BlankTrace extends Trace {
   override note(): void {}
 }
 
-/** How many events from number `i` on are one node's same message to different nodes. */
+/** Counts the consecutive events from index `i` in which one node sends the same message to different nodes. */
 function countAlike(events: readonly TracedEvent[], i: number): number {
   const event = events[i]!;
   if (event.what !== 'sent') return 1;

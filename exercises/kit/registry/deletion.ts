@@ -2,18 +2,19 @@ import type { Stored, Unstructured } from '../kubernetes.ts';
 import type { ResourceStrategy } from '../registry.ts';
 import { formatTime, parseTime } from '../time.ts';
 
-/** A delete that has arrived. */
+/** An incoming delete request. */
 export interface DeletionRequest {
-  /** The period that the client asked for, if any. */
+  /** The grace period that the client requested, if any. */
   readonly gracePeriodSeconds: number | undefined;
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number;
 }
 
 /**
- * The object as a delete marks it. The first delete asks the strategy for the grace period; a later one can only shorten it.
- * If nothing holds the object any more, `isReleased` says so of what this gives.
- * Settled by apiserver pkg/registry/rest/delete.go, BeforeDelete.
+ * Returns the object marked for deletion. The first delete gets the grace period from the strategy,
+ * and later ones can only shorten it. Call `isReleased` on the result to see whether anything still
+ * blocks its removal.
+ * Upstream: apiserver pkg/registry/rest/delete.go, BeforeDelete.
  */
 export function markDeleted(
   strategy: ResourceStrategy,
@@ -31,14 +32,14 @@ export function markDeleted(
     deletionTimestamp: formatTime(begin + period * 1000),
     deletionGracePeriodSeconds: period,
   };
-  // One that is released always differs from what is stored, so that it is written, which removes it.
+  // A released object must differ from the stored one, so that it gets written, which removes it.
   const counts = !deletionTimestamp || isReleased({ metadata: marked });
   return { ...stored, metadata: { ...marked, generation: generation + (counts ? 1 : 0) } };
 }
 
 /**
- * Says whether an object is being deleted and nothing holds it any more: neither a grace period nor a finalizer.
- * Settled by apiserver pkg/registry/generic/registry/store.go, ShouldDeleteDuringUpdate.
+ * Reports whether an object is being deleted and no grace period or finalizer blocks its removal.
+ * Upstream: apiserver pkg/registry/generic/registry/store.go, ShouldDeleteDuringUpdate.
  */
 export function isReleased({ metadata = {} }: Unstructured): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers = [] } = metadata;

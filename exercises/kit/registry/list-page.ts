@@ -9,18 +9,21 @@ import {
 import type { KubernetesList } from '../kubernetes.ts';
 import type { ListOptions } from '../list-watch.ts';
 
-/** A page of a list: what stands in etcd, and what the list says of itself. */
+/** One page of a list: the key-value pairs from etcd and the list's metadata. */
 export interface ListPage {
   readonly kvs: readonly KeyValue[];
   readonly metadata: KubernetesList['metadata'];
 }
 
 /**
- * Reads what a list asks for, in the order of the keys: all that begin with `prefix` and are meant, now or at an Exact
- * revision, or the next page of an earlier list, in the state of its first one. `isMeant` is asked only if there is a selector.
- * Throws ApiError 400 for a `continue` that nobody can read, and 410 when the state is compacted. Its metadata then has another
- * `continue`, with which the list goes on in today's state. Any other error of etcd goes through as it is.
- * Settled by apiserver pkg/storage/etcd3/store.go, GetList.
+ * Reads one page of a list, in key order. It contains the matching keys that start with `prefix`,
+ * either now or at an Exact revision. A continued list is read at the revision of its first page.
+ * `isMeant` is called only if there is a selector.
+ *
+ * Throws ApiError 400 for an invalid `continue` token, and 410 if the revision has been compacted.
+ * For a continued list, that error's metadata has a new `continue` token, which resumes from the
+ * current state. Other etcd errors propagate unchanged.
+ * Upstream: apiserver pkg/storage/etcd3/store.go, GetList.
  */
 export function readListPage(
   store: Pick<KeyOperations, 'range'>,
@@ -35,7 +38,7 @@ export function readListPage(
   const { labelSelector, fieldSelector } = options;
   const isAll = !labelSelector && !fieldSelector;
   const limit = options.limit || Number.POSITIVE_INFINITY;
-  // With a selector, nobody knows how many keys make a page.
+  // With a selector, we can't know how many keys it takes to fill a page.
   const most = isAll && options.limit ? { limit } : {};
   const range = { rangeEnd: prefixEnd(prefix), revision: past, ...most };
   const found = readRange(store, first, range, token && refuseOldToken(token, prefix));
@@ -51,7 +54,7 @@ export function readListPage(
   return { kvs, metadata: { resourceVersion: String(revision), ...more } };
 }
 
-/** The first `most` of those that are meant. The others are not looked at. */
+/** Returns the first `most` matches, without examining the remaining keys. */
 function findMeant(
   kvs: readonly KeyValue[],
   isMeant: (kv: KeyValue) => boolean,
@@ -79,7 +82,7 @@ function readRange(
   }
 }
 
-/** Settled by apiserver pkg/storage/etcd3/errors.go, handleCompactedErrorForPaging. */
+/** Upstream: apiserver pkg/storage/etcd3/errors.go, handleCompactedErrorForPaging. */
 function refuseOldToken({ after }: ContinueToken, prefix: string): ApiError {
   const { status } = expired(
     'The state in which this list began is too old. Begin again without `continue`, or go on with the `continue` of this answer: what has changed in between can then be missing, or stand in the list twice.',
@@ -88,16 +91,16 @@ function refuseOldToken({ after }: ContinueToken, prefix: string): ApiError {
   return new ApiError({ ...status, metadata });
 }
 
-/** The revision of a list that goes on in the newest state. */
+/** The revision that tells a continued list to use the latest state. */
 const today = -1;
 
-/** Where a list goes on: behind the key `after`, in the state at `revision`. */
+/** Where a list resumes: after the key `after`, at `revision`. */
 interface ContinueToken {
   readonly revision: number;
   readonly after: string;
 }
 
-/** Whoever writes such a text finds nothing outside of the list: the key stands in it without the prefix of the list. */
+/** The token stores the key without the list's prefix, so a forged token can't read outside the list. */
 function writeContinue({ revision, after }: ContinueToken, prefix: string): string {
   return JSON.stringify({ revision, after: after.slice(prefix.length) });
 }
@@ -108,7 +111,7 @@ function readContinue(text: string, prefix: string): ContinueToken {
     if (isRevision(revision) && typeof after === 'string')
       return { revision, after: prefix + after };
   } catch {
-    // No JSON, or none with fields.
+    // The token isn't JSON, or isn't an object.
   }
   throw badRequest('continue key is not valid');
 }

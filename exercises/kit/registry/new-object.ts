@@ -3,12 +3,12 @@ import { anyObject, fields, numeric, optional, signature, text } from '../argume
 import type { Unstructured } from '../kubernetes.ts';
 import { formatTime } from '../time.ts';
 
-/** What only the server says about a new object. */
+/** The values that only the server sets on a new object. */
 export interface NewObjectFacts {
-  /** Empty or absent: the object has no name. */
+  /** Empty or undefined if the object has no name. */
   readonly name: string | undefined;
   readonly uid: string;
-  /** Milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   readonly now: number;
 }
 
@@ -23,9 +23,9 @@ const checkNewObject = signature('newObject', {
 });
 
 /**
- * A new object of a resource, as its hooks see it: what a client sent, with the fields that the server sets, and without
- * a status and a deletion.
- * Settled by apiserver pkg/registry/rest/create.go, BeforeCreate.
+ * Returns a new object as the resource's hooks will see it. It has what the client sent plus the
+ * fields that the server sets, with no status or deletion fields.
+ * Upstream: apiserver pkg/registry/rest/create.go, BeforeCreate.
  */
 export function newObject(
   resource: ApiResource,

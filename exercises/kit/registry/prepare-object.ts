@@ -5,9 +5,11 @@ import type { Stored, Unstructured } from '../kubernetes.ts';
 import type { ResourceStrategy } from '../registry.ts';
 
 /**
- * Makes of an object what will be stored: the strategy's defaults, admission and validation, in this order. `stored` is
- * what is there now, absent for a create; `generation` goes up if more than metadata and status differ from it, unless it
- * has none. Throws ApiError 422 with all that is wrong, and what the hooks throw.
+ * Prepares an object for storage by running the strategy's defaulting, admission and validation, in
+ * that order. `stored` is the current object, and is absent for a create. `generation` is
+ * incremented if anything other than metadata and status differs from `stored`, unless `stored` has
+ * no generation. Throws ApiError 422 with all validation errors, as well as anything that the hooks
+ * throw.
  */
 export function prepareObject(
   strategy: ResourceStrategy,
@@ -22,8 +24,9 @@ export function prepareObject(
 }
 
 /**
- * The object that an update asks for: all that was sent, but what belongs to the server is as it is stored.
- * Settled by apiserver pkg/registry/rest/update.go, BeforeUpdate.
+ * Returns the object for an update: what the client sent, with server-owned fields taken from the
+ * stored object.
+ * Upstream: apiserver pkg/registry/rest/update.go, BeforeUpdate.
  */
 export function keepServerFields(sent: Unstructured, stored: Stored<Unstructured>): Unstructured {
   const { apiVersion, kind, metadata, status } = stored;

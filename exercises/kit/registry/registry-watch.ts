@@ -7,19 +7,19 @@ import type { Watch, WatchEvent } from '../list-watch.ts';
 
 type Event = WatchEvent<Unstructured>;
 
-/** What a RegistryWatch reads, and how it tells it. */
+/** A RegistryWatch's event source and reporting options. */
 export interface RegistryWatchParts {
   readonly store: Pick<KeyValueStore, 'range' | 'drain' | 'cancel'>;
   readonly resource: ApiResource;
-  /** The watcher in etcd. It belongs to the watch, which ends it. */
+  /** The ID of the etcd watcher. The watch owns it and cancels it. */
   readonly watchId: number;
-  /** The revision after which the watcher tells changes. */
+  /** The watcher reports changes after this revision. */
   readonly since: number;
-  /** Told before all changes. */
+  /** Events to deliver before any changes. */
   readonly first: readonly Event[];
-  /** What a change in etcd means for this watch; undefined: nothing. */
+  /** Converts an etcd change to an event for this watch, or returns undefined to skip it. */
   readonly eventOf: (change: KeyValueEvent) => Event | undefined;
-  /** Whether the client wants to hear how far a quiet watch has come. */
+  /** Whether the client wants bookmarks, which report the progress of an idle watch. */
   readonly hasBookmarks: boolean;
 }
 
@@ -35,14 +35,14 @@ const checkParts = signature('new RegistryWatch', {
 });
 
 /**
- * A watch of a registry over a watcher in etcd. It tells each change once, then bookmarks if they are wanted, and ends with
- * an ERROR 410 when etcd has compacted what it still needs.
- * Settled by apiserver pkg/storage/etcd3/watcher.go.
+ * A registry watch built on an etcd watcher. It delivers each change once, followed by bookmarks if
+ * they were requested. It ends with a 410 ERROR event if etcd compacts history that it still needs.
+ * Upstream: apiserver pkg/storage/etcd3/watcher.go.
  */
 export class RegistryWatch implements Watch<Unstructured> {
   readonly #parts: RegistryWatchParts;
   #first: readonly Event[];
-  /** No change up to this revision is still to be told. */
+  /** Every change up to this revision has been delivered. */
   #seen: number;
   #hasEnded = false;
 
@@ -55,7 +55,8 @@ export class RegistryWatch implements Watch<Unstructured> {
 
   drain(): Event[] {
     if (this.#hasEnded) return [];
-    // Asked before the watcher: a bookmark must not pass a change that comes in between.
+    // Read the revision before draining, so that a bookmark can't skip a change that arrives in
+    // between.
     const reached = this.#reached();
     const events = [...this.#first, ...this.#changes()];
     this.#first = [];
@@ -93,13 +94,13 @@ export class RegistryWatch implements Watch<Unstructured> {
     return { type: 'ERROR', object: status };
   }
 
-  /** The revision of etcd; 0 when nobody wants bookmarks. */
+  /** Returns etcd's revision, or 0 if bookmarks weren't requested. */
   #reached(): number {
     const { store, hasBookmarks } = this.#parts;
     return hasBookmarks ? store.range('/registry/', { countOnly: true }).revision : 0;
   }
 
-  /** Nothing was told, so all up to the revision that etcd had reached did not concern this watch. */
+  /** There were no events, so nothing up to the revision that etcd had reached affects this watch. */
   #bookmarks(reached: number): Event[] {
     if (reached <= this.#seen) return [];
     this.#seen = reached;

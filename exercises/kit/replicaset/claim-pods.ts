@@ -5,18 +5,19 @@ import type { Lister } from '../controller/informer.ts';
 import type { Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 import { adoption, release } from './own-pod.ts';
 
-/** What a ReplicaSet does with a Pod: count it as its own, adopt it, let it go, or leave it as it is. */
+/** What a ReplicaSet does with a Pod: count it as its own, adopt it, release it or leave it alone. */
 export type PodClaim = 'count' | 'adopt' | 'release' | 'leave';
 
 const claims: readonly PodClaim[] = ['count', 'adopt', 'release', 'leave'];
 
-/** Says what a ReplicaSet does with a Pod of its namespace. */
+/** Decides what a ReplicaSet does with a Pod in its namespace. */
 export type DecidePodClaim = (replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>) => PodClaim;
 
 /**
- * Adopts Pods and lets them go as `decide` says, and gives those that count now. A ReplicaSet that is being deleted does
- * neither. Throws the first refusal, after all Pods had their turn, and TypeError when `decide` gives something else.
- * Settled by kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimPods.
+ * Adopts and releases Pods according to `decide`, and returns those that the ReplicaSet now owns. A
+ * ReplicaSet that is being deleted neither adopts nor releases. Throws the first ApiError after
+ * trying every Pod, or TypeError if `decide` returns an invalid value.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimPods.
  */
 export function claimPods(
   client: Client,
@@ -47,20 +48,23 @@ export function claimPods(
   return claimed;
 }
 
-/** Whoever forgets a case in `decide` hears of it here. */
+/** Catches a case that `decide` forgot to handle. */
 function checked(claim: PodClaim): PodClaim {
   if (claims.includes(claim)) return claim;
   throw new TypeError(`expected one of ${claims.join(', ')} for a Pod, got ${claim}`);
 }
 
-/** The cache may not know yet that the ReplicaSet is being deleted: then the garbage collector wants its orphans to stay orphans. */
+/**
+ * The cache may not show yet that the ReplicaSet is being deleted. If it is, it must not readopt
+ * Pods that the garbage collector has orphaned.
+ */
 function checkIsAlive(client: Client, { metadata: known }: Stored<ReplicaSet>): void {
   const { metadata } = client.get('replicasets', known.namespace ?? '', known.name);
   if (metadata.uid !== known.uid || metadata.deletionTimestamp)
     throw conflict(apiResources.replicasets, metadata.name, 'it is deleted or being deleted');
 }
 
-/** False when the Pod is gone, which the codes in `gone` say. */
+/** Returns false if the Pod is gone, as indicated by one of the status codes in `gone`. */
 function patchPod(
   client: Client,
   { metadata: { namespace = '', name } }: Stored<Pod>,

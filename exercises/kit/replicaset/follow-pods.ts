@@ -6,7 +6,7 @@ import { deepEqual } from '../equality.ts';
 import type { Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 
-/** What the caches hold, and who must look at it. */
+/** The caches to follow, and the queue and expectations to update. */
 export interface FollowedCaches {
   readonly replicaSets: Informer<ReplicaSet>;
   readonly pods: Informer<Pod>;
@@ -14,18 +14,22 @@ export interface FollowedCaches {
   readonly expectations: Expectations;
 }
 
-/** Told of each Pod that a known ReplicaSet controls. `key` is the ReplicaSet's, `podKey` the Pod's. */
+/**
+ * Receives events for Pods controlled by a known ReplicaSet. `key` identifies the ReplicaSet, and
+ * `podKey` identifies the Pod.
+ */
 export interface OwnPodHandler {
-  /** The cache shows a new Pod. */
+  /** Called when a new Pod appears in the cache. */
   podCreated(key: string): void;
-  /** The cache shows that a Pod is being deleted, or is gone. It may be told twice. */
+  /** Called when the cache shows that a Pod is terminating or gone. It may be called twice for the same Pod. */
   podDeleted(key: string, podKey: string): void;
 }
 
 /**
- * Tells the handler of new and deleted Pods. All other changes put the keys of those ReplicaSets into the queue that must
- * look at them: a changed ReplicaSet, the owner of a changed Pod, all that would adopt an orphan.
- * Settled by kubernetes v1.32, pkg/controller/replicaset/replica_set.go, addPod, updatePod and deletePod.
+ * Notifies the handler of created and deleted Pods, and enqueues the affected ReplicaSets for all
+ * other changes. Those are a ReplicaSet that changed, the owner of a Pod that changed, and any that
+ * would adopt an orphan.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, addPod, updatePod and deletePod.
  */
 export function followPods(caches: FollowedCaches, handler: OwnPodHandler): void {
   followReplicaSets(caches);
@@ -66,7 +70,8 @@ function followReplicaSets({ replicaSets, queue, expectations }: FollowedCaches)
   replicaSets.addEventHandler({
     onAdd: (replicaSet) => queue.add(keyOf(replicaSet)),
     onUpdate: (before, after) => {
-      // Deleted and made anew under the same name: nothing of the old one is on its way to us any more.
+      // It was deleted and recreated under the same name, so the old expectations will never be
+      // met.
       if (before.metadata.uid !== after.metadata.uid) expectations.forget(keyOf(before));
       queue.add(keyOf(after));
     },
@@ -78,7 +83,7 @@ function followReplicaSets({ replicaSets, queue, expectations }: FollowedCaches)
   });
 }
 
-/** The key of the ReplicaSet that controls the Pod, as far as the cache knows it: of the kind, name and uid. */
+/** Returns the key of the cached ReplicaSet that controls the Pod, matching on kind, name and uid. */
 function ownerKey(replicaSets: Informer<ReplicaSet>, pod: Stored<Pod>): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.kind !== 'ReplicaSet') return undefined;

@@ -1,7 +1,7 @@
 import type { Patch } from '../client.ts';
 import type { OwnerReference, Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 
-/** A new Pod, made from the ReplicaSet's template. */
+/** Returns a new Pod built from the ReplicaSet's template. */
 export function podFor(replicaSet: Stored<ReplicaSet>): Pod {
   const { name, namespace } = replicaSet.metadata;
   const { metadata = {}, spec } = replicaSet.spec?.template ?? {};
@@ -19,7 +19,7 @@ export function podFor(replicaSet: Stored<ReplicaSet>): Pod {
   };
 }
 
-/** The patch that makes a Pod the ReplicaSet's own. With the uid in it, a newer Pod of the same name refuses it. */
+/** Returns the patch that adopts a Pod. It includes the uid, so it fails on a newer Pod with the same name. */
 export function adoption(
   replicaSet: Stored<ReplicaSet>,
   { metadata: { uid } }: Stored<Pod>,
@@ -28,7 +28,7 @@ export function adoption(
   return { type: 'strategic', patch: { metadata: { uid, ownerReferences } } };
 }
 
-/** The patch that lets a Pod go. Other owners stay. */
+/** Returns the patch that releases a Pod, keeping its other owners. */
 export function release(
   { metadata }: Stored<ReplicaSet>,
   { metadata: { uid } }: Stored<Pod>,
@@ -37,7 +37,7 @@ export function release(
   return { type: 'strategic', patch: { metadata: { uid, ownerReferences } } };
 }
 
-/** The reference by which a Pod says that this ReplicaSet is its controller. */
+/** Returns the owner reference that marks this ReplicaSet as a Pod's controller. */
 function controllerReference({ metadata }: Stored<ReplicaSet>): OwnerReference {
   const { name, uid } = metadata;
   return {

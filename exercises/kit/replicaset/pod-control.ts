@@ -13,7 +13,7 @@ import { podFor } from './own-pod.ts';
 import { replicaSetStatus } from './replica-set-status.ts';
 import { slowStart } from './slow-start.ts';
 
-/** What a PodControl needs. */
+/** The dependencies of a PodControl. */
 export interface PodControlParts {
   readonly client: Client;
   readonly replicaSets: Lister<ReplicaSet>;
@@ -23,8 +23,8 @@ export interface PodControlParts {
 }
 
 /**
- * The hands of a ReplicaSet's controller: it sends the requests and tells people about them, and decides nothing.
- * Settled by kubernetes v1.32, pkg/controller/controller_utils.go, RealPodControl.
+ * Sends requests and records events for the ReplicaSet controller. It makes no decisions.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, RealPodControl.
  */
 export class PodControl {
   readonly #parts: PodControlParts;
@@ -34,16 +34,17 @@ export class PodControl {
   }
 
   /**
-   * Gives the Pods that count, after it has adopted Pods and let others go as `decide` says. It asks for each Pod of the
-   * namespace in the cache. Throws ApiError when the apiserver refuses.
+   * Adopts and releases Pods according to `decide`, and returns those that the ReplicaSet now owns.
+   * Calls `decide` for every cached Pod in the namespace. Throws ApiError if the apiserver rejects
+   * a request.
    */
   claim(replicaSet: Stored<ReplicaSet>, decide: DecidePodClaim): Stored<Pod>[] {
     return claimPods(this.#parts.client, this.#parts.pods, replicaSet, decide);
   }
 
   /**
-   * Creates up to `count` Pods, few at first. `created` says how many there are now; `error` is the first refusal, after
-   * which the rest was not tried.
+   * Creates up to `count` Pods, starting with small batches. `created` is the number created.
+   * `error` is the first rejection, after which no further batches are tried.
    */
   create(replicaSet: Stored<ReplicaSet>, count: number): { created: number; error?: ApiError } {
     const { client, events } = this.#parts;
@@ -61,8 +62,8 @@ export class PodControl {
   }
 
   /**
-   * Tries to delete each of the Pods. `refused` are those that were not deleted, also those that were gone already;
-   * `error` is the first refusal for another reason.
+   * Tries to delete each Pod. `refused` holds the Pods that weren't deleted, including any that
+   * were already gone. `error` is the first rejection for any other reason.
    */
   delete<T extends Stored<Pod>>(
     replicaSet: Stored<ReplicaSet>,
@@ -87,7 +88,10 @@ export class PodControl {
     return errors[0] ? { refused, error: errors[0] } : { refused };
   }
 
-  /** The Pods of all ReplicaSets that have the same controller, as those of one Deployment. None without a controller. */
+  /**
+   * Returns the Pods of all ReplicaSets with the same controller, such as a Deployment. Returns
+   * none if the ReplicaSet has no controller.
+   */
   related(replicaSet: Stored<ReplicaSet>): Stored<Pod>[] {
     const { namespace } = replicaSet.metadata;
     const { replicaSets, pods } = this.#parts;
@@ -102,8 +106,8 @@ export class PodControl {
   }
 
   /**
-   * Writes the status of the ReplicaSet, if it says anything new. `pods` are those that it had claimed. Then it throws the
-   * `failure`, if there was one, or says when the next ready Pod will be available.
+   * Writes the ReplicaSet's status if it has changed. `pods` holds the Pods it claimed. Then throws
+   * `failure` if there is one, and otherwise returns when the next ready Pod will become available.
    */
   report(
     replicaSet: Stored<ReplicaSet>,
@@ -115,11 +119,12 @@ export class PodControl {
     if (!deepEqual(status, replicaSet.status)) this.#write(replicaSet, status);
     if (failure) throw failure;
     if (status.availableReplicas === status.readyReplicas) return undefined;
-    // A second more: the times of the API are whole seconds, and available is who was ready for longer than that.
+    // Add a second, because API times are whole seconds and a Pod must be ready for longer than the
+    // minimum.
     return { requeueAfterMs: ((replicaSet.spec?.minReadySeconds ?? 0) + 1) * 1000 };
   }
 
-  /** A refusal may only mean that our copy is old. */
+  /** Retries once, because a rejection may just mean that our copy is stale. */
   #write(replicaSet: Stored<ReplicaSet>, status: ReplicaSetStatus): void {
     const { client } = this.#parts;
     const { namespace = '', name } = replicaSet.metadata;
@@ -133,7 +138,7 @@ export class PodControl {
   }
 }
 
-/** Only the apiserver's refusals are for us to deal with; all else is a mistake in the code. */
+/** Rethrows anything other than an ApiError, since that indicates a bug. */
 function refusal(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   throw error;

@@ -1,12 +1,12 @@
 import type { Pod } from '../kubernetes.ts';
 import { parseTime } from '../time.ts';
 
-/** Whether the Pod's condition `Ready` is `True`. */
+/** Reports whether the Pod's `Ready` condition is `True`. */
 export function isPodReady(pod: Pod): boolean {
   return readyCondition(pod) !== undefined;
 }
 
-/** Since when the Pod is ready; undefined when it is not, or does not say. */
+/** Returns when the Pod became ready, or undefined if it isn't ready or the time isn't recorded. */
 export function podReadySince(pod: Pod): string | undefined {
   return readyCondition(pod)?.lastTransitionTime;
 }
@@ -16,10 +16,10 @@ function readyCondition({ status }: Pod) {
 }
 
 /**
- * Compares two Pods that are equally ready, as `sort` wants it: below 0 when `a` would be missed less than `b`. That is the
- * one with the lower deletion cost, then with more of the `others` on its node, ready for a shorter time, with more restarts,
- * and at last the younger one. `now` is in milliseconds.
- * Settled by kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less.
+ * A `sort` comparator for equally ready Pods, which is negative if `a` should be deleted before
+ * `b`. The criteria, in order, are a lower deletion cost, more of `others` on the same node, less
+ * time ready, more restarts, and more recent creation. `now` is in milliseconds.
+ * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less.
  */
 export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: number): number {
   const neighbours = (pod: Pod) => countByNode(others).get(nodeOf(pod)) ?? 0;
@@ -32,7 +32,7 @@ export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: num
   );
 }
 
-/** A sort asks for the same Pods again and again. */
+/** Cached, because a sort passes the same Pods repeatedly. */
 const counted = new WeakMap<readonly Pod[], ReadonlyMap<string, number>>();
 
 function countByNode(pods: readonly Pod[]): ReadonlyMap<string, number> {
@@ -48,7 +48,7 @@ function nodeOf({ spec }: Pod): string {
   return spec?.nodeName ?? '';
 }
 
-/** What the Pod's owner wants its deletion to cost; 0 where nothing or nonsense is said. */
+/** Returns the deletion cost set by the Pod's owner, or 0 if it's missing or invalid. */
 function deletionCost({ metadata }: Pod): number {
   const text = metadata?.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? '';
   const cost = /^(0|[1-9]\d*|-\d+)$/.test(text) ? Number(text) : 0;
@@ -59,7 +59,10 @@ function restarts({ status }: Pod): number {
   return Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 }
 
-/** Roughly as young is as good: then the uid decides, which is as good as chance, so that not always the youngest have to go. */
+/**
+ * Pods of similar age are ordered by uid, which is effectively random, so the youngest aren't
+ * always deleted first.
+ */
 function youngerFirst(
   a: Pod,
   timeA: string | undefined,

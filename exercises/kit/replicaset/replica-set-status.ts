@@ -4,9 +4,9 @@ import { formatTime, parseTime } from '../time.ts';
 import { isPodReady, podReadySince } from './pod-worth.ts';
 
 /**
- * What the ReplicaSet says about its Pods (those it has claimed). `failure` is the message of what could not be created or
- * deleted, absent when all went well; `now` is in milliseconds.
- * Settled by kubernetes v1.32, pkg/controller/replicaset/replica_set_utils.go, calculateStatus.
+ * Computes a ReplicaSet's status from the Pods it has claimed. `failure` is the message from a
+ * failed create or delete, if there was one. `now` is in milliseconds.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set_utils.go, calculateStatus.
  */
 export function replicaSetStatus(
   replicaSet: ReplicaSet,

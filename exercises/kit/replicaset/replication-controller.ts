@@ -1,8 +1,8 @@
 import type { ReplicaSet, ReplicationController } from '../kubernetes.ts';
 
 /**
- * A ReplicationController, seen as the ReplicaSet that would do the same.
- * Settled by kubernetes v1.32, pkg/controller/replication/conversion.go.
+ * Converts a ReplicationController to the equivalent ReplicaSet.
+ * Upstream: kubernetes v1.32, pkg/controller/replication/conversion.go.
  */
 export function replicaSetOf({ metadata = {}, spec, status }: ReplicationController): ReplicaSet {
   const { selector, template, ...rest } = spec ?? {};

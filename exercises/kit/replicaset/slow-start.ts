@@ -1,13 +1,13 @@
-/** How often the work was done, and the first thing that it threw. */
+/** The number of times the work succeeded, and the first error it threw. */
 export interface Started {
   readonly done: number;
   readonly error?: unknown;
 }
 
 /**
- * Does the same work up to `count` times, in batches of 1, 2, 4, 8 and so on. Work that fails throws: then the rest of its
- * batch is still done, and no further batch.
- * Settled by kubernetes v1.32, pkg/controller/replicaset/replica_set.go, slowStartBatch.
+ * Calls `work` up to `count` times, in batches of 1, 2, 4, 8 and so on. If a call throws, the
+ * current batch finishes but no new batch starts.
+ * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, slowStartBatch.
  */
 export function slowStart(count: number, work: () => void): Started {
   let done = 0;

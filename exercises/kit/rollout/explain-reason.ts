@@ -1,6 +1,9 @@
 import type { Deployment, DeploymentCondition, ReplicaSet } from '../kubernetes.ts';
 
-/** What people read beside each reason of a Deployment's condition. `subject` is the new ReplicaSet, if there is one. */
+/**
+ * The message for each reason in a Deployment's conditions. `subject` is the new ReplicaSet, if
+ * there is one.
+ */
 const messages: Readonly<Record<string, (subject: string, name: string) => string>> = {
   MinimumReplicasAvailable: () => 'Deployment has minimum availability.',
   MinimumReplicasUnavailable: () => 'Deployment does not have minimum availability.',
@@ -13,7 +16,7 @@ const messages: Readonly<Record<string, (subject: string, name: string) => strin
   DeploymentResumed: () => 'Deployment is resumed',
 };
 
-/** The condition with a message for its reason. */
+/** Returns the condition with the message for its reason filled in. */
 export function explainReason(
   condition: DeploymentCondition,
   deployment: Deployment,

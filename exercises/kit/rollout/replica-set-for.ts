@@ -3,8 +3,9 @@ import type { Deployment, PodTemplateSpec, ReplicaSet, Stored, StringMap } from 
 import { hashLabel } from './revisions.ts';
 
 /**
- * The ReplicaSet for the Deployment's present template. The same template gives the same name. The hash is in the
- * selector too: otherwise each ReplicaSet of the Deployment would count the Pods of all of them.
+ * Builds the ReplicaSet for the Deployment's current template. The same template always produces
+ * the same name. The hash is also in the selector, so that the Deployment's ReplicaSets don't count
+ * each other's Pods.
  */
 export function replicaSetFor(
   deployment: Stored<Deployment>,
@@ -35,7 +36,10 @@ export function replicaSetFor(
   };
 }
 
-/** Ten characters that stand for a template. (Upstream hashes otherwise, and nothing may depend on how.) */
+/**
+ * Returns a ten-character hash of a template. (Upstream uses a different hash, so nothing may
+ * depend on the algorithm.)
+ */
 function hashOf(template: PodTemplateSpec): string {
   return hex(sha256(JSON.stringify(template))).slice(0, 10);
 }

@@ -7,14 +7,14 @@ import { revisionAnnotation, sizeAnnotations } from './annotations.ts';
 import { replicaSetFor } from './replica-set-for.ts';
 import { sizeOf } from './replica-sets.ts';
 
-/** What a ReplicaSetWriter works with. `maxSurgeOf` gives the maxSurge of a Deployment in Pods. */
+/** The dependencies of a ReplicaSetWriter. `maxSurgeOf` returns a Deployment's maxSurge as a number of Pods. */
 export interface ReplicaSetWriterOptions {
   readonly client: Client;
   readonly events: EventRecorder;
   readonly maxSurgeOf: (deployment: Deployment) => number;
 }
 
-/** Writes a Deployment's ReplicaSets, and tells people of each new size. What the client throws comes out. */
+/** Writes a Deployment's ReplicaSets and records an event for each change in size. Client errors propagate. */
 export class ReplicaSetWriter {
   readonly #options: ReplicaSetWriterOptions;
 
@@ -22,7 +22,7 @@ export class ReplicaSetWriter {
     this.#options = options;
   }
 
-  /** Stores the ReplicaSet for the Deployment's present template, with this size and revision. */
+  /** Creates the ReplicaSet for the Deployment's current template, with this size and revision. */
   create(deployment: Stored<Deployment>, size: number, revision: number): Stored<ReplicaSet> {
     const annotations = {
       ...this.#annotationsFor(deployment),
@@ -35,8 +35,8 @@ export class ReplicaSetWriter {
   }
 
   /**
-   * Writes the sizes that `sizes` gives by name to those of `sets` that have another size.
-   * Says whether it has written anything.
+   * Scales each of `sets` whose size differs from its entry in `sizes`, which is keyed by name.
+   * Reports whether it wrote anything.
    */
   scale(
     deployment: Deployment,
@@ -48,7 +48,10 @@ export class ReplicaSetWriter {
     return others.length > 0;
   }
 
-  /** The same after the Deployment wants another number: ReplicaSets that keep their size have to know the number too. */
+  /**
+   * Like `scale`, but for use after the Deployment's replica count changes. It also records the new
+   * count on ReplicaSets that keep their size.
+   */
   resize(
     deployment: Deployment,
     sets: readonly Stored<ReplicaSet>[],
@@ -62,13 +65,13 @@ export class ReplicaSetWriter {
     }
   }
 
-  /** Writes another revision onto a ReplicaSet. */
+  /** Updates a ReplicaSet's revision. */
   setRevision(set: Stored<ReplicaSet>, revision: number): void {
     const annotations = { [revisionAnnotation]: String(revision) };
     this.#options.client.update('replicasets', annotated(set, annotations));
   }
 
-  /** Deletes ReplicaSets by name. One that is gone already is no error. */
+  /** Deletes ReplicaSets by name, ignoring any that are already gone. */
   delete({ metadata }: Stored<Deployment>, names: readonly string[]): void {
     for (const name of names)
       try {
@@ -96,7 +99,10 @@ export class ReplicaSetWriter {
   }
 }
 
-/** The size given for a ReplicaSet, or its own. A ReplicaSet can be called `constructor`, which every object has. */
+/**
+ * Returns a ReplicaSet's entry in `sizes`, or its current size. Checks own properties, because a
+ * ReplicaSet may be named `constructor`.
+ */
 function sizeIn(sizes: Readonly<Record<string, number>>, set: Stored<ReplicaSet>): number {
   const { name } = set.metadata;
   return Object.hasOwn(sizes, name) ? sizes[name]! : sizeOf(set);

@@ -1,32 +1,35 @@
 import { compareBytes } from '../bytes.ts';
 import type { Deployment, KubernetesObject, ReplicaSet } from '../kubernetes.ts';
 
-/** How many Pods a Deployment asks for: its `spec.replicas`, or 1. */
+/** Returns a Deployment's desired number of Pods: `spec.replicas`, which defaults to 1. */
 export function wantedPods({ spec }: Deployment): number {
   return spec?.replicas ?? 1;
 }
 
-/** The size of a ReplicaSet: its `spec.replicas`, or 1. */
+/** Returns a ReplicaSet's size: `spec.replicas`, which defaults to 1. */
 export function sizeOf({ spec }: ReplicaSet): number {
   return spec?.replicas ?? 1;
 }
 
-/** How many Pods of a ReplicaSet are available: its `status.availableReplicas`, or 0. */
+/** Returns a ReplicaSet's number of available Pods: `status.availableReplicas`, which defaults to 0. */
 export function availablePods({ status }: ReplicaSet): number {
   return status?.availableReplicas ?? 0;
 }
 
-/** The name of a ReplicaSet, '' if it has none. */
+/** Returns a ReplicaSet's name, or '' if it has none. */
 export function replicaSetName({ metadata }: ReplicaSet): string {
   return metadata?.name ?? '';
 }
 
-/** A sum over ReplicaSets: `sumOf(sets, sizeOf)`. */
+/** Sums a value over ReplicaSets, as in `sumOf(sets, sizeOf)`. */
 export function sumOf(sets: readonly ReplicaSet[], count: (set: ReplicaSet) => number): number {
   return sets.reduce((total, set) => total + count(set), 0);
 }
 
-/** For `toSorted`: the oldest first. Objects of the same second are in the order of their names. */
+/**
+ * A `toSorted` comparator that puts the oldest object first. Objects created in the same second are
+ * ordered by name.
+ */
 export function byAge(
   { metadata: a = {} }: KubernetesObject,
   { metadata: b = {} }: KubernetesObject,
@@ -37,7 +40,7 @@ export function byAge(
   );
 }
 
-/** The new ReplicaSet, if there is one, and the old ones. */
+/** Returns the new ReplicaSet, if there is one, followed by the old ones. */
 export function allSets<T extends ReplicaSet>(
   newSet: T | undefined,
   oldSets: readonly T[],

@@ -10,7 +10,10 @@ import {
   wantedPods,
 } from './replica-sets.ts';
 
-/** Whether the Deployment wants another number of Pods than when the size of one of its ReplicaSets was written. */
+/**
+ * Reports whether the Deployment's replica count has changed since the size of one of its
+ * ReplicaSets was written.
+ */
 export function wasResized(deployment: Deployment, sets: readonly ReplicaSet[]): boolean {
   const wanted = wantedPods(deployment);
   return sets.some(
@@ -19,9 +22,10 @@ export function wasResized(deployment: Deployment, sets: readonly ReplicaSet[]):
 }
 
 /**
- * Sizes by name after the Deployment's replicas were changed: the only ReplicaSet with Pods gets them all, a rollout that is over
- * ends the old ones, and in the middle of a rolling update each keeps its share.
- * Settled by kubernetes v1.32, pkg/controller/deployment/sync.go, scale; util/deployment_util.go, getReplicaSetFraction.
+ * Returns ReplicaSet sizes, keyed by name, after a change to the Deployment's replica count. If
+ * only one ReplicaSet has Pods, it gets them all. If the rollout is complete, the old ones scale to
+ * 0. During a rolling update, each keeps its proportional share.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/sync.go, scale; util/deployment_util.go, getReplicaSetFraction.
  */
 export function shareReplicas(
   deployment: Deployment,
@@ -39,13 +43,13 @@ export function shareReplicas(
   return keepShares(deployment, active, wanted === 0 ? 0 : wanted + maxSurge);
 }
 
-/** The whole rollout has happened, and for the number that is wanted now. */
+/** Reports whether the rollout is complete for the current replica count. */
 function isSaturated(set: ReplicaSet, wanted: number): boolean {
   const counts = [sizeOf(set), availablePods(set), numberIn(set, desiredAnnotation)];
   return counts.every((each) => each === wanted);
 }
 
-/** The largest goes first, and at the end it takes what rounding has left over. */
+/** Scales proportionally, largest first. The largest also takes any remainder left by rounding. */
 function keepShares(
   deployment: Deployment,
   active: readonly ReplicaSet[],
@@ -68,7 +72,7 @@ function keepShares(
   return sizes;
 }
 
-/** By how much a ReplicaSet would grow or shrink if it kept its share of the whole. */
+/** Returns how much a ReplicaSet must grow or shrink to keep its share of the total. */
 function shareOf({ status }: Deployment, set: ReplicaSet, goal: number): number {
   if (goal === 0) return -sizeOf(set);
   const before = numberIn(set, maxAnnotation) || (status?.replicas ?? 0);

@@ -3,13 +3,17 @@ import type { Deployment, PodTemplateSpec, ReplicaSet } from '../kubernetes.ts';
 import { numberIn, revisionAnnotation } from './annotations.ts';
 import { byAge, replicaSetName, sizeOf } from './replica-sets.ts';
 
-/** On each ReplicaSet, its selector, its template and so its Pods: the hash of the template. */
+/**
+ * The label that holds the template's hash. It's set on each ReplicaSet, its selector and its
+ * template, and therefore its Pods.
+ */
 export const hashLabel = 'pod-template-hash';
 
 /**
- * Which of a Deployment's ReplicaSets has its present template, the oldest of several. Gives one of `sets` as it is.
- * The template decides and not its hash, which can differ between versions of Kubernetes.
- * Settled by kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, FindNewReplicaSet, EqualIgnoreHash.
+ * Returns the element of `sets` that has the Deployment's current template, or the oldest if
+ * several do. It compares templates rather than hashes, which may differ between Kubernetes
+ * versions.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, FindNewReplicaSet, EqualIgnoreHash.
  */
 export function findNewReplicaSet<T extends ReplicaSet>(
   deployment: Deployment,
@@ -24,14 +28,16 @@ function withoutHash({ metadata, ...template }: PodTemplateSpec = {}): PodTempla
   return { ...template, metadata: { ...metadata, labels } };
 }
 
-/** The revision of a ReplicaSet, 0 if it has none. */
+/** Returns a ReplicaSet's revision, or 0 if it has none. */
 export function revisionOf(set: ReplicaSet): number {
   return numberIn(set, revisionAnnotation) ?? 0;
 }
 
 /**
- * The revision that the new ReplicaSet should have: one more than all others, or its own if that is higher still.
- * Settled by kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, MaxRevision, SetNewReplicaSetAnnotations.
+ * Returns the revision for the new ReplicaSet: one more than the highest old revision, or its own
+ * if that's higher.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, MaxRevision,
+ * SetNewReplicaSetAnnotations.
  */
 export function nextRevision(
   newSet: ReplicaSet | undefined,
@@ -42,9 +48,10 @@ export function nextRevision(
 }
 
 /**
- * The names of old ReplicaSets that the history need not keep: of those with the lowest revisions beyond
- * `spec.revisionHistoryLimit` (10 if absent), the ones that are empty and known to be so.
- * Settled by kubernetes v1.32, pkg/controller/deployment/sync.go, cleanupDeployment.
+ * Returns the names of the old ReplicaSets to remove from the history. The candidates are the
+ * lowest revisions beyond `spec.revisionHistoryLimit`, which defaults to 10. Only those confirmed
+ * to be empty are returned.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/sync.go, cleanupDeployment.
  */
 export function setsToDelete(deployment: Deployment, oldSets: readonly ReplicaSet[]): string[] {
   const { revisionHistoryLimit = 10 } = deployment.spec ?? {};

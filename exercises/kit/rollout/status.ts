@@ -16,7 +16,7 @@ type PodCounts = Required<
   >
 >;
 
-/** Counts Pods as the ReplicaSets report them. */
+/** Counts the Pods that the ReplicaSets report. */
 function countPods(newSet: ReplicaSet | undefined, oldSets: readonly ReplicaSet[]): PodCounts {
   const sets = allSets(newSet, oldSets);
   const availableReplicas = sumOf(sets, availablePods);
@@ -29,7 +29,10 @@ function countPods(newSet: ReplicaSet | undefined, oldSets: readonly ReplicaSet[
   };
 }
 
-/** Whether a rollout is over: all Pods that there are belong to the new ReplicaSet, are available, and as many as wanted. */
+/**
+ * Reports whether a rollout is complete. That means the desired number of Pods exist, and all of
+ * them are available and belong to the new ReplicaSet.
+ */
 export function isComplete(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,
@@ -44,19 +47,22 @@ function hasAll(deployment: Deployment, counts: PodCounts): boolean {
   return [replicas, updatedReplicas, availableReplicas].every((each) => each === wanted);
 }
 
-/** What a status depends on besides the objects. */
+/** The inputs to a Deployment's status, other than the objects themselves. */
 export interface StatusMoment {
   readonly maxUnavailable: number;
-  /** In milliseconds. */
+  /** The current time, in milliseconds. */
   readonly now: number;
-  /** The new ReplicaSet was created just now. */
+  /** Whether the new ReplicaSet was just created. */
   readonly created: boolean;
 }
 
 /**
- * The status that people and `kubectl rollout status` look at: Pods as the ReplicaSets report them, and the conditions `Available`,
- * `Progressing` and `ReplicaFailure`. The present status, in `deployment`, says whether there is progress and since when there is none.
- * Settled by kubernetes v1.32, pkg/controller/deployment/progress.go, syncRolloutStatus; sync.go, calculateStatus, checkPausedConditions.
+ * Computes the Deployment status that users and `kubectl rollout status` read. It has the Pod
+ * counts that the ReplicaSets report, and the `Available`, `Progressing` and `ReplicaFailure`
+ * conditions. The current status in `deployment` is used to tell whether the rollout is progressing
+ * and how long it has been stalled.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/progress.go, syncRolloutStatus; sync.go, calculateStatus,
+ * checkPausedConditions.
  */
 export function rolloutStatus(
   deployment: Deployment,
@@ -85,7 +91,7 @@ export function rolloutStatus(
   };
 }
 
-/** Why Pods could not be created or deleted, as the first ReplicaSet says that has such a problem. */
+/** Returns the first ReplicaSet condition that reports a failure to create or delete Pods. */
 function findFailure(sets: readonly ReplicaSet[]): DeploymentCondition | undefined {
   const found = sets
     .flatMap(({ status }) => status?.conditions ?? [])
@@ -93,7 +99,7 @@ function findFailure(sets: readonly ReplicaSet[]): DeploymentCondition | undefin
   return found && { ...found, lastUpdateTime: found.lastTransitionTime };
 }
 
-/** What the condition says before there is any question of progress. */
+/** Returns the Progressing condition as it is before progress is evaluated. */
 function startOfProgress(
   { spec, status }: Deployment,
   newSet: ReplicaSet | undefined,
@@ -122,7 +128,7 @@ function progressAfter(
   const turn = (status: string, reason: string) =>
     turned(current, { type: 'Progressing', status, reason }, now);
   if (hasAll(deployment, counts)) return turn('True', 'NewReplicaSetAvailable');
-  // Progress starts the clock again, even if the reason stays the same.
+  // Progress resets the deadline, even if the reason stays the same.
   if (hasProgressed(deployment.status ?? {}, counts))
     return { ...turn('True', 'ReplicaSetUpdated'), lastUpdateTime: formatTime(now) };
   const late = current && !finished && deadlineOf(deployment, current) < now;
@@ -147,8 +153,9 @@ function conditionOf(
 }
 
 /**
- * The condition after it was found to be `next`. With the same status and reason it stays what it is, times included;
- * with another reason it has a new `lastUpdateTime`; with another status a new `lastTransitionTime` as well.
+ * Updates a condition to `next`. If the status and reason are the same, nothing changes, including
+ * the timestamps. A new reason updates `lastUpdateTime`, and a new status also updates
+ * `lastTransitionTime`.
  */
 function turned(
   current: DeploymentCondition | undefined,
@@ -161,12 +168,15 @@ function turned(
   return current.reason === next.reason ? current : { ...current, ...next, lastUpdateTime: time };
 }
 
-/** Until when there must be progress again, in milliseconds. */
+/** Returns the deadline for further progress, in milliseconds. */
 function deadlineOf({ spec }: Deployment, { lastUpdateTime }: DeploymentCondition): number {
   return parseTime(lastUpdateTime!) + (spec?.progressDeadlineSeconds ?? 600) * 1000;
 }
 
-/** When to sync again although nothing happens: a rollout that is stuck sends no event when its time is up. */
+/**
+ * Returns when to sync again even if nothing changes. A stalled rollout produces no event when its
+ * deadline passes.
+ */
 export function nextLook(
   deployment: Deployment,
   status: DeploymentStatus,

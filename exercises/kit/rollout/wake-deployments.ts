@@ -3,7 +3,7 @@ import { controllerOf, keyOf } from '../controller/object-key.ts';
 import type { WorkQueue } from '../controller/work-queue.ts';
 import type { Deployment, Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 
-/** Where news of a Deployment come from, and the queue that its key goes into. */
+/** The informers that report changes affecting a Deployment, and the queue that receives its key. */
 export interface DeploymentNews {
   readonly deployments: Informer<Deployment>;
   readonly replicaSets: Informer<ReplicaSet>;
@@ -12,8 +12,9 @@ export interface DeploymentNews {
 }
 
 /**
- * From now on, whatever can change what a Deployment needs puts its key into the queue: its own changes, those of its
- * ReplicaSets, and the end of one of their Pods, because Recreate waits for it.
+ * Registers handlers that enqueue a Deployment's key whenever it may need work. They react to
+ * changes to the Deployment and its ReplicaSets, and to the deletion of their Pods, which the
+ * Recreate strategy waits for.
  */
 export function wakeDeployments({ deployments, replicaSets, pods, queue }: DeploymentNews): void {
   const add = (deployment: Deployment) => queue.add(keyOf(deployment));

@@ -10,9 +10,10 @@ const operators = new Map<string, SelectorOperator>([
 ]);
 
 /**
- * What is wrong with a term of a node selector: one error for each requirement that makes no sense. `path` is where the term
- * stands: `nodeSelectorTerms[2]`. An error's field then is `nodeSelectorTerms[2].matchExpressions[0].key`.
- * Settled by component-helpers scheduling/corev1/nodeaffinity/nodeaffinity.go, newNodeSelectorTerm.
+ * Validates a node selector term and returns one error for each invalid requirement. `path` is the
+ * term's field path. For `nodeSelectorTerms[2]`, an error's field might be
+ * `nodeSelectorTerms[2].matchExpressions[0].key`.
+ * Upstream: component-helpers scheduling/corev1/nodeaffinity/nodeaffinity.go, newNodeSelectorTerm.
  */
 export function findTermErrors(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
@@ -26,7 +27,7 @@ export function findTermErrors(
   ].filter((error) => error !== undefined);
 }
 
-/** A node's name can be longer than a label's value, so only the number of names is checked. */
+/** A node name may be longer than a label value, so this checks the number of names but not their format. */
 function nameError(
   { operator, values = [] }: NodeSelectorRequirement,
   path: string,

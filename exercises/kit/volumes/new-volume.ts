@@ -7,19 +7,22 @@ import type {
   Stored,
 } from '../kubernetes.ts';
 
-/** On the class for claims that name none. */
+/** The annotation that marks the default StorageClass, which is used for claims that don't name one. */
 export const defaultClass = 'storageclass.kubernetes.io/is-default-class';
 
-/** The provisioner of a class whose volumes people create by hand. */
+/** The provisioner of a StorageClass whose volumes are created manually. */
 export const noProvisioner = 'kubernetes.io/no-provisioner';
 
-/** What a volume says about the claim that has it: its namespace, its name and its uid. */
+/** Returns the reference that a volume holds to its claim: the claim's namespace, name and uid. */
 export function referToClaim({ metadata }: Stored<PersistentVolumeClaim>): ObjectReference {
   const { namespace = '', name, uid } = metadata;
   return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid };
 }
 
-/** A new volume for a claim. It belongs to this claim from the beginning, and its name is always the same. */
+/**
+ * Builds a new volume for a claim. It's reserved for that claim from the start, and its name is
+ * deterministic.
+ */
 export function makeVolume(
   claim: Stored<PersistentVolumeClaim>,
   type: Stored<StorageClass>,
@@ -41,8 +44,9 @@ export function makeVolume(
 }
 
 /**
- * Whether a claim wants no free volume yet. With the mode WaitForFirstConsumer, it waits until a Pod that uses it has a
- * node. The real scheduler writes this into an annotation of the claim. A claim that names its volume never waits.
+ * Reports whether a claim should wait before taking a free volume. In WaitForFirstConsumer mode, it
+ * waits until a Pod that uses it has a node. (The real scheduler records this in an annotation on
+ * the claim.) A claim that names its volume never waits.
  */
 export function waitsForPod(
   { metadata, spec }: Stored<PersistentVolumeClaim>,
@@ -58,7 +62,7 @@ export function waitsForPod(
   );
 }
 
-/** The names of the claims that a Pod uses. */
+/** Returns the names of the claims that a Pod uses. */
 export function claimsOf({ spec }: Pod): string[] {
   return (spec?.volumes ?? []).flatMap(
     ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [],

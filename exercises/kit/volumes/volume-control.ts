@@ -9,19 +9,25 @@ import type {
 } from '../kubernetes.ts';
 import { defaultClass, makeVolume, noProvisioner, waitsForPod } from './new-volume.ts';
 
-/** What a VolumeControl needs. */
+/** The dependencies of a VolumeControl. */
 export interface VolumeControlParts {
   readonly client: Client;
   readonly events: EventRecorder;
-  /** The provisioners that run in the cluster. A claim for another one waits. Absent: all of them run. */
+  /**
+   * The provisioners running in the cluster. A claim that needs any other one waits. If absent, all
+   * are assumed to be running.
+   */
   readonly provisioners?: readonly string[];
 }
 
-/** Decides about volumes and claims. */
+/** Makes the decisions about volumes and claims. */
 export interface VolumeDecisions {
-  /** Writes what has become of a volume. `claims` are all claims of the cluster. */
+  /** Writes a volume's current state. `claims` holds all the claims in the cluster. */
   settle(volume: Stored<PersistentVolume>, claims: readonly Stored<PersistentVolumeClaim>[]): void;
-  /** Finds a volume that exists. `waits`: the claim wants no free volume before a Pod uses it. */
+  /**
+   * Finds an existing volume for a claim. If `waits` is true, the claim must not take a free volume
+   * until a Pod uses it.
+   */
   find(
     claim: Stored<PersistentVolumeClaim>,
     volumes: readonly Stored<PersistentVolume>[],
@@ -31,8 +37,9 @@ export interface VolumeDecisions {
 }
 
 /**
- * The hands of a VolumeBinder: it goes through all volumes and claims, creates new volumes, and tells people why a claim
- * has none. Settled by kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go.
+ * Does the supporting work for a VolumeBinder. It iterates over all volumes and claims, creates new
+ * volumes, and records events that explain why a claim has none.
+ * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 export class VolumeControl {
   readonly #parts: VolumeControlParts;
@@ -42,13 +49,14 @@ export class VolumeControl {
   }
 
   /**
-   * Calls `settle` for each volume. Then calls `find` for each claim that is not Bound, and `bind` if there is a volume. If
-   * there is none, the StorageClass of the claim can create one. Throws the first refusal, after all had their turn.
+   * Calls `settle` for each volume, then `find` for each claim that isn't Bound, and `bind` if
+   * there is a volume for it. If there isn't, the claim's StorageClass may provision one. Throws
+   * the first ApiError after processing everything.
    */
   lookAtAll(decide: VolumeDecisions): undefined {
     const { client } = this.#parts;
     const refusals: ApiError[] = [];
-    // Volumes first: a claim that is made after this list cannot be missing for one of them.
+    // List volumes first, so that any claim they refer to was created before the claims are listed.
     const volumes = client.list('persistentvolumes').items;
     const claims = client.list('persistentvolumeclaims').items;
     for (const volume of volumes) collect(refusals, () => decide.settle(volume, claims));
@@ -59,13 +67,16 @@ export class VolumeControl {
     return undefined;
   }
 
-  /** Writes the phase of a volume, if it has another one. */
+  /** Writes a volume's phase if it has changed. */
   setPhase(volume: Stored<PersistentVolume>, phase: 'Available' | 'Bound' | 'Released'): void {
     if (volume.status?.phase === phase) return;
     this.#parts.client.updateStatus('persistentvolumes', { ...volume, status: { phase } });
   }
 
-  /** Writes into the status of a claim that it is Bound, and what its volume can do. From now on, Pods can use the claim. */
+  /**
+   * Marks a claim as Bound and copies its volume's access modes and capacity into its status. Pods
+   * can then use the claim.
+   */
   reportBound(claim: Stored<PersistentVolumeClaim>, { spec }: Stored<PersistentVolume>): void {
     const { accessModes, capacity } = spec ?? {};
     const status = {
@@ -89,7 +100,7 @@ export class VolumeControl {
     if (volume) decide.bind(chosen, volume);
   }
 
-  /** A claim that names no class gets the one for such claims, also if that comes later. */
+  /** Assigns the default class to a claim that names none, even if the class is created after the claim. */
   #chooseClass(
     claim: Stored<PersistentVolumeClaim>,
     classes: readonly Stored<StorageClass>[],
@@ -101,7 +112,7 @@ export class VolumeControl {
     return this.#parts.client.update('persistentvolumeclaims', { ...claim, spec });
   }
 
-  /** Undefined if the claim must wait. Then an event says why. */
+  /** Returns undefined if the claim must wait, and records an event that explains why. */
   #createVolume(
     claim: Stored<PersistentVolumeClaim>,
     type: Stored<StorageClass> | undefined,
@@ -109,7 +120,7 @@ export class VolumeControl {
   ): Stored<PersistentVolume> | undefined {
     const { client, events, provisioners } = this.#parts;
     const { storageClassName: name, volumeName } = claim.spec ?? {};
-    // It wants a certain volume, and no new one.
+    // The claim asks for a specific volume, so don't create one.
     if (volumeName) return undefined;
     const tell = (reason: string, message: string, kind: 'Normal' | 'Warning' = 'Normal') =>
       void events.event(claim, kind, reason, message);
@@ -134,7 +145,7 @@ export class VolumeControl {
   }
 }
 
-/** Does something that the apiserver can refuse. Any other error is a mistake in the code. */
+/** Runs `work` and collects any ApiError. Other errors indicate a bug and are rethrown. */
 function collect(refusals: ApiError[], work: () => void): void {
   try {
     work();

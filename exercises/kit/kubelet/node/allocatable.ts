@@ -4,20 +4,23 @@ import { formatQuantity } from '../../quantity/format.ts';
 import { parseQuantity } from '../../quantity/parse.ts';
 import type { Signals } from './pressure.ts';
 
-/** Amounts by the name of their resource: `{ cpu: '4', memory: '8Gi' }`. */
+/** Quantities keyed by resource name, such as `{ cpu: '4', memory: '8Gi' }`. */
 export type Resources = Readonly<Record<string, Quantity>>;
 
-/** What Pods cannot use. An absent field keeps nothing back. */
+/** Resources that are reserved and unavailable to Pods. An absent field reserves nothing. */
 export interface Reservations {
-  /** For the kubelet and the container runtime. */
+  /** Reserved for the kubelet and the container runtime. */
   readonly kubeReserved?: Resources;
-  /** For the operating system. */
+  /** Reserved for the operating system. */
   readonly systemReserved?: Resources;
-  /** If less than this is left, the kubelet evicts Pods at once. */
+  /** If less than this is available, the kubelet evicts Pods immediately. */
   readonly evictionHard?: Signals;
 }
 
-/** What Pods can use: the capacity without all that is kept back. Huge pages are memory that nothing else can use. */
+/**
+ * Returns the resources available to Pods: the capacity minus all reservations. Huge pages are also
+ * subtracted from memory, because nothing else can use them.
+ */
 export function allocatableOf(capacity: Resources, reservations: Reservations): Resources {
   const { kubeReserved, systemReserved, evictionHard = {} } = reservations;
   const hugePages = Object.entries(capacity).filter(([name]) => name.startsWith('hugepages-'));

@@ -1,12 +1,12 @@
 import type { NodeCondition } from '../../kubernetes.ts';
 import type { PressureType } from './pressure.ts';
 
-/** A condition without its times. */
+/** A node condition without its timestamps. */
 export type FreshCondition = Required<
   Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>
 >;
 
-/** The condition that says whether the node has this pressure. */
+/** Returns the condition that reports whether the node is under this type of pressure. */
 export function pressureCondition(type: PressureType, present: boolean): FreshCondition {
   const [bad, good] = {
     MemoryPressure: ['KubeletHasInsufficientMemory', 'KubeletHasSufficientMemory'],
@@ -17,7 +17,7 @@ export function pressureCondition(type: PressureType, present: boolean): FreshCo
   return { type, status: present ? 'True' : 'False', reason: present ? bad : good, message };
 }
 
-/** The condition that says whether the node can run Pods. */
+/** Returns the condition that reports whether the node can run Pods. */
 export function readyCondition(errors: readonly string[]): FreshCondition {
   const type = 'Ready';
   if (errors.length > 0)

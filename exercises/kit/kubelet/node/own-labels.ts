@@ -1,7 +1,7 @@
 import { deepEqual } from '../../equality.ts';
 import type { Node } from '../../kubernetes.ts';
 
-/** The labels of a Node that belong to its kubelet. All others belong to other clients. */
+/** The Node labels that the kubelet owns. All other labels belong to other clients. */
 export const ownLabels: readonly string[] = [
   'kubernetes.io/hostname',
   'kubernetes.io/os',
@@ -11,12 +11,15 @@ export const ownLabels: readonly string[] = [
   'topology.kubernetes.io/zone',
 ];
 
-/** Says who attaches volumes: a controller if a Node has it, otherwise the kubelet. */
+/**
+ * The annotation that determines who attaches volumes: a controller if a Node has it, and otherwise
+ * the kubelet.
+ */
 export const attachAnnotation = 'volumes.kubernetes.io/controller-managed-attach-detach';
 
 /**
- * The existing Node with the kubelet's own labels and annotation as in `own`. If they are right already, undefined.
- * All else stays as other clients have written it, the taints too.
+ * Returns the existing Node with the kubelet's labels and annotation updated from `own`, or
+ * undefined if they already match. Everything that other clients wrote is kept, including taints.
  */
 export function reconciled<T extends Node>(existing: T, own: Node): T | undefined {
   const labels = { ...existing.metadata?.labels };
@@ -29,7 +32,7 @@ export function reconciled<T extends Node>(existing: T, own: Node): T | undefine
   return { ...existing, metadata: { ...existing.metadata, labels, annotations } };
 }
 
-/** Undefined leaves the old text, and the empty text removes it. */
+/** Sets an entry. Undefined keeps the old value, and an empty string removes it. */
 function setText(texts: Record<string, string>, name: string, value: string | undefined): void {
   if (value === '') delete texts[name];
   else if (value !== undefined) texts[name] = value;

@@ -1,7 +1,7 @@
 import type { Quantity } from '../../kubernetes.ts';
 import { compareQuantities } from '../../quantity/arithmetic.ts';
 
-/** What the kubelet measures to see whether its node runs short of something. */
+/** A measurement that the kubelet uses to detect that its node is running low on a resource. */
 export type Signal =
   | 'memory.available'
   | 'nodefs.available'
@@ -10,10 +10,10 @@ export type Signal =
   | 'imagefs.inodesFree'
   | 'pid.available';
 
-/** Amounts by signal: what is left, or the threshold below which it is too little. */
+/** Quantities keyed by signal: either the amounts available or the minimum thresholds. */
 export type Signals = Readonly<Partial<Record<Signal, Quantity>>>;
 
-/** The conditions that say what a node runs short of. */
+/** The condition types that report what a node is running low on. */
 export type PressureType = 'MemoryPressure' | 'DiskPressure' | 'PIDPressure';
 
 const pressureOf: Readonly<Record<Signal, PressureType>> = {
@@ -25,7 +25,10 @@ const pressureOf: Readonly<Record<Signal, PressureType>> = {
   'pid.available': 'PIDPressure',
 };
 
-/** What the node runs short of at this moment: less is left than the threshold says. */
+/**
+ * Returns the pressures that the node is under right now, where the available amount is below the
+ * threshold.
+ */
 export function pressuresSeen(available: Signals, evictionHard: Signals): PressureType[] {
   const short = (Object.keys(pressureOf) as Signal[]).filter((signal) => {
     const [left, threshold] = [available[signal], evictionHard[signal]];

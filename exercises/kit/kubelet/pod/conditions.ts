@@ -1,11 +1,12 @@
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../kubernetes.ts';
 
-/** Where a Pod stands in its life. (`Unknown` exists in the API but is not used any more.) */
+/** Where a Pod is in its lifecycle. (`Unknown` exists in the API but is no longer used.) */
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 
 /**
- * Are all sidecars and containers ready? A Pod that is over is not.
- * Settled by kubernetes pkg/kubelet/status/generate.go, GenerateContainersReadyCondition.
+ * Returns the ContainersReady condition, which is true if all containers and sidecars are ready.
+ * It's false for a Pod that has finished.
+ * Upstream: kubernetes pkg/kubelet/status/generate.go, GenerateContainersReadyCondition.
  */
 export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'ContainersReady';
@@ -22,8 +23,9 @@ export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * Have all init containers done their work? They have once any container was started.
- * Settled by kubernetes pkg/kubelet/status/generate.go, GeneratePodInitializedCondition.
+ * Returns the Initialized condition, which is true if all init containers have done their work.
+ * It's always true once a regular container has started.
+ * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodInitializedCondition.
  */
 export function initialized(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'Initialized';
@@ -40,8 +42,9 @@ export function initialized(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * Does a new Pod wait for a sidecar that runs, but is not `started` yet? Once a container was started, the Pod is not new.
- * Settled by kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
+ * Reports whether a new Pod is waiting for a sidecar that is running but not yet `started`. A Pod
+ * stops being new once a regular container has started.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  */
 export function isSidecarStarting(pod: Pod): boolean {
   const isStarting = (status: ContainerStatus | undefined) =>
@@ -50,7 +53,10 @@ export function isSidecarStarting(pod: Pod): boolean {
   return sidecars.some((sidecar) => isStarting(statusOf(pod, sidecar))) && !hasStarted(pod);
 }
 
-/** Does any of `containers` run, or has it ended? One that waits does not count, even if it ran before. */
+/**
+ * Reports whether any of `containers` is running or terminated. A waiting one doesn't count, even
+ * if it ran before.
+ */
 function hasStarted(pod: Pod): boolean {
   return pod.spec!.containers.some((container) => {
     const state = statusOf(pod, container)?.state;
@@ -74,7 +80,7 @@ function statusOf(pod: Pod, { name }: Container): ContainerStatus | undefined {
   return statuses(pod).find((status) => status.name === name);
 }
 
-/** Names of the containers without a status, and of those whose status is not `good`. */
+/** Returns the names of the containers that have no status, and of those whose status isn't `good`. */
 function sorted(
   pod: Pod,
   containers: readonly Container[],
@@ -90,7 +96,10 @@ function sorted(
   return { unknown, lacking };
 }
 
-/** `containers with unknown status: [a b], containers with unready status: [c]`; '' when there is nothing to tell. */
+/**
+ * Formats `containers with unknown status: [a b], containers with unready status: [c]`, or '' if
+ * all lists are empty.
+ */
 function told(names: Record<string, string[]>): string {
   return Object.entries(names)
     .filter(([, list]) => list.length > 0)

@@ -1,12 +1,15 @@
 import type { Container, Pod } from '../../kubernetes.ts';
 import { compareQuantities } from '../../quantity/arithmetic.ts';
 
-/** How much a Pod is promised. When a node runs out of memory, the kernel's killer prefers those that are promised less. */
+/**
+ * A Pod's quality of service class. When a node runs out of memory, the kernel prefers to kill Pods
+ * with weaker guarantees.
+ */
 export type QosClass = 'BestEffort' | 'Burstable' | 'Guaranteed';
 
 /**
- * A copy of the Pod in which limits stand in for requests that are missing.
- * Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Pod.
+ * Returns a copy of the Pod in which missing requests default to the corresponding limits.
+ * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Pod.
  */
 export function withDefaultRequests(pod: Pod): Pod {
   const { containers, initContainers } = pod.spec!;
@@ -25,8 +28,9 @@ function withRequests(container: Container): Container {
 }
 
 /**
- * The class that all containers of the Pod share; if they differ, it is Burstable. Only cpu and memory count.
- * Settled by kubernetes pkg/apis/core/v1/helper/qos/qos.go, ComputePodQOS.
+ * Returns the class shared by all of the Pod's containers, or Burstable if they differ. Only CPU
+ * and memory count.
+ * Upstream: kubernetes pkg/apis/core/v1/helper/qos/qos.go, ComputePodQOS.
  */
 export function qosClass({ spec }: Pod): QosClass {
   const all = [...(spec!.initContainers ?? []), ...spec!.containers];
