@@ -20,7 +20,9 @@ export function manualClock(start = 1735689600000): ManualClock {
     now: () => now,
     advance(ms) {
       if (!Number.isSafeInteger(ms) || ms < 0)
-        throw new RangeError(`a clock moves on by whole milliseconds, 0 or more, not by ${ms}`);
+        throw new RangeError(
+          `a clock can only advance by a non-negative integer number of milliseconds, not by ${ms}`,
+        );
       now += ms;
     },
   };

@@ -51,7 +51,7 @@ export function labelKeyProblem(key: string): string | undefined {
   const parts = key.split('/');
   if (parts.length > 2) return 'must have at most one /';
   if (!isName(parts.at(-1)!))
-    return 'its name must be 1 to 63 characters of a-z, A-Z, 0-9, -, _ or ., the first and the last a letter or digit';
+    return 'its name must be 1 to 63 characters of a-z, A-Z, 0-9, -, _ or ., and start and end with a letter or digit';
   const prefix = parts.length === 2 ? parts[0]! : undefined;
   if (prefix !== undefined && (prefix.length > 253 || !subdomain.test(prefix)))
     return 'its prefix must be a DNS subdomain of at most 253 characters';
@@ -61,7 +61,7 @@ export function labelKeyProblem(key: string): string | undefined {
 /** Validates a label value, such as `eu-1a` or ''. Returns the problem, or undefined if the value is valid. */
 export function labelValueProblem(value: string): string | undefined {
   if (value === '' || isName(value)) return undefined;
-  return 'must be empty, or at most 63 characters of a-z, A-Z, 0-9, -, _ or ., the first and the last a letter or digit';
+  return 'must be empty, or at most 63 characters of a-z, A-Z, 0-9, -, _ or ., and start and end with a letter or digit';
 }
 
 function isName(text: string): boolean {

@@ -32,7 +32,7 @@ export function seededRandom(seed: number): Random {
     next,
     intn(n) {
       if (!Number.isInteger(n) || n < 1 || n > 2 ** 32)
-        throw new RangeError(`intn needs a whole number from 1 to 2^32, not ${n}`);
+        throw new RangeError(`intn requires an integer from 1 to 2^32, not ${n}`);
       return Math.floor(next() * n);
     },
   };

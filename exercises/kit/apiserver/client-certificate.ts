@@ -23,11 +23,15 @@ export function authenticateCertificate(
   const vouches = (authority: string) =>
     isValidAt(authority, now) && isIssuedBy(clientCertificate, authority);
   if (!isValidAt(clientCertificate, now))
-    throw new CredentialError(`not the time of the certificate of "${commonName}"`);
+    throw new CredentialError(
+      `the certificate for "${commonName}" has expired or is not yet valid`,
+    );
   if (!authorities.some(vouches))
-    throw new CredentialError(`nobody vouches for the certificate of "${commonName}"`);
+    throw new CredentialError(
+      `the certificate for "${commonName}" is not signed by a trusted authority`,
+    );
   if (extendedKeyUsage && !extendedKeyUsage.includes(clientAuth))
-    throw new CredentialError(`the certificate of "${commonName}" is not for clients`);
+    throw new CredentialError(`the certificate for "${commonName}" is not a client certificate`);
   if (commonName === '') return undefined;
   const extra = { [credentialId]: [`X509SHA256=${hex(sha256(raw))}`] };
   return { name: commonName, uid: '', groups: [...organizations], extra };

@@ -32,7 +32,7 @@ export function impersonate(user: User, { headers }: Credentials, authorize: Aut
   const extras = Object.entries(extra);
   if (wanted === '') {
     if (groups.length === 0 && uid === '' && extras.length === 0) return user;
-    throw internalError('groups, a uid or extras to impersonate, and no user');
+    throw internalError('impersonating groups, a uid or extra fields requires a user');
   }
   const ask = (resource: string, name: string, more: Partial<RequestAttributes> = {}) => {
     const question = { ...impersonation, user, resource, namespace: '', name, ...more };

@@ -102,9 +102,11 @@ export function findServiceAccount(claims: Claims, lookup: Lookup, now: number):
   const { namespace = '', serviceaccount, pod, secret, node } = claims['kubernetes.io'] ?? {};
   const mustLive = (resource: Parameters<Lookup>[0], claim: ObjectClaim) => {
     if (isAlive(lookup(resource, namespace, claim.name), claim, now)) return;
-    throw new CredentialError(`${resource} ${namespace}/${claim.name} of the token is gone`);
+    throw new CredentialError(
+      `${resource} ${namespace}/${claim.name} in the token no longer exists`,
+    );
   };
-  if (!serviceaccount) throw new CredentialError('the token names no service account');
+  if (!serviceaccount) throw new CredentialError('the token does not name a service account');
   mustLive('serviceaccounts', serviceaccount);
   if (pod) mustLive('pods', pod);
   if (secret) mustLive('secrets', secret);

@@ -26,7 +26,7 @@ const misnamed = new Set(
     .filter((name) => !Object.hasOwn(apiResources, name)),
 );
 const resource = shape(
-  "the name of a resource, in the plural and in small letters, such as 'pods'",
+  "a lowercase, plural resource name, such as 'pods'",
   (value) => typeof value === 'string' && !misnamed.has(value),
 );
 

@@ -14,7 +14,7 @@ import {
 type Checks<Call extends string> = Readonly<Record<Call, ArgumentCheck>>;
 
 const key = shape(
-  "a string such as 'default/web', which keyOf(object) gives",
+  "a string such as 'default/web', as returned by keyOf(object)",
   (value) => typeof value === 'string',
 );
 

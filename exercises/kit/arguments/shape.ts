@@ -107,7 +107,7 @@ export function signature(
       const isOptional = name.endsWith('?');
       if (isOptional && (args[index] === undefined || args[index] === null)) continue;
       if (index >= args.length)
-        throw new TypeError(`${head}: the argument ${name} is missing. You gave ${show(args)}.`);
+        throw new TypeError(`${head}: the argument ${name} is missing. You passed ${show(args)}.`);
       const fault = shapes[index]!(args[index]);
       if (fault) throw new TypeError(`${head}: ${explain(name.replace('?', ''), fault)}`);
     }

@@ -21,7 +21,7 @@ export function readMetric(
   const title = `${resource}${container ? ' container' : ''} resource${isShare ? ' utilization (percentage of request)' : ''}`;
   const about = { title, resource, ...(container && { container }), target, pods: [] };
   if ((type !== 'Resource' && type !== 'ContainerResource') || target.value <= 0) {
-    const message = `this cluster has no numbers for a metric of the type ${type}`;
+    const message = `this cluster has no data for metrics of type ${type}`;
     return { ...about, problem: { reason: 'InvalidMetricSourceType', message } };
   }
   const because = (why: string) => ({

@@ -61,7 +61,8 @@ class SettingReader {
       while (end === '[') {
         path.push(this.#readIndex());
         const rest = this.#readUntil('=[,.');
-        if (rest.text !== '') throw this.#error(`${JSON.stringify(rest.text)} stands after a "]"`);
+        if (rest.text !== '')
+          throw this.#error(`unexpected ${JSON.stringify(rest.text)} after "]"`);
         end = rest.end;
       }
     }
@@ -82,7 +83,7 @@ class SettingReader {
       end = entry.end;
     }
     if (!this.isAtEnd && this.#signs[this.#place++] !== ',')
-      throw this.#error('after the "}" of a list, a comma must follow');
+      throw this.#error('expected a comma after the "}" of a list');
     return entries;
   }
 
@@ -90,7 +91,7 @@ class SettingReader {
     const { text, end } = this.#readUntil(']');
     if (end === undefined) throw this.#error('a "]" is missing');
     if (!/^\d+$/.test(text) || Number(text) > largestIndex)
-      throw this.#error(`[${text}] is no place in a list, use 0 to ${largestIndex}`);
+      throw this.#error(`[${text}] is not a valid list index; use 0 to ${largestIndex}`);
     return Number(text);
   }
 

@@ -38,7 +38,7 @@ export function matchesOf(options: readonly Option[]): IptablesMatch[] {
     const read = readers[name];
     if (!read) continue;
     const condition = read(value);
-    if (!condition) throw new Refusal(`${name} does not take ${value || 'an empty value'}`);
+    if (!condition) throw new Refusal(`${name} does not accept ${value || 'an empty value'}`);
     matches.push({ ...condition, not, text: `${not ? '! ' : ''}${name} ${value}` });
   }
   const isOfPacket = ({ kind }: IptablesMatch) => /^(source|destination|protocol)$/.test(kind);
@@ -57,14 +57,14 @@ function recentOf(following: readonly Option[]): IptablesMatch {
   ];
   const seconds = findOption('--seconds')?.value;
   if (!/^[^/]{1,199}$/.test(list))
-    throw new Refusal(`--name does not take ${list || 'an empty value'}`);
-  if (!set === !check) throw new Refusal('-m recent needs --set or --rcheck, one of them');
+    throw new Refusal(`--name does not accept ${list || 'an empty value'}`);
+  if (!set === !check) throw new Refusal('-m recent needs exactly one of --set and --rcheck');
   if (set && (seconds || findOption('--reap')))
-    throw new Refusal('--seconds and --reap go with --rcheck');
+    throw new Refusal('--seconds and --reap need --rcheck');
   if (findOption('--reap') && !seconds) throw new Refusal('--reap needs --seconds');
   if (set) return { kind: 'remember', list, not: false, text: `--set ${list}` };
   if (seconds !== undefined && !(isWhole(seconds, 2 ** 32 - 1) && seconds !== '0'))
-    throw new Refusal(`--seconds does not take ${seconds}`);
+    throw new Refusal(`--seconds does not accept ${seconds}`);
   const not = check?.not === true;
   const age = Number(seconds ?? Number.POSITIVE_INFINITY);
   return { kind: 'recent', list, seconds: age, not, text: `${not ? '! ' : ''}--rcheck ${list}` };

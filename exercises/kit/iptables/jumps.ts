@@ -43,10 +43,7 @@ function follow(
     if (!target) continue;
     if (target.kind !== 'jump') checkPlace(rule, target.kind, from);
     else if (way.includes(target.chain))
-      throw makeError(
-        rule,
-        `the packet would go in a circle: ${[...way, target.chain].join(', ')}`,
-      );
+      throw makeError(rule, `these chains form a loop: ${[...way, target.chain].join(', ')}`);
     else follow(chains, target.chain, from, way, seen);
   }
   seen.add(name);

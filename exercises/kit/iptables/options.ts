@@ -61,15 +61,15 @@ export function optionsOf(words: readonly string[]): Option[] {
     const [module, form, mayBeNot] = known[name] ?? [];
     if (module === undefined) throw new Refusal(explainUnknown(name, options.at(-1)));
     if (!loaded.has(module)) throw new Refusal(`${name} ${explainMissing(module)}`);
-    if (not && !mayBeNot) throw new Refusal(`there can be no ! before ${name}`);
+    if (not && !mayBeNot) throw new Refusal(`! is not allowed before ${name}`);
     const value = form === 'value' ? words[at++] : '';
     if (value === undefined) throw new Refusal(`${name} needs a value`);
     if (name === '-m' && !matches.includes(value))
-      throw new Refusal(`the tracer does not know the match ${value}`);
+      throw new Refusal(`the tracer does not support the match ${value}`);
     if (name === '-m' || name === '-p' || name === '-j') loaded.add(moduleOf(value));
     // Naming a match again starts a new instance of it.
     if (name === '-m') given = given.filter((each) => known[each]?.[0] !== value);
-    else if (given.includes(name)) throw new Refusal(`${name} stands there twice`);
+    else if (given.includes(name)) throw new Refusal(`${name} appears twice`);
     else given.push(name);
     options.push({ name, value, not });
   }
@@ -81,7 +81,7 @@ export function optionsOf(words: readonly string[]): Option[] {
 function explainUnknown(name: string, before: Option | undefined): string {
   if (!name.startsWith('-') && before && /\S-(j|m|p|-[a-z-]+)$/.test(before.value))
     return `a space is missing in ${before.value}`;
-  return `the tracer does not know the option ${name}`;
+  return `the tracer does not support the option ${name}`;
 }
 
 /** All supported protocols have ports and take the same options. */
@@ -118,7 +118,5 @@ function checkTogether(options: readonly Option[]): void {
 
 function explainMissing(module: string): string {
   if (module === 'tcp') return `needs a protocol before it: -p ${protocols.join(', ')}`;
-  return matches.includes(module)
-    ? `needs -m ${module} before it`
-    : `belongs to -j ${module}, and after it`;
+  return matches.includes(module) ? `needs -m ${module} before it` : `needs -j ${module} before it`;
 }

@@ -16,7 +16,9 @@ describe('reading what iptables-restore takes', () => {
     const reset = '-j REJECT --reject-with tcp-reset';
     expect(() => parseIptables(reject(`-p tcp ${reset}`))).not.toThrow();
     expect(() => parseIptables(reject(reset))).toThrow('tcp-reset needs -p tcp');
-    expect(() => parseIptables('*nat\nCOMMIT \n')).toThrow('no blanks may stand around COMMIT');
+    expect(() => parseIptables('*nat\nCOMMIT \n')).toThrow(
+      'whitespace is not allowed around COMMIT',
+    );
   });
 
   it('refuses DNAT in the table filter, and a text without its COMMIT', () => {
@@ -28,23 +30,26 @@ describe('reading what iptables-restore takes', () => {
   it('says what is wrong, and in which line', () => {
     const text = '*nat\n# a comment\n-A PREROUTING -d 10.0.0.300 -j ACCEPT\nCOMMIT';
     expect(() => parseIptables(text)).toThrow(
-      'line 3: -d does not take 10.0.0.300\n  -A PREROUTING -d 10.0.0.300 -j ACCEPT',
+      'line 3: -d does not accept 10.0.0.300\n  -A PREROUTING -d 10.0.0.300 -j ACCEPT',
     );
   });
 
   it.each([
-    ['-A PREROUTING -m owner --uid-owner 0 -j ACCEPT', 'does not know the match owner'],
+    ['-A PREROUTING -m owner --uid-owner 0 -j ACCEPT', 'does not support the match owner'],
     ['-A PREROUTING -d 10.0.0.1-j ACCEPT', 'a space is missing in 10.0.0.1-j'],
-    ['-A PREROUTING --to-ports 80 -j ACCEPT', 'does not know the option --to-ports'],
+    ['-A PREROUTING --to-ports 80 -j ACCEPT', 'does not support the option --to-ports'],
     ['-A PREROUTING --set -j ACCEPT', '--set needs -m recent before it'],
-    ['-A PREROUTING --or-mark 0x1 -j MARK', '--or-mark belongs to -j MARK, and after it'],
+    ['-A PREROUTING --or-mark 0x1 -j MARK', '--or-mark needs -j MARK before it'],
     ['-A PREROUTING -d', '-d needs a value'],
     ['-A PREROUTING -m comment --comment "open -j ACCEPT', 'a quote is never closed'],
-    ['-I PREROUTING -j ACCEPT', 'the tracer knows only -A, not -I'],
-    ['-A PREROUTING -j MARK --set-mark', 'does not know the option --set-mark'],
-    ['-A PREROUTING -m recent --name A -j ACCEPT', '-m recent needs --set or --rcheck'],
+    ['-I PREROUTING -j ACCEPT', 'the tracer supports only -A, not -I'],
+    ['-A PREROUTING -j MARK --set-mark', 'does not support the option --set-mark'],
+    [
+      '-A PREROUTING -m recent --name A -j ACCEPT',
+      '-m recent needs exactly one of --set and --rcheck',
+    ],
     ['*filter', 'the table nat has no COMMIT yet'],
-    [':X ACCEPT [0:0]', 'a chain is declared as ":X - [0:0]"'],
+    [':X ACCEPT [0:0]', 'this chain must be declared as ":X - [0:0]"'],
   ])('%s: %s', (line, problem) => {
     expect(() => parseIptables(`*nat\n${line}\nCOMMIT`)).toThrow(problem);
   });

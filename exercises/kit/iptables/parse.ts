@@ -24,7 +24,8 @@ export function parseIptables(text: string): IptablesRules {
     const line = raw.trim();
     if (line === '' || line.startsWith('#')) continue;
     try {
-      if (line === 'COMMIT' && raw !== line) throw new Refusal('no blanks may stand around COMMIT');
+      if (line === 'COMMIT' && raw !== line)
+        throw new Refusal('whitespace is not allowed around COMMIT');
       table = readLine(line, index + 1, table, tables);
     } catch (error) {
       if (error instanceof Refusal) throw new IptablesError(index + 1, error.message, line);
@@ -47,12 +48,12 @@ function readLine(
     if (table) throw new Refusal(`the table ${table} has no COMMIT yet`);
     const name = line.slice(1);
     if (name !== 'nat' && name !== 'filter')
-      throw new Refusal('the tracer knows the tables nat and filter');
+      throw new Refusal('the tracer supports only the nat and filter tables');
     // As with the real tool, this discards the table's previous contents.
     tables[name] = kernelChains(name);
     return name;
   }
-  if (!table) throw new Refusal('stands in no table: *nat or *filter comes first');
+  if (!table) throw new Refusal('this line is outside a table: start with *nat or *filter');
   if (line === 'COMMIT') return undefined;
   if (line.startsWith(':')) declare(tables[table], line);
   else append(tables[table], line, number);
@@ -72,14 +73,17 @@ function kernelChains(table: IptablesTableName): Map<string, Draft> {
 function declare(chains: Map<string, Draft>, written: string): void {
   const [name = '', policy] = written.slice(1).split(/\s+/);
   if (name.length === 0 || name.length > 28)
-    throw new Refusal(`a chain's name has 1 to 28 characters, not ${name.length}`);
+    throw new Refusal(`a chain name must have 1 to 28 characters, not ${name.length}`);
   if (/^(-.*|ACCEPT|DROP|RETURN|QUEUE)$/.test(name))
-    throw new Refusal(`no chain can be called ${name}`);
+    throw new Refusal(`${name} is not a valid chain name`);
   const isKernels = chains.get(name)?.policy !== undefined;
   if (isKernels && (policy === 'ACCEPT' || policy === 'DROP'))
     chains.set(name, { policy, rules: [] });
   else if (!isKernels && policy === '-') chains.set(name, { rules: [] });
-  else throw new Refusal(`a chain is declared as ":${name} ${isKernels ? 'ACCEPT' : '-'} [0:0]"`);
+  else
+    throw new Refusal(
+      `this chain must be declared as ":${name} ${isKernels ? 'ACCEPT' : '-'} [0:0]"`,
+    );
 }
 
 /** Parses a line such as `-A KUBE-SERVICES -d 10.96.0.10 -j KUBE-SVC-X`. */
@@ -87,7 +91,7 @@ function append(chains: Map<string, Draft>, text: string, line: number): void {
   const words = wordsOf(text);
   if (!words) throw new Refusal('a quote is never closed');
   const [command, name = '', ...rest] = words;
-  if (command !== '-A') throw new Refusal(`the tracer knows only -A, not ${command}`);
+  if (command !== '-A') throw new Refusal(`the tracer supports only -A, not ${command}`);
   const chain = chains.get(name);
   if (!chain) throw new Refusal(`the chain ${name} is not declared in this table`);
   const options = optionsOf(rest);
@@ -99,6 +103,5 @@ function append(chains: Map<string, Draft>, text: string, line: number): void {
 /** A rule can jump only to a chain declared above it, and never to a built-in chain. */
 function checkJump(chain: Draft | undefined, name: string): void {
   if (!chain) throw new Refusal(`there is no chain ${name} in this table to jump to`);
-  if (chain.policy)
-    throw new Refusal(`${name} is one of the kernel's own chains: no rule can jump there`);
+  if (chain.policy) throw new Refusal(`${name} is a built-in chain, so rules can't jump to it`);
 }

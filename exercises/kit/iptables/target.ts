@@ -36,7 +36,7 @@ function readReject(options: readonly Option[]): IptablesTarget {
   );
   if (how === 'tcp-reset' && !isTcp) throw new Refusal('--reject-with tcp-reset needs -p tcp');
   if (how === '' || how === 'tcp-reset' || unreachable.test(how)) return { kind: 'REJECT' };
-  throw new Refusal(`--reject-with does not take ${how}`);
+  throw new Refusal(`--reject-with does not accept ${how}`);
 }
 
 function readMark(options: readonly Option[]): IptablesTarget {

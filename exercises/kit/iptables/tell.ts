@@ -29,5 +29,5 @@ export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
  * condition that failed.
  */
 export function tellStep({ table, rule, unmet }: PacketStep): string {
-  return `${table}: ${rule.text}${unmet === undefined ? '' : ` (not: ${unmet})`}`;
+  return `${table}: ${rule.text}${unmet === undefined ? '' : ` (failed: ${unmet})`}`;
 }

@@ -138,8 +138,8 @@ describe('a packet on its way through the chains', () => {
     const nat = ['-A PREROUTING -d 1.1.1.2 -j ACCEPT', '-A PREROUTING ! -s 10.0.0.2 -j ACCEPT'];
     const [way] = trace({ nat, filter: ['-A FORWARD -j ACCEPT'] });
     expect(way?.steps.map(tellStep)).toEqual([
-      'nat: -A PREROUTING -d 1.1.1.2 -j ACCEPT (not: -d 1.1.1.2)',
-      'nat: -A PREROUTING ! -s 10.0.0.2 -j ACCEPT (not: ! -s 10.0.0.2)',
+      'nat: -A PREROUTING -d 1.1.1.2 -j ACCEPT (failed: -d 1.1.1.2)',
+      'nat: -A PREROUTING ! -s 10.0.0.2 -j ACCEPT (failed: ! -s 10.0.0.2)',
       'filter: -A FORWARD -j ACCEPT',
     ]);
   });

@@ -54,7 +54,7 @@ function amountOf(call: string, quantity: QuantityLike): Amount {
   return quantity;
 }
 
-const amount = shape("a string such as '500m' or '2Gi', or what parseQuantity gives", isAmount);
+const amount = shape("a string such as '500m' or '2Gi', or a result of parseQuantity", isAmount);
 
 function isAmount(value: unknown): boolean {
   return typeof (value as Amount | undefined)?.nano === 'bigint';

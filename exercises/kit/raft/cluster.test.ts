@@ -65,7 +65,7 @@ describe('a cluster', () => {
       'Tick 4: node 1 sends node 2 its heartbeat as leader of term 4.',
     );
     expect(cluster.trace.sentences()).toContain(
-      'Tick 4: the heartbeat of node 1 in term 3 does not reach node 2: the node does not run.',
+      'Tick 4: the heartbeat from node 1 in term 3 does not reach node 2: the node is down.',
     );
   });
 

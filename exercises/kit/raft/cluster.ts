@@ -112,7 +112,7 @@ export class Cluster<Node extends ClusterNode> {
 
   #arrive(message: Message): void {
     if (this.#running.has(message.to)) this.trace.note({ what: 'arrived', message });
-    else this.trace.note({ what: 'lost', message, why: 'the node does not run' });
+    else this.trace.note({ what: 'lost', message, why: 'the node is down' });
   }
 }
 

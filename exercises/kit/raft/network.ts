@@ -55,7 +55,7 @@ export class Network {
     this.trace.note({ what: 'sent', message });
     const { loss, duplication } = this.weather;
     if (this.random.next() < loss) {
-      this.#lose(message, 'it is lost');
+      this.#lose(message, 'it was dropped');
       return;
     }
     this.#launch(message);
@@ -117,12 +117,12 @@ export class Network {
   lose(id: number): void {
     const lost = this.#flights.find((flight) => flight.id === id);
     this.#flights = this.#flights.filter((flight) => flight !== lost);
-    if (lost) this.#lose(lost.message, 'it is lost');
+    if (lost) this.#lose(lost.message, 'it was dropped');
   }
 
   #launch(message: Message): void {
     if (this.#flights.length >= capacity) {
-      this.#lose(message, `${capacity} messages are under way already`);
+      this.#lose(message, `${capacity} messages are already in flight`);
       return;
     }
     const [least, most] = this.weather.delay;

@@ -127,12 +127,12 @@ describe('safety, watched on wrong toys', () => {
     [
       MakesItsOwnEntry,
       'Log matching',
-      'node 2 has entry 1 (term 1, "from node 2") after an entry of term 0, another log has entry 1 (term 1, "from node 1") after an entry of term 0',
+      'node 2 has entry 1 (term 1, "from node 2") after an entry of term 0, but another log has entry 1 (term 1, "from node 1") after an entry of term 0',
     ],
     [
       AppendsUnchecked,
       'Log matching',
-      'node 2 has entry 2 (term 3, "second") after an entry of term 2, another log has entry 2 (term 3, "second") after an entry of term 1',
+      'node 2 has entry 2 (term 3, "second") after an entry of term 2, but another log has entry 2 (term 3, "second") after an entry of term 1',
     ],
     [
       LeadsWithoutTheCommitted,
@@ -172,7 +172,7 @@ describe('safety', () => {
       {
         property: 'State machine safety',
         term: 1,
-        seen: 'node 3 applies entry 1 (term 1, "y"), node 1 has applied entry 1 (term 1, "x")',
+        seen: 'node 3 applies entry 1 (term 1, "y"), but node 1 applied entry 1 (term 1, "x")',
       },
     ]);
   });

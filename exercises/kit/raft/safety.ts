@@ -8,10 +8,10 @@ import type { Entry, Message } from './message.ts';
 export const safetyProperties = {
   'One vote': 'a node votes for at most one candidate in a term',
   'Election safety': 'a term has at most one leader',
-  'Leader append-only': 'a leader never changes or removes entries of its own log, it only appends',
+  'Leader append-only': 'a leader only appends to its log and never changes or removes entries',
   'Log matching':
-    'if two logs hold an entry of the same index and term, they are the same up to there',
-  'Leader completeness': 'what was committed is in the log of the leader of every later term',
+    'if two logs have an entry with the same index and term, they match up to that entry',
+  'Leader completeness': 'a committed entry is in the log of every leader of a later term',
   'State machine safety': 'no two nodes apply different entries at the same index',
 } as const;
 
@@ -79,7 +79,7 @@ export class Safety {
       this.#broken(
         'State machine safety',
         entry.term,
-        `node ${id} applies ${shown(entry)}, node ${other.by} has applied ${shown(other.entry)}`,
+        `node ${id} applies ${shown(entry)}, but node ${other.by} applied ${shown(other.entry)}`,
       );
   }
 
@@ -130,7 +130,7 @@ export class Safety {
       this.#broken(
         'Log matching',
         entry.term,
-        `node ${id} has ${shown(entry)} after an entry of term ${previousTerm}, ` +
+        `node ${id} has ${shown(entry)} after an entry of term ${previousTerm}, but ` +
           `another log has ${shown(known.entry)} after an entry of term ${known.previousTerm}`,
       );
       return;

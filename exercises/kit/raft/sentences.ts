@@ -9,24 +9,24 @@ export function sentenceOf(message: Message, to: readonly number[] = [message.to
       return `node ${from} asks ${others} for ${to.length > 1 ? 'their votes' : 'its vote'} in term ${term}; its own log ${logEnd(message)}`;
     case 'MsgVoteResp':
       return message.reject
-        ? `node ${from} refuses ${others} its vote; its term is ${term}`
+        ? `node ${from} denies ${others} its vote; its term is ${term}`
         : `node ${from} votes for ${others} in term ${term}`;
     case 'MsgHeartbeat':
       return `node ${from} sends ${others} its heartbeat as leader of term ${term}${committed(message)}`;
     case 'MsgHeartbeatResp':
-      return `node ${from} answers the heartbeat of ${others}`;
+      return `node ${from} acknowledges a heartbeat from ${others}`;
     case 'MsgApp':
       return `node ${from}, leader of term ${term}, sends ${others} ${entriesOf(message.entries)} after ${entry(message)}${committed(message)}`;
     case 'MsgAppResp':
       return message.reject
-        ? `node ${from} refuses the entries of ${others}; its term is ${term}${hint(message.rejectHint)}`
-        : `node ${from} has what ${others} has up to entry ${message.index}`;
+        ? `node ${from} rejects the entries from ${others}; its term is ${term}${hint(message.rejectHint)}`
+        : `node ${from} matches ${others} up to entry ${message.index}`;
   }
 }
 
-/** Describes a message as a noun phrase, such as `the vote request of node 1 in term 2`. */
+/** Describes a message as a noun phrase, such as `the vote request from node 1 in term 2`. */
 export function nameOf(message: Message): string {
-  return `the ${nouns[message.type]} of node ${message.from} in term ${message.term}`;
+  return `the ${nouns[message.type]} from node ${message.from} in term ${message.term}`;
 }
 
 /** Formats node IDs as `node 2`, `nodes 2 and 3` or `nodes 2, 3 and 4`. */
@@ -37,11 +37,11 @@ export function listed(ids: readonly number[]): string {
 
 const nouns: Record<Message['type'], string> = {
   MsgVote: 'vote request',
-  MsgVoteResp: 'answer to the vote request',
+  MsgVoteResp: 'vote response',
   MsgApp: 'append request',
-  MsgAppResp: 'answer to the append request',
+  MsgAppResp: 'append response',
   MsgHeartbeat: 'heartbeat',
-  MsgHeartbeatResp: 'answer to the heartbeat',
+  MsgHeartbeatResp: 'heartbeat response',
 };
 
 function logEnd({ index, logTerm }: { index: number; logTerm: number }): string {

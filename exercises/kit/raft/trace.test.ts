@@ -37,23 +37,23 @@ describe('the trace of a cluster', () => {
     trace.note({ what: 'mended', link: [1, 2] });
     trace.note({ what: 'whole' });
     expect(trace.sentences()).toEqual([
-      'Tick 4: the network falls apart: node 1 | nodes 2 and 3.',
+      'Tick 4: the network is partitioned: node 1 | nodes 2 and 3.',
       'Tick 4: node 1 asks nodes 2 and 3 for their votes in term 2; its own log ends with entry 3 of term 1.',
       'Tick 4: node 1 sends node 3 its heartbeat as leader of term 2.',
       'Tick 5: node 1 sends node 2 its heartbeat as leader of term 2.',
-      'Tick 5: the vote request of node 1 in term 2 reaches node 2.',
-      'Tick 5: the vote request of node 1 in term 2 does not reach node 3: the link is cut.',
-      'Tick 5: the heartbeat of node 1 in term 2 will reach node 2 twice.',
+      'Tick 5: the vote request from node 1 in term 2 reaches node 2.',
+      'Tick 5: the vote request from node 1 in term 2 does not reach node 3: the link is cut.',
+      'Tick 5: the heartbeat from node 1 in term 2 will reach node 2 twice.',
       'Tick 5: node 3 stops.',
       'Tick 5: node 3 starts.',
       'Tick 5: "x" is proposed to node 1.',
       'Tick 5: the link between nodes 1 and 2 is cut.',
       'Tick 5: the link between nodes 1 and 2 works again.',
-      'Tick 5: the network is whole again.',
+      'Tick 5: the network is healed.',
     ]);
     expect(trace.sentences(12)).toEqual([
       'Tick 5: the link between nodes 1 and 2 works again.',
-      'Tick 5: the network is whole again.',
+      'Tick 5: the network is healed.',
     ]);
   });
 
@@ -76,13 +76,13 @@ describe('the trace of a cluster', () => {
     expect(messages.map((message) => sentenceOf(message))).toEqual([
       'node 1 asks node 2 for its vote in term 2; its own log is empty',
       'node 2 votes for node 1 in term 2',
-      'node 2 refuses node 1 its vote; its term is 2',
+      'node 2 denies node 1 its vote; its term is 2',
       'node 1 sends node 2 its heartbeat as leader of term 2; committed up to 3',
-      'node 2 answers the heartbeat of node 1',
+      'node 2 acknowledges a heartbeat from node 1',
       'node 1, leader of term 2, sends node 2 entry 4 (term 2, "x") after entry 3 of term 1; committed up to 3',
       'node 1, leader of term 2, sends node 2 nothing new after the empty log',
-      'node 2 has what node 1 has up to entry 4',
-      'node 2 refuses the entries of node 1; its term is 2; try entry 2',
+      'node 2 matches node 1 up to entry 4',
+      'node 2 rejects the entries from node 1; its term is 2; try entry 2',
     ]);
   });
 });

@@ -92,8 +92,8 @@ function clause(event: ClusterEvent, alike: readonly ClusterEvent[]): string {
     case 'mended':
       return `the link between ${listed(event.link)} works again`;
     case 'parted':
-      return `the network falls apart: ${event.groups.map(listed).join(' | ')}`;
+      return `the network is partitioned: ${event.groups.map(listed).join(' | ')}`;
     case 'whole':
-      return 'the network is whole again';
+      return 'the network is healed';
   }
 }

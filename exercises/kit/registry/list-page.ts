@@ -85,7 +85,7 @@ function readRange(
 /** Upstream: apiserver pkg/storage/etcd3/errors.go, handleCompactedErrorForPaging. */
 function refuseOldToken({ after }: ContinueToken, prefix: string): ApiError {
   const { status } = expired(
-    'The state in which this list began is too old. Begin again without `continue`, or go on with the `continue` of this answer: what has changed in between can then be missing, or stand in the list twice.',
+    'The revision that this list started at is too old. Start over without `continue`, or resume with the `continue` token in this response. If you resume, objects that have changed since may be missing or appear twice.',
   );
   const metadata = { continue: writeContinue({ revision: today, after }, prefix) };
   return new ApiError({ ...status, metadata });

@@ -61,7 +61,11 @@ function checked(claim: PodClaim): PodClaim {
 function checkIsAlive(client: Client, { metadata: known }: Stored<ReplicaSet>): void {
   const { metadata } = client.get('replicasets', known.namespace ?? '', known.name);
   if (metadata.uid !== known.uid || metadata.deletionTimestamp)
-    throw conflict(apiResources.replicasets, metadata.name, 'it is deleted or being deleted');
+    throw conflict(
+      apiResources.replicasets,
+      metadata.name,
+      'it has been deleted or is being deleted',
+    );
 }
 
 /** Returns false if the Pod is gone, as indicated by one of the status codes in `gone`. */
