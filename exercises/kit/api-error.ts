@@ -1,21 +1,21 @@
 import { type FieldError, fieldErrorBody, fieldErrorText } from './field-error.ts';
 import type { ApiStatus } from './kubernetes.ts';
 
-/** Identifies a resource within an API group, such as `apiResources.pods`. The core group is ''. */
+/** A resource in an API group, such as `apiResources.pods`. The core group is ''. */
 export interface GroupResource {
   readonly group: string;
   readonly resource: string;
 }
 
-/** Identifies a kind within an API group, such as `apiResources.pods`. The core group is ''. */
+/** A kind in an API group, such as `apiResources.pods`. The core group is ''. */
 export interface GroupKind {
   readonly group: string;
   readonly kind: string;
 }
 
 /**
- * An error response from the apiserver. `status` is the response body (a `Status` object), which
- * kubectl prints as `Error from server (<reason>): <message>`.
+ * An error response from the apiserver. `status` is the response body (a `Status` object), which kubectl prints as
+ * `Error from server (<reason>): <message>`.
  *
  * | Code | Reason | Meaning |
  * |---|---|---|
@@ -80,14 +80,14 @@ export function conflict(resource: GroupResource, name: string, why = objectModi
   return makeError(409, 'Conflict', resource, name, message);
 }
 
-/** Returns a 410 error for a revision that is no longer available: `too old resource version: 3 (7)`. */
+/** Returns a 410 error for a compacted revision: `too old resource version: 3 (7)`. */
 export function expired(message: string): ApiError {
   return new ApiError({ code: 410, reason: 'Expired', message });
 }
 
 /**
- * Returns a 422 error that lists all of `errors`: `Deployment.apps "web" is invalid: spec.replicas:
- * Invalid value: -1: must be ...`.
+ * Returns a 422 error that lists all of `errors`: `Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1: must
+ * be ...`.
  */
 export function invalid(kind: GroupKind, name: string, errors: readonly FieldError[]): ApiError {
   const texts = [...new Set(errors.map(fieldErrorText))];
@@ -102,10 +102,7 @@ export function invalid(kind: GroupKind, name: string, errors: readonly FieldErr
   return new ApiError({ code: 422, reason: 'Invalid', message, details });
 }
 
-/**
- * Returns a 403 error: `pods "web" is forbidden: <why>`. The message omits the name if it's empty,
- * and the resource if that's empty (as it is for a non-resource path).
- */
+/** Returns a 403 error: `pods "web" is forbidden: <why>`. Omits an empty name, or an empty resource (for a path). */
 export function forbidden(resource: GroupResource, name: string, why: string): ApiError {
   const subject =
     name === '' ? groupQualified(resource.resource, resource.group) : nameObject(resource, name);
@@ -114,10 +111,7 @@ export function forbidden(resource: GroupResource, name: string, why: string): A
   return makeError(403, 'Forbidden', resource, name, message);
 }
 
-/**
- * Returns a 401 error. The apiserver responds with only `Unauthorized`, so that it doesn't reveal
- * why the credentials failed.
- */
+/** Returns a 401 error. The apiserver says only `Unauthorized`, to avoid revealing why authentication failed. */
 export function unauthorized(message = 'Unauthorized'): ApiError {
   return new ApiError({ code: 401, reason: 'Unauthorized', message });
 }

@@ -1,7 +1,6 @@
 /**
- * Compares two strings by their UTF-8 bytes, returning a negative number, zero or a positive number
- * for `sort`. This is how etcd orders keys, and how Kubernetes orders labels and names. Neither `<`
- * (which compares UTF-16 code units) nor `localeCompare` produces this order.
+ * A `sort` comparator for UTF-8 byte order, which etcd uses for keys and Kubernetes for labels and names. Neither `<`
+ * (which compares UTF-16 units) nor `localeCompare` produces this order.
  */
 export function compareBytes(a: string, b: string): number {
   const shorter = Math.min(a.length, b.length);
@@ -14,8 +13,8 @@ export function compareBytes(a: string, b: string): number {
 }
 
 /**
- * UTF-8 bytes sort in code point order. So do UTF-16 code units, except that surrogates (the two
- * halves of a character above U+FFFF) sort below U+E000 to U+FFFF when they should sort above.
+ * UTF-8 bytes sort in code point order. So do UTF-16 code units, except that surrogates (the two halves of a character
+ * above U+FFFF) sort below U+E000 to U+FFFF when they should sort above.
  */
 function rank(unit: number): number {
   if (unit < 0xd800) return unit;

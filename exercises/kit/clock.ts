@@ -1,6 +1,6 @@
 /**
- * A source of the current time. It's passed in wherever a decision depends on time, so nothing
- * reads the real clock. A function that takes `now` as a parameter doesn't need one.
+ * A source of time, passed in wherever it's needed so that nothing reads the real clock. Functions that take `now` don't
+ * need one.
  */
 export interface Clock {
   /** Returns whole milliseconds since 1970-01-01T00:00:00Z. The value never decreases. */

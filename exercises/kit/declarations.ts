@@ -11,9 +11,9 @@ const { resolve: find } = createRequire(import.meta.url);
 const upstream = dirname(find('kubernetes-types/package.json'));
 
 /**
- * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so
- * a workspace can map `course/kit` to them without installing anything. `kit` is the kit's source
- * directory. Throws Error if the kit doesn't type-check.
+ * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so a workspace can map
+ * `course/kit` to them without installing anything. `kit` is the kit's source directory. Throws Error if the kit doesn't
+ * type-check.
  */
 export function buildKitTypes(outDir: string, kit = here): void {
   emitDeclarations(outDir, kit);

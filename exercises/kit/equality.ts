@@ -1,7 +1,6 @@
 /**
- * API fields that are maps, for which empty and absent mean the same thing. Elsewhere, an empty
- * object is significant: `namespaceSelector: {}` selects every namespace, while omitting it selects
- * none.
+ * API fields that are maps, for which empty and absent mean the same thing. Elsewhere, an empty object is significant:
+ * `namespaceSelector: {}` selects every namespace, while omitting it selects none.
  */
 const mapFields = new Set([
   'labels',
@@ -22,12 +21,12 @@ const mapFields = new Set([
 ]);
 
 /**
- * Reports whether two API objects, or parts of them, are semantically equal. Absent, undefined and
- * null are all equal, and so is an empty array or an empty map of labels, annotations, requests and
- * the like. Field order doesn't matter, but array order does.
+ * Reports whether two API objects, or parts of them, are semantically equal. Absent, undefined and null are all equal, and
+ * so is an empty array or an empty map of labels, annotations, requests and the like. Field order doesn't matter, but array
+ * order does.
  *
- * Strings are compared literally, so use compareQuantities for quantities. Accepts plain data:
- * objects, arrays, scalars, bigints and bytes.
+ * Strings are compared literally, so use compareQuantities for quantities. Accepts plain data: objects, arrays, scalars,
+ * bigints and bytes.
  * Upstream: apimachinery third_party/forked/golang/reflect/deep_equal.go (Semantic.DeepEqual).
  */
 export function deepEqual(a: unknown, b: unknown): boolean {

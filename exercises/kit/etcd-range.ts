@@ -8,9 +8,8 @@ import {
 } from './etcd.ts';
 
 /**
- * Reports whether a range contains `key`. Without `rangeEnd`, the range is just `first`. Otherwise,
- * it runs from `first` up to but not including `rangeEnd`, in byte order. If `rangeEnd` is
- * `fromKey`, there is no upper bound.
+ * Reports whether `key` is in the range from `first` up to but not including `rangeEnd`, in byte order. Without `rangeEnd`,
+ * the range is just `first`. With `fromKey`, it has no upper bound.
  */
 export function isInRange(key: string, first: string, rangeEnd?: string): boolean {
   if (rangeEnd === undefined) return key === first;
@@ -19,8 +18,8 @@ export function isInRange(key: string, first: string, rangeEnd?: string): boolea
 }
 
 /**
- * Builds a range response from the key-value pairs found, which may be in any order. Sorts them,
- * applies the limit and omits data as the options specify. `revision` is the store's revision.
+ * Builds a range response from unordered results, sorting, limiting and omitting data as the options specify. `revision` is
+ * the store's.
  * Upstream: etcd 3.4, etcdserver/apply.go, Range.
  */
 export function answerRange(

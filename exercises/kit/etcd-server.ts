@@ -16,17 +16,14 @@ import type {
   WatchResponse,
 } from './etcd.ts';
 
-/**
- * The components of an etcd member: the store (with or without leases), its watch hub and the
- * transaction function.
- */
+/** The components of an etcd member: the store (with or without leases), its watch hub and the transaction function. */
 export interface EtcdParts {
   readonly store: MultiVersionStore;
   readonly watches: Watchable;
   readonly txn: (store: MultiVersionStore, request: TxnRequest) => TxnResponse;
 }
 
-/** Combines the components from the etcd exercises into the etcd server that the apiserver uses. */
+/** The etcd server that the apiserver uses, assembled from the etcd exercises. */
 export class EtcdServer implements KeyValueStore {
   readonly #parts: EtcdParts;
 

@@ -14,8 +14,7 @@ import {
 const maxOps = 128;
 
 /**
- * Reports whether a condition holds for its key's current state. `kv` is absent if the key doesn't
- * exist.
+ * Reports whether a condition holds for its key's current state. `kv` is absent if the key doesn't exist.
  * Upstream: etcd 3.4, etcdserver/apply.go, applyCompare and compareKV.
  */
 export function conditionHolds(compare: Compare, kv?: KeyValue): boolean {
@@ -52,8 +51,8 @@ function numberOf(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): n
 }
 
 /**
- * Runs the checks on a transaction that don't need the store. It checks both branches, since either
- * one might run. Throws EtcdError `TooManyOps`, `EmptyKey` or `DuplicateKey`.
+ * Runs the checks on a transaction that don't need the store. It checks both branches, since either one might run. Throws
+ * EtcdError `TooManyOps`, `EmptyKey` or `DuplicateKey`.
  * Upstream: etcd 3.4, etcdserver/api/v3rpc/key.go, checkTxnRequest and checkIntervals.
  */
 export function checkTxnRequest({ compare, success, failure }: TxnRequest): void {
@@ -64,10 +63,7 @@ export function checkTxnRequest({ compare, success, failure }: TxnRequest): void
   if (writesTwice(success) || writesTwice(failure)) throw new EtcdError('DuplicateKey');
 }
 
-/**
- * Reports whether a key is put twice, or both put and deleted. Deleting twice is fine: the second
- * is a no-op.
- */
+/** Reports whether a key is put twice, or both put and deleted. Deleting twice is fine: the second is a no-op. */
 function writesTwice(operations: readonly RequestOp[]): boolean {
   const puts = operations.filter(({ op }) => op === 'put').map(({ key }) => key);
   const deletions = operations.filter((operation) => operation.op === 'deleteRange');
@@ -81,10 +77,7 @@ function covers({ key: first, rangeEnd }: { key: string } & KeyRange, key: strin
   return compareBytes(first, key) <= 0 && compareBytes(key, rangeEnd) < 0;
 }
 
-/**
- * Rejects operations that read at a future or compacted revision. Throws EtcdError `FutureRev` or
- * `Compacted`.
- */
+/** Rejects operations that read at a future or compacted revision. Throws EtcdError `FutureRev` or `Compacted`. */
 export function checkRevisions(
   store: Pick<MultiVersionStore, 'revision' | 'compactRevision'>,
   operations: readonly RequestOp[],

@@ -1,8 +1,8 @@
-// The interfaces between etcd's components, and between etcd and the rest of the cluster. Names
-// follow etcd 3.4's rpc.proto and kv.proto. Every call is synchronous.
+// The interfaces between etcd's components, and between etcd and the rest of the cluster. Names follow etcd 3.4's rpc.proto
+// and kv.proto. Every call is synchronous.
 //
-// Once an object has been passed or returned, neither side modifies it, so a revision's contents
-// never change. A store may therefore return its own objects, and callers may keep them.
+// Once an object has been passed or returned, neither side modifies it, so a revision's contents never change. A store may
+// therefore return its own objects, and callers may keep them.
 
 /** One version of a key (`mvccpb.KeyValue`). The key is never empty, but the value may be. */
 export interface KeyValue {
@@ -12,9 +12,9 @@ export interface KeyValue {
   readonly createRevision: number;
   /** The revision of the put that wrote this version. */
   readonly modRevision: number;
-  /** The number of puts since the key was last created, including this one. It's 1 for a new key. */
+  /** Puts since the key was last created, including this one: 1 for a new key. */
   readonly version: number;
-  /** The ID of the lease that the key is attached to, or 0 if there is none. */
+  /** The ID of the key's lease, or 0 for none. */
   readonly lease: number;
 }
 
@@ -48,10 +48,7 @@ const texts = {
 /** Identifies an etcd error, using etcd's own name without the `Err` prefix. */
 export type EtcdErrorCode = keyof typeof texts;
 
-/**
- * Thrown when etcd rejects a request, in which case nothing has changed. The message matches what
- * etcd 3.4's clients print.
- */
+/** etcd rejected a request and changed nothing. The message matches what etcd 3.4's clients print. */
 export class EtcdError extends Error {
   override readonly name = 'EtcdError';
   constructor(readonly code: EtcdErrorCode) {
@@ -59,13 +56,10 @@ export class EtcdError extends Error {
   }
 }
 
-/** A `rangeEnd` that means no upper bound: every key from `key` onward. */
+/** A `rangeEnd` that selects every key from `key` onward. */
 export const fromKey = '\0';
 
-/**
- * Returns the `rangeEnd` that selects exactly the keys starting with `prefix`. Clients need this
- * because etcd itself supports only ranges.
- */
+/** Returns the `rangeEnd` for exactly the keys starting with `prefix`. Clients need it because etcd has only ranges. */
 export function prefixEnd(prefix: string): string {
   const points = Array.from(prefix, (character) => character.codePointAt(0) as number);
   for (let last = points.pop(); last !== undefined; last = points.pop())
@@ -78,47 +72,38 @@ function successor(point: number): number {
   return point === 0xd7ff ? 0xe000 : point + 1;
 }
 
-/**
- * Selects keys from `key` up to but not including `rangeEnd`, in byte order. Without `rangeEnd`, it
- * selects only `key`.
- */
+/** Selects keys from `key` up to but not including `rangeEnd`, in byte order. Without `rangeEnd`, it selects only `key`. */
 export interface KeyRange {
   /** Never empty. Use `fromKey` for all keys from `key` onward. */
   readonly rangeEnd?: string;
 }
 
 export interface PutOptions {
-  /**
-   * The lease to attach the key to. If 0 or absent, the key has no lease and is detached from any
-   * previous one.
-   */
+  /** The lease to attach the key to. If 0 or absent, any previous lease is dropped. */
   readonly lease?: number;
-  /**
-   * Keeps the key's current lease. `lease` must then be absent or 0. Stores without lease support
-   * ignore this.
-   */
+  /** Keeps the key's current lease. `lease` must then be absent or 0. Stores without lease support ignore this. */
   readonly ignoreLease?: boolean;
-  /** Whether to return the version that the put replaces. */
+  /** Requests the version that the put replaces. */
   readonly prevKv?: boolean;
 }
 
 export interface PutResponse {
   /** The revision that the put created. */
   readonly revision: number;
-  /** The previous version, if it was requested and the key existed. */
+  /** The previous version, if requested and the key existed. */
   readonly prevKv?: KeyValue;
 }
 
 export interface RangeOptions extends KeyRange {
   /** The revision to read at. If 0 or absent, reads the current state. */
   readonly revision?: number;
-  /** The maximum number of keys to return. If 0 or absent, there is no limit. */
+  /** The most keys to return. 0 or absent means all. */
   readonly limit?: number;
   /** The sort order, applied before the limit. Defaults to ascending by key. */
   readonly sort?: { readonly target: SortTarget; readonly order: 'ascend' | 'descend' };
-  /** If true, every value is returned as ''. */
+  /** Returns every value as ''. */
   readonly keysOnly?: boolean;
-  /** If true, only `count` is returned. */
+  /** Returns only `count`. */
   readonly countOnly?: boolean;
 }
 
@@ -135,7 +120,7 @@ export interface RangeResponse {
 }
 
 export interface DeleteRangeOptions extends KeyRange {
-  /** Whether to return the deleted versions. */
+  /** Requests the deleted versions. */
   readonly prevKv?: boolean;
 }
 
@@ -155,19 +140,18 @@ export interface CompactionResponse {
 
 /** Reads and writes keys. See `EtcdErrorCode` for the errors. */
 export interface KeyOperations {
-  /** Writes a key. Throws EmptyKey. */
+  /** Throws EmptyKey. */
   put(key: string, value: string, options?: PutOptions): PutResponse;
-  /** Reads a key or range. Throws EmptyKey, or Compacted or FutureRev for `options.revision`. */
+  /** Throws EmptyKey, or Compacted or FutureRev for `options.revision`. */
   range(key: string, options?: RangeOptions): RangeResponse;
-  /** Deletes a key or range. Throws EmptyKey. */
+  /** Throws EmptyKey. */
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse;
 }
 
 /**
- * An open write transaction (`mvcc.TxnWrite`). All its changes share one revision, the one after
- * the revision it started at, and other readers see either all of them or none. Its own ranges see
- * its writes so far, and report the new `revision` once it has made a change. The caller must end
- * it exactly once, before another is opened.
+ * An open write transaction (`mvcc.TxnWrite`). All its changes share one revision, the one after the revision it started
+ * at, and other readers see either all of them or none. Its own ranges see its writes so far, and report the new `revision`
+ * once it has made a change. The caller must end it exactly once, before another is opened.
  */
 export interface WriteTxn extends KeyOperations {
   /** Makes the changes visible and returns the store's revision, which stays the same if nothing changed. */
@@ -175,29 +159,25 @@ export interface WriteTxn extends KeyOperations {
 }
 
 /**
- * A change to a key (`mvccpb.Event`). For a DELETE, `kv` has only `key` and `modRevision` (the
- * revision of the deletion) set. Its other fields are '' or 0.
+ * A change to a key (`mvccpb.Event`). For a DELETE, `kv` has only `key` and `modRevision` (the revision of the deletion)
+ * set. Its other fields are '' or 0.
  */
 export interface KeyValueEvent {
   readonly type: 'PUT' | 'DELETE';
   readonly kv: KeyValue;
-  /**
-   * The key's state one revision earlier, if the watcher requested it. Absent if the key didn't
-   * exist then or that revision has been compacted.
-   */
+  /** The key's state one revision earlier, if requested, unless it didn't exist or that revision is compacted. */
   readonly prevKv?: KeyValue;
 }
 
 /** What a watch hub needs from a store: its changes and the range of revisions they cover. */
 export interface ChangeHistory {
-  /** The revision of the last completed write, or 1 if there hasn't been one. */
+  /** The revision of the last completed write, or 1 for none. */
   readonly revision: number;
-  /** The revision of the last compaction, or 0 if there hasn't been one. */
+  /** The revision of the last compaction, or 0 for none. */
   readonly compactRevision: number;
   /**
-   * Returns every completed change at or after `fromRevision`, in order and without `prevKv`. The
-   * array is empty if there are none yet. Throws Compacted if `fromRevision` is at or below
-   * `compactRevision`, because some changes would be missing.
+   * Returns every completed change at or after `fromRevision`, in order and without `prevKv`, or [] if there are none.
+   * Throws Compacted if `fromRevision` is at or below `compactRevision`, as some would be missing.
    */
   changes(fromRevision: number): readonly KeyValueEvent[];
   range(key: string, options?: RangeOptions): RangeResponse;
@@ -205,18 +185,18 @@ export interface ChangeHistory {
 
 /** The multi-version store behind etcd's API (`mvcc.KV`). Watches, transactions and leases are built on it. */
 export interface MultiVersionStore extends KeyOperations, ChangeHistory {
-  /** Opens a write transaction for several changes. Until it ends, the caller must write only through it. */
+  /** Opens a write transaction. Until it ends, the caller must write only through it. */
   write(): WriteTxn;
   /**
-   * Discards history that no read at or after `revision` can need. Throws Compacted if `revision`
-   * is at or below `compactRevision`, and FutureRev if it's above the store's revision.
+   * Discards history that no read at or after `revision` can need. Throws Compacted if `revision` is at or below
+   * `compactRevision`, and FutureRev if it's above the store's revision.
    */
   compact(revision: number): CompactionResponse;
 }
 
 /**
- * A condition in a transaction. Values are compared byte by byte. For a key that doesn't exist,
- * every numeric target is 0 and every condition on the value fails.
+ * A condition in a transaction. Values are compared byte by byte. For a key that doesn't exist, every numeric target is 0
+ * and every condition on the value fails.
  */
 export type Compare = { readonly key: string; readonly result: '=' | '!=' | '>' | '<' } & (
   | { readonly target: 'version' | 'create' | 'mod' | 'lease'; readonly than: number }
@@ -229,34 +209,28 @@ export type RequestOp =
   | ({ readonly op: 'range'; readonly key: string } & RangeOptions)
   | ({ readonly op: 'deleteRange'; readonly key: string } & DeleteRangeOptions);
 
-/**
- * A transaction, which runs `success` if every condition in `compare` holds and `failure`
- * otherwise. Any of the three may be empty.
- */
+/** Runs `success` if all of `compare` holds, and `failure` otherwise. Each may be empty. */
 export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];
   readonly failure: readonly RequestOp[];
 }
 
-/** The response to one operation. A transaction returns one for each operation it ran, in order. */
+/** Each operation that runs returns one of these, in order. */
 export type ResponseOp = PutResponse | RangeResponse | DeleteRangeResponse;
 
 export interface TxnResponse {
   /** The store's revision after the transaction. It increases only if something changed. */
   readonly revision: number;
-  /** True if `success` ran, and false if `failure` did. */
+  /** True if `success` ran. */
   readonly succeeded: boolean;
   readonly responses: readonly ResponseOp[];
 }
 
 export interface WatchOptions extends KeyRange {
-  /**
-   * The first revision to report, which may be in the past or the future. If 0 or absent, it's the
-   * revision after the store's current one when `watch` is called.
-   */
+  /** The first revision to report, past or future. If 0 or absent, the store's next revision when `watch` is called. */
   readonly startRevision?: number;
-  /** Whether to include the version that each event replaced or deleted. */
+  /** Whether to include each event's previous version. */
   readonly prevKv?: boolean;
   /** Filters out puts, deletions or both. */
   readonly filters?: readonly ('noput' | 'nodelete')[];
@@ -267,44 +241,31 @@ export interface WatchResponse {
   readonly watchId: number;
   /** The store's revision when the response was created. */
   readonly revision: number;
-  /** The events, oldest first. There is at least one unless `canceled` is set. */
+  /** Oldest first. Never empty unless `canceled` is set. */
   readonly events: readonly KeyValueEvent[];
   /** True in the final response when etcd cancels the watcher. */
   readonly canceled?: boolean;
-  /**
-   * Set along with `canceled`. History below this revision is gone, and the watcher still needed
-   * some of it. List again, then watch from there.
-   */
+  /** With `canceled`: history below this revision is gone, and the watcher needed it. List, then watch from there. */
   readonly compactRevision?: number;
 }
 
-/**
- * Manages watchers, which are cursors over the history of a key or range. A watcher replays past
- * events and then follows new ones, with no gaps or duplicates.
- */
+/** A watcher is a cursor over a key or range. It replays history, then follows new events, with no gaps or duplicates. */
 export interface Watchable {
-  /**
-   * Starts a watcher and returns its ID, which is never reused. It rejects nothing: `drain` reports
-   * a compacted start revision.
-   */
+  /** Starts a watcher and returns its ID, which is never reused. It rejects nothing: `drain` reports a compacted start revision. */
   watch(key: string, options?: WatchOptions): number;
   /**
-   * Returns the responses that the watcher hasn't seen yet, in order. The array is empty if there
-   * are none or the watcher doesn't exist. A watcher that has fallen behind a compaction gets one
-   * `canceled` response and ends.
+   * Returns the watcher's unseen responses in order, or [] if there are none or it doesn't exist. A watcher that falls
+   * behind a compaction gets one `canceled` response and ends.
    */
   drain(watchId: number): readonly WatchResponse[];
-  /** Cancels a watcher, which then receives no more events. Does nothing if the watcher doesn't exist. */
+  /** Cancels a watcher, so it gets no more events. Does nothing if it doesn't exist. */
   cancel(watchId: number): void;
 }
 
 /** The subset of etcd that the apiserver's registry uses. */
 export interface KeyValueStore extends KeyOperations, Watchable {
-  /**
-   * Runs a transaction. Throws EmptyKey, DuplicateKey or TooManyOps, or Compacted or FutureRev for
-   * one of its ranges.
-   */
+  /** Throws EmptyKey, DuplicateKey or TooManyOps, or Compacted or FutureRev for a range. */
   txn(request: TxnRequest): TxnResponse;
-  /** Compacts the history. Throws Compacted or FutureRev. */
+  /** Throws Compacted or FutureRev. */
   compact(revision: number): CompactionResponse;
 }

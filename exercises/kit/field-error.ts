@@ -12,8 +12,8 @@ export const fieldErrorTypes = {
 } as const;
 
 /**
- * A validation error in one field of an object. `field` is a path, such as
- * `spec.containers[0].name` or `metadata.labels[app.kubernetes.io/name]`. `detail` may be empty.
+ * A validation error. `field` is a path, such as `spec.containers[0].name` or `metadata.labels[app.kubernetes.io/name]`.
+ * `detail` may be empty.
  * Upstream: apimachinery pkg/util/validation/field/errors.go.
  */
 export interface FieldError {

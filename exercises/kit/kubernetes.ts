@@ -1,6 +1,5 @@
-// The Kubernetes API types, under their upstream names. Nothing here exists at runtime. They come
-// from the `kubernetes-types` package, whose latest version is 1.30, so fields added in 1.31 and
-// 1.32 are missing.
+// The Kubernetes API types, under their upstream names. Nothing here exists at runtime. They come from the
+// `kubernetes-types` package, whose latest version is 1.30, so fields added in 1.31 and 1.32 are missing.
 import type * as authorization from 'kubernetes-types/authorization/v1';
 import type { ListMeta, ObjectMeta } from 'kubernetes-types/meta/v1';
 
@@ -10,7 +9,7 @@ export type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from 'kubernetes-types/admissionregistration/v1';
-/** A quantity as a string, such as `100m` or `1Gi`. Use `parseQuantity` to parse it. */
+/** A string such as `100m` or `1Gi`, for `parseQuantity`. */
 export type { Quantity } from 'kubernetes-types/api/resource';
 /** Deployment, ReplicaSet, DaemonSet, StatefulSet, ControllerRevision. */
 export type * from 'kubernetes-types/apps/v1';
@@ -69,10 +68,7 @@ export type * from 'kubernetes-types/policy/v1';
 export type * from 'kubernetes-types/rbac/v1';
 /** PriorityClass. */
 export type * from 'kubernetes-types/scheduling/v1';
-/**
- * StorageClass and the types for volume drivers. The kit's TokenRequest comes from authentication,
- * not from this group.
- */
+/** StorageClass and the volume driver types. The kit's TokenRequest is authentication's, not this group's. */
 export type {
   CSIDriver,
   CSINode,
@@ -82,25 +78,25 @@ export type {
   VolumeAttachment,
 } from 'kubernetes-types/storage/v1';
 
-/** The actions that a user may perform on resources. The package's own type lacks `verbs` and `resources`. */
+/** What a user may do with resources. The package's own type lacks `verbs` and `resources`. */
 export interface ResourceRule extends authorization.ResourceRule {
-  /** Verbs such as `get` and `list`. `*` means all verbs. */
+  /** Such as `get` or `list`. `*` means all. */
   verbs: string[];
-  /** Resources such as `pods`, `pods/log` or `*`. */
+  /** Such as `pods`, `pods/log` or `*`. */
   resources?: string[];
 }
 
-/** All the actions that a user is known to be allowed to perform. */
+/** All of a user's known permissions. */
 export interface SubjectRulesReviewStatus extends authorization.SubjectRulesReviewStatus {
   resourceRules: ResourceRule[];
 }
 
-/** A request to list everything that the current user may do in a namespace. */
+/** Requests the current user's permissions in a namespace. */
 export interface SelfSubjectRulesReview extends authorization.SelfSubjectRulesReview {
   status?: SubjectRulesReviewStatus;
 }
 
-/** The fields common to all API objects. Any API object is assignable to this type. */
+/** The fields common to all API objects. */
 export interface KubernetesObject {
   apiVersion?: string;
   kind?: string;
@@ -131,5 +127,5 @@ export interface KubernetesList<T extends KubernetesObject = KubernetesObject> {
   items: T[];
 }
 
-/** A map from strings to strings, used for labels and annotations. */
+/** A string map, for labels and annotations. */
 export type StringMap = Record<string, string>;

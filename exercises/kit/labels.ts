@@ -1,23 +1,16 @@
 import { type FieldError, fieldErrorText } from './field-error.ts';
 
-/**
- * The operator in a selector requirement. The names match upstream (apimachinery
- * pkg/selection/operator.go).
- */
+/** A requirement's operator, named as upstream (apimachinery pkg/selection/operator.go). */
 export type SelectorOperator = '=' | '==' | '!=' | 'in' | 'notin' | 'exists' | '!' | 'gt' | 'lt';
 
 /**
- * One condition on labels. Both selector strings and selector objects convert to a list of these,
- * all of which must hold. For example, `zone in (a,b)` becomes
- * `{ key: 'zone', operator: 'in', values: ['a', 'b'] }`.
+ * One condition on labels. Both selector strings and selector objects convert to a list of these, all of which must hold.
+ * For example, `zone in (a,b)` becomes `{ key: 'zone', operator: 'in', values: ['a', 'b'] }`.
  */
 export interface SelectorRequirement {
   readonly key: string;
   readonly operator: SelectorOperator;
-  /**
-   * One or more values for `in` and `notin`, none for `exists` and `!`, and exactly one for the
-   * other operators.
-   */
+  /** One or more for `in` and `notin`, none for `exists` and `!`, and one otherwise. */
   readonly values: readonly string[];
 }
 
@@ -43,10 +36,7 @@ export class InvalidSelectorError extends Error {
 const name = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-/**
- * Validates a label key, such as `zone` or `topology.kubernetes.io/zone`. Returns the problem, or
- * undefined if the key is valid.
- */
+/** Returns the problem with a label key (`zone`, `topology.kubernetes.io/zone`), or undefined if it's valid. */
 export function labelKeyProblem(key: string): string | undefined {
   const parts = key.split('/');
   if (parts.length > 2) return 'must have at most one /';
@@ -58,7 +48,7 @@ export function labelKeyProblem(key: string): string | undefined {
   return undefined;
 }
 
-/** Validates a label value, such as `eu-1a` or ''. Returns the problem, or undefined if the value is valid. */
+/** Returns the problem with a label value (`eu-1a`, or ''), or undefined if it's valid. */
 export function labelValueProblem(value: string): string | undefined {
   if (value === '' || isName(value)) return undefined;
   return 'must be empty, or at most 63 characters of a-z, A-Z, 0-9, -, _ or ., and start and end with a letter or digit';

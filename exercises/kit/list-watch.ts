@@ -1,37 +1,21 @@
 import type { ApiStatus, KubernetesList, KubernetesObject, Stored } from './kubernetes.ts';
 
-/**
- * Options for a list request.
- * See the API concepts page, "Resource versions" and "Retrieving large results sets in chunks".
- */
+/** Options for a list request. See the API concepts page, "Resource versions" and "Retrieving large results sets in chunks". */
 export interface ListOptions {
-  /**
-   * A label selector, such as `app=web,tier!=db`. If empty or absent, it selects everything. An
-   * invalid selector causes ApiError 400.
-   */
+  /** For example, `app=web,tier!=db`. If empty or absent, selects everything. If invalid, causes ApiError 400. */
   labelSelector?: string;
   /** A field selector, such as `status.phase=Running` or `metadata.name=web`. */
   fieldSelector?: string;
   /**
-   * How fresh the result must be. Absent or '' requests the latest state, and '0' accepts any state
-   * that the server has available. Any other value requests a state at least that new, and can't be
-   * combined with `continue`.
+   * Absent or '' reads the latest state, and '0' any available state. Any other value reads a state at least that new, and
+   * can't be used with `continue`.
    */
   resourceVersion?: string;
-  /**
-   * `Exact` requests the state at exactly that resourceVersion, and causes ApiError 410 Expired if
-   * it's been compacted.
-   */
+  /** `Exact` reads at exactly that resourceVersion, with ApiError 410 Expired if it's compacted. */
   resourceVersionMatch?: 'Exact' | 'NotOlderThan';
-  /**
-   * The maximum number of items to return. Use the response's `metadata.continue` to fetch the
-   * rest. If absent or 0, there is no limit.
-   */
+  /** The page size. Use the response's `metadata.continue` for the rest. Absent or 0 means no limit. */
   limit?: number;
-  /**
-   * A token that continues an earlier list at the revision of its first page. Causes ApiError 410
-   * Expired if that revision has been compacted.
-   */
+  /** Continues a list at its first page's revision. Causes ApiError 410 Expired if that's compacted. */
   continue?: string;
 }
 
@@ -40,9 +24,8 @@ export interface ResourceWatchOptions {
   labelSelector?: string;
   fieldSelector?: string;
   /**
-   * Reports the events after this revision, which comes from a list. If it's absent, '' or '0', the
-   * watch starts with an ADDED event for every existing object, in no particular order, and then
-   * reports changes. If it has been compacted, see ERROR in WatchEvent.
+   * Starts after this revision, taken from a list. If absent, '' or '0', starts with an ADDED for every existing object, in
+   * any order. If it's compacted, see ERROR in WatchEvent.
    */
   resourceVersion?: string;
   /** Requests occasional BOOKMARK events, so that an idle watch has a recent revision to resume from. */
@@ -55,34 +38,30 @@ export interface AddedEvent<T extends KubernetesObject> {
   object: Stored<T>;
 }
 
-/** An object was modified. The event carries its new state. */
+/** An object changed to this new state. */
 export interface ModifiedEvent<T extends KubernetesObject> {
   type: 'MODIFIED';
   object: Stored<T>;
 }
 
 /**
- * An object was deleted or stopped matching the selector. The event carries its last matching
- * state, with the resourceVersion of the change that removed it.
+ * An object was deleted or stopped matching the selector. This is its last matching state, with the resourceVersion of the
+ * removal.
  */
 export interface DeletedEvent<T extends KubernetesObject> {
   type: 'DELETED';
   object: Stored<T>;
 }
 
-/**
- * Marks that there are no further events up to this revision. Only the object's resourceVersion is
- * meaningful.
- */
+/** Marks that there are no further events up to this revision. Only the object's resourceVersion is meaningful. */
 export interface BookmarkEvent {
   type: 'BOOKMARK';
   object: { kind?: string; apiVersion?: string; metadata: { resourceVersion: string } };
 }
 
 /**
- * The final event of a watch that can't continue. Code 410 (Expired or Gone) means that the
- * revision has been compacted, so list again. For any other code, watch again from the last
- * revision you saw.
+ * The last event of a failed watch. Code 410 (Expired or Gone) means that the revision is compacted, so list again.
+ * Otherwise, watch again from the last revision seen.
  */
 export interface ErrorEvent {
   type: 'ERROR';
@@ -90,7 +69,7 @@ export interface ErrorEvent {
 }
 
 /**
- * A watch event, sent as one line on the wire. Use `type` to tell the variants apart.
+ * A watch event, one line on the wire. Check `type` for the variant.
  * Upstream: apimachinery pkg/watch/watch.go and the API concepts page, "Efficient detection of changes".
  */
 export type WatchEvent<T extends KubernetesObject = KubernetesObject> =
@@ -101,19 +80,15 @@ export type WatchEvent<T extends KubernetesObject = KubernetesObject> =
   | ErrorEvent;
 
 /**
- * An open watch, which you poll by calling `drain`. No event is lost or duplicated, no matter how
- * long you wait between calls. The caller owns the events.
+ * An open watch, which you poll by calling `drain`. No event is lost or duplicated, no matter how long you wait between
+ * calls. The caller owns the events.
  */
 export interface Watch<T extends KubernetesObject = KubernetesObject> {
-  /**
-   * Returns the events since the last call, oldest first, or [] if there are none. Never throws:
-   * errors arrive as ERROR events.
-   */
+  /** Returns the events since the last call, oldest first, or [] if there are none. Never throws: errors arrive as ERROR events. */
   drain(): WatchEvent<T>[];
   /**
-   * Reports whether the watch has ended and all its events have been drained. A watch ends after an
-   * ERROR, after `stop`, or when the server closes the stream, which real servers do every few
-   * minutes. A closed stream isn't an error, so watch again from the last revision you saw.
+   * Reports whether the watch has ended and been drained. It ends after an ERROR or `stop`, or when the server closes the
+   * stream, as real ones do every few minutes. That last case isn't an error, so watch again from the last revision seen.
    */
   ended(): boolean;
   /** Stops the watch and discards any undrained events. Calling it again does nothing. */
@@ -121,20 +96,19 @@ export interface Watch<T extends KubernetesObject = KubernetesObject> {
 }
 
 /**
- * The two calls that an informer needs, for one resource in one namespace or all of them. `list`
- * returns the current objects and their revision, and `watch` reports every change since that
- * revision, with no gaps.
+ * The two calls that an informer needs, for one resource in one namespace or all of them. `list` returns the current
+ * objects and their revision, and `watch` reports every change since that revision, with no gaps.
  * Upstream: client-go tools/cache/listwatch.go and reflector.go.
  */
 export interface ListWatcher<T extends KubernetesObject = KubernetesObject> {
   /**
-   * Returns the objects in no particular order, with the revision they were read at in
-   * `metadata.resourceVersion`. The caller owns the list. Throws ApiError on failure.
+   * Returns the objects in any order, with their revision in `metadata.resourceVersion`. The caller owns the list. May
+   * throw ApiError.
    */
   list(options?: ListOptions): KubernetesList<Stored<T>>;
   /**
-   * Starts a watch. Throws ApiError if the request is malformed (400) or denied (401, 403), but not
-   * if the revision has been compacted.
+   * Starts a watch. Throws ApiError if the request is malformed (400) or denied (401, 403), but not if the revision has
+   * been compacted.
    */
   watch(options: ResourceWatchOptions): Watch<T>;
 }

@@ -1,21 +1,20 @@
 /**
- * A source of randomness. It's passed in wherever the real component makes a random choice. Nothing
- * uses any other source, so the same seed always produces the same run.
+ * A source of randomness, passed in wherever the real component makes a random choice. It's the only source, so a seed
+ * determines the whole run.
  */
 export interface Random {
   /** Returns a uniformly distributed number in [0, 1). */
   next(): number;
   /**
-   * Returns a uniformly distributed integer in [0, n), like Go's rand.Intn. Throws RangeError
-   * unless `n` is an integer from 1 to 2^32.
+   * Returns a uniformly distributed integer in [0, n), like Go's rand.Intn. Throws RangeError unless `n` is an integer from
+   * 1 to 2^32.
    */
   intn(n: number): number;
 }
 
 /**
- * Creates a generator that produces the same numbers for the same seed on every machine. Use it for
- * tests and simulations, never for secrets. The algorithm is mulberry32, with 32 bits of state and
- * a period of 2^32.
+ * Creates a generator whose output depends only on the seed, on any machine. Use it for tests and simulations, never for
+ * secrets. It's mulberry32, with 32 bits of state and a period of 2^32.
  */
 export function seededRandom(seed: number): Random {
   let state = seed >>> 0;

@@ -10,12 +10,9 @@ import { formatTime } from './time.ts';
 /** Applies a patch to a stored object and returns the patched copy. Throws ApiError if the patch is invalid. */
 export type Patcher = (object: Unstructured, patch: Patch, resource: ResourceName) => Unstructured;
 
-/** The dependencies of a RegistryClient. Without a patcher, every patch fails with 405. */
+/** A RegistryClient's dependencies. Without a patcher, patches fail with 405. */
 export interface RegistryClientParts {
-  /**
-   * Returns a resource's registry, always the same instance. Throws ApiError if the server has no
-   * such resource.
-   */
+  /** Returns a resource's registry, always the same instance. Throws ApiError if the server has no such resource. */
   readonly registryOf: (resource: ResourceName) => ResourceRegistry;
   readonly clock: Clock;
   readonly patcher?: Patcher;
@@ -93,8 +90,7 @@ export class RegistryClient implements Client {
   }
 
   /**
-   * Writes the node name and then the PodScheduled condition. The Pod therefore changes twice,
-   * whereas the real server writes once.
+   * Writes the node name, then the PodScheduled condition. The real server does both in one write.
    * Upstream: kubernetes pkg/registry/core/pod/storage/storage.go, setPodNodeAndMetadata.
    */
   bind(namespace: string, pod: string, node: string): void {

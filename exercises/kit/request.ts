@@ -3,40 +3,30 @@
  * Upstream: apiserver pkg/endpoints/request/requestinfo.go.
  */
 export interface RequestInfo {
-  /**
-   * False for non-resource paths, such as `/healthz`, `/api` and `/apis/apps`. Only `path` and
-   * `verb` apply to those.
-   */
+  /** False for non-resource paths, such as `/healthz`, `/api` and `/apis/apps`. Only `path` and `verb` apply to those. */
   isResourceRequest: boolean;
   /** The URL's path, without the query. */
   path: string;
-  /**
-   * One of get, list, watch, create, update, patch, delete or deletecollection. For a non-resource
-   * path, it's the lowercase HTTP method.
-   */
+  /** get, list, watch, create, update, patch, delete or deletecollection. For other paths, the lowercase HTTP method. */
   verb: string;
   /** `api` for the core group, and `apis` for all others. */
   apiPrefix: string;
   /** '' for the core group. */
   apiGroup: string;
   apiVersion: string;
-  /** '' for cluster-scoped resources and for requests across all namespaces. */
+  /** '' for cluster-scoped resources and for all namespaces. */
   namespace: string;
   resource: string;
-  /** A subresource such as `status`, `log` or `scale`, or '' for the resource itself. */
+  /** Such as `status`, `log` or `scale`, or '' for the resource itself. */
   subresource: string;
   /**
-   * The object's name, or '' if the URL doesn't name one, as in list, watch, deletecollection and
-   * create. However, a create on a subresource (`pods/exec`) has its object's name, and a list or
-   * watch takes the name from `metadata.name=` in its field selector.
+   * '' if the URL names no object, as in list, watch, deletecollection and create. However, a create on a subresource
+   * (`pods/exec`) has its object's name, and a list or watch takes `metadata.name=` from its field selector.
    */
   name: string;
 }
 
-/**
- * The user making a request.
- * Upstream: apiserver pkg/authentication/user/user.go.
- */
+/** The user making a request. Upstream: apiserver pkg/authentication/user/user.go. */
 export interface User {
   name: string;
   /** '' if the authenticator doesn't provide one. */
@@ -56,8 +46,5 @@ export interface Decision {
   reason: string;
 }
 
-/**
- * Decides whether a request is allowed. Never throws: if it can't tell, it denies the request and
- * gives the reason.
- */
+/** Decides whether a request is allowed. Never throws: if it can't tell, it denies the request and gives the reason. */
 export type Authorizer = (attributes: RequestAttributes) => Decision;

@@ -1,14 +1,9 @@
 import type { Node, Pod } from './kubernetes.ts';
 
 /**
- * A scheduler plugin's verdict on a Pod, or on a Pod and a node. The codes match upstream
- * (kube-scheduler framework, `Code`):
- *
- * - `Success`: the check passed.
- * - `Unschedulable`: the Pod doesn't fit, but evicting Pods might help.
- * - `UnschedulableAndUnresolvable`: the Pod doesn't fit, and evicting Pods wouldn't help.
- * - `Error`: the plugin itself failed.
- * - `Wait`, `Skip` and `Pending`: used by other extension points.
+ * A scheduler plugin's verdict on a Pod, or on a Pod and a node. The codes match upstream (kube-scheduler framework,
+ * `Code`). Evicting Pods might help with `Unschedulable`, but not with `UnschedulableAndUnresolvable`. `Error` means that
+ * the plugin itself failed. `Wait`, `Skip` and `Pending` belong to other extension points.
  */
 export type StatusCode =
   | 'Success'
@@ -26,8 +21,8 @@ export interface Status {
 }
 
 /**
- * A node and its Pods, as the scheduler tracks them in memory. It includes bound and assumed Pods,
- * but not Pods that have finished.
+ * A node and its Pods, as the scheduler tracks them in memory. It includes bound and assumed Pods, but not Pods that have
+ * finished.
  * Upstream: kube-scheduler framework, NodeInfo.
  */
 export interface NodeInfo {
@@ -44,31 +39,27 @@ export type SchedulingEvent =
   | 'AssignedPodDelete';
 
 /**
- * A scheduler plugin: a named scheduling rule. `nodeInfos` holds all nodes as they were when the
- * attempt began. Combines upstream's FilterPlugin, ScorePlugin and EnqueueExtensions
- * (kube-scheduler framework, interface.go).
+ * A scheduler plugin: a named scheduling rule. `nodeInfos` holds all nodes as they were when the attempt began. Combines
+ * upstream's FilterPlugin, ScorePlugin and EnqueueExtensions (kube-scheduler framework, interface.go).
  */
 export interface SchedulerPlugin {
   readonly name: string;
   /**
-   * Decides whether the Pod may run on this node. Returns Success, Unschedulable or
-   * UnschedulableAndUnresolvable, or Error if the plugin itself failed.
+   * Returns whether the Pod fits the node (Success, Unschedulable or UnschedulableAndUnresolvable), or Error if the plugin
+   * failed.
    */
   filter?(pod: Pod, nodeInfo: NodeInfo, nodeInfos: readonly NodeInfo[]): Status;
   /** Returns an integer score for each feasible node, in the same order. */
   score?(pod: Pod, feasible: readonly NodeInfo[], nodeInfos: readonly NodeInfo[]): number[];
-  /**
-   * Scales all the results of `score` to the range 0 to maxNodeScore. Without this method, they
-   * must already be in that range.
-   */
+  /** Scales the results of `score` to between 0 and maxNodeScore. Without it, they must already be in range. */
   normalizeScore?(pod: Pod, scores: readonly number[]): number[];
   /** The weight of its scores. Defaults to 1. */
   readonly weight?: number;
-  /** The events that may make a Pod it rejected schedulable. If absent, any event may. */
+  /** The events that may reverse its rejection. If absent, any event may. */
   readonly events?: readonly SchedulingEvent[];
 }
 
-/** Thrown when a plugin fails, so the scheduler can't determine where the Pod may run. */
+/** Thrown when a plugin fails, so the Pod can't be placed. */
 export class PluginError extends Error {
   override readonly name = 'PluginError';
 }

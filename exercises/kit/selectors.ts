@@ -2,10 +2,8 @@ import { anyObject, signature, someOf } from './arguments/shape.ts';
 import type { LabelSelector, LabelSelectorRequirement, StringMap } from './kubernetes.ts';
 
 /**
- * Reports whether labels match a selector object, such as `spec.selector` or `namespaceSelector`.
- * An undefined selector matches nothing, and an empty one (`{}`) matches everything. Throws Error
- * if the selector is invalid. You implement one in apiserver/label-selectors, and later components
- * receive it.
+ * Reports whether labels match a selector object (`spec.selector`, `namespaceSelector`). Undefined matches nothing, and
+ * `{}` matches everything. Throws Error if it's invalid. You build one in apiserver/label-selectors for later components.
  * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
 export type LabelSelectorMatcher = (
@@ -14,12 +12,9 @@ export type LabelSelectorMatcher = (
 ) => boolean;
 
 /**
- * Reports whether labels match a selector. Throws Error for an unknown operator, for In or NotIn
- * without values, and for Exists or DoesNotExist with values. It doesn't validate keys or values,
- * because the apiserver already has.
- *
- * It's in the kit because some components call it for every Pod, and calling another component's
- * function would be too slow.
+ * Reports whether labels match a selector. Throws Error for an unknown operator, In or NotIn without values, or Exists or
+ * DoesNotExist with values. The apiserver validates keys and values, so this doesn't.
+ * It's in the kit because some components call it for every Pod, and a cross-component call would be too slow.
  */
 export const matchesLabelSelector: LabelSelectorMatcher = (selector, labels = {}) => {
   if (!selector) return false;

@@ -1,6 +1,5 @@
 /**
- * Formats milliseconds as an API `Time`, such as `2025-01-01T00:00:00Z`. Fractions of a second are
- * dropped.
+ * Formats milliseconds as an API `Time`, such as `2025-01-01T00:00:00Z`. Fractions of a second are dropped.
  * Upstream: apimachinery pkg/apis/meta/v1/time.go (RFC 3339, UTC).
  */
 export function formatTime(ms: number): string {
@@ -8,8 +7,7 @@ export function formatTime(ms: number): string {
 }
 
 /**
- * Formats milliseconds as an API `MicroTime`, such as `2025-01-01T00:00:00.250000Z`. It always has
- * six fractional digits. Leases use this format.
+ * Formats milliseconds as a six-digit `MicroTime`, as used in Leases: `2025-01-01T00:00:00.250000Z`.
  * Upstream: apimachinery pkg/apis/meta/v1/micro_time.go.
  */
 export function formatMicroTime(ms: number): string {
@@ -18,10 +16,7 @@ export function formatMicroTime(ms: number): string {
 
 const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T([01]\d|2[0-3]):\d{2}:\d{2}(\.\d+)?(Z|[+-]\d{2}:\d{2})$/;
 
-/**
- * Parses a `Time`, `MicroTime` or any other RFC 3339 time into milliseconds. Fractions of a
- * millisecond are dropped. Throws RangeError for any other string.
- */
+/** Parses a `Time`, `MicroTime` or other RFC 3339 time into whole milliseconds. Throws RangeError for anything else. */
 export function parseTime(text: string): number {
   const [, year, month, day] = rfc3339.exec(text) ?? [];
   const ms = isDay(Number(year), Number(month), Number(day)) ? Date.parse(text) : Number.NaN;

@@ -1,6 +1,6 @@
 import { ApiError } from './api-error.ts';
 
-/** Returns the result of an apiserver request, or undefined if the object doesn't exist (404). */
+/** Returns a request's result, or undefined if the object doesn't exist. */
 export function unlessGone<T>(ask: () => T): T | undefined {
   try {
     return ask();

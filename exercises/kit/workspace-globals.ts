@@ -1,7 +1,6 @@
 /**
- * Declares the globals that a learner's code can use at runtime, beyond the language itself. A
- * workspace has neither Node's types nor the browser's, which would hide a forgotten import of
- * `Node` or `Event`.
+ * Declares the globals that a learner's code can use at runtime, beyond the language itself. A workspace has neither Node's
+ * types nor the browser's, which would hide a forgotten import of `Node` or `Event`.
  */
 export const workspaceGlobals = `/** Anything you print is shown next to the test that printed it. */
 interface Console {

@@ -24,8 +24,7 @@ export interface AdmissionRequest {
 }
 
 /**
- * A policy that controls what can be stored by mutating objects, validating them, or both. A
- * webhook is a plugin whose code runs outside the apiserver.
+ * Mutates objects before they're stored, validates them, or both. A webhook is a plugin that runs outside the apiserver.
  * Upstream: apiserver pkg/admission/interfaces.go, and api admissionregistration/v1, types.go (MutatingWebhook).
  */
 export interface AdmissionPlugin {
@@ -34,13 +33,13 @@ export interface AdmissionPlugin {
   handles(request: AdmissionRequest): boolean;
   /** Returns a mutated copy of the object. Throws ApiError to reject it, and may throw NoAnswerError. */
   change?(request: AdmissionRequest): Unstructured;
-  /** Validates the request. Throws ApiError to reject it, and may throw NoAnswerError. */
+  /** Throws ApiError to reject the request, and may throw NoAnswerError. */
   check?(request: AdmissionRequest): void;
   /** Whether to call the plugin again after other plugins modify the object. Defaults to `Never`. */
   readonly reinvocationPolicy?: 'Never' | 'IfNeeded';
-  /** Whether the plugin does more than respond, such as writing a record elsewhere. Defaults to `None`. */
+  /** Whether it does more than respond, such as writing a record. Defaults to `None`. */
   readonly sideEffects?: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
-  /** What to do if the plugin doesn't respond. Defaults to `Fail`. */
+  /** What to do if it doesn't respond. Defaults to `Fail`. */
   readonly failurePolicy?: 'Fail' | 'Ignore';
 }
 

@@ -1,12 +1,9 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
-/**
- * Registers a version of an API group and the server that handles it.
- * Upstream: kube-aggregator apiregistration/v1, types.go.
- */
+/** An API group version and the server that handles it. Upstream: kube-aggregator apiregistration/v1, types.go. */
 export interface APIService extends KubernetesObject {
   spec?: {
-    /** The Service that serves this API. If absent, the apiserver serves it itself. */
+    /** The backing Service. If absent, the apiserver handles it. */
     service?: { namespace?: string; name?: string; port?: number };
     group?: string;
     version?: string;
@@ -15,12 +12,12 @@ export interface APIService extends KubernetesObject {
     caBundle?: string;
     /** Groups with a higher priority are listed first. */
     groupPriorityMinimum: number;
-    /** Versions with a higher priority are listed first within their group. */
+    /** Likewise for versions within a group. */
     versionPriority: number;
   };
   status?: {
     conditions?: {
-      /** The condition type: `Available`. */
+      /** Such as `Available`. */
       type: string;
       status: string;
       reason?: string;

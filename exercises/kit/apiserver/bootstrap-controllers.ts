@@ -6,8 +6,7 @@ import { deepEqual } from '../equality.ts';
 import { expiryOf, isUsable, secretText, tokenNamespace, tokenType } from './bootstrap-token.ts';
 
 /**
- * Signs `content` with the secret half of a bootstrap token. Returns a detached JSON Web Signature,
- * which omits the middle part (the content).
+ * Signs `content` with a bootstrap token's secret. Returns a JSON Web Signature without its middle part, the content.
  * See RFC 7515, appendix F; cluster-bootstrap token/jws/jws.go.
  */
 export function signDetached(content: string, tokenId: string, tokenSecret: string): string {
@@ -19,8 +18,7 @@ export function signDetached(content: string, tokenId: string, tokenSecret: stri
 const signaturePrefix = 'jws-kubeconfig-';
 
 /**
- * Runs the bootstrap-signer controller once, updating the signatures in the
- * `kube-public/cluster-info` ConfigMap.
+ * Runs the bootstrap-signer controller once, updating the signatures in the `kube-public/cluster-info` ConfigMap.
  * Upstream: kubernetes pkg/controller/bootstrap/bootstrapsigner.go and util.go.
  */
 export function signClusterInfo(client: Client, now: number): void {
@@ -44,8 +42,8 @@ function signatures(client: Client, content: string, now: number): [key: string,
 }
 
 /**
- * Runs the token-cleaner controller once, deleting expired bootstrap tokens. Returns the number of
- * milliseconds until the next token expires, or undefined if none will.
+ * Runs the token-cleaner controller once, deleting expired bootstrap tokens. Returns the number of milliseconds until the
+ * next token expires, or undefined if none will.
  * Upstream: kubernetes pkg/controller/bootstrap/tokencleaner.go.
  */
 export function cleanTokens(client: Client, now: number): number | undefined {

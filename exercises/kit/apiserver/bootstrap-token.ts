@@ -10,14 +10,13 @@ export const tokenType = 'bootstrap.kubernetes.io/token';
 export const tokenNamespace = 'kube-system';
 const extraGroup = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 
-/** Returns a value from a Secret's data as a decoded string, or '' if the key is missing. */
+/** Returns a decoded value from a Secret's data, or '' if it's missing. */
 export function secretText(secret: Secret, key: string): string {
   return utf8(fromBase64(secret.data?.[key] ?? ''));
 }
 
 /**
- * Returns when a bootstrap token expires, in milliseconds since 1970. Returns Infinity if it never
- * expires, and -Infinity if its expiration time is invalid.
+ * Returns a bootstrap token's expiry in milliseconds since 1970: Infinity for never, or -Infinity if it's invalid.
  * Upstream: cluster-bootstrap util/secrets/secrets.go, HasExpired.
  */
 export function expiryOf(secret: Secret): number {
@@ -31,10 +30,9 @@ export function expiryOf(secret: Secret): number {
 }
 
 /**
- * Authenticates a bootstrap token and returns its user. A machine with no other credentials uses
- * such a token, `abcdef.0123456789abcdef`, to join as a node. The first half identifies a Secret,
- * and the second must match the value in that Secret. Returns undefined for an invalid token, and
- * never throws CredentialError.
+ * Returns the user of a bootstrap token (`abcdef.0123456789abcdef`), which lets a new machine join as a node. The first
+ * half identifies a Secret, and the second must match its value. Returns undefined for an invalid token, and never throws
+ * CredentialError.
  * Upstream: kubernetes plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
  */
 export function authenticateBootstrapToken(
@@ -55,7 +53,7 @@ export function authenticateBootstrapToken(
   return { name: `system:bootstrap:${id}`, uid: '', groups, extra: {} };
 }
 
-/** Runs the checks that authentication and signing have in common. */
+/** Runs the checks shared by authentication and signing. */
 export function isUsable(secret: Secret, id: string, usage: string, now: number): boolean {
   return (
     secret.type === tokenType &&

@@ -8,13 +8,13 @@ export interface CertificateSigningRequest extends KubernetesObject {
   spec: {
     /** The output of `openssl req -new`, base64-encoded. */
     request: string;
-    /** The requested signer, such as `kubernetes.io/kube-apiserver-client`. */
+    /** The signer, such as `kubernetes.io/kube-apiserver-client`. */
     signerName: string;
-    /** The requested key usages, such as `client auth` or `digital signature`. */
+    /** Such as `client auth` or `digital signature`. */
     usages?: string[];
     /** How long the certificate should be valid. The minimum is 600. */
     expirationSeconds?: number;
-    /** The requesting user. The apiserver sets this field and the next three. */
+    /** The requester. The apiserver sets this and the next three. */
     username?: string;
     uid?: string;
     groups?: string[];
@@ -22,12 +22,12 @@ export interface CertificateSigningRequest extends KubernetesObject {
   };
   status?: {
     conditions?: CertificateSigningRequestCondition[];
-    /** The issued certificate, as base64-encoded PEM. */
+    /** Base64-encoded PEM. */
     certificate?: string;
   };
 }
 
-/** A decision about a CertificateSigningRequest. */
+/** A decision about a request. */
 export interface CertificateSigningRequestCondition {
   /** `Approved`, `Denied` or `Failed`. */
   type: string;

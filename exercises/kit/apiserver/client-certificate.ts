@@ -5,12 +5,9 @@ import type { User } from '../request.ts';
 import { credentialId } from './known-users.ts';
 
 /**
- * Authenticates a client certificate and returns its user. The common name is the user name, and
- * the organizations are the groups. Anyone can put any name in a certificate, so it must be signed
- * by one of `authorities`, the PEM certificates of the trusted authorities.
- *
- * Returns undefined if there is no certificate, no authority or no common name. Throws
- * CredentialError if the certificate is invalid.
+ * Returns a client certificate's user: the common name, with the organizations as groups. Anyone can put any name in a
+ * certificate, so one of the trusted `authorities` (PEM) must have signed it.
+ * Returns undefined if there is no certificate, authority or common name. Throws CredentialError if it's invalid.
  * Upstream: apiserver pkg/authentication/request/x509/x509.go.
  */
 export function authenticateCertificate(

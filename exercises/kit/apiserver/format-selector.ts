@@ -1,8 +1,7 @@
 import type { SelectorRequirement } from '../labels.ts';
 
 /**
- * Formats requirements, in order, in the syntax of `kubectl -l`: `a=1,d in (x,y),!g`. Assumes that
- * they're well formed.
+ * Formats requirements, in order, in the syntax of `kubectl -l`: `a=1,d in (x,y),!g`. Assumes that they're well formed.
  * Upstream: apimachinery pkg/labels/selector.go, Requirement.String.
  */
 export function formatSelector(requirements: readonly SelectorRequirement[]): string {

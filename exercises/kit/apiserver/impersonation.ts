@@ -18,10 +18,9 @@ const impersonation = {
 const details = { apiGroup: 'authentication.k8s.io' };
 
 /**
- * Returns the user that a request asks to impersonate, or `user` if it doesn't ask. Reads the
- * headers `impersonate-user`, `-group`, `-uid` and `-extra-<key>`. A user who could impersonate
- * anyone could do anything, so `authorize` must allow each part of the new identity by name. Throws
- * ApiError 403 if it denies any part, or 500 if the headers are inconsistent.
+ * Returns the user named by the headers `impersonate-user`, `-group`, `-uid` and `-extra-<key>`, or `user` if there are
+ * none. Unrestricted impersonation would grant everything, so `authorize` must allow each part of the identity by name.
+ * Throws ApiError 403 if it denies one, or 500 for inconsistent headers.
  * Upstream: apiserver pkg/endpoints/filters/impersonation.go.
  */
 export function impersonate(user: User, { headers }: Credentials, authorize: Authorizer): User {

@@ -4,17 +4,14 @@ const authenticated = 'system:authenticated';
 const unauthenticated = 'system:unauthenticated';
 const anonymousName = 'system:anonymous';
 
-/**
- * Returns the user for a request that has no credentials.
- * Upstream: apiserver pkg/authentication/request/anonymous/anonymous.go.
- */
+/** Returns the user for a request that has no credentials. Upstream: apiserver pkg/authentication/request/anonymous/anonymous.go. */
 export function anonymousUser(): User {
   return { name: anonymousName, uid: '', groups: [unauthenticated], extra: {} };
 }
 
 /**
- * Returns the user with `system:authenticated` appended to its groups. A user who is anonymous or
- * already in that group is returned unchanged.
+ * Returns the user with `system:authenticated` appended to its groups. A user who is anonymous or already in that group is
+ * returned unchanged.
  * Upstream: apiserver pkg/authentication/group/authenticated_group_adder.go.
  */
 export function addAuthenticated(user: User): User {
@@ -31,10 +28,10 @@ function addGroup(user: User, group: string): User {
   return said ? user : { ...user, groups: [...user.groups, group] };
 }
 
-/** Returns the groups that every service account in a namespace belongs to. */
+/** Returns the groups of a namespace's service accounts. */
 export function serviceAccountGroups(namespace: string): string[] {
   return ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
 }
 
-/** The key in `extra` that identifies the credential a user presented. */
+/** The key in `extra` that identifies a user's credential. */
 export const credentialId = 'authentication.kubernetes.io/credential-id';

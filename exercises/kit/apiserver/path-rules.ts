@@ -2,8 +2,8 @@ import type { PolicyRule } from '../kubernetes.ts';
 import type { RequestInfo } from '../request.ts';
 
 /**
- * Reports whether a rule allows a request for a non-resource path, such as `/healthz`. An entry
- * that ends in `*` matches by prefix.
+ * Reports whether a rule allows a request for a non-resource path, such as `/healthz`. An entry that ends in `*` matches by
+ * prefix.
  * Upstream: kubernetes pkg/apis/rbac/v1/evaluation_helpers.go, NonResourceURLMatches.
  */
 export function allowsPath(

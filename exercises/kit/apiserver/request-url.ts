@@ -18,10 +18,7 @@ export interface RequestUrl {
   readonly path: string;
   /** The decoded path segments: `['api', 'v1', 'pods']`. */
   readonly parts: readonly string[];
-  /**
-   * The query parameters. `query.get('watch')` returns the string `true`, or null if the URL has no
-   * `watch=`.
-   */
+  /** `query.get('watch')` returns the string `true`, or null if the URL has no `watch=`. */
   readonly query: URLSearchParams;
 }
 
@@ -43,8 +40,8 @@ function decodePart(part: string): string {
 }
 
 /**
- * Returns the single name that a field selector matches: `web` for `metadata.name=web`. Returns ''
- * if the selector can match several names or is invalid.
+ * Returns the one name that a field selector matches (`web` for `metadata.name=web`), or '' if it allows several or is
+ * invalid.
  * Upstream: apimachinery pkg/fields/selector.go, RequiresExactMatch, and pkg/api/validation/path/name.go.
  */
 export function selectedName(fieldSelector: string | null): string {

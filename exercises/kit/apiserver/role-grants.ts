@@ -8,7 +8,7 @@ import type {
   SubjectRulesReviewStatus,
 } from '../kubernetes.ts';
 
-/** A binding that applies to a user, along with the role it grants. */
+/** A binding that applies to a user, and its role. */
 export interface RoleGrant {
   readonly binding: RoleBinding | ClusterRoleBinding;
   /** The first of the binding's subjects that matches the user. */
@@ -18,9 +18,8 @@ export interface RoleGrant {
 }
 
 /**
- * Returns the `reason` for an authorizer's decision. It describes the grant that allows the
- * request, as in `RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"`. If none
- * does, it describes any problems with the user's grants.
+ * Returns an authorizer's `reason`: the grant that allows the request, or else any problems with the user's grants. For
+ * example: `RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"`.
  * Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go, RBACAuthorizer.Authorize.
  */
 export function explainDecision(
@@ -33,8 +32,8 @@ export function explainDecision(
 }
 
 /**
- * Returns all the rules in the grants, in the form that `kubectl auth can-i --list` prints.
- * Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go, RBACAuthorizer.RulesFor.
+ * Returns the grants' rules as `kubectl auth can-i --list` prints them.
+ * Upstream: RBACAuthorizer.RulesFor, in the same rbac.go.
  */
 export function listRules(grants: readonly RoleGrant[]): SubjectRulesReviewStatus {
   const rules = rulesOf(grants);

@@ -11,9 +11,8 @@ import {
 const maxInt64 = 2n ** 63n - 1n;
 
 /**
- * Parses a string of digits as an exact integer, up to 2^63 - 1. For anything else, including
- * undefined, returns NaN, which is neither greater nor less than any number. (Upstream also accepts
- * a sign, but a label value can't start with one.)
+ * Parses a string of digits as an exact integer, up to 2^63 - 1. For anything else, including undefined, returns NaN, which
+ * is neither greater nor less than any number. (Upstream also accepts a sign, but a label value can't start with one.)
  */
 export function integerOf(text: string | undefined): bigint | number {
   if (text === undefined || !/^\d+$/.test(text)) return Number.NaN;
@@ -27,10 +26,7 @@ export interface RequirementProblem {
   readonly detail: string;
 }
 
-/**
- * Validates a requirement. Returns its problem, or undefined if it's valid.
- * Upstream: apimachinery pkg/labels/selector.go, NewRequirement.
- */
+/** Returns the problem with an invalid requirement. Upstream: apimachinery pkg/labels/selector.go, NewRequirement. */
 export function requirementProblem({
   key,
   operator,
@@ -64,8 +60,8 @@ export const objectOperators: ReadonlyMap<string, SelectorOperator> = new Map<
 ]);
 
 /**
- * Validates a selector object. Throws an InvalidSelectorError that lists every invalid entry: an
- * unknown operator, an invalid label key or value, or the wrong number of values.
+ * Validates a selector object. Throws an InvalidSelectorError that lists every invalid entry: an unknown operator, an
+ * invalid label key or value, or the wrong number of values.
  * Upstream: apimachinery pkg/apis/meta/v1/helpers.go, LabelSelectorAsSelector.
  */
 export function checkLabelSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector) {
@@ -85,8 +81,8 @@ function labelError(key: string, value: string): FieldError | undefined {
 }
 
 /**
- * Returns the first error in an expression, checking its operator, key and values in that order.
- * `operators` maps each allowed operator to its equivalent in a requirement.
+ * Returns the first error in an expression, checking its operator, key and values in that order. `operators` maps each
+ * allowed operator to its equivalent in a requirement.
  */
 export function expressionError(
   operators: ReadonlyMap<string, SelectorOperator>,

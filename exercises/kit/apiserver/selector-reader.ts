@@ -3,9 +3,8 @@ import { type SelectorRequirement, SelectorSyntaxError } from '../labels.ts';
 import { requirementProblem } from './selector-problems.ts';
 
 /**
- * Splits a selector string into tokens and reads them in order. For example, `app!=web` becomes
- * `app`, `!=` and `web`. A token is a word (including `in` and `notin`) or a symbol. Whitespace
- * only separates tokens.
+ * Reads a selector as tokens: `app!=web` is `app`, `!=` and `web`. A token is a symbol or a word, including `in` and
+ * `notin`. Whitespace only separates tokens.
  * Upstream: apimachinery pkg/labels/selector.go, Lexer.
  */
 export class SelectorReader {
@@ -46,8 +45,8 @@ export class SelectorReader {
 }
 
 /**
- * Parses comma-separated requirements, calling `readOne` for each, and returns them sorted by key.
- * Throws SelectorSyntaxError if any input is left over or a requirement is invalid.
+ * Parses comma-separated requirements, calling `readOne` for each, and returns them sorted by key. Throws
+ * SelectorSyntaxError if any input is left over or a requirement is invalid.
  * Upstream: apimachinery pkg/labels/selector.go, Parser.
  */
 export function readSelector(
@@ -68,7 +67,7 @@ export function readSelector(
   return sortRequirements(requirements);
 }
 
-/** Returns a copy sorted by key. Requirements with the same key keep their order. */
+/** Returns a copy, stably sorted by key. */
 export function sortRequirements(
   requirements: readonly SelectorRequirement[],
 ): SelectorRequirement[] {

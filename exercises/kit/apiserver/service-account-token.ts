@@ -16,7 +16,7 @@ export interface ObjectClaim {
 export interface Claims {
   /** The issuer. */
   readonly iss?: string;
-  /** The audience: who the token is intended for. */
+  /** The intended audience. */
   readonly aud?: string | readonly string[];
   /** When the token expires. */
   readonly exp?: number;
@@ -47,10 +47,7 @@ export interface ReadToken {
   readonly signature: Uint8Array;
 }
 
-/**
- * Parses a JSON Web Token. Returns undefined if the string isn't one.
- * See RFC 7519.
- */
+/** Parses a JSON Web Token. Returns undefined if the string isn't one. See RFC 7519. */
 export function readToken(token: string): ReadToken | undefined {
   const parts = token.split('.');
   if (parts.length !== 3) return undefined;
@@ -68,10 +65,7 @@ export function readToken(token: string): ReadToken | undefined {
   }
 }
 
-/**
- * Reports whether one of the keys signed the token. If the token names a key (`kid`), only that key
- * is tried.
- */
+/** Reports whether one of the keys signed the token. If it has a `kid`, only that key is tried. */
 export function isSignedBy(
   keys: readonly PublicJwk[],
   { header, signed, signature }: ReadToken,
@@ -93,9 +87,8 @@ export type Lookup = (
 const leewayMs = 60_000;
 
 /**
- * Returns the user for the service account in the claims. Throws CredentialError if the service
- * account, or a Pod or Secret named in the claims, no longer exists. Verify the signature first,
- * because anyone can write claims.
+ * Returns the user for the service account in the claims. Throws CredentialError if the service account, or a Pod or Secret
+ * named in the claims, no longer exists. Verify the signature first, because anyone can write claims.
  * Upstream: kubernetes pkg/serviceaccount/claims.go, validator.Validate.
  */
 export function findServiceAccount(claims: Claims, lookup: Lookup, now: number): User {

@@ -21,10 +21,9 @@ const noRequest: RequestInfo = {
 };
 
 /**
- * Splits `wanted` into its smallest rules and returns those that no rule in `owned` covers, such as
- * `{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }`. `allows` reports whether a rule
- * allows a request. A `*` in `wanted` is treated as a literal string, so only a `*` in an owned
- * rule covers it.
+ * Returns the smallest pieces of `wanted` that no rule in `owned` covers, such as
+ * `{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }`. `allows` reports whether a rule allows a request. A wanted
+ * `*` is literal, so only an owned `*` covers it.
  * Upstream: component-helpers auth/rbac/validation/policy_comparator.go, Covers.
  */
 export function findUncoveredRules(
@@ -32,8 +31,7 @@ export function findUncoveredRules(
   wanted: readonly PolicyRule[],
   allows: (rule: PolicyRule, request: RequestInfo) => boolean,
 ): PolicyRule[] {
-  // A piece without names applies to every name, which is broader than a request without a name and
-  // than any list of names.
+  // A piece without names applies to every name, which is broader than a request without a name and than any list of names.
   const covers = (rule: PolicyRule, piece: Piece) =>
     allows(rule, piece.request) &&
     (piece.rule.resourceNames !== undefined ||

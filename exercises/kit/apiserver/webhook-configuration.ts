@@ -1,15 +1,15 @@
 import type { KubernetesObject, LabelSelector } from '../kubernetes.ts';
 
 /**
- * Selects the requests that are sent to a webhook. `*` matches everything.
+ * Selects a webhook's requests. `*` matches everything.
  * Upstream: api admissionregistration/v1, types.go (for this whole file).
  */
 export interface RuleWithOperations {
-  /** The operations to match, such as `CREATE`, `UPDATE` or `DELETE`. */
+  /** Such as `CREATE`, `UPDATE` or `DELETE`. */
   operations?: string[];
   apiGroups?: string[];
   apiVersions?: string[];
-  /** The resources to match, such as `pods` or `pods/status`. */
+  /** Such as `pods` or `pods/status`. */
   resources?: string[];
   /** Defaults to `*`. */
   scope?: 'Cluster' | 'Namespaced' | '*';
@@ -39,12 +39,12 @@ export interface Webhook {
   matchConditions?: { name: string; expression: string }[];
 }
 
-/** Configures webhooks that modify objects. */
+/** Webhooks that modify objects. */
 export interface MutatingWebhookConfiguration extends KubernetesObject {
   webhooks?: Webhook[];
 }
 
-/** Configures webhooks that validate objects. */
+/** Webhooks that validate objects. */
 export interface ValidatingWebhookConfiguration extends KubernetesObject {
   webhooks?: Webhook[];
 }

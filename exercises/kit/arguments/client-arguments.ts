@@ -51,7 +51,7 @@ const patch = variants(aMerge, 'type', {
   strategic: merge,
 });
 
-/** Argument checks for Client implementations. Each throws TypeError if an argument is malformed. */
+/** Argument checks for a Client. Each throws TypeError if an argument is malformed. */
 export const clientArguments: Readonly<Record<keyof Client, ArgumentCheck>> = {
   get: signature('client.get', named),
   list: signature('client.list', { resource, 'namespace?': text, 'options?': selection }),

@@ -18,7 +18,7 @@ const key = shape(
   (value) => typeof value === 'string',
 );
 
-/** Argument checks for WorkQueue implementations. Each throws TypeError if an argument is malformed. */
+/** Argument checks for a WorkQueue. Each throws TypeError if an argument is malformed. */
 export const queueArguments: Checks<'add' | 'addAfter' | 'addRateLimited' | 'done'> = {
   add: signature('queue.add', { key }),
   addAfter: signature('queue.addAfter', { key, ms: numeric }),
@@ -26,7 +26,7 @@ export const queueArguments: Checks<'add' | 'addAfter' | 'addRateLimited' | 'don
   done: signature('queue.done', { key: optional(key) }),
 };
 
-/** Argument checks for Informer implementations. */
+/** Argument checks for an Informer. */
 export const informerArguments: Checks<'get' | 'list' | 'addEventHandler'> = {
   get: signature('informer.get', { namespace: optional(text), name: optional(text) }),
   list: signature('informer.list', { 'namespace?': text }),
@@ -35,7 +35,7 @@ export const informerArguments: Checks<'get' | 'list' | 'addEventHandler'> = {
   }),
 };
 
-/** Argument checks for Expectations implementations. */
+/** Argument checks for Expectations. */
 export const expectationsArguments: Checks<
   'expectCreations' | 'expectDeletions' | 'creationObserved' | 'deletionObserved' | 'satisfied'
 > = {
@@ -46,7 +46,7 @@ export const expectationsArguments: Checks<
   satisfied: signature('satisfied', { key }),
 };
 
-/** Argument checks for EventRecorder implementations. */
+/** Argument checks for an EventRecorder. */
 export const recorderArguments: Checks<'event'> = {
   event: signature('events.event', {
     object: anyObject,

@@ -48,7 +48,7 @@ const operation: Shape = variants(aPut, 'op', {
 
 type Call = 'put' | 'range' | 'deleteRange' | 'txn' | 'watch' | 'drain' | 'cancel';
 
-/** Argument checks for etcd implementations. Each throws TypeError if an argument is malformed. */
+/** Argument checks for etcd. Each throws TypeError if an argument is malformed. */
 export const etcdArguments: Readonly<Record<Call, ArgumentCheck>> = {
   put: signature('put', { key: text, value: text, 'options?': fields('{ lease: 7 }', putOptions) }),
   range: signature('range', {

@@ -1,5 +1,5 @@
-// Runtime versions of the type checker's argument errors, for learners whose editors don't show
-// types. A shape rejects only what can't work: extra fields are fine, and so is `'5'` for a number.
+// Runtime versions of the type checker's argument errors, for learners whose editors don't show types. A shape rejects only
+// what can't work: extra fields are fine, and so is `'5'` for a number.
 
 /** The invalid part of a value. */
 interface Fault {
@@ -14,7 +14,7 @@ interface Fault {
 /** Returns the first problem with a value, or undefined if it's valid. */
 export type Shape = (value: unknown) => Fault | undefined;
 
-/** Accepts the values for which `fits` is true. `wanted` completes the sentence "It must be". */
+/** Accepts values that pass `fits`. `wanted` completes "It must be". */
 export function shape(wanted: string, fits: (value: unknown) => boolean): Shape {
   return (value) => (fits(value) ? undefined : { path: '', value, wanted });
 }
@@ -87,13 +87,10 @@ export function someOf(example: string, ...names: readonly string[]): Shape {
   return (value) => (fits(value) ? undefined : { path: '', value, wanted, example });
 }
 
-/** Throws TypeError if an argument is malformed, showing its name, its value and the expected shape. */
+/** Throws TypeError for a malformed argument, with its name, value and expected shape. */
 export type ArgumentCheck = (...args: readonly unknown[]) => void;
 
-/**
- * Returns a check for a call's arguments, in the order of `parameters`. A trailing `?` marks one as
- * optional.
- */
+/** Returns a check for a call's arguments, in the order of `parameters`. A trailing `?` marks one as optional. */
 export function signature(
   call: string,
   parameters: Readonly<Record<string, Shape>>,

@@ -4,7 +4,7 @@ import { parseTime } from '../time.ts';
 
 /** A Pod's usage of one resource. All amounts are in millicores or thousandths of a byte. */
 export interface PodLoad {
-  /** The measured usage, or undefined if there is no measurement. */
+  /** Undefined if there is no measurement. */
   readonly used?: number | undefined;
   /** The sum of its containers' requests. */
   readonly requested: number;
@@ -25,14 +25,13 @@ export interface LoadTarget {
 export interface PodMeasurement {
   readonly metadata: { readonly name?: string };
   readonly timestamp: string;
-  /** The interval before `timestamp` over which CPU usage was measured, such as `15s`. */
+  /** The CPU sampling interval before `timestamp`, such as `15s`. */
   readonly window: string;
   readonly containers: readonly { readonly name: string; readonly usage: object }[];
 }
 
 /**
- * Returns the Pods' average usage in the target's unit. For a `Utilization` target, 30 means 30%.
- * `used` must be set for every Pod.
+ * Returns the Pods' average usage in the target's unit (for `Utilization`, 30 is 30%). Every Pod needs a `used`.
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/metrics/utilization.go.
  */
 export function averageLoad(pods: readonly PodLoad[], { type }: LoadTarget): number {
@@ -56,23 +55,20 @@ export interface LoadSources {
   readonly measurements: readonly PodMeasurement[];
   /** `cpu` or `memory`. */
   readonly resource: string;
-  /** If set, only the container with this name is counted. Otherwise, all of them are. */
+  /** The only container to count. If absent, all are counted. */
   readonly container?: string | undefined;
   readonly target: LoadTarget;
-  /** The current time, in milliseconds. */
+  /** In milliseconds. */
   readonly now: number;
   /** How long after its start a Pod may still be initializing. Defaults to 5 minutes. */
   readonly startingMs?: number;
-  /**
-   * A Pod that turned unready within this long of its start, and hasn't changed since, is treated
-   * as never having been ready. Defaults to 30 seconds.
-   */
+  /** A Pod that turned unready this soon after starting, and hasn't changed since, was never ready. Defaults to 30 seconds. */
   readonly firstReadyMs?: number;
 }
 
 /**
- * Returns each Pod's usage, skipping Pods that have failed or are being deleted. Throws Error if a
- * resource request that the target needs is missing.
+ * Returns each Pod's usage, skipping Pods that have failed or are being deleted. Throws Error if a resource request that
+ * the target needs is missing.
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/replica_calculator.go, groupPods.
  */
 export function podLoads(sources: LoadSources): PodLoad[] {

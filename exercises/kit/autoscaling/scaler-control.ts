@@ -23,7 +23,7 @@ import {
   whyRescaled,
 } from './scaler-status.ts';
 
-/** Provides a metrics server's measurements for the Pods in a namespace. */
+/** A metrics server's data for the Pods in a namespace. */
 export interface PodMeasurements {
   pods(namespace: string): { readonly items: readonly PodMeasurement[] };
 }
@@ -36,7 +36,7 @@ export interface ScalerControlParts {
   readonly metrics: PodMeasurements;
 }
 
-/** A HorizontalPodAutoscaler, along with all the inputs to its decision. */
+/** A HorizontalPodAutoscaler and the inputs to its decision. */
 export interface ScalerView {
   readonly scaler: Stored<HorizontalPodAutoscaler>;
   /** The target's current replica count. */
@@ -61,8 +61,8 @@ interface Scalable {
 }
 
 /**
- * Reads, writes and records events for the horizontal pod autoscaler. It makes no decisions. Every
- * method throws ApiError if the apiserver rejects a request.
+ * Reads, writes and records events for the horizontal pod autoscaler. It makes no decisions. Every method throws ApiError
+ * if the apiserver rejects a request.
  */
 export class ScalerControl {
   readonly #parts: ScalerControlParts;
@@ -71,10 +71,7 @@ export class ScalerControl {
     this.#parts = parts;
   }
 
-  /**
-   * Returns the HorizontalPodAutoscaler with this key. Returns undefined if it's gone, or if its
-   * target can't be found, which is then recorded in its status.
-   */
+  /** Returns the HorizontalPodAutoscaler with this key, or undefined if it's gone or its target is missing (noted in its status). */
   find(key: string): ScalerView | undefined {
     const { namespace, name } = splitKey(key);
     const scaler = unlessGone(() =>

@@ -10,7 +10,7 @@ import { averageLoad, isMeasured, type LoadTarget, type PodLoad } from './pod-lo
 
 /** One of a HorizontalPodAutoscaler's metrics, along with the data for its Pods. */
 export interface ScalerMetric {
-  /** A human-readable name, such as `cpu resource utilization (percentage of request)`. */
+  /** A display name: `cpu resource utilization (percentage of request)`. */
   readonly title: string;
   readonly resource: string;
   /** For a `ContainerResource` metric, the only container that is counted. */
@@ -24,11 +24,11 @@ export interface ScalerMetric {
 
 /** The steps in calculating a replica count. */
 export interface ScalingSteps {
-  /** The count that each metric proposes, or undefined where it's unknown. */
+  /** Each metric's proposed count, or undefined if unknown. */
   readonly proposals: readonly (number | undefined)[];
   /** The count for all metrics combined, or undefined if it's unknown. */
   readonly wanted: number | undefined;
-  /** The count after applying the stabilization window. */
+  /** The count after stabilization. */
   readonly stable: number;
   /** The final count, after applying the limits. */
   readonly next: number;
@@ -82,7 +82,7 @@ export function whyRescaled(news: ScalingNews): string {
   return `${highest} above target`;
 }
 
-/** Returns the status with these updates applied. An unchanged condition keeps its transition time. */
+/** Returns the updated status. An unchanged condition keeps its time. */
 export function nextScalerStatus(
   before: HorizontalPodAutoscalerStatus | undefined,
   news: readonly News[],

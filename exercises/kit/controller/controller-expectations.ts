@@ -11,8 +11,7 @@ interface Expected {
 }
 
 /**
- * Tracks the changes that controllers have requested but not yet observed. See Expectations for the
- * methods.
+ * Tracks the changes that controllers have requested but not yet observed. See Expectations for the methods.
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
  */
 export class ControllerExpectations implements Expectations {
@@ -39,7 +38,7 @@ export class ControllerExpectations implements Expectations {
     if (expected) expected.creations -= 1;
   }
 
-  /** Tracked by name, because each deletion is observed twice: when it starts and when the object is gone. */
+  /** Tracked by name, because a deletion is seen twice: when it starts and when it ends. */
   deletionObserved(key: string, child: string): void {
     expectationsArguments.deletionObserved(key, child);
     this.#expected.get(key)?.deletions.delete(child);

@@ -6,11 +6,11 @@ import type { WorkQueue } from './work-queue.ts';
 export type PlainQueue = Pick<WorkQueue, 'add' | 'get' | 'done' | 'length'>;
 
 /**
- * Extends a plain queue with methods that add a key later. The delay is either fixed or a backoff
- * that grows with each failure.
+ * Extends a plain queue with methods that add a key later. The delay is either fixed or a backoff that grows with each
+ * failure.
  *
- * There is no timer. Instead, each method first adds any keys that are due, earliest first, which
- * has the same observable effect.
+ * There is no timer. Instead, each method first adds any keys that are due, earliest first, which has the same observable
+ * effect.
  * Upstream: client-go v0.32, util/workqueue (delaying_queue.go, rate_limiting_queue.go).
  */
 export class DelayingQueue implements WorkQueue {

@@ -1,16 +1,12 @@
 import type { KubernetesObject } from '../kubernetes.ts';
 
 /**
- * Records events, which tell users what happened to an object and why. They appear in
- * `kubectl describe`. Nothing depends on them, and the recorder throws only if an argument is
- * malformed.
+ * Records what happened to an object and why, for `kubectl describe`. Nothing depends on it, and it throws only for a
+ * malformed argument.
  * Upstream: client-go tools/record/event.go.
  */
 export interface EventRecorder {
-  /**
-   * Records an event. `reason` is a machine-readable UpperCamelCase word, such as
-   * `SuccessfulCreate`, and `message` is a human-readable sentence.
-   */
+  /** `reason` is a machine-readable UpperCamelCase word (`SuccessfulCreate`). `message` is a sentence for users. */
   event(
     object: KubernetesObject,
     type: 'Normal' | 'Warning',

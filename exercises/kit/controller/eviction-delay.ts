@@ -1,12 +1,11 @@
 import type { Taint, Toleration } from '../kubernetes.ts';
 
-/** Reports whether a toleration tolerates a taint. You implement this in `scheduler/taints-tolerations`. */
+/** Reports whether a toleration tolerates a taint. See `scheduler/taints-tolerations`. */
 export type TolerationMatcher = (toleration: Toleration, taint: Taint) => boolean;
 
 /**
- * Returns a Pod's tolerations plus the defaults that the apiserver adds on creation. The defaults
- * tolerate a not-ready or unreachable node for 300 seconds. Each is added only if the Pod has no
- * toleration of its own for that taint.
+ * Returns a Pod's tolerations plus the defaults that the apiserver adds on creation. They tolerate a not-ready or
+ * unreachable node for 300 seconds, unless the Pod has its own toleration for that.
  * Upstream: kubernetes v1.32, plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
 export function defaultTolerations(tolerations: readonly Toleration[] | undefined): Toleration[] {
@@ -28,10 +27,8 @@ function isAbout({ key, effect }: Toleration, wanted: string): boolean {
 }
 
 /**
- * Returns how many milliseconds a Pod with these tolerations may stay on a node with these taints,
- * or undefined if it may stay forever.
- * Upstream: kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go, processPodOnNode and
- * getMinTolerationTime.
+ * Returns how many milliseconds a Pod with these tolerations may stay despite these taints, or undefined for forever.
+ * Upstream: kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go, processPodOnNode and getMinTolerationTime.
  */
 export function evictionDelayMs(
   tolerations: readonly Toleration[] | undefined,

@@ -17,8 +17,8 @@ const taintKeys: ReadonlyMap<string, string> = new Map([
 const ownKeys = [unschedulable, ...taintKeys.values()];
 
 /**
- * Returns the NoSchedule taints that a node's conditions and `spec.unschedulable` call for, along
- * with all its other taints.
+ * Returns the NoSchedule taints that a node's conditions and `spec.unschedulable` call for, along with all its other
+ * taints.
  * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoScheduleTaintingPass.
  */
 export function withConditionTaints(node: Node): Taint[] {

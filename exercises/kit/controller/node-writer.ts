@@ -14,9 +14,8 @@ export interface NodeWriterParts {
 }
 
 /**
- * Writes the node lifecycle controller's decisions, skipping any that are already in place. If the
- * apiserver rejects a write, only `setTaints` throws. The other methods leave it for the next pass,
- * since the controller rechecks every node every few seconds.
+ * Writes the node lifecycle controller's decisions, unless they're already in place. Only `setTaints` throws on a rejected
+ * write. The other methods rely on the controller rechecking every node every few seconds.
  */
 export class NodeWriter {
   readonly #parts: NodeWriterParts;
@@ -31,10 +30,7 @@ export class NodeWriter {
     this.#parts.client.update('nodes', { ...node, spec: { ...node.spec, taints } });
   }
 
-  /**
-   * Adds the eviction taint that matches the node's `Ready` condition (`not-ready` or
-   * `unreachable`) and removes the other one.
-   */
+  /** Adds the eviction taint that matches the node's `Ready` condition (`not-ready` or `unreachable`) and removes the other one. */
   giveEvictionTaint(node: Stored<Node>): void {
     const taints = withEvictionTaint(node, this.#parts.clock.now());
     unlessRefused(() => this.setTaints(node, taints));
@@ -45,10 +41,7 @@ export class NodeWriter {
     unlessRefused(() => this.setTaints(node, withoutEvictionTaint(node)));
   }
 
-  /**
-   * Sets `Ready` and the kubelet's other conditions to Unknown. Returns the resulting node, or
-   * undefined if the apiserver rejects the write.
-   */
+  /** Sets `Ready` and similar conditions to Unknown. Returns the node, or undefined if the write is rejected. */
   markSilent(node: Stored<Node>): Stored<Node> | undefined {
     const conditions = silentConditions(node, this.#parts.clock.now());
     if (deepEqual(conditions, node.status?.conditions)) return node;

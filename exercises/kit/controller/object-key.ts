@@ -6,8 +6,7 @@ const checkKeyOf = signature('keyOf', { object: whole });
 const checkControllerOf = signature('controllerOf', { object: whole });
 
 /**
- * Returns the key that identifies an object in a cache or queue. It looks like `default/web`, or
- * `node-1` for an object with no namespace.
+ * Returns an object's key for caches and queues: `default/web`, or `node-1` if it has no namespace.
  * Upstream: client-go tools/cache/store.go, MetaNamespaceKeyFunc.
  */
 export function keyOf(object: KubernetesObject): string {
@@ -16,10 +15,7 @@ export function keyOf(object: KubernetesObject): string {
   return namespace ? `${namespace}/${name}` : name;
 }
 
-/**
- * Splits a key from `keyOf` into its namespace ('' if none) and name. Throws Error if the key has
- * more than one `/`.
- */
+/** Splits a key from `keyOf` into its namespace ('' if none) and name. Throws Error if the key has more than one `/`. */
 export function splitKey(key: string): { namespace: string; name: string } {
   const parts = key.split('/');
   if (parts.length > 2) throw new Error(`unexpected key format: ${JSON.stringify(key)}`);
@@ -28,8 +24,8 @@ export function splitKey(key: string): { namespace: string; name: string } {
 }
 
 /**
- * Returns the owner reference with `controller: true`, or undefined if the object has no
- * controller. Compare owners by `uid`, because names can be reused.
+ * Returns the owner reference with `controller: true`, or undefined if the object has no controller. Compare owners by
+ * `uid`, because names can be reused.
  * Upstream: apimachinery pkg/apis/meta/v1/controller_ref.go.
  */
 export function controllerOf(object: KubernetesObject): OwnerReference | undefined {

@@ -10,7 +10,7 @@ import type {
   WatchEvent,
 } from '../list-watch.ts';
 
-/** A watch event that carries an object, which excludes BOOKMARK and ERROR. */
+/** Any watch event other than BOOKMARK or ERROR. */
 export type ObjectEvent<T extends KubernetesObject = KubernetesObject> =
   | AddedEvent<T>
   | ModifiedEvent<T>
@@ -36,11 +36,11 @@ export interface InformerOptions {
 }
 
 /**
- * Lists and watches one resource, and passes the results to a cache. It has no timer or thread, so
- * all the work happens in `poll`.
+ * Lists and watches one resource, and passes the results to a cache. It has no timer or thread, so all the work happens in
+ * `poll`.
  *
- * This version is simplified. It relists only after a 410, whereas upstream relists after most
- * errors, and it requests the latest state on the next poll rather than immediately.
+ * This version is simplified. It relists only after a 410, whereas upstream relists after most errors, and it requests the
+ * latest state on the next poll rather than immediately.
  * Upstream: client-go v0.32, tools/cache/reflector.go (Reflector) and delta_fifo.go (Resync).
  */
 export class Reflector<T extends KubernetesObject = KubernetesObject> {
@@ -62,8 +62,8 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   }
 
   /**
-   * Lists, opens a watch and drains it, each at most once, then resyncs if a resync is due. Errors
-   * from `list` or `watch` propagate, and the next poll retries.
+   * Lists, opens a watch and drains it, each at most once, then resyncs if a resync is due. Errors from `list` or `watch`
+   * propagate, and the next poll retries.
    */
   poll(): void {
     if (this.#mustList) this.#list();

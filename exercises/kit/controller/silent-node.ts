@@ -17,8 +17,7 @@ const never = {
 };
 
 /**
- * Returns the conditions for a node that has stopped reporting. The kubelet's conditions become
- * Unknown.
+ * Returns the conditions for a node that has stopped reporting. The kubelet's conditions become Unknown.
  * Upstream: kubernetes v1.32, pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
  */
 export function silentConditions(node: Stored<Node>, now: number): NodeCondition[] {

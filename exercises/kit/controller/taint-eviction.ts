@@ -18,8 +18,8 @@ export interface TaintEvictionParts {
 }
 
 /**
- * Evicts Pods that don't tolerate their node's NoExecute taints, or whose tolerations have expired.
- * This version tracks evictions and deletes Pods by uid.
+ * Evicts Pods that don't tolerate their node's NoExecute taints, or whose tolerations have expired. This version tracks
+ * evictions and deletes Pods by uid.
  * Upstream: kubernetes v1.32, pkg/controller/tainteviction/taint_eviction.go.
  */
 export class TaintEvictionController implements Controller {
@@ -42,10 +42,7 @@ export class TaintEvictionController implements Controller {
     });
   }
 
-  /**
-   * Schedules, performs or cancels a Pod's eviction. A scheduled time stays fixed unless the Pod
-   * must be evicted immediately.
-   */
+  /** Schedules, performs or cancels a Pod's eviction. A scheduled time is kept unless the Pod must go immediately. */
   sync(key: string): SyncResult {
     const now = this.#parts.clock.now();
     const { namespace, name } = splitKey(key);

@@ -1,7 +1,6 @@
 /**
- * A queue of the keys of objects to process. A key is queued only once, no matter how often it's
- * added, and only one worker processes it at a time. If it's added during processing, it's requeued
- * when that worker is done.
+ * A queue of object keys. A key is queued once, however often it's added, and only one worker processes it at a time. If
+ * it's added during processing, it's requeued afterward.
  * Upstream: client-go util/workqueue (queue.go, delaying_queue.go, rate_limiting_queue.go).
  */
 export interface WorkQueue {
@@ -13,33 +12,27 @@ export interface WorkQueue {
   addRateLimited(key: string): void;
   /** Resets a key's backoff, so its next failure counts as the first. Doesn't remove the key from the queue. */
   forget(key: string): void;
-  /** Returns the number of `addRateLimited` calls for the key since the last `forget`. */
+  /** Counts the key's `addRateLimited` calls since the last `forget`. */
   numRequeues(key: string): number;
   /** Takes the first key that is due, or returns undefined if there is none. You must call `done` afterward. */
   get(): string | undefined;
   /** Marks the key as no longer being processed. */
   done(key: string): void;
-  /** Returns the number of waiting keys that could be taken now. */
+  /** Returns how many keys could be taken now. */
   length(): number;
 }
 
 /**
- * Moves the cluster one step closer to the desired state of the object with a given key. It's
- * level-triggered, meaning that it acts on the current state rather than on what changed, and it's
- * idempotent.
+ * Moves the cluster toward the desired state of the object with a given key. It's idempotent and level-triggered: it acts
+ * on the current state, not on what changed.
  */
 export interface Controller {
   /**
-   * Reconciles one object. The caller takes a key from the queue, calls `sync`, and then calls
-   * `done`. If `sync` returns, the caller calls `forget`, plus `addAfter` if requested. If it
-   * throws (usually an ApiError), the caller calls `addRateLimited`. A missing object isn't an
-   * error.
+   * Reconciles a key from the queue. The caller then calls `done`, plus `forget` (and `addAfter` if requested) on success,
+   * or `addRateLimited` if it throws (usually an ApiError). A missing object isn't an error.
    */
   sync(key: string): SyncResult;
 }
 
-/**
- * When to sync the key again even if nothing changes, in milliseconds from now. If undefined, the
- * key is synced again only after a change.
- */
+/** How many milliseconds until the next sync if nothing changes. Undefined waits for a change. */
 export type SyncResult = { readonly requeueAfterMs: number } | undefined;

@@ -4,19 +4,12 @@ const lettersAndDigits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz01
 const standard: Alphabet = { characters: `${lettersAndDigits}+/`, bits: 6, group: 4 };
 const forUrls: Alphabet = { characters: `${lettersAndDigits}-_`, bits: 6, group: 0 };
 
-/**
- * Encodes bytes as padded base64, the format of a Secret's `data`. A string is first encoded as
- * UTF-8.
- * See RFC 4648, section 4.
- */
+/** Encodes bytes as padded base64, the format of a Secret's `data`. A string is first encoded as UTF-8. See RFC 4648, section 4. */
 export function base64(data: string | Uint8Array): string {
   return encodeBytes(data, standard);
 }
 
-/**
- * Decodes base64, which must be padded. Throws Error `illegal base64 data at input byte N` on
- * invalid input.
- */
+/** Decodes padded base64, or throws Error `illegal base64 data at input byte N`. */
 export function fromBase64(text: string): Uint8Array {
   return decodeText(text, standard);
 }
@@ -29,10 +22,7 @@ export function base64url(data: string | Uint8Array): string {
   return encodeBytes(data, forUrls);
 }
 
-/**
- * Decodes base64url, which must not be padded. Throws Error `illegal base64 data at input byte N`
- * on invalid input.
- */
+/** Decodes unpadded base64url, or throws Error `illegal base64 data at input byte N`. */
 export function fromBase64url(text: string): Uint8Array {
   return decodeText(text, forUrls);
 }

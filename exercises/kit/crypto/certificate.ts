@@ -2,20 +2,17 @@ import { X509Certificate } from 'node:crypto';
 
 /** The contents of an X.509 certificate. Don't trust them until `isIssuedBy` confirms a known authority. */
 export interface Certificate {
-  /** The subject's CN, used as the user name. It's the last CN if there are several, or '' if there is none. */
+  /** The user name: the subject's last CN, or '' if it has none. */
   readonly commonName: string;
   /** The subject's O values, in order, used as the user's groups. */
   readonly organizations: readonly string[];
-  /** The start of the validity period (inclusive), in milliseconds since 1970. */
+  /** The first valid moment, in milliseconds since 1970. */
   readonly notBefore: number;
-  /** The end of the validity period (inclusive), in milliseconds since 1970. */
+  /** The last valid moment, in milliseconds since 1970. */
   readonly notAfter: number;
   /** Whether it may sign other certificates. */
   readonly isAuthority: boolean;
-  /**
-   * The key's permitted uses as object identifiers, if the certificate restricts them.
-   * Authentication then requires `clientAuth`.
-   */
+  /** The key's permitted uses as object identifiers, if the certificate restricts them. Authentication then requires `clientAuth`. */
   readonly extendedKeyUsage: readonly string[] | undefined;
   /** The certificate in DER form. Its `sha256` is the fingerprint. */
   readonly raw: Uint8Array;
@@ -24,10 +21,7 @@ export interface Certificate {
 /** The extended key usage for client authentication, id-kp-clientAuth. */
 export const clientAuth = '1.3.6.1.5.5.7.3.2';
 
-/**
- * Parses the first certificate in a PEM string. Throws Error if the string isn't a certificate.
- * See RFC 5280.
- */
+/** Parses the first certificate in a PEM string. Throws Error if the string isn't a certificate. See RFC 5280. */
 export function parseCertificate(pem: string): Certificate {
   const certificate = readPem(pem);
   // Only the legacy form keeps the names separate. In `subject`, one name could contain another.
@@ -44,9 +38,8 @@ export function parseCertificate(pem: string): Certificate {
 }
 
 /**
- * Reports whether the authority issued the certificate and the signature is valid. Both arguments
- * are PEM strings. Doesn't check validity periods or permitted uses. Throws Error if either string
- * isn't a certificate.
+ * Reports whether the authority issued the certificate and the signature is valid. Both arguments are PEM strings. Doesn't
+ * check validity periods or permitted uses. Throws Error if either string isn't a certificate.
  */
 export function isIssuedBy(pem: string, authorityPem: string): boolean {
   const certificate = readPem(pem);

@@ -6,10 +6,7 @@ export interface Alphabet {
   readonly group: 0 | 4 | 8;
 }
 
-/**
- * Encodes bytes, or a string's UTF-8 bytes, most significant bit first. Pads the last character
- * with zero bits.
- */
+/** Encodes bytes, or a string's UTF-8 bytes, most significant bit first. Pads the last character with zero bits. */
 export function encodeBytes(
   data: string | Uint8Array,
   { characters, bits, group }: Alphabet,
@@ -31,10 +28,7 @@ export function encodeBytes(
   return group === 0 ? text : text.padEnd(Math.ceil(text.length / group) * group, '=');
 }
 
-/**
- * Reverses encodeBytes. Throws Error for input that it couldn't have produced, ignoring unused
- * trailing bits.
- */
+/** Reverses encodeBytes. Throws Error for input it can't have produced, ignoring spare bits. */
 export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
   const { characters, bits, group } = alphabet;
   const end = unfilledLength(text, group);
@@ -51,8 +45,7 @@ export function decodeText(text: string, alphabet: Alphabet): Uint8Array {
     count -= 8;
     bytes[written++] = held >> count;
   }
-  // Go reports the start of an incomplete group, or the end of the input if the group is partly
-  // padded.
+  // Go reports the start of an incomplete group, or the end of the input if the group is partly padded.
   if (group > 0 && text.length % group !== 0)
     throw corrupt(end < text.length ? text.length : end - (end % group));
   // No encoder produces a final character that doesn't contribute to a byte.

@@ -1,9 +1,6 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
 
-/**
- * A public key as a JSON Web Key (RFC 7517), the format that issuers publish. Numbers are
- * base64url-encoded.
- */
+/** A public key as a JSON Web Key (RFC 7517), the format that issuers publish. Numbers are base64url-encoded. */
 export type PublicJwk =
   | { readonly kty: 'RSA'; readonly n: string; readonly e: string; readonly kid?: string }
   | {
@@ -14,19 +11,13 @@ export type PublicJwk =
       readonly kid?: string;
     };
 
-/**
- * A public key, either as a PEM string (`-----BEGIN PUBLIC KEY-----` or a certificate) or as a JSON
- * Web Key.
- */
+/** A public key as PEM (`-----BEGIN PUBLIC KEY-----` or a certificate) or as a JSON Web Key. */
 export type PublicKey = string | PublicJwk;
 
 /** An issuer's key pair, as a JSON Web Key on the P-256 curve. `d` is the private part. */
 export type PrivateJwk = Extract<PublicJwk, { kty: 'EC' }> & { readonly d: string };
 
-/**
- * Signs the first two parts of a JSON Web Token, joined by a dot, using ES256.
- * See RFC 7518, section 3.4.
- */
+/** Signs the first two parts of a JSON Web Token, joined by a dot, using ES256. See RFC 7518, section 3.4. */
 export function makeSignature(key: PrivateJwk, data: string): Uint8Array {
   const privateKey = createPrivateKey({ key: { ...key }, format: 'jwk' });
   const options = { key: privateKey, dsaEncoding: 'ieee-p1363' } as const;
@@ -34,10 +25,9 @@ export function makeSignature(key: PrivateJwk, data: string): Uint8Array {
 }
 
 /**
- * Reports whether `signature` is the key's signature of `data`, the first two parts of a JSON Web
- * Token joined by a dot. Also returns false if the key's type doesn't match the algorithm, or if
- * the algorithm isn't RS256 or ES256 (`none` and HS256 are never valid with a public key). Throws
- * Error if the key can't be parsed.
+ * Reports whether `signature` is the key's signature of `data`, the first two parts of a JSON Web Token joined by a dot.
+ * Also returns false if the key's type doesn't match the algorithm, or if the algorithm isn't RS256 or ES256 (`none` and
+ * HS256 are never valid with a public key). Throws Error if the key can't be parsed.
  * See RFC 7518, sections 3.3 and 3.4.
  */
 export function verifySignature(

@@ -1,8 +1,8 @@
 import type { Pod } from '../kubernetes.ts';
 
 /**
- * Returns the name of the node that a DaemonSet's Pod was created for. That's the node it's on or,
- * until it's scheduled, the node in its node affinity. Returns '' if the Pod doesn't name one.
+ * Returns the name of a DaemonSet Pod's node or, until it's scheduled, the node in its node affinity. Returns '' if it
+ * names none.
  * Upstream: kubernetes v1.32, pkg/controller/daemon/util/daemonset_util.go, GetTargetNodeName.
  */
 export function targetNode({ spec }: Pod): string {

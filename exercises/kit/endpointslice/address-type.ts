@@ -1,12 +1,9 @@
 import type { Service } from '../kubernetes.ts';
 
-/** The type of addresses in an EndpointSlice. It can't be changed after creation. */
+/** An EndpointSlice's address type, which is immutable. */
 export type AddressType = 'IPv4' | 'IPv6';
 
-/**
- * Returns a Service's IP families. The apiserver fills in `ipFamilies`. If that's missing, returns
- * the family of the cluster IP, or both families if there is no cluster IP.
- */
+/** Returns a Service's `ipFamilies`, which the apiserver sets. Falls back to its cluster IP's family, or else both. */
 export function addressTypes({ spec }: Service): AddressType[] {
   const { ipFamilies = [], clusterIP = '' } = spec ?? {};
   if (ipFamilies.length > 0) return ipFamilies as AddressType[];

@@ -1,8 +1,7 @@
 import type { EndpointPort, Pod, Service, ServicePort } from '../kubernetes.ts';
 
 /**
- * Returns the ports on which a Pod serves a Service's ports. Skips named ports that the Pod doesn't
- * define.
+ * Returns the ports on which a Pod serves a Service's ports. Skips named ports that the Pod doesn't define.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, getEndpointPorts and FindPort.
  */
 export function endpointPorts({ spec }: Service, pod: Pod): EndpointPort[] {
@@ -27,10 +26,7 @@ function targetPort(servicePort: ServicePort, { spec }: Pod): number | undefined
     ?.containerPort;
 }
 
-/**
- * Returns a string that is equal for equal lists of ports. Accepts null, which the real apiserver
- * sends when there are no ports.
- */
+/** Returns the same string for the same ports. The real apiserver sends null for no ports. */
 export function portsKey(ports?: readonly EndpointPort[] | null): string {
   return JSON.stringify(
     (ports ?? []).map(({ name, port, protocol, appProtocol }) => [

@@ -2,9 +2,8 @@ import type { Endpoint, Node, Pod, Service, Stored } from '../kubernetes.ts';
 import { type AddressType, familyOf } from './address-type.ts';
 
 /**
- * Returns a Pod's endpoint for slices of one IP family, without its conditions. It includes the
- * Pod's addresses, name, node, zone and hostname, omitting any that are missing or empty. `node` is
- * the node it runs on, if known.
+ * Returns a Pod's endpoint for one IP family: its addresses, name, node, zone and hostname, but no conditions. Omits
+ * missing or empty values. `node` is where it runs, if known.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, podToEndpoint.
  */
 export function podEndpoint(

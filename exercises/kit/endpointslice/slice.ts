@@ -8,7 +8,7 @@ const headless = 'service.kubernetes.io/headless';
 const controllerName = 'endpointslice-controller.k8s.io';
 
 /**
- * Returns the labels for a Service's slices: the Service's own, plus three that it can't override.
+ * Returns the labels for a Service's slices: its own, plus three that it can't override.
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, setEndpointSliceLabels.
  */
 export function sliceLabels({ metadata, spec }: Stored<Service>): StringMap {
@@ -44,9 +44,8 @@ export function newSlice(
 }
 
 /**
- * Returns a copy of a stored slice with the labels, ports and endpoints of `fresh`. Everything else
- * is kept, including the name and the resourceVersion, which stops an update from overwriting other
- * writers' changes.
+ * Returns a copy of a stored slice with the labels, ports and endpoints of `fresh`. It keeps everything else, including the
+ * name and the resourceVersion, which protects other writers' changes.
  */
 export function rewriteSlice(
   slice: Stored<EndpointSlice>,

@@ -6,7 +6,7 @@ import type { EndpointSlice, Pod, Service, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { serviceKeyOf } from './slice.ts';
 
-/** The informers that report changes affecting a Service, and the queue that receives its key. */
+/** The informers for a Service's changes, and the queue for its key. */
 export interface ServiceNews {
   readonly services: Informer<Service>;
   readonly pods: Informer<Pod>;
@@ -15,10 +15,7 @@ export interface ServiceNews {
   readonly expectations: Expectations;
 }
 
-/**
- * Reports whether the controller creates slices for a Service. If the Service has no selector,
- * someone else manages its endpoints.
- */
+/** Reports whether the controller creates slices for a Service. Without a selector, someone else manages its endpoints. */
 export function hasSelector({ spec }: Service): boolean {
   return spec?.type !== 'ExternalName' && Object.keys(spec?.selector ?? {}).length > 0;
 }
@@ -30,9 +27,8 @@ export function selectsPod({ spec }: Service, { metadata }: Stored<Pod>): boolea
 }
 
 /**
- * Registers handlers that enqueue a Service's key whenever its slices may need to change. They
- * react to changes to the Service, its slices, and any Pods that it selects or used to select. Each
- * new slice fulfills one expected creation.
+ * Enqueues a Service's key on any change to it, its slices, or a Pod that it selects or used to select. Each new slice
+ * fulfills one expected creation.
  */
 export function wakeServices(news: ServiceNews): void {
   const { services, pods, endpointSlices, queue, expectations } = news;

@@ -4,7 +4,7 @@ import type { Expectations } from '../controller/expectations.ts';
 import { keyOf } from '../controller/object-key.ts';
 import type { EndpointSlice, Service, Stored } from '../kubernetes.ts';
 
-/** The slices to write. Each array may be in any order. */
+/** The slices to write, in any order. */
 export interface SliceChanges {
   /** New slices. */
   readonly create: readonly EndpointSlice[];
@@ -21,9 +21,8 @@ export interface SliceWriting {
 }
 
 /**
- * Creates, updates and deletes slices, in that order. Deleting a slice that is already gone counts
- * as success. Any other error is thrown and stops further writes. Creates nothing for a Service
- * that is being deleted.
+ * Creates, updates and deletes slices, in that order. Deleting a missing slice is fine. Any other error is thrown and stops
+ * the writes. Creates nothing for a Service that is being deleted.
  */
 export function writeSlices(
   { client, expectations }: SliceWriting,

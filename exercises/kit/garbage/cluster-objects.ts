@@ -14,20 +14,17 @@ export interface ClusterObjectsParts {
   readonly queue: WorkQueue;
   /** The caches of all objects that can own or be owned, keyed by resource, such as `pods` or `nodes`. */
   readonly informers: { readonly [R in ResourceName]?: Informer };
-  /** The custom resources. Absent if there are none. */
+  /** The custom resources, if any. */
   readonly defined?: DefinedKinds;
 }
 
 /** The cluster's custom resources. The client refers to them by names such as `widgets.example.com`. */
 export interface DefinedKinds {
-  /**
-   * Calls `take` with each current and future resource and its cache. If several share a kind, the
-   * last one wins.
-   */
+  /** Calls `take` with each current and future resource and its cache. The last one of a kind wins. */
   onResource(take: (type: ApiResource<ResourceName>, informer: Informer) => void): void;
 }
 
-/** Indicates that an object was added, removed or changed in a way that affects garbage collection. */
+/** An object was added, removed or changed in a way that affects its deletion. */
 export interface ObjectChange {
   readonly uid: string;
   /** The uids of its current owners. Empty if the object is gone. */
@@ -40,9 +37,8 @@ interface Known {
 }
 
 /**
- * Gives the garbage collector access to all objects by uid, regardless of kind. It reads and writes
- * but makes no decisions. A write succeeds only if the object still matches the cached version, and
- * throws ApiError 409 otherwise.
+ * Gives the garbage collector access to all objects by uid, regardless of kind. It reads and writes but makes no decisions.
+ * A write succeeds only if the object still matches the cached version, and throws ApiError 409 otherwise.
  */
 export class ClusterObjects {
   readonly #client: Client;
@@ -69,19 +65,15 @@ export class ClusterObjects {
     return changes;
   }
 
-  /**
-   * Returns the cached object, or undefined if it's gone or hasn't been seen yet. It's shared, so
-   * don't modify it.
-   */
+  /** Returns the cached object, or undefined if it's gone or hasn't been seen yet. It's shared, so don't modify it. */
   get(uid: string): Stored | undefined {
     return this.#known.get(uid)?.object;
   }
 
   /**
-   * Returns the object that currently has the reference's kind and name, or undefined if there is
-   * none. It may have a different uid, in which case it isn't the owner. For a namespaced kind,
-   * only the namespace of `dependent` is searched. Because the cache may lag, an owner that isn't
-   * cached is looked up in the apiserver.
+   * Returns the object that currently has the reference's kind and name, or undefined if there is none. It may have a
+   * different uid, in which case it isn't the owner. For a namespaced kind, only the namespace of `dependent` is searched.
+   * Because the cache may lag, an owner that isn't cached is looked up in the apiserver.
    */
   findOwner(reference: OwnerReference, dependent: Stored): KubernetesObject | undefined {
     const { uid, name } = reference;
@@ -111,10 +103,7 @@ export class ClusterObjects {
     this.#patch(object, { finalizers });
   }
 
-  /**
-   * Deletes the object. With `Foreground`, it gets the `foregroundDeletion` finalizer and waits for
-   * its dependents.
-   */
+  /** Deletes the object. With `Foreground`, it gets the `foregroundDeletion` finalizer and waits for its dependents. */
   delete(object: Stored, propagationPolicy?: 'Foreground'): void {
     const { uid, resourceVersion, namespace = '', name } = object.metadata;
     const resource = this.#known.get(uid)?.resource;

@@ -1,7 +1,7 @@
-/** The path to a value. A string selects a field in a table, and a number selects an entry in a list. */
+/** The path to a value. A string selects a table field, and a number a list entry. */
 export type SettingPath = readonly (string | number)[];
 
-/** One `name=value` pair from a string such as the argument to `--set`. */
+/** One `name=value` pair, as in `--set`. */
 export interface Setting {
   readonly path: SettingPath;
   /** The value as written. The syntax for a list is `{a,b}`. */
@@ -24,8 +24,7 @@ const largestIndex = 65_536;
 const longestPath = 31;
 
 /**
- * Parses a string such as `a.b=1,c[0]={x,y}` into settings. A backslash escapes the next character.
- * Throws SettingError if the string is invalid.
+ * Parses `a.b=1,c[0]={x,y}` into settings. A backslash escapes the next character. Throws SettingError if invalid.
  * Upstream: helm pkg/strvals/parser.go.
  */
 export function readSettings(text: string): Setting[] {

@@ -2,11 +2,11 @@ import { chanceOf, type PacketHost } from './packet.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName, IptablesTarget } from './rule.ts';
 import { passRule, type Traveller } from './traveller.ts';
 
-/** The results of sending a traveller through a chain. Random rules split one traveller into several. */
+/** The results of walking a chain. Random rules split a traveller into several. */
 interface Ways {
-  /** Travellers that have reached a verdict. */
+  /** Those that reached a verdict. */
   readonly ended: Traveller[];
-  /** Travellers that return to the calling chain. */
+  /** Those that return to the calling chain. */
   readonly back: Traveller[];
 }
 

@@ -7,10 +7,7 @@ type Read = (value: string) => IptablesCondition | false | undefined;
 
 const states = ['NEW', 'ESTABLISHED', 'RELATED', 'INVALID', 'UNTRACKED', 'DNAT', 'SNAT'];
 
-/**
- * A parser for each option that is a condition on its own. It returns no condition for a value that
- * iptables would reject.
- */
+/** A parser for each option that is a condition on its own. It returns no condition for a value that iptables would reject. */
 const readers: Readonly<Record<string, Read>> = {
   '-s': (network) => isNetwork(network) && { kind: 'source', network },
   '-d': (network) => isNetwork(network) && { kind: 'destination', network },

@@ -1,7 +1,4 @@
-/**
- * Thrown for input that `iptables-restore` would reject. As with the real tool, none of the input
- * takes effect.
- */
+/** Input that `iptables-restore` would reject. As with the real tool, none of it takes effect. */
 export class IptablesError extends Error {
   override readonly name = 'IptablesError';
   constructor(

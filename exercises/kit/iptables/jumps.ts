@@ -12,8 +12,8 @@ const places: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Runs the checks that span several rules: every jump goes to an existing chain, there are no
- * loops, and every target is allowed where it's reached.
+ * Runs the checks that span several rules: every jump goes to an existing chain, there are no loops, and every target is
+ * allowed where it's reached.
  */
 export function checkJumps(tables: IptablesRules): void {
   for (const table of ['nat', 'filter'] as const)
@@ -25,10 +25,7 @@ export function checkJumps(tables: IptablesRules): void {
   }
 }
 
-/**
- * `from` is the built-in chain where the packet entered, or just the table for a chain that may be
- * unreachable.
- */
+/** `from` is the built-in chain where the packet entered, or just the table for a chain that may be unreachable. */
 function follow(
   chains: Chains,
   name: string,

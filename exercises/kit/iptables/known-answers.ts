@@ -1,6 +1,6 @@
 /**
- * Whether iptables-restore 1.8.9 (nf_tables) accepts these lines in the `nat` table.
- * test/e2e/packets checks them against the real tool.
+ * Whether iptables-restore 1.8.9 (nf_tables) accepts these lines in the `nat` table. test/e2e/packets checks them against
+ * the real tool.
  */
 export const natAnswers: readonly (readonly [accepted: boolean, ...lines: string[]])[] = [
   [true, '-A PREROUTING -p tcp --dport 80 -j ACCEPT'],

@@ -1,7 +1,4 @@
-/**
- * Reports whether an IPv4 address is in a network, such as `10.0.0.0/8`. A network without a prefix
- * length is a single address.
- */
+/** Reports whether an IPv4 address is in a network (`10.0.0.0/8`). Without a length, that's a single address. */
 export function isInNetwork(address: string, network: string): boolean {
   const [base = '', length] = network.split('/');
   // The vast majority of rules name a single address.
@@ -10,7 +7,7 @@ export function isInNetwork(address: string, network: string): boolean {
   return Math.floor(numberOf(address) / size) === Math.floor(numberOf(base) / size);
 }
 
-/** Reports whether a string is an IPv4 address, optionally followed by `/` and a prefix length. */
+/** Reports whether a string is an IPv4 address or CIDR network. */
 export function isNetwork(text: string): boolean {
   const [address = '', length = '32', ...more] = text.split('/');
   return isAddress(address) && isWhole(length, 32) && more.length === 0;

@@ -9,10 +9,7 @@ export interface Option {
 
 const protocols = ['tcp', 'udp', 'sctp'];
 
-/**
- * For each option: its module, whether it takes a value, and whether `!` may precede it. Module ''
- * is iptables itself.
- */
+/** For each option: its module, whether it takes a value, and whether `!` may precede it. Module '' is iptables itself. */
 const known: Readonly<
   Record<string, readonly [module: string, form: 'value' | 'flag', not?: '!']>
 > = {
@@ -46,10 +43,7 @@ const known: Readonly<
 
 const matches = ['comment', 'addrtype', 'statistic', 'recent', 'mark', 'conntrack', ...protocols];
 
-/**
- * Parses the words after `-A CHAIN`. As in real iptables, an option is valid only after its module
- * is named.
- */
+/** Parses the words after `-A CHAIN`. As in real iptables, an option is valid only after its module is named. */
 export function optionsOf(words: readonly string[]): Option[] {
   const options: Option[] = [];
   const loaded = new Set(['']);

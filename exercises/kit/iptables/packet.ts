@@ -4,8 +4,8 @@ import type { IptablesCondition, IptablesMatch } from './rule.ts';
 /** The first packet of a connection. Later packets take the same path without going through the `nat` rules. */
 export interface Packet {
   /**
-   * An IPv4 address. If it's one of the node's own, the node is sending the packet. Otherwise, the
-   * packet is arriving from a local Pod or from elsewhere.
+   * An IPv4 address. If it's the node's own, the node is sending the packet. Otherwise, it's arriving from a local Pod or
+   * elsewhere.
    */
   readonly source: string;
   readonly destination: string;
@@ -18,10 +18,7 @@ export interface Packet {
 export interface PacketHost {
   /** The node's own IPv4 addresses, not including its Pods'. 127.0.0.0/8 is always local. */
   readonly addresses: readonly string[];
-  /**
-   * The state of the `recent` match: seconds since each source was last added, keyed by list and
-   * then source.
-   */
+  /** For `recent`: seconds since each source was last added, by list and then source. */
   readonly recent?: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
@@ -30,7 +27,7 @@ export interface PacketState extends Packet {
   readonly mark: number;
   /** Whether DNAT has rewritten its destination. */
   readonly redirected: boolean;
-  /** Whether its source will be replaced with the node's address. */
+  /** Whether its source will become the node's address. */
   readonly masqueraded: boolean;
   /** The `recent` lists that its source has been added to. */
   readonly remembered: readonly string[];
@@ -40,7 +37,7 @@ export function isLocal(address: string, host: PacketHost): boolean {
   return host.addresses.includes(address) || isInNetwork(address, '127.0.0.0/8');
 }
 
-/** Returns the probability that the packet meets a condition. It's 0 or 1 unless the condition is random. */
+/** Returns the probability that the packet matches: 0 or 1, unless it's random. */
 export function chanceOf(match: IptablesMatch, packet: PacketState, host: PacketHost): number {
   const chance = Number(plainChance(match, packet, host));
   return match.not ? 1 - chance : chance;

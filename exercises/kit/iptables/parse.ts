@@ -12,9 +12,9 @@ interface Draft {
 }
 
 /**
- * Parses `iptables-restore` input or `iptables-save` output. Supports only IPv4, the `nat` and
- * `filter` tables, and the matches and targets that kube-proxy uses. Throws IptablesError for
- * anything that the real tool would reject or this parser doesn't support.
+ * Parses `iptables-restore` input or `iptables-save` output. Supports only IPv4, the `nat` and `filter` tables, and the
+ * matches and targets that kube-proxy uses. Throws IptablesError for anything that the real tool would reject or this
+ * parser doesn't support.
  */
 export function parseIptables(text: string): IptablesRules {
   const tables = { nat: kernelChains('nat'), filter: kernelChains('filter') };

@@ -16,20 +16,20 @@ export interface IptablesRule {
   readonly line: number;
   /** The rule as written, including `-A CHAIN`. */
   readonly text: string;
-  /** The conditions, all of which must hold. */
+  /** All must match. */
   readonly matches: readonly IptablesMatch[];
   /** If absent, the rule only counts packets. */
   readonly target?: IptablesTarget;
 }
 
-/** A condition in a rule. `text` is the condition as written, and `not` negates it. */
+/** A condition. `text` is how it was written, and `not` negates it. */
 export type IptablesMatch = { readonly text: string; readonly not: boolean } & IptablesCondition;
 
 export type IptablesCondition =
   | { readonly kind: 'source' | 'destination'; readonly network: string }
   | { readonly kind: 'protocol'; readonly protocol: string }
   | { readonly kind: 'port'; readonly port: number }
-  /** Matches if the address belongs to the node itself. */
+  /** Matches the node's own addresses. */
   | { readonly kind: 'source-local' | 'destination-local' }
   | { readonly kind: 'mark'; readonly value: number; readonly mask: number }
   | { readonly kind: 'state'; readonly states: readonly string[] }

@@ -6,7 +6,7 @@ import type { IptablesTarget } from './rule.ts';
 
 const unreachable = /^icmp-((net|host|port|proto)-unreachable|(net|host|admin)-prohibited)$/;
 
-/** Returns what a rule does with a matching packet, or undefined if the rule only counts packets. */
+/** Returns a rule's target, or undefined if it only counts packets. */
 export function targetOf(options: readonly Option[]): IptablesTarget | undefined {
   const name = options.find((option) => option.name === '-j')?.value;
   switch (name) {

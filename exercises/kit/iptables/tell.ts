@@ -1,14 +1,14 @@
 import type { PacketOutcome, PacketStep } from './traveller.ts';
 
-/** Formats an outcome briefly, such as `to 10.180.0.1:80, masqueraded` or `REJECT`. */
+/** Formats an outcome: `to 10.180.0.1:80, masqueraded` or `REJECT`. */
 export function tellOutcome({ verdict, masqueraded, destination, port }: PacketOutcome): string {
   if (verdict !== 'ACCEPT') return verdict;
   return `to ${destination}:${port}${masqueraded ? ', masqueraded' : ''}`;
 }
 
 /**
- * Formats a packet's outcomes, sorted and with their probabilities: `33.3% to 10.180.0.1:80`. An
- * outcome that is certain has no percentage.
+ * Formats a packet's outcomes, sorted and with their probabilities: `33.3% to 10.180.0.1:80`. An outcome that is certain
+ * has no percentage.
  */
 export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
   const shares = new Map<string, number>();
@@ -24,10 +24,7 @@ export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
     .sort();
 }
 
-/**
- * Formats a step as one line: `nat: -A KUBE-SERVICES ...`. If the rule didn't match, adds the
- * condition that failed.
- */
+/** Formats a step as one line: `nat: -A KUBE-SERVICES ...`. If the rule didn't match, adds the condition that failed. */
 export function tellStep({ table, rule, unmet }: PacketStep): string {
   return `${table}: ${rule.text}${unmet === undefined ? '' : ` (failed: ${unmet})`}`;
 }

@@ -6,9 +6,8 @@ import { outcomeOf, type PacketOutcome, type Traveller } from './traveller.ts';
 type Hook = readonly [table: IptablesTableName, chain: string];
 
 /**
- * Returns every possible outcome for the first packet of a connection, with its probability. The
- * result is deterministic. Like the kernel, it consults `nat` for the destination, then `filter`
- * for permission, then `nat` again for the source.
+ * Returns every possible outcome for the first packet of a connection, with its probability. The result is deterministic.
+ * Like the kernel, it consults `nat` for the destination, then `filter` for permission, then `nat` again for the source.
  */
 export function tracePacket(
   rules: IptablesRules,
@@ -32,8 +31,8 @@ export function tracePacket(
 }
 
 /**
- * Returns the chains that run after `nat` has set the destination. They depend on whether the node
- * sent the packet and whether it's the recipient.
+ * Returns the chains that run after `nat` has set the destination. They depend on whether the node sent the packet and
+ * whether it's the recipient.
  */
 function laterHooks(sent: boolean, arrives: boolean): Hook[] {
   if (!arrives)

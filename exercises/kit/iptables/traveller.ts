@@ -12,9 +12,9 @@ export interface PacketStep {
 
 /** One possible outcome for a packet. */
 export interface PacketOutcome extends PacketState {
-  /** The probability of this outcome. The probabilities of all outcomes add up to 1. */
+  /** The probabilities of all outcomes add up to 1. */
   readonly probability: number;
-  /** ACCEPT means that the packet is sent to `destination` and `port`, whether or not anything is listening. */
+  /** ACCEPT means that it's sent to `destination` and `port`, even if nothing is listening. */
   readonly verdict: 'ACCEPT' | 'DROP' | 'REJECT';
   /** Every rule that was evaluated, in order. */
   readonly steps: readonly PacketStep[];
@@ -25,17 +25,17 @@ export interface Traveller {
   readonly probability: number;
   readonly packet: PacketState;
   readonly past: Past | undefined;
-  /** Absent while rules are still being evaluated. */
+  /** Absent until a rule decides. */
   readonly verdict?: PacketOutcome['verdict'];
 }
 
-/** Paths that diverge share their history, so that a hundred endpoints don't need a hundred copies of it. */
+/** Paths share their history, so a hundred endpoints don't need a hundred copies. */
 interface Past {
   readonly step: PacketStep;
   readonly before: Past | undefined;
 }
 
-/** Returns the traveller with one more step recorded and its probability multiplied by `share`. */
+/** Records one more step and scales the probability by `share`. */
 export function passRule(one: Traveller, step: PacketStep, share: number): Traveller {
   const past = { step, before: one.past };
   return { ...one, probability: one.probability * share, past };

@@ -1,9 +1,8 @@
 import type { WeightedServer } from './weighted-round-robin.ts';
 
 /**
- * The IPVS `sh` (source hashing) scheduler. A client's address determines its server as long as the
- * server list doesn't change. Buckets are assigned to the servers in turn, each taking as many as
- * its weight. A server with weight 0 still takes one bucket, whose clients get no server.
+ * The IPVS `sh` scheduler, which maps each client address to the same server while the list is unchanged. Each server in
+ * turn takes as many buckets as its weight. One with weight 0 still takes a bucket, whose clients get no server.
  * Upstream: linux, net/netfilter/ipvs/ip_vs_sh.c.
  */
 export function chooseBySource(
@@ -17,27 +16,20 @@ export function chooseBySource(
   return server?.weight ? server.address : undefined;
 }
 
-/**
- * Returns which of the 256 source hash buckets a client falls into.
- * Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey.
- */
+/** Returns which of the 256 source hash buckets a client falls into. Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey. */
 export function sourceBucket(client: string): number {
   return Math.imul(ipNumber(client), 0x61c88647) >>> 24;
 }
 
-/**
- * Returns a Service's bucket in the kernel's 256-bucket table of virtual servers.
- * Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey.
- */
+/** Returns a Service's bucket in the kernel's 256-bucket table of virtual servers. Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey. */
 export function serviceBucket(service: string): number {
   const port = Number(service.split(':')[1]);
   return (ipNumber(service) ^ (port >> 8) ^ port) & 255;
 }
 
 /**
- * Counts the comparisons needed to find the Service for a new connection. `chain` is for iptables,
- * with one rule per Service, and `table` is for the IPVS hash table. `services` holds addresses
- * such as `10.96.0.10:53`, oldest first, and `wanted` is one of them.
+ * Counts the comparisons to find a new connection's Service in an iptables `chain` (one rule each) and in the IPVS `table`.
+ * `services` holds addresses such as `10.96.0.10:53`, oldest first, including `wanted`.
  */
 export function comparisons(
   services: readonly string[],

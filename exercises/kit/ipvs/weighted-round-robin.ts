@@ -1,12 +1,11 @@
-/** A server with an integer weight. A weight of 0 means that it gets no new connections. */
+/** A server with an integer weight. 0 means no new connections. */
 export interface WeightedServer {
   readonly address: string;
   readonly weight: number;
 }
 
 /**
- * The IPVS `wrr` (weighted round robin) scheduler. In a full cycle, each server is chosen in
- * proportion to its weight, starting with the heaviest.
+ * The IPVS `wrr` scheduler. In each cycle, servers are chosen in proportion to their weights, heaviest first.
  * Upstream: linux, net/netfilter/ipvs/ip_vs_wrr.c.
  */
 export class WeightedRoundRobin {
@@ -29,10 +28,7 @@ export class WeightedRoundRobin {
     }
   }
 
-  /**
-   * Call this whenever the list changes. Restarts the search from the front, keeping the weight
-   * threshold if possible.
-   */
+  /** Call this whenever the list changes. Restarts the search from the front, keeping the weight threshold if possible. */
   restart(servers: readonly WeightedServer[]): void {
     const { top, step } = findBars(servers);
     this.#last = -1;

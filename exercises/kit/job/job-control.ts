@@ -22,9 +22,8 @@ export interface JobControlParts {
 }
 
 /**
- * Sends requests and records events for the Job controller. It makes no decisions. It reads from
- * the apiserver rather than a cache, so it sees its own changes immediately. Every method throws
- * ApiError if the apiserver rejects a request.
+ * Sends requests and records events for the Job controller. It makes no decisions. It reads from the apiserver rather than
+ * a cache, so it sees its own changes immediately. Every method throws ApiError if the apiserver rejects a request.
  */
 export class JobControl {
   readonly #parts: JobControlParts;
@@ -33,10 +32,7 @@ export class JobControl {
     this.#parts = parts;
   }
 
-  /**
-   * Returns the Job with this key, or undefined if it needs no work because it's gone, being
-   * deleted or finished.
-   */
+  /** Returns the Job with this key, or undefined if it needs no work because it's gone, being deleted or finished. */
   find(key: string): Stored<Job> | undefined {
     const { namespace, name } = splitKey(key);
     const job = unlessGone(() => this.#parts.client.get('jobs', namespace, name));
@@ -64,10 +60,7 @@ export class JobControl {
     }
   }
 
-  /**
-   * Removes the Job's finalizer from a Pod so that the Pod can be removed. It's fine if the Pod is
-   * already gone.
-   */
+  /** Removes the Job's finalizer from a Pod so that the Pod can be removed. It's fine if the Pod is already gone. */
   removeFinalizer({ metadata }: Stored<Pod>): void {
     const { namespace = '', name, uid } = metadata;
     const patch = { metadata: { uid, '$deleteFromPrimitiveList/finalizers': [jobFinalizer] } };
@@ -82,9 +75,8 @@ export class JobControl {
   }
 
   /**
-   * Creates or deletes Pods until `wanted` of them are active. Creates none before `notBefore`, a
-   * time in milliseconds. Pods that it deletes don't count as failed. Returns when to sync again
-   * even if nothing changes.
+   * Creates or deletes Pods until `wanted` of them are active. Creates none before `notBefore`, a time in milliseconds.
+   * Pods that it deletes don't count as failed. Returns when to sync again even if nothing changes.
    */
   adjust(
     job: Stored<Job>,

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../kubernetes.ts';
 import { parseTime } from '../time.ts';
 
-/** The finalizer that keeps a Pod in the apiserver until its Job has counted it. */
+/** Keeps a Pod in the apiserver until its Job has counted it. */
 export const jobFinalizer = 'batch.kubernetes.io/job-tracking';
 
 /** Reports whether a Pod still has its Job's finalizer. */
@@ -13,8 +13,8 @@ export function hasJobFinalizer({ metadata }: Pod): boolean {
 export type PodOutcome = 'succeeded' | 'failed';
 
 /**
- * Returns the outcome of a Job's Pod, or undefined if it's still active. A Pod that is deleted
- * before it succeeds counts as failed.
+ * Returns the outcome of a Job's Pod, or undefined if it's still active. A Pod that is deleted before it succeeds counts as
+ * failed.
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, isPodFailed.
  */
 export function podOutcome({ metadata, status }: Pod): PodOutcome | undefined {
@@ -23,8 +23,7 @@ export function podOutcome({ metadata, status }: Pod): PodOutcome | undefined {
 }
 
 /**
- * Returns when a Pod finished, in milliseconds. That's when its last container exited, or the best
- * estimate available from the Pod.
+ * Returns when a Pod's last container exited, in milliseconds, or the best available estimate.
  * Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils.go, getFinishedTime.
  */
 export function podEndTime(pod: Pod): number {

@@ -28,18 +28,14 @@ export interface JobNews {
   readonly end?: JobEnd | undefined;
 }
 
-/**
- * Returns when the Job started or was last resumed. Returns undefined if it's suspended and has
- * never started.
- */
+/** Returns when the Job started or was last resumed. Returns undefined if it's suspended and has never started. */
 export function jobStartTime({ spec, status }: Job, now: number): string | undefined {
   const isNew = !status?.startTime || isTrue(status, 'Suspended');
   return isNew && !spec?.suspend ? formatTime(now) : status?.startTime;
 }
 
 /**
- * Returns why the Job is finishing, if that was already decided or its containers have restarted
- * too often.
+ * Returns why the Job is finishing, if that was already decided or its containers have restarted too often.
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastBackoffLimitOnFailure.
  */
 export function knownJobEnd({ spec, status }: Job, pods: readonly Pod[]): JobEnd | undefined {
@@ -65,8 +61,8 @@ export function isJobFinished({ status }: Job): boolean {
 }
 
 /**
- * Computes a Job's next status. A Job finishes in two stages: one condition is set when the outcome
- * is certain, and another once no Pods are left and all have been counted.
+ * Computes a Job's next status. A Job finishes in two stages: one condition is set when the outcome is certain, and another
+ * once no Pods are left and all have been counted.
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and enactJobFinished.
  */
 export function nextJobStatus(job: Job, news: JobNews, now: number): JobStatus {
@@ -102,10 +98,7 @@ function isTerminating({ metadata, status }: Pod): boolean {
   return metadata?.deletionTimestamp !== undefined && !isOver;
 }
 
-/**
- * Returns the Job's conditions with `Suspended` updated. A Job that was never suspended doesn't get
- * that condition.
- */
+/** Returns the Job's conditions with `Suspended` updated. A Job that was never suspended doesn't get that condition. */
 function suspension({ spec, status }: Job, now: number): JobCondition[] {
   const others = (status?.conditions ?? []).filter(({ type }) => type !== 'Suspended');
   const before = status?.conditions?.find(({ type }) => type === 'Suspended');

@@ -7,11 +7,10 @@ const longestWait = 300_000;
 const healthyAfter = 600_000;
 
 /**
- * Delays the restart of containers that keep exiting. The delay is 0 seconds the first time, then
- * 10, 20, 40 and so on, up to 300. The kubelet uses one instance for all its Pods. Each container
- * in each Pod (by `uid`) has its own backoff, which resets to 0 if the image changes.
- * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, doBackOff, and
- * k8s.io/client-go/util/flowcontrol/backoff.go.
+ * Delays the restart of containers that keep exiting. The delay is 0 seconds the first time, then 10, 20, 40 and so on, up
+ * to 300. The kubelet uses one instance for all its Pods. Each container in each Pod (by `uid`) has its own backoff, which
+ * resets to 0 if the image changes.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, doBackOff, and k8s.io/client-go/util/flowcontrol/backoff.go.
  */
 export class CrashLoopBackOff {
   /** When each container was last allowed to restart, and how long it must wait after its next exit. */
@@ -19,10 +18,8 @@ export class CrashLoopBackOff {
 
   /**
    * Asks to start a container listed in `start`. `now` is in milliseconds since 1970.
-   *
-   * Returns 0 if the kubelet should start it now, and counts the attempt. Otherwise, returns the
-   * milliseconds left in its backoff, which begins when the container exits. In that case, nothing
-   * changes and the kubelet asks again later.
+   * Returns 0 to start it now, and counts the attempt. Otherwise, changes nothing and returns the milliseconds left in the
+   * backoff, which begins when the container exits. The kubelet then asks again.
    */
   tryStart(pod: Pod, container: Container, status: RuntimePodStatus, now: number): number {
     const ended = status.containers.find(

@@ -9,10 +9,7 @@ export interface ImageLayer {
   readonly size: number;
 }
 
-/**
- * A registry's description of an image.
- * See the OCI image specification, manifest.md.
- */
+/** A registry's description of an image. See the OCI image specification, manifest.md. */
 export interface ImageManifest {
   /** The hash of the manifest. Images with the same digest are identical. */
   readonly digest: string;
@@ -22,25 +19,19 @@ export interface ImageManifest {
 
 /** An image stored on a node's disk. */
 export interface StoredImage extends ImageManifest {
-  /**
-   * Its full names in any order, such as `docker.io/library/nginx:1.27` or
-   * `docker.io/library/nginx@sha256:4c0f...`.
-   */
+  /** Its full names, in any order: `docker.io/library/nginx:1.27`, `docker.io/library/nginx@sha256:4c0f...`. */
   readonly names: readonly string[];
   /** When a container last needed it, in milliseconds. */
   readonly lastUsed: number;
 }
 
-/** A container's request for an image. `image` is the name as written in the Pod, such as `nginx`. */
+/** A container's image request. `image` is as written in the Pod, such as `nginx`. */
 export interface ImageRequest {
   readonly image: string;
   readonly policy: ImagePullPolicy;
 }
 
-/**
- * Asks the registry for the manifest that a full name currently points to. Returns undefined if the
- * name is unknown or the registry is unreachable.
- */
+/** Looks up a full name in the registry. Returns undefined if the name is unknown or the registry is unreachable. */
 export type ResolveImage = (fullName: string) => ImageManifest | undefined;
 
 /** The result of an image request. */
@@ -60,7 +51,7 @@ export type ImageFiles = Readonly<Record<string, string>>;
 /** The disk where a node stores its images. Sizes are in bytes. */
 export interface ImageDisk {
   readonly capacity: number;
-  /** The space used by everything other than images, such as logs. */
+  /** Space used by other data, such as logs. */
   readonly otherBytes: number;
   /** The kubelet's `imageGCHighThresholdPercent`, which defaults to 85. */
   readonly highPercent: number;

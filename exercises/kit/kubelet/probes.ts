@@ -2,8 +2,7 @@
 export type ProbeType = 'startup' | 'liveness' | 'readiness';
 
 /**
- * The kubelet's current probe result for a container. It's `unknown` only for a startup probe that
- * is still undecided.
+ * The kubelet's current probe result for a container. It's `unknown` only for a startup probe that is still undecided.
  * Upstream: kubernetes pkg/kubelet/prober/results/results_manager.go.
  */
 export type ProbeResult = 'success' | 'failure' | 'unknown';

@@ -18,15 +18,12 @@ export interface OperatorTypes {
   services: Service;
 }
 
-/** The name of a resource that the operator can access. */
+/** The name of an operator's resource. */
 export type OperatorResource = keyof OperatorTypes;
 
-/**
- * A `Client` for the operator's resources. Every call is synchronous, and either returns the latest
- * state or throws ApiError.
- */
+/** The operator's `Client`. Calls are synchronous, and return the latest state or throw ApiError. */
 export interface OperatorClient {
-  /** Returns an object. Throws 404 NotFound if it doesn't exist. */
+  /** Returns an object, or throws 404 NotFound. */
   get<R extends OperatorResource>(
     resource: R,
     namespace: string,
@@ -40,19 +37,13 @@ export interface OperatorClient {
     options?: ListOptions,
   ): KubernetesList<Stored<OperatorTypes[R]>>;
 
-  /**
-   * Creates an object, which needs a `metadata.name` or `metadata.generateName`. Throws 409
-   * AlreadyExists if the name is taken.
-   */
+  /** Creates an object with a `metadata.name` or `metadata.generateName`. Throws 409 AlreadyExists if the name is taken. */
   create<R extends OperatorResource>(
     resource: R,
     object: OperatorTypes[R],
   ): Stored<OperatorTypes[R]>;
 
-  /**
-   * Replaces everything except the status. Throws 409 Conflict if the object has a stale
-   * `metadata.resourceVersion`.
-   */
+  /** Replaces everything except the status. Throws 409 Conflict if the object has a stale `metadata.resourceVersion`. */
   update<R extends OperatorResource>(
     resource: R,
     object: OperatorTypes[R],
@@ -65,9 +56,8 @@ export interface OperatorClient {
   ): Stored<OperatorTypes[R]>;
 
   /**
-   * Changes part of an object. The patch is rejected if it contains a `metadata.resourceVersion` or
-   * `metadata.uid` that doesn't match the object's. Custom resources don't support strategic merge
-   * patches.
+   * Changes part of an object. Fails if the patch's `metadata.resourceVersion` or `metadata.uid` doesn't match. Custom
+   * resources don't support strategic patches.
    */
   patch<R extends OperatorResource>(
     resource: R,
@@ -77,10 +67,7 @@ export interface OperatorClient {
     subresource?: 'status',
   ): Stored<OperatorTypes[R]>;
 
-  /**
-   * Deletes an object. One with finalizers remains, with a `deletionTimestamp`. Throws 409 Conflict
-   * if the `preconditions` aren't met.
-   */
+  /** Deletes an object. One with finalizers remains, with a `deletionTimestamp`. Failed `preconditions` throw 409 Conflict. */
   delete(
     resource: OperatorResource,
     namespace: string,

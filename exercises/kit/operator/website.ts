@@ -1,10 +1,7 @@
 import type { ApiResource } from '../api-resources.ts';
 import type { Condition, ObjectMeta, Unstructured } from '../kubernetes.ts';
 
-/**
- * A custom resource that describes one page and the web servers that serve it. It's defined by
- * `websiteDefinition`.
- */
+/** A custom resource for one page and its web servers, defined by `websiteDefinition`. */
 export interface Website {
   apiVersion?: 'course.example/v1';
   kind?: 'Website';

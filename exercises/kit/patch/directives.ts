@@ -2,15 +2,15 @@ import { badRequest } from '../api-error.ts';
 import { isObject, type JsonObject } from './json-object.ts';
 import type { FieldSchema, PatchSchema } from './patch-schema.ts';
 
-/** The directives that a strategic merge patch specifies for an object, separated from its values. */
+/** A strategic merge patch's directives for an object. */
 export interface Directives {
   /** `$patch`: what happens to the object as a whole. */
   readonly action: 'merge' | 'replace' | 'delete';
   /** `$retainKeys`: the only fields to keep. */
   readonly retained: readonly unknown[] | undefined;
-  /** `$setElementOrder/<field>`: the order of each list, keyed by field. */
+  /** `$setElementOrder/<field>`: list order, by field. */
   readonly orders: ReadonlyMap<string, readonly unknown[]>;
-  /** `$deleteFromPrimitiveList/<field>`: the primitive values to remove from each list, keyed by field. */
+  /** `$deleteFromPrimitiveList/<field>`: primitive values to remove, by field. */
   readonly deleted: ReadonlyMap<string, readonly unknown[]>;
   /** The patch without its directives. */
   readonly values: JsonObject;
@@ -64,10 +64,7 @@ function readAction({ $patch = 'merge' }: JsonObject): Directives['action'] {
   throw badRequest(`unknown patch type: ${JSON.stringify($patch)}`);
 }
 
-/**
- * Adds `$patch: replace` to an object that the API replaces whole, and checks that merged list
- * entries have their key.
- */
+/** Adds `$patch: replace` to an object that the API replaces whole, and checks that merged list entries have their key. */
 function readValue(name: string, value: unknown, field: FieldSchema | undefined): unknown {
   if (isObject(value) && field?.strategy === 'replace') return { ...value, $patch: 'replace' };
   if (!Array.isArray(value) || field?.mergeKey === undefined) return value;

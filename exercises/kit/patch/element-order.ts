@@ -14,9 +14,8 @@ export interface Origin {
 }
 
 /**
- * Sorts the entries that the patch names into the patch's order. Entries that exist only on the
- * server stay behind the same neighbors where possible. As a result, a new entry comes first if the
- * patch names no others.
+ * Sorts the entries that the patch names into the patch's order. Entries that exist only on the server stay behind the same
+ * neighbors where possible. As a result, a new entry comes first if the patch names no others.
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, normalizeElementOrder.
  */
 export function orderEntries(

@@ -11,10 +11,9 @@ export type MergeFields = (
 ) => JsonObject;
 
 /**
- * Returns a copy of an object with a strategic merge patch applied. It validates the patch, applies
- * the directives for this object (`$patch`, `$retainKeys`, `$deleteFromPrimitiveList` and
- * `$setElementOrder`), and leaves the rest to `mergeFields`. List entries keep their
- * `$patch: delete` or `replace`. Throws ApiError 400 if the patch is invalid.
+ * Returns a copy of an object with a strategic merge patch applied. It validates the patch, applies the directives for this
+ * object (`$patch`, `$retainKeys`, `$deleteFromPrimitiveList` and `$setElementOrder`), and leaves the rest to
+ * `mergeFields`. List entries keep their `$patch: delete` or `replace`. Throws ApiError 400 if the patch is invalid.
  * Upstream: apimachinery pkg/util/strategicpatch/patch.go, mergeMap.
  */
 export function obeyDirectives(

@@ -6,7 +6,7 @@ import type { ServicePortInfo } from './service-port.ts';
  * Upstream: kubernetes v1.32, pkg/proxy/endpoint.go and endpointslicecache.go.
  */
 export interface EndpointInfo {
-  /** The IP address and port, such as `10.180.0.1:80`. */
+  /** Such as `10.180.0.1:80`. */
   readonly address: string;
   /** Whether it accepts new connections. */
   readonly ready: boolean;
@@ -18,10 +18,7 @@ export interface EndpointInfo {
   readonly local: boolean;
 }
 
-/**
- * Returns a port's IPv4 endpoints, sorted by address. An endpoint listed in several slices appears
- * only once.
- */
+/** Returns a port's IPv4 endpoints, sorted by address. An endpoint listed in several slices appears only once. */
 export function endpointInfos(
   port: ServicePortInfo,
   slices: readonly EndpointSlice[],

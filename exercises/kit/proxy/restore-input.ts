@@ -7,8 +7,8 @@ export interface ProxyRules {
 }
 
 /**
- * Builds the input for `iptables-restore` from the Service rules. Adds the lines that are the same
- * in every cluster, and declares every chain that has rules.
+ * Builds the input for `iptables-restore` from the Service rules. Adds the lines that are the same in every cluster, and
+ * declares every chain that has rules.
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, iptablesJumpChains and syncProxyRules.
  */
 export function restoreInput(rules: ProxyRules): string {
@@ -42,8 +42,7 @@ export function restoreInput(rules: ProxyRules): string {
         '-A KUBE-POSTROUTING -j MARK --xor-mark 0x4000',
         '-A KUBE-POSTROUTING -j MASQUERADE --random-fully',
         ...nat,
-        // This comes last, so that a packet sent to one of a Service's own addresses is never
-        // treated as node port traffic.
+        // This comes last, so that a packet sent to one of a Service's own addresses is never treated as node port traffic.
         '-A KUBE-SERVICES -m addrtype --dst-type LOCAL ! -d 127.0.0.0/8 -j KUBE-NODEPORTS',
       ],
     ),

@@ -16,19 +16,13 @@ export interface ServicePortInfo {
   readonly externalIPs: readonly string[];
   /** If `Local`, connections to the cluster IP may use only endpoints on this node. */
   readonly internalPolicy: 'Cluster' | 'Local';
-  /** If `Local`, connections to the node port and external addresses may use only endpoints on this node. */
+  /** Likewise for connections to the node port and external addresses. */
   readonly externalPolicy: 'Cluster' | 'Local';
-  /**
-   * How many seconds a client sticks to the same endpoint. If absent, each connection is routed
-   * independently.
-   */
+  /** How many seconds a client sticks to the same endpoint. If absent, each connection is routed independently. */
   readonly affinitySeconds?: number;
 }
 
-/**
- * Returns all the ports that a proxy must serve. Headless and `ExternalName` Services have none,
- * because DNS alone handles them.
- */
+/** Returns all the ports that a proxy must serve. Headless and `ExternalName` Services have none, because DNS alone handles them. */
 export function servicePortInfos(services: readonly Service[]): ServicePortInfo[] {
   return services
     .filter(isProxied)

@@ -1,9 +1,9 @@
-/** The notation that a quantity was written in and will be formatted in: `12M`, `12Mi` or `12e6`. */
+/** A quantity's notation, kept when formatting: `12M`, `12Mi` or `12e6`. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 
 /** A parsed quantity. It's plain data, so you can store, send and compare it. */
 export interface Amount {
-  /** The exact value in billionths (10^-9), the smallest unit that can be represented. */
+  /** The exact value in billionths (10^-9), the smallest unit. */
   readonly nano: bigint;
   readonly format: QuantityFormat;
 }

@@ -3,15 +3,12 @@ import type { Quantity } from '../kubernetes.ts';
 import { type Amount, divideUp, nanosInOne } from './amount.ts';
 import { parseQuantity } from './parse.ts';
 
-/**
- * A quantity, either as a string or parsed. The arithmetic functions accept both, and throw
- * QuantityError for an invalid string.
- */
+/** A quantity, parsed or not. Functions that take one throw QuantityError for an invalid string. */
 export type QuantityLike = Quantity | Amount;
 
 /**
- * Returns the value as an integer, rounded away from zero. Use it for bytes of memory or numbers of
- * devices. `1Ki` is 1024, and `100m` is 1. The result is exact up to 2^53 (8Pi).
+ * Returns the value as an integer (bytes or devices), rounded away from zero. `1Ki` is 1024, and `100m` is 1. Exact up to
+ * 2^53 (8Pi).
  * Upstream: quantity.go, Value.
  */
 export function quantityValue(quantity: QuantityLike): number {
@@ -19,8 +16,7 @@ export function quantityValue(quantity: QuantityLike): number {
 }
 
 /**
- * Returns the value in thousandths (millicores, for CPU), rounded away from zero. `2` is 2000, and
- * `0.0001` is 1.
+ * Returns the value in thousandths (millicores), rounded away from zero. `2` is 2000, and `0.0001` is 1.
  * Upstream: quantity.go, MilliValue.
  */
 export function quantityMilliValue(quantity: QuantityLike): number {
@@ -39,7 +35,7 @@ export function addQuantities(a: QuantityLike, b: QuantityLike): Amount {
   return combineAmounts(amountOf('addQuantities', a), amountOf('addQuantities', b), 1n);
 }
 
-/** Returns exactly a - b, which may be negative. The format is chosen as in addQuantities. */
+/** Returns exactly a - b, which may be negative, formatted as in addQuantities. */
 export function subtractQuantities(a: QuantityLike, b: QuantityLike): Amount {
   return combineAmounts(amountOf('subtractQuantities', a), amountOf('subtractQuantities', b), -1n);
 }

@@ -9,9 +9,9 @@ import {
 } from './suffix.ts';
 
 /**
- * Formats a quantity in canonical form. It keeps the amount's format and uses the largest suffix
- * that needs no fraction: `0.5` becomes `500m`, and `1024Mi` becomes `1Gi`. A binary amount that is
- * fractional or below 1024 is formatted as decimal.
+ * Formats a quantity in canonical form. It keeps the amount's format and uses the largest suffix that needs no fraction:
+ * `0.5` becomes `500m`, and `1024Mi` becomes `1Gi`. A binary amount that is fractional or below 1024 is formatted as
+ * decimal.
  * Upstream: apimachinery pkg/api/resource/quantity.go, CanonicalizeBytes.
  */
 export function formatQuantity({ nano, format }: Amount): Quantity {

@@ -2,7 +2,7 @@ import type { Quantity } from '../kubernetes.ts';
 import { type Amount, divideUp, magnitude, nanosInOne } from './amount.ts';
 import { readSuffix } from './suffix.ts';
 
-/** Thrown when a string isn't a valid quantity. The message matches the one from Kubernetes. */
+/** Thrown for an invalid quantity, with the same message as in Kubernetes. */
 export class QuantityError extends Error {
   override readonly name = 'QuantityError';
   constructor(
@@ -22,9 +22,8 @@ const wrongSuffix = "unable to parse quantity's suffix";
 const largestBinary = (2n ** 63n - 1n) * nanosInOne;
 
 /**
- * Parses a quantity, such as `100m`, `0.5`, `2`, `1e3`, `2k` or `1Gi`. Anything finer than a
- * billionth is rounded away from zero, so a nonzero request never becomes zero. Throws
- * QuantityError if the string is invalid or its exponent has more than three digits.
+ * Parses a quantity, such as `100m`, `0.5`, `2`, `1e3`, `2k` or `1Gi`. Rounds away from zero to a billionth, so a nonzero
+ * request stays nonzero. Throws QuantityError if it's invalid or its exponent has over three digits.
  * Upstream: apimachinery pkg/api/resource/quantity.go, ParseQuantity.
  */
 export function parseQuantity(text: Quantity): Amount {

@@ -1,6 +1,6 @@
 import type { QuantityFormat } from './amount.ts';
 
-/** The meaning of a suffix: the number before it is multiplied by base^exponent. */
+/** A suffix's multiplier: base^exponent. */
 export interface Scale {
   readonly base: 2n | 10n;
   readonly exponent: number;
@@ -27,17 +27,17 @@ export function readSuffix(suffix: string): Scale | undefined {
   return undefined;
 }
 
-/** Returns the suffix for an exponent, such as `m` for 10^-3. The exponent is a multiple of 3 from -9 to 18. */
+/** Returns `m` for 10^-3. The exponent is a multiple of 3 from -9 to 18. */
 export function decimalSuffix(exponent: number): string {
   return decimal[exponent / 3 + 3]!;
 }
 
-/** Returns the suffix for a power of 1024, such as `Mi` for 1024^2. */
+/** Returns `Mi` for 1024^2. */
 export function binarySuffix(power: number): string {
   return binary[power]!;
 }
 
-/** Returns an exponent suffix, such as `e6` for 10^6, or '' for 10^0. */
+/** Returns `e6` for 10^6, or '' for 10^0. */
 export function exponentSuffix(exponent: number): string {
   return exponent === 0 ? '' : `e${exponent}`;
 }

@@ -3,7 +3,7 @@ import type { Message } from './message.ts';
 import { Network } from './network.ts';
 import { Trace } from './trace.ts';
 
-/** The methods that a cluster needs from a node. Both ElectionHalf and RaftNode implement them. */
+/** What a cluster needs from a node. ElectionHalf and RaftNode both qualify. */
 export interface ClusterNode {
   tick(): Message[];
   step(message: Message): Message[];
@@ -17,16 +17,10 @@ export interface NodeCall<Node extends ClusterNode> {
   readonly args: readonly [] | readonly [Message];
 }
 
-/**
- * Creates a node. On a restart, `before` is the node as it was when it stopped, so you can read its
- * persisted state.
- */
+/** Creates a node. On a restart, `before` is the node as it was when it stopped, so you can read its persisted state. */
 export type StartNode<Node extends ClusterNode> = (id: number, before?: Node) => Node;
 
-/**
- * A set of nodes and the network between them, with a trace of every event. Use a `BlankTrace` to
- * record nothing.
- */
+/** A set of nodes and the network between them, with a trace of every event. Use a `BlankTrace` to record nothing. */
 export class Cluster<Node extends ClusterNode> {
   readonly network: Network;
   readonly #running = new Map<number, Node>();
@@ -51,10 +45,7 @@ export class Cluster<Node extends ClusterNode> {
     return this.ids.filter((id) => this.#stopped.has(id));
   }
 
-  /**
-   * Returns a running node, or a stopped one as it was when it stopped. Throws RangeError if the ID
-   * isn't in this cluster.
-   */
+  /** Returns a node, as it last was if it's stopped. Throws RangeError for an unknown ID. */
   node(id: number): Node {
     const node = this.#running.get(id) ?? this.#stopped.get(id);
     if (!node) throw new RangeError(`this cluster has no node ${id}, only ${this.ids.join(', ')}`);
@@ -79,10 +70,7 @@ export class Cluster<Node extends ClusterNode> {
     this.trace.note({ what: 'started', node: id });
   }
 
-  /**
-   * Advances one tick and returns the calls that are due: each node's incoming messages, then its
-   * tick. Call `took` afterward.
-   */
+  /** Advances one tick and returns the due calls: each node's arrivals, then its tick. Call `took` next. */
   due(): NodeCall<Node>[] {
     this.trace.tick += 1;
     const arrivals = this.network.arrivals();
@@ -97,15 +85,12 @@ export class Cluster<Node extends ClusterNode> {
     return calls;
   }
 
-  /** Sends the messages that the nodes returned, given as one array for each call that was due. */
+  /** Sends the nodes' results, one array per call that was due. */
   took(gave: readonly (readonly Message[])[]): void {
     for (const messages of gave) for (const message of messages) this.network.send(message);
   }
 
-  /**
-   * Advances one tick and makes all the calls that are due. To run several clusters together, use
-   * `lockstep`.
-   */
+  /** Advances one tick and makes all due calls. For several clusters, use `lockstep`. */
   tick(): void {
     this.took(performInPlace(this.due()));
   }
@@ -130,11 +115,11 @@ export function performInPlace<Node extends ClusterNode>(
 
 /** Hooks that run around each tick of a cluster. */
 export interface Lockstep<Node extends ClusterNode> {
-  /** Makes the calls for all clusters in one batch. By default, they're made one at a time. */
+  /** Makes all clusters' calls in one batch. By default, they run one at a time. */
   readonly perform?: Perform<Node>;
   /** Runs before each tick of a cluster. Inject faults and proposals here. `number` is the cluster's index. */
   before?(cluster: Cluster<Node>, number: number): void;
-  /** Runs after each tick, with the calls made on the nodes and their results. */
+  /** Runs after each tick, with the calls and their results. */
   after?(
     cluster: Cluster<Node>,
     number: number,
@@ -143,10 +128,7 @@ export interface Lockstep<Node extends ClusterNode> {
   ): void;
 }
 
-/**
- * Advances several clusters together, one tick at a time, with a single `perform` call per tick for
- * all of them.
- */
+/** Advances several clusters together, one tick at a time, with a single `perform` call per tick for all of them. */
 export function lockstep<Node extends ClusterNode>(
   clusters: readonly Cluster<Node>[],
   ticks: number,

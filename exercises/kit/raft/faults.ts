@@ -27,10 +27,7 @@ export function disturb<Node extends ClusterNode>(
   if (happens(rates.mend)) cluster.network.mendAll();
 }
 
-/**
- * Restarts all stopped nodes, restores all links and stops losing messages. Messages in flight stay
- * in flight.
- */
+/** Restarts stopped nodes, restores all links and stops losing messages. Messages in flight remain. */
 export function calm<Node extends ClusterNode>(cluster: Cluster<Node>): void {
   cluster.network.weather = fairWeather;
   cluster.network.mendAll();

@@ -2,30 +2,23 @@ import type { Entry, Message } from './message.ts';
 
 export type RaftRole = 'follower' | 'candidate' | 'leader';
 
-/**
- * The position of a log's last entry, which is all that an election needs. Both fields are 0 for an
- * empty log.
- * See the Raft paper, section 5.4.1.
- */
+/** A log's last entry, which is all that an election needs. Both fields are 0 for an empty log. See the Raft paper, section 5.4.1. */
 export interface LogEnd {
   readonly lastIndex: number;
   readonly lastTerm: number;
 }
 
-/**
- * The configuration for a node's elections.
- * Upstream: etcd raft/raft.go, `Config`.
- */
+/** The configuration for a node's elections. Upstream: etcd raft/raft.go, `Config`. */
 export interface ElectionConfig {
   /** This node's ID. */
   readonly id: number;
-  /** The IDs of all nodes in the cluster, including this one. */
+  /** All node IDs, including this one. */
   readonly voters: readonly number[];
   /** T, where each election timeout is a random number of ticks in [T, 2T). */
   readonly electionTick: number;
   /** The number of ticks between a leader's heartbeats. */
   readonly heartbeatTick: number;
-  /** The seed for `seededRandom`, which is this node's only source of randomness. */
+  /** The seed for `seededRandom`, this node's only randomness. */
   readonly seed: number;
   /** This node's log. It grows over time, so read it when you need it. */
   readonly log: LogEnd;
@@ -34,29 +27,21 @@ export interface ElectionConfig {
 }
 
 /**
- * The half of a node that handles leader election: terms, votes and timers. It sees every message
- * before the other half does.
+ * The half of a node that elects a leader, using terms, votes and timers. It sees every message first.
  * See the Raft paper, sections 5.2 and 5.4.1.
  */
 export interface ElectionHalf {
   readonly role: RaftRole;
   readonly term: number;
-  /** The known leader of this term, or 0 if there is none. */
+  /** The known leader of this term, or 0 for none. */
   readonly leader: number;
-  /**
-   * The node that this one voted for in this term, or 0 if it hasn't voted. `term` and `vote` must
-   * survive a restart.
-   */
+  /** This node's vote in this term, or 0 for none. `term` and `vote` must survive a restart. */
   readonly vote: number;
-  /**
-   * Advances time by one tick. A leader's heartbeats, which start as soon as it wins, are sent with
-   * `commit: 0`. RaftNode fills in the real value.
-   */
+  /** Advances time. A leader's heartbeats start as soon as it wins and carry `commit: 0`, which RaftNode fills in. */
   tick(): Message[];
   /**
-   * Processes any message, handling higher terms, votes and any sign of a leader. Responds to vote
-   * requests, and rejects a MsgApp or MsgHeartbeat from an older term with a MsgAppResp that
-   * carries its own term. It leaves the log to the other half.
+   * Handles higher terms, votes and any sign of a leader, but not the log. Responds to vote requests, and rejects a MsgApp
+   * or MsgHeartbeat from an older term with a MsgAppResp in its own term.
    */
   step(message: Message): Message[];
 }
@@ -65,34 +50,28 @@ export interface ElectionHalf {
 export interface SavedLog {
   readonly entries: readonly Entry[];
   readonly commit: number;
-  /** The index of the last applied entry, or 0 if there is none. */
+  /** The last applied index, or 0 for none. */
   readonly applied: number;
 }
 
 /**
- * The half of a node that replicates the log. RaftNode notifies it of role and term changes, and
- * passes it only messages from the current term: MsgApp, MsgHeartbeat and their responses.
+ * The half of a node that replicates the log. RaftNode tells it the role and term, and passes it only the current term's
+ * MsgApp, MsgHeartbeat and their responses.
  * See the Raft paper, sections 5.3 and 5.4.2.
  */
 export interface ReplicationHalf extends LogEnd {
-  /** The index of the last committed entry, or 0 if there is none. */
+  /** The last committed index, or 0 for none. */
   readonly commit: number;
-  /** Called when this node wins an election. Appends an empty entry and sends it to all peers. */
+  /** Called on winning an election. Appends an empty entry and sends it to all peers. */
   becomeLeader(term: number): Message[];
-  /** Called when another node is or will be the leader. `leader` is 0 if unknown. */
+  /** Called when another node leads or will lead (0 if unknown). */
   becomeFollower(term: number, leader: number): void;
   /** Appends an entry and sends it to all peers. RaftNode calls this only on the leader. */
   propose(data: string): Message[];
   step(message: Message): Message[];
-  /**
-   * Returns the commit index to send a peer in a heartbeat, which never exceeds what the peer is
-   * known to have.
-   */
+  /** Returns the commit index for a peer's heartbeat, capped at what it's known to have. */
   commitFor(peer: number): number;
-  /**
-   * Returns the entries committed since the last call, in order. Each is returned once in a node's
-   * lifetime.
-   */
+  /** Returns the entries committed since the last call, in order, each once in a node's lifetime. */
   takeCommitted(): Entry[];
   /** The entire log, starting at index 1. Both it and `commit` must survive a restart. */
   readonly entries: readonly Entry[];

@@ -1,5 +1,4 @@
-// Raft messages, named as in etcd's raft.proto. Node IDs are positive integers, and 0 means no
-// node.
+// Raft messages, named as in etcd's raft.proto. Node IDs are positive integers, and 0 means no node.
 
 /** A log entry. Indexes start at 1. The first entry that a new leader appends has empty data (''). */
 export interface Entry {
@@ -15,10 +14,7 @@ interface Envelope {
   readonly term: number;
 }
 
-/**
- * A RequestVote message. `index` and `logTerm` describe the candidate's last entry, and are both 0
- * for an empty log.
- */
+/** RequestVote. `index` and `logTerm` describe the candidate's last entry (both 0 for an empty log). */
 export interface MsgVote extends Envelope {
   readonly type: 'MsgVote';
   readonly index: number;
@@ -31,10 +27,7 @@ export interface MsgVoteResp extends Envelope {
   readonly reject: boolean;
 }
 
-/**
- * An AppendEntries message. `index` and `logTerm` describe the entry just before `entries`, which
- * may be empty. `commit` is the leader's commit index.
- */
+/** AppendEntries. `index` and `logTerm` describe the entry before `entries`, which may be empty. `commit` is the leader's. */
 export interface MsgApp extends Envelope {
   readonly type: 'MsgApp';
   readonly index: number;
@@ -44,10 +37,9 @@ export interface MsgApp extends Envelope {
 }
 
 /**
- * The response to MsgApp. On success, `index` is the last entry that the message covered. On
- * rejection, `index` is the index from the request, and `rejectHint` and `logTerm` are the index
- * and term of the last entry that may match (both 0 if there is none). The leader backs up to that
- * entry, or further if its own term at that index is higher.
+ * The response to MsgApp. On success, `index` is the last entry covered. On rejection, it's the request's index, and
+ * `rejectHint` and `logTerm` identify the last entry that may match (both 0 for none). The leader backs up to it, or
+ * further if its own term there is higher.
  */
 export interface MsgAppResp extends Envelope {
   readonly type: 'MsgAppResp';

@@ -2,20 +2,17 @@ import type { Random } from '../random.ts';
 import type { Message } from './message.ts';
 import type { Trace } from './trace.ts';
 
-/** The network conditions that messages are subject to. */
+/** Simulated network conditions. */
 export interface Weather {
   /** The probability, in [0, 1], that a message is lost. */
   readonly loss: number;
   /** The probability, in [0, 1], that a message arrives twice. */
   readonly duplication: number;
-  /**
-   * The minimum and maximum ticks that a message is in flight, at least 1. If they differ, messages
-   * may be reordered.
-   */
+  /** The minimum and maximum ticks that a message is in flight, at least 1. If they differ, messages may be reordered. */
   readonly delay: readonly [number, number];
 }
 
-/** A perfect network: nothing is lost or duplicated, and every message arrives on the next tick. */
+/** No loss or duplication, and every message arrives on the next tick. */
 export const fairWeather: Weather = { loss: 0, duplication: 0, delay: [1, 1] };
 
 /** A message in flight. */
@@ -31,9 +28,8 @@ export interface Flight {
 const capacity = 1000;
 
 /**
- * A simulated network between a cluster's nodes. It drops, duplicates, delays and reorders messages
- * according to its `weather`, and its links can be cut. The same seed and calls always produce the
- * same run.
+ * A simulated network that drops, duplicates, delays and reorders messages according to its `weather`. Its links can be
+ * cut. The same seed and calls produce the same run.
  */
 export class Network {
   weather = fairWeather;
@@ -46,7 +42,7 @@ export class Network {
     private readonly trace: Trace,
   ) {}
 
-  /** The messages in flight, in the order they were sent. */
+  /** The messages in flight, oldest first. */
   get flights(): readonly Flight[] {
     return this.#flights;
   }
@@ -64,10 +60,7 @@ export class Network {
     this.#launch(message);
   }
 
-  /**
-   * Removes and returns the messages that arrive on the current tick, in the order they were sent.
-   * Nothing arrives over a cut link.
-   */
+  /** Takes the messages that arrive on the current tick, oldest first. Nothing arrives over a cut link. */
   arrivals(): Message[] {
     const due = this.#flights.filter(({ arrivesAt }) => arrivesAt <= this.trace.tick);
     this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > this.trace.tick);
@@ -78,10 +71,7 @@ export class Network {
     return this.#cuts.size > 0 && this.#cuts.has(link(a, b));
   }
 
-  /**
-   * Cuts the link between two nodes. Messages in flight are lost unless the link is restored before
-   * they arrive.
-   */
+  /** Cuts the link between two nodes. Messages in flight are lost unless the link is restored before they arrive. */
   cut(a: number, b: number): void {
     this.#cuts.add(link(a, b));
     this.trace.note({ what: 'cut', link: [a, b] });
@@ -92,7 +82,7 @@ export class Network {
     this.trace.note({ what: 'mended', link: [a, b] });
   }
 
-  /** Partitions the network so that exactly the links between the groups are cut. */
+  /** Cuts exactly the links between the groups. */
   part(...groups: readonly (readonly number[])[]): void {
     this.#cuts.clear();
     for (const [i, group] of groups.entries())

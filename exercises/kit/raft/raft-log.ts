@@ -2,8 +2,8 @@ import type { SavedLog } from './halves.ts';
 import type { Entry } from './message.ts';
 
 /**
- * A node's log entries, contiguous from index 1, and its commit index. It stores whatever it's
- * given, so the caller must decide whether an entry belongs in the log.
+ * A node's log entries, contiguous from index 1, and its commit index. It stores whatever it's given, so the caller must
+ * decide whether an entry belongs in the log.
  * Upstream: etcd raft/log.go.
  */
 export class RaftLog {
@@ -23,15 +23,12 @@ export class RaftLog {
     return this.#entries.length;
   }
 
-  /** The index of the last committed entry, or 0 if there is none. */
+  /** The last committed index, or 0 for none. */
   get commit(): number {
     return this.#commit;
   }
 
-  /**
-   * Returns the term of the entry at `index`, or undefined if the log is shorter. Index 0, before
-   * the first entry, has term 0.
-   */
+  /** Returns the term of the entry at `index`, or undefined if the log is shorter. Index 0, before the first entry, has term 0. */
   termAt(index: number): number | undefined {
     return index === 0 ? 0 : this.#entries[index - 1]?.term;
   }
@@ -46,10 +43,7 @@ export class RaftLog {
     this.#entries.push({ index: this.lastIndex + 1, term, data });
   }
 
-  /**
-   * Stores the entries at their indexes, discarding everything that the log had from the first of
-   * those indexes onward.
-   */
+  /** Stores the entries at their indexes, after truncating the log at the first one. */
   replaceFrom(entries: readonly Entry[]): void {
     const [first] = entries;
     if (first) this.#entries.splice(first.index - 1, Infinity, ...entries);
@@ -60,7 +54,7 @@ export class RaftLog {
     this.#commit = Math.max(this.#commit, index);
   }
 
-  /** Returns the committed entries that haven't been returned yet, in order. */
+  /** Returns the newly committed entries, in order. */
   takeCommitted(): Entry[] {
     const taken = this.#entries.slice(this.#applied, this.#commit);
     this.#applied = this.#commit;
@@ -68,9 +62,8 @@ export class RaftLog {
   }
 
   /**
-   * Returns the last index in the log, up to `index`, whose term is at most `term`, or 0 if there
-   * is none. Beyond that point, this log can't match a log that has `term` at `index`, because
-   * terms never decrease from one entry to the next.
+   * Returns the last index in the log, up to `index`, whose term is at most `term`, or 0 if there is none. Beyond that
+   * point, this log can't match a log that has `term` at `index`, because terms never decrease from one entry to the next.
    */
   lastUpTo(index: number, term: number): number {
     let last = Math.min(index, this.lastIndex);

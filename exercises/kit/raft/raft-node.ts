@@ -1,10 +1,7 @@
 import type { ElectionHalf, RaftRole, ReplicationHalf } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
-/**
- * Thrown when a proposal goes to a node that isn't the leader, or when there is no leader. Retry on
- * the leader.
- */
+/** Thrown if a proposal goes to a non-leader, or there is no leader. Retry on the leader. */
 export class ProposalDropped extends Error {
   override readonly name = 'ProposalDropped';
   constructor() {
@@ -12,7 +9,7 @@ export class ProposalDropped extends Error {
   }
 }
 
-/** The state that a node must write to disk before sending the messages that a call returned. */
+/** What a node must persist before sending a call's messages. */
 export interface HardState {
   readonly term: number;
   readonly vote: number;
@@ -20,9 +17,8 @@ export interface HardState {
 }
 
 /**
- * A Raft node, which combines the election and replication halves. Call `tick` at regular intervals
- * (100 ms in etcd) and `step` for each incoming message. Both return the messages to send, which
- * may be lost.
+ * A Raft node, which combines the election and replication halves. Call `tick` at regular intervals (100 ms in etcd) and
+ * `step` for each incoming message. Both return the messages to send, which may be lost.
  * Upstream: etcd raft/rawnode.go.
  */
 export class RaftNode {
@@ -39,7 +35,7 @@ export class RaftNode {
     return this.election.term;
   }
 
-  /** The known leader of this term, or 0 if there is none. */
+  /** The known leader of this term, or 0 for none. */
   get leader(): number {
     return this.election.leader;
   }
@@ -70,10 +66,7 @@ export class RaftNode {
     return this.replication.takeCommitted();
   }
 
-  /**
-   * Runs the election step, then notifies the log of any change. The log can report what peers have
-   * only once it knows that it's the leader.
-   */
+  /** Runs the election step, then notifies the log of any change. Only a leader's log can report what peers have. */
   private elect(decide: () => Message[]): Message[] {
     const before = this.standing();
     const messages = decide();

@@ -1,10 +1,7 @@
 import type { RaftRole } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 
-/**
- * The properties that Raft guarantees at all times (Figure 3 in the paper), plus the voting rule
- * that the first one depends on.
- */
+/** Raft's safety properties (the paper's Figure 3), plus the voting rule that the first one depends on. */
 export const safetyProperties = {
   'One vote': 'a node votes for at most one candidate in a term',
   'Election safety': 'a term has at most one leader',
@@ -22,7 +19,7 @@ export interface Violation {
   readonly property: SafetyProperty;
   /** The term in which the violation occurred. */
   readonly term: number;
-  /** A sentence that describes what was observed. */
+  /** A sentence describing it. */
   readonly seen: string;
 }
 
@@ -43,9 +40,9 @@ interface Led {
 }
 
 /**
- * Monitors a running cluster and records every safety violation. Pass it whichever of these you
- * have: the messages that nodes send, each node's state after a call, and the entries that nodes
- * apply. Each is enough to check some of the properties.
+ * Monitors a running cluster and records every safety violation. Pass it whichever of these you have: the messages that
+ * nodes send, each node's state after a call, and the entries that nodes apply. Each is enough to check some of the
+ * properties.
  */
 export class Safety {
   readonly violations: Violation[] = [];
@@ -55,7 +52,7 @@ export class Safety {
   readonly #committed = new Map<number, { entry: Entry; term: number }>();
   readonly #applied = new Map<number, { entry: Entry; by: number }>();
 
-  /** Checks a message that a node sent, which reveals who the leader is and who voted for whom. */
+  /** Checks a sent message, which reveals leaders and votes. */
   sent(message: Message): void {
     const { type, from, to, term } = message;
     if (type === 'MsgVote') this.#votesFor(from, term, from);

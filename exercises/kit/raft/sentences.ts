@@ -1,6 +1,6 @@
 import type { Entry, Message } from './message.ts';
 
-/** Describes a message as a sentence, with no final period. `to` lists all recipients of the same message. */
+/** Describes a message as a sentence, with no period. `to` lists all its recipients. */
 export function sentenceOf(message: Message, to: readonly number[] = [message.to]): string {
   const { from, term } = message;
   const others = listed(to);
@@ -24,7 +24,7 @@ export function sentenceOf(message: Message, to: readonly number[] = [message.to
   }
 }
 
-/** Describes a message as a noun phrase, such as `the vote request from node 1 in term 2`. */
+/** Names a message: `the vote request from node 1 in term 2`. */
 export function nameOf(message: Message): string {
   return `the ${nouns[message.type]} from node ${message.from} in term ${message.term}`;
 }

@@ -28,10 +28,7 @@ export class Trace {
     this.#events.push({ ...event, tick: this.tick });
   }
 
-  /**
-   * Describes the events from index `first` onward as sentences, keeping those that `wanted`
-   * accepts. The same message sent to several nodes becomes one sentence.
-   */
+  /** Describes the `wanted` events from index `first` onward. A message sent to several nodes becomes one sentence. */
   sentences(first = 0, wanted: (event: TracedEvent) => boolean = () => true): string[] {
     const events = this.#events.slice(first).filter(wanted);
     const told: string[] = [];

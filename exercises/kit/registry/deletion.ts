@@ -6,14 +6,13 @@ import { formatTime, parseTime } from '../time.ts';
 export interface DeletionRequest {
   /** The grace period that the client requested, if any. */
   readonly gracePeriodSeconds: number | undefined;
-  /** The current time, in milliseconds since 1970. */
+  /** Milliseconds since 1970. */
   readonly now: number;
 }
 
 /**
- * Returns the object marked for deletion. The first delete gets the grace period from the strategy,
- * and later ones can only shorten it. Call `isReleased` on the result to see whether anything still
- * blocks its removal.
+ * Returns the object marked for deletion. The first delete gets its grace period from the strategy, and later ones can only
+ * shorten it. Use `isReleased` to see if the result can be removed.
  * Upstream: apiserver pkg/registry/rest/delete.go, BeforeDelete.
  */
 export function markDeleted(

@@ -16,13 +16,10 @@ export interface ListPage {
 }
 
 /**
- * Reads one page of a list, in key order. It contains the matching keys that start with `prefix`,
- * either now or at an Exact revision. A continued list is read at the revision of its first page.
- * `isMeant` is called only if there is a selector.
- *
- * Throws ApiError 400 for an invalid `continue` token, and 410 if the revision has been compacted.
- * For a continued list, that error's metadata has a new `continue` token, which resumes from the
- * current state. Other etcd errors propagate unchanged.
+ * Reads one page of the matching keys under `prefix`, in key order, now or at an Exact revision. A continued list uses its
+ * first page's revision. `isMeant` is called only if there is a selector.
+ * Throws ApiError 400 for an invalid `continue`, and 410 if the revision is compacted. For a continued list, the 410's
+ * metadata has a new `continue` that resumes from the current state. Other etcd errors propagate unchanged.
  * Upstream: apiserver pkg/storage/etcd3/store.go, GetList.
  */
 export function readListPage(

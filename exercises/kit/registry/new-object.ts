@@ -8,7 +8,7 @@ export interface NewObjectFacts {
   /** Empty or undefined if the object has no name. */
   readonly name: string | undefined;
   readonly uid: string;
-  /** The current time, in milliseconds since 1970. */
+  /** Milliseconds since 1970. */
   readonly now: number;
 }
 
@@ -23,8 +23,7 @@ const checkNewObject = signature('newObject', {
 });
 
 /**
- * Returns a new object as the resource's hooks will see it. It has what the client sent plus the
- * fields that the server sets, with no status or deletion fields.
+ * Returns a new object as hooks see it: what the client sent plus the server's fields, with no status or deletion fields.
  * Upstream: apiserver pkg/registry/rest/create.go, BeforeCreate.
  */
 export function newObject(

@@ -5,11 +5,9 @@ import type { Stored, Unstructured } from '../kubernetes.ts';
 import type { ResourceStrategy } from '../registry.ts';
 
 /**
- * Prepares an object for storage by running the strategy's defaulting, admission and validation, in
- * that order. `stored` is the current object, and is absent for a create. `generation` is
- * incremented if anything other than metadata and status differs from `stored`, unless `stored` has
- * no generation. Throws ApiError 422 with all validation errors, as well as anything that the hooks
- * throw.
+ * Runs the strategy's defaulting, admission and validation, in that order, and returns the object to store. `stored` is the
+ * current object (absent for a create). If it has a `generation`, any change outside metadata and status increments it.
+ * Throws ApiError 422 with all validation errors, and whatever the hooks throw.
  */
 export function prepareObject(
   strategy: ResourceStrategy,
@@ -24,8 +22,7 @@ export function prepareObject(
 }
 
 /**
- * Returns the object for an update: what the client sent, with server-owned fields taken from the
- * stored object.
+ * Returns the object for an update: what the client sent, with server-owned fields taken from the stored object.
  * Upstream: apiserver pkg/registry/rest/update.go, BeforeUpdate.
  */
 export function keepServerFields(sent: Unstructured, stored: Stored<Unstructured>): Unstructured {

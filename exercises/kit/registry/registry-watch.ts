@@ -17,9 +17,9 @@ export interface RegistryWatchParts {
   readonly since: number;
   /** Events to deliver before any changes. */
   readonly first: readonly Event[];
-  /** Converts an etcd change to an event for this watch, or returns undefined to skip it. */
+  /** Converts an etcd change to an event, or undefined to skip it. */
   readonly eventOf: (change: KeyValueEvent) => Event | undefined;
-  /** Whether the client wants bookmarks, which report the progress of an idle watch. */
+  /** Whether the client wants bookmarks while the watch is idle. */
   readonly hasBookmarks: boolean;
 }
 
@@ -35,8 +35,8 @@ const checkParts = signature('new RegistryWatch', {
 });
 
 /**
- * A registry watch built on an etcd watcher. It delivers each change once, followed by bookmarks if
- * they were requested. It ends with a 410 ERROR event if etcd compacts history that it still needs.
+ * A registry watch on an etcd watcher. It delivers each change once, then any requested bookmarks. It ends with a 410 ERROR
+ * if etcd compacts history that it needs.
  * Upstream: apiserver pkg/storage/etcd3/watcher.go.
  */
 export class RegistryWatch implements Watch<Unstructured> {
@@ -55,8 +55,7 @@ export class RegistryWatch implements Watch<Unstructured> {
 
   drain(): Event[] {
     if (this.#hasEnded) return [];
-    // Read the revision before draining, so that a bookmark can't skip a change that arrives in
-    // between.
+    // Read the revision before draining, so that a bookmark can't skip a change that arrives in between.
     const reached = this.#reached();
     const events = [...this.#first, ...this.#changes()];
     this.#first = [];

@@ -14,9 +14,8 @@ const claims: readonly PodClaim[] = ['count', 'adopt', 'release', 'leave'];
 export type DecidePodClaim = (replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>) => PodClaim;
 
 /**
- * Adopts and releases Pods according to `decide`, and returns those that the ReplicaSet now owns. A
- * ReplicaSet that is being deleted neither adopts nor releases. Throws the first ApiError after
- * trying every Pod, or TypeError if `decide` returns an invalid value.
+ * Adopts and releases Pods as `decide` says (unless the ReplicaSet is being deleted), and returns its own. Throws the first
+ * ApiError after trying every Pod, or TypeError if `decide` returns an invalid value.
  * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimPods.
  */
 export function claimPods(
@@ -55,8 +54,8 @@ function checked(claim: PodClaim): PodClaim {
 }
 
 /**
- * The cache may not show yet that the ReplicaSet is being deleted. If it is, it must not readopt
- * Pods that the garbage collector has orphaned.
+ * The cache may not show yet that the ReplicaSet is being deleted. If it is, it must not readopt Pods that the garbage
+ * collector has orphaned.
  */
 function checkIsAlive(client: Client, { metadata: known }: Stored<ReplicaSet>): void {
   const { metadata } = client.get('replicasets', known.namespace ?? '', known.name);

@@ -6,7 +6,7 @@ import { deepEqual } from '../equality.ts';
 import type { Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 
-/** The caches to follow, and the queue and expectations to update. */
+/** The caches to follow and the state to update. */
 export interface FollowedCaches {
   readonly replicaSets: Informer<ReplicaSet>;
   readonly pods: Informer<Pod>;
@@ -14,21 +14,17 @@ export interface FollowedCaches {
   readonly expectations: Expectations;
 }
 
-/**
- * Receives events for Pods controlled by a known ReplicaSet. `key` identifies the ReplicaSet, and
- * `podKey` identifies the Pod.
- */
+/** Handles the Pods of known ReplicaSets. `key` is the ReplicaSet's key, and `podKey` is the Pod's. */
 export interface OwnPodHandler {
   /** Called when a new Pod appears in the cache. */
   podCreated(key: string): void;
-  /** Called when the cache shows that a Pod is terminating or gone. It may be called twice for the same Pod. */
+  /** Called when a cached Pod is terminating or gone, possibly twice. */
   podDeleted(key: string, podKey: string): void;
 }
 
 /**
- * Notifies the handler of created and deleted Pods, and enqueues the affected ReplicaSets for all
- * other changes. Those are a ReplicaSet that changed, the owner of a Pod that changed, and any that
- * would adopt an orphan.
+ * Notifies the handler of created and deleted Pods, and enqueues the affected ReplicaSets for all other changes. Those are
+ * a ReplicaSet that changed, the owner of a Pod that changed, and any that would adopt an orphan.
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, addPod, updatePod and deletePod.
  */
 export function followPods(caches: FollowedCaches, handler: OwnPodHandler): void {
@@ -70,8 +66,7 @@ function followReplicaSets({ replicaSets, queue, expectations }: FollowedCaches)
   replicaSets.addEventHandler({
     onAdd: (replicaSet) => queue.add(keyOf(replicaSet)),
     onUpdate: (before, after) => {
-      // It was deleted and recreated under the same name, so the old expectations will never be
-      // met.
+      // It was deleted and recreated under the same name, so the old expectations will never be met.
       if (before.metadata.uid !== after.metadata.uid) expectations.forget(keyOf(before));
       queue.add(keyOf(after));
     },

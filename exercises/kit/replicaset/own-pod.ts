@@ -28,7 +28,7 @@ export function adoption(
   return { type: 'strategic', patch: { metadata: { uid, ownerReferences } } };
 }
 
-/** Returns the patch that releases a Pod, keeping its other owners. */
+/** Returns a patch that releases a Pod, keeping other owners. */
 export function release(
   { metadata }: Stored<ReplicaSet>,
   { metadata: { uid } }: Stored<Pod>,

@@ -34,17 +34,16 @@ export class PodControl {
   }
 
   /**
-   * Adopts and releases Pods according to `decide`, and returns those that the ReplicaSet now owns.
-   * Calls `decide` for every cached Pod in the namespace. Throws ApiError if the apiserver rejects
-   * a request.
+   * Adopts and releases Pods as `decide` says, and returns the ReplicaSet's own. Calls `decide` for every cached Pod in the
+   * namespace. Throws ApiError on a rejected request.
    */
   claim(replicaSet: Stored<ReplicaSet>, decide: DecidePodClaim): Stored<Pod>[] {
     return claimPods(this.#parts.client, this.#parts.pods, replicaSet, decide);
   }
 
   /**
-   * Creates up to `count` Pods, starting with small batches. `created` is the number created.
-   * `error` is the first rejection, after which no further batches are tried.
+   * Creates up to `count` Pods in growing batches. `created` is how many succeeded. `error` is the first rejection, after
+   * which no new batch starts.
    */
   create(replicaSet: Stored<ReplicaSet>, count: number): { created: number; error?: ApiError } {
     const { client, events } = this.#parts;
@@ -62,8 +61,8 @@ export class PodControl {
   }
 
   /**
-   * Tries to delete each Pod. `refused` holds the Pods that weren't deleted, including any that
-   * were already gone. `error` is the first rejection for any other reason.
+   * Tries to delete each Pod. `refused` holds the Pods that weren't deleted, including any that were already gone. `error`
+   * is the first rejection for any other reason.
    */
   delete<T extends Stored<Pod>>(
     replicaSet: Stored<ReplicaSet>,
@@ -88,10 +87,7 @@ export class PodControl {
     return errors[0] ? { refused, error: errors[0] } : { refused };
   }
 
-  /**
-   * Returns the Pods of all ReplicaSets with the same controller, such as a Deployment. Returns
-   * none if the ReplicaSet has no controller.
-   */
+  /** Returns the Pods of all ReplicaSets with the same controller, such as a Deployment, or [] if there is no controller. */
   related(replicaSet: Stored<ReplicaSet>): Stored<Pod>[] {
     const { namespace } = replicaSet.metadata;
     const { replicaSets, pods } = this.#parts;
@@ -106,8 +102,8 @@ export class PodControl {
   }
 
   /**
-   * Writes the ReplicaSet's status if it has changed. `pods` holds the Pods it claimed. Then throws
-   * `failure` if there is one, and otherwise returns when the next ready Pod will become available.
+   * Writes the ReplicaSet's status if it has changed. `pods` holds the Pods it claimed. Then throws `failure` if there is
+   * one, and otherwise returns when the next ready Pod will become available.
    */
   report(
     replicaSet: Stored<ReplicaSet>,
@@ -119,8 +115,7 @@ export class PodControl {
     if (!deepEqual(status, replicaSet.status)) this.#write(replicaSet, status);
     if (failure) throw failure;
     if (status.availableReplicas === status.readyReplicas) return undefined;
-    // Add a second, because API times are whole seconds and a Pod must be ready for longer than the
-    // minimum.
+    // Add a second, because API times are whole seconds and a Pod must be ready for longer than the minimum.
     return { requeueAfterMs: ((replicaSet.spec?.minReadySeconds ?? 0) + 1) * 1000 };
   }
 

@@ -6,7 +6,7 @@ export function isPodReady(pod: Pod): boolean {
   return readyCondition(pod) !== undefined;
 }
 
-/** Returns when the Pod became ready, or undefined if it isn't ready or the time isn't recorded. */
+/** Returns when the Pod became ready, or undefined if it's unready or that's unknown. */
 export function podReadySince(pod: Pod): string | undefined {
   return readyCondition(pod)?.lastTransitionTime;
 }
@@ -16,9 +16,9 @@ function readyCondition({ status }: Pod) {
 }
 
 /**
- * A `sort` comparator for equally ready Pods, which is negative if `a` should be deleted before
- * `b`. The criteria, in order, are a lower deletion cost, more of `others` on the same node, less
- * time ready, more restarts, and more recent creation. `now` is in milliseconds.
+ * A `sort` comparator for equally ready Pods, which is negative if `a` should be deleted before `b`. The criteria, in
+ * order, are a lower deletion cost, more of `others` on the same node, less time ready, more restarts, and more recent
+ * creation. `now` is in milliseconds.
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less.
  */
 export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: number): number {
@@ -59,10 +59,7 @@ function restarts({ status }: Pod): number {
   return Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 }
 
-/**
- * Pods of similar age are ordered by uid, which is effectively random, so the youngest aren't
- * always deleted first.
- */
+/** Pods of similar age are ordered by uid, which is effectively random, so the youngest aren't always deleted first. */
 function youngerFirst(
   a: Pod,
   timeA: string | undefined,

@@ -4,8 +4,8 @@ import { formatTime, parseTime } from '../time.ts';
 import { isPodReady, podReadySince } from './pod-worth.ts';
 
 /**
- * Computes a ReplicaSet's status from the Pods it has claimed. `failure` is the message from a
- * failed create or delete, if there was one. `now` is in milliseconds.
+ * Computes a ReplicaSet's status from the Pods it has claimed. `failure` is the message from a failed create or delete, if
+ * there was one. `now` is in milliseconds.
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set_utils.go, calculateStatus.
  */
 export function replicaSetStatus(

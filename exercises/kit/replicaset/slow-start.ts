@@ -5,8 +5,8 @@ export interface Started {
 }
 
 /**
- * Calls `work` up to `count` times, in batches of 1, 2, 4, 8 and so on. If a call throws, the
- * current batch finishes but no new batch starts.
+ * Calls `work` up to `count` times, in batches of 1, 2, 4, 8 and so on. If a call throws, the current batch finishes but no
+ * new batch starts.
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, slowStartBatch.
  */
 export function slowStart(count: number, work: () => void): Started {

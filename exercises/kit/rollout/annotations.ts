@@ -1,14 +1,11 @@
 import type { Deployment, ReplicaSet, StringMap } from '../kubernetes.ts';
 import { wantedPods } from './replica-sets.ts';
 
-/** The ReplicaSet annotation that holds its rollout's revision number: `1`, `2` and so on. */
+/** A ReplicaSet annotation: its revision, such as `1` or `2`. */
 export const revisionAnnotation = 'deployment.kubernetes.io/revision';
-/**
- * The ReplicaSet annotation that holds the Deployment's desired replica count when the size was
- * last written.
- */
+/** A ReplicaSet annotation: the Deployment's desired count when the size was last written. */
 export const desiredAnnotation = 'deployment.kubernetes.io/desired-replicas';
-/** The ReplicaSet annotation that holds the desired replica count plus maxSurge. */
+/** A ReplicaSet annotation: the desired count plus maxSurge. */
 export const maxAnnotation = 'deployment.kubernetes.io/max-replicas';
 
 /** Returns the number in an annotation, or undefined if it's missing or isn't a number. */
@@ -17,7 +14,7 @@ export function numberIn({ metadata }: ReplicaSet, annotation: string): number |
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
-/** Returns the annotations to write along with a ReplicaSet's size. */
+/** Returns the annotations that record a size. */
 export function sizeAnnotations(deployment: Deployment, maxSurge: number): StringMap {
   const wanted = wantedPods(deployment);
   return { [desiredAnnotation]: String(wanted), [maxAnnotation]: String(wanted + maxSurge) };

@@ -1,9 +1,6 @@
 import type { Deployment, DeploymentCondition, ReplicaSet } from '../kubernetes.ts';
 
-/**
- * The message for each reason in a Deployment's conditions. `subject` is the new ReplicaSet, if
- * there is one.
- */
+/** The message for each reason in a Deployment's conditions. `subject` is the new ReplicaSet, if there is one. */
 const messages: Readonly<Record<string, (subject: string, name: string) => string>> = {
   MinimumReplicasAvailable: () => 'Deployment has minimum availability.',
   MinimumReplicasUnavailable: () => 'Deployment does not have minimum availability.',
@@ -16,7 +13,7 @@ const messages: Readonly<Record<string, (subject: string, name: string) => strin
   DeploymentResumed: () => 'Deployment is resumed',
 };
 
-/** Returns the condition with the message for its reason filled in. */
+/** Returns the condition with its message filled in. */
 export function explainReason(
   condition: DeploymentCondition,
   deployment: Deployment,

@@ -3,9 +3,8 @@ import type { Deployment, PodTemplateSpec, ReplicaSet, Stored, StringMap } from 
 import { hashLabel } from './revisions.ts';
 
 /**
- * Builds the ReplicaSet for the Deployment's current template. The same template always produces
- * the same name. The hash is also in the selector, so that the Deployment's ReplicaSets don't count
- * each other's Pods.
+ * Builds the ReplicaSet for the Deployment's current template. The same template always produces the same name. The hash is
+ * also in the selector, so that the Deployment's ReplicaSets don't count each other's Pods.
  */
 export function replicaSetFor(
   deployment: Stored<Deployment>,
@@ -36,10 +35,7 @@ export function replicaSetFor(
   };
 }
 
-/**
- * Returns a ten-character hash of a template. (Upstream uses a different hash, so nothing may
- * depend on the algorithm.)
- */
+/** Returns a ten-character hash of a template. (Upstream uses a different hash, so nothing may depend on the algorithm.) */
 function hashOf(template: PodTemplateSpec): string {
   return hex(sha256(JSON.stringify(template))).slice(0, 10);
 }

@@ -7,7 +7,7 @@ import { revisionAnnotation, sizeAnnotations } from './annotations.ts';
 import { replicaSetFor } from './replica-set-for.ts';
 import { sizeOf } from './replica-sets.ts';
 
-/** The dependencies of a ReplicaSetWriter. `maxSurgeOf` returns a Deployment's maxSurge as a number of Pods. */
+/** A ReplicaSetWriter's dependencies. `maxSurgeOf` returns a Deployment's maxSurge in Pods. */
 export interface ReplicaSetWriterOptions {
   readonly client: Client;
   readonly events: EventRecorder;
@@ -35,8 +35,8 @@ export class ReplicaSetWriter {
   }
 
   /**
-   * Scales each of `sets` whose size differs from its entry in `sizes`, which is keyed by name.
-   * Reports whether it wrote anything.
+   * Scales each of `sets` whose size differs from its entry in `sizes`, which is keyed by name. Reports whether it wrote
+   * anything.
    */
   scale(
     deployment: Deployment,
@@ -48,10 +48,7 @@ export class ReplicaSetWriter {
     return others.length > 0;
   }
 
-  /**
-   * Like `scale`, but for use after the Deployment's replica count changes. It also records the new
-   * count on ReplicaSets that keep their size.
-   */
+  /** Like `scale`, for when the Deployment is resized. Also records the new count on ReplicaSets that keep their size. */
   resize(
     deployment: Deployment,
     sets: readonly Stored<ReplicaSet>[],
@@ -100,8 +97,8 @@ export class ReplicaSetWriter {
 }
 
 /**
- * Returns a ReplicaSet's entry in `sizes`, or its current size. Checks own properties, because a
- * ReplicaSet may be named `constructor`.
+ * Returns a ReplicaSet's entry in `sizes`, or its current size. Checks own properties, because a ReplicaSet may be named
+ * `constructor`.
  */
 function sizeIn(sizes: Readonly<Record<string, number>>, set: Stored<ReplicaSet>): number {
   const { name } = set.metadata;

@@ -1,17 +1,17 @@
 import { compareBytes } from '../bytes.ts';
 import type { Deployment, KubernetesObject, ReplicaSet } from '../kubernetes.ts';
 
-/** Returns a Deployment's desired number of Pods: `spec.replicas`, which defaults to 1. */
+/** Returns a Deployment's `spec.replicas`, which defaults to 1. */
 export function wantedPods({ spec }: Deployment): number {
   return spec?.replicas ?? 1;
 }
 
-/** Returns a ReplicaSet's size: `spec.replicas`, which defaults to 1. */
+/** Returns a ReplicaSet's `spec.replicas`, which defaults to 1. */
 export function sizeOf({ spec }: ReplicaSet): number {
   return spec?.replicas ?? 1;
 }
 
-/** Returns a ReplicaSet's number of available Pods: `status.availableReplicas`, which defaults to 0. */
+/** Returns a ReplicaSet's `status.availableReplicas`, which defaults to 0. */
 export function availablePods({ status }: ReplicaSet): number {
   return status?.availableReplicas ?? 0;
 }
@@ -26,10 +26,7 @@ export function sumOf(sets: readonly ReplicaSet[], count: (set: ReplicaSet) => n
   return sets.reduce((total, set) => total + count(set), 0);
 }
 
-/**
- * A `toSorted` comparator that puts the oldest object first. Objects created in the same second are
- * ordered by name.
- */
+/** A `toSorted` comparator: oldest first, then by name within the same second. */
 export function byAge(
   { metadata: a = {} }: KubernetesObject,
   { metadata: b = {} }: KubernetesObject,
@@ -40,7 +37,7 @@ export function byAge(
   );
 }
 
-/** Returns the new ReplicaSet, if there is one, followed by the old ones. */
+/** Returns the new ReplicaSet, if any, then the old ones. */
 export function allSets<T extends ReplicaSet>(
   newSet: T | undefined,
   oldSets: readonly T[],

@@ -10,10 +10,7 @@ import {
   wantedPods,
 } from './replica-sets.ts';
 
-/**
- * Reports whether the Deployment's replica count has changed since the size of one of its
- * ReplicaSets was written.
- */
+/** Reports whether the Deployment's replica count has changed since the size of one of its ReplicaSets was written. */
 export function wasResized(deployment: Deployment, sets: readonly ReplicaSet[]): boolean {
   const wanted = wantedPods(deployment);
   return sets.some(
@@ -22,9 +19,8 @@ export function wasResized(deployment: Deployment, sets: readonly ReplicaSet[]):
 }
 
 /**
- * Returns ReplicaSet sizes, keyed by name, after a change to the Deployment's replica count. If
- * only one ReplicaSet has Pods, it gets them all. If the rollout is complete, the old ones scale to
- * 0. During a rolling update, each keeps its proportional share.
+ * Returns sizes by name after the Deployment is scaled. A sole ReplicaSet with Pods gets them all, and a complete rollout
+ * scales the old ones to 0. During a rolling update, each keeps its share.
  * Upstream: kubernetes v1.32, pkg/controller/deployment/sync.go, scale; util/deployment_util.go, getReplicaSetFraction.
  */
 export function shareReplicas(

@@ -3,16 +3,12 @@ import type { Deployment, PodTemplateSpec, ReplicaSet } from '../kubernetes.ts';
 import { numberIn, revisionAnnotation } from './annotations.ts';
 import { byAge, replicaSetName, sizeOf } from './replica-sets.ts';
 
-/**
- * The label that holds the template's hash. It's set on each ReplicaSet, its selector and its
- * template, and therefore its Pods.
- */
+/** The template hash label on each ReplicaSet, its selector, its template and its Pods. */
 export const hashLabel = 'pod-template-hash';
 
 /**
- * Returns the element of `sets` that has the Deployment's current template, or the oldest if
- * several do. It compares templates rather than hashes, which may differ between Kubernetes
- * versions.
+ * Returns the element of `sets` that has the Deployment's current template, or the oldest if several do. It compares
+ * templates rather than hashes, which may differ between Kubernetes versions.
  * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, FindNewReplicaSet, EqualIgnoreHash.
  */
 export function findNewReplicaSet<T extends ReplicaSet>(
@@ -34,10 +30,8 @@ export function revisionOf(set: ReplicaSet): number {
 }
 
 /**
- * Returns the revision for the new ReplicaSet: one more than the highest old revision, or its own
- * if that's higher.
- * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, MaxRevision,
- * SetNewReplicaSetAnnotations.
+ * Returns the revision for the new ReplicaSet: one more than the highest old revision, or its own if that's higher.
+ * Upstream: kubernetes v1.32, pkg/controller/deployment/util/deployment_util.go, MaxRevision, SetNewReplicaSetAnnotations.
  */
 export function nextRevision(
   newSet: ReplicaSet | undefined,
@@ -48,9 +42,8 @@ export function nextRevision(
 }
 
 /**
- * Returns the names of the old ReplicaSets to remove from the history. The candidates are the
- * lowest revisions beyond `spec.revisionHistoryLimit`, which defaults to 10. Only those confirmed
- * to be empty are returned.
+ * Returns the names of old ReplicaSets to delete. Those are the lowest revisions beyond `spec.revisionHistoryLimit`
+ * (default 10), if confirmed to be empty.
  * Upstream: kubernetes v1.32, pkg/controller/deployment/sync.go, cleanupDeployment.
  */
 export function setsToDelete(deployment: Deployment, oldSets: readonly ReplicaSet[]): string[] {

@@ -29,10 +29,7 @@ function countPods(newSet: ReplicaSet | undefined, oldSets: readonly ReplicaSet[
   };
 }
 
-/**
- * Reports whether a rollout is complete. That means the desired number of Pods exist, and all of
- * them are available and belong to the new ReplicaSet.
- */
+/** Reports whether exactly the desired number of Pods exist, all available and in the new ReplicaSet. */
 export function isComplete(
   deployment: Deployment,
   newSet: ReplicaSet | undefined,
@@ -47,20 +44,19 @@ function hasAll(deployment: Deployment, counts: PodCounts): boolean {
   return [replicas, updatedReplicas, availableReplicas].every((each) => each === wanted);
 }
 
-/** The inputs to a Deployment's status, other than the objects themselves. */
+/** The other inputs to a Deployment's status. */
 export interface StatusMoment {
   readonly maxUnavailable: number;
-  /** The current time, in milliseconds. */
+  /** In milliseconds. */
   readonly now: number;
   /** Whether the new ReplicaSet was just created. */
   readonly created: boolean;
 }
 
 /**
- * Computes the Deployment status that users and `kubectl rollout status` read. It has the Pod
- * counts that the ReplicaSets report, and the `Available`, `Progressing` and `ReplicaFailure`
- * conditions. The current status in `deployment` is used to tell whether the rollout is progressing
- * and how long it has been stalled.
+ * Computes the status that users and `kubectl rollout status` read: the ReplicaSets' Pod counts and the `Available`,
+ * `Progressing` and `ReplicaFailure` conditions. The current status in `deployment` shows whether the rollout is
+ * progressing and when it stalled.
  * Upstream: kubernetes v1.32, pkg/controller/deployment/progress.go, syncRolloutStatus; sync.go, calculateStatus,
  * checkPausedConditions.
  */
@@ -153,9 +149,8 @@ function conditionOf(
 }
 
 /**
- * Updates a condition to `next`. If the status and reason are the same, nothing changes, including
- * the timestamps. A new reason updates `lastUpdateTime`, and a new status also updates
- * `lastTransitionTime`.
+ * Updates a condition to `next`. If the status and reason are the same, nothing changes, including the timestamps. A new
+ * reason updates `lastUpdateTime`, and a new status also updates `lastTransitionTime`.
  */
 function turned(
   current: DeploymentCondition | undefined,
@@ -173,10 +168,7 @@ function deadlineOf({ spec }: Deployment, { lastUpdateTime }: DeploymentConditio
   return parseTime(lastUpdateTime!) + (spec?.progressDeadlineSeconds ?? 600) * 1000;
 }
 
-/**
- * Returns when to sync again even if nothing changes. A stalled rollout produces no event when its
- * deadline passes.
- */
+/** Returns when to sync again even if nothing changes. A stalled rollout produces no event when its deadline passes. */
 export function nextLook(
   deployment: Deployment,
   status: DeploymentStatus,

@@ -3,7 +3,7 @@ import { controllerOf, keyOf } from '../controller/object-key.ts';
 import type { WorkQueue } from '../controller/work-queue.ts';
 import type { Deployment, Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 
-/** The informers that report changes affecting a Deployment, and the queue that receives its key. */
+/** The informers for a Deployment's changes, and the queue for its key. */
 export interface DeploymentNews {
   readonly deployments: Informer<Deployment>;
   readonly replicaSets: Informer<ReplicaSet>;
@@ -11,11 +11,7 @@ export interface DeploymentNews {
   readonly queue: WorkQueue;
 }
 
-/**
- * Registers handlers that enqueue a Deployment's key whenever it may need work. They react to
- * changes to the Deployment and its ReplicaSets, and to the deletion of their Pods, which the
- * Recreate strategy waits for.
- */
+/** Enqueues a Deployment's key whenever it or its ReplicaSets change, or one of their Pods is deleted, which Recreate waits for. */
 export function wakeDeployments({ deployments, replicaSets, pods, queue }: DeploymentNews): void {
   const add = (deployment: Deployment) => queue.add(keyOf(deployment));
   const addOwner = (set: ReplicaSet) => {

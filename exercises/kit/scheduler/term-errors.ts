@@ -10,9 +10,8 @@ const operators = new Map<string, SelectorOperator>([
 ]);
 
 /**
- * Validates a node selector term and returns one error for each invalid requirement. `path` is the
- * term's field path. For `nodeSelectorTerms[2]`, an error's field might be
- * `nodeSelectorTerms[2].matchExpressions[0].key`.
+ * Validates a node selector term and returns one error for each invalid requirement. `path` is the term's field path. For
+ * `nodeSelectorTerms[2]`, an error's field might be `nodeSelectorTerms[2].matchExpressions[0].key`.
  * Upstream: component-helpers scheduling/corev1/nodeaffinity/nodeaffinity.go, newNodeSelectorTerm.
  */
 export function findTermErrors(

@@ -7,7 +7,7 @@ import type {
   Stored,
 } from '../kubernetes.ts';
 
-/** The annotation that marks the default StorageClass, which is used for claims that don't name one. */
+/** Annotates the default class, used by claims that name none. */
 export const defaultClass = 'storageclass.kubernetes.io/is-default-class';
 
 /** The provisioner of a StorageClass whose volumes are created manually. */
@@ -19,10 +19,7 @@ export function referToClaim({ metadata }: Stored<PersistentVolumeClaim>): Objec
   return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid };
 }
 
-/**
- * Builds a new volume for a claim. It's reserved for that claim from the start, and its name is
- * deterministic.
- */
+/** Builds a new volume for a claim. It's reserved for that claim from the start, and its name is deterministic. */
 export function makeVolume(
   claim: Stored<PersistentVolumeClaim>,
   type: Stored<StorageClass>,
@@ -44,9 +41,8 @@ export function makeVolume(
 }
 
 /**
- * Reports whether a claim should wait before taking a free volume. In WaitForFirstConsumer mode, it
- * waits until a Pod that uses it has a node. (The real scheduler records this in an annotation on
- * the claim.) A claim that names its volume never waits.
+ * Reports whether a claim must wait before taking a free volume. With WaitForFirstConsumer, it waits until a Pod that uses
+ * it has a node, which the real scheduler notes in a claim annotation. A claim that names its volume never waits.
  */
 export function waitsForPod(
   { metadata, spec }: Stored<PersistentVolumeClaim>,

@@ -13,21 +13,15 @@ import { defaultClass, makeVolume, noProvisioner, waitsForPod } from './new-volu
 export interface VolumeControlParts {
   readonly client: Client;
   readonly events: EventRecorder;
-  /**
-   * The provisioners running in the cluster. A claim that needs any other one waits. If absent, all
-   * are assumed to be running.
-   */
+  /** The running provisioners (by default, all). A claim for any other one waits. */
   readonly provisioners?: readonly string[];
 }
 
-/** Makes the decisions about volumes and claims. */
+/** Decides what happens to volumes and claims. */
 export interface VolumeDecisions {
   /** Writes a volume's current state. `claims` holds all the claims in the cluster. */
   settle(volume: Stored<PersistentVolume>, claims: readonly Stored<PersistentVolumeClaim>[]): void;
-  /**
-   * Finds an existing volume for a claim. If `waits` is true, the claim must not take a free volume
-   * until a Pod uses it.
-   */
+  /** Finds an existing volume. If `waits`, the claim takes no free volume until a Pod uses it. */
   find(
     claim: Stored<PersistentVolumeClaim>,
     volumes: readonly Stored<PersistentVolume>[],
@@ -37,8 +31,7 @@ export interface VolumeDecisions {
 }
 
 /**
- * Does the supporting work for a VolumeBinder. It iterates over all volumes and claims, creates new
- * volumes, and records events that explain why a claim has none.
+ * Supports a VolumeBinder by iterating over volumes and claims, creating volumes, and reporting why a claim has none.
  * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 export class VolumeControl {
@@ -49,9 +42,8 @@ export class VolumeControl {
   }
 
   /**
-   * Calls `settle` for each volume, then `find` for each claim that isn't Bound, and `bind` if
-   * there is a volume for it. If there isn't, the claim's StorageClass may provision one. Throws
-   * the first ApiError after processing everything.
+   * Calls `settle` for each volume, then `find` for each claim that isn't Bound, and `bind` if there is a volume for it. If
+   * there isn't, the claim's StorageClass may provision one. Throws the first ApiError after processing everything.
    */
   lookAtAll(decide: VolumeDecisions): undefined {
     const { client } = this.#parts;
@@ -73,10 +65,7 @@ export class VolumeControl {
     this.#parts.client.updateStatus('persistentvolumes', { ...volume, status: { phase } });
   }
 
-  /**
-   * Marks a claim as Bound and copies its volume's access modes and capacity into its status. Pods
-   * can then use the claim.
-   */
+  /** Marks a claim as Bound and copies its volume's access modes and capacity into its status. Pods can then use the claim. */
   reportBound(claim: Stored<PersistentVolumeClaim>, { spec }: Stored<PersistentVolume>): void {
     const { accessModes, capacity } = spec ?? {};
     const status = {

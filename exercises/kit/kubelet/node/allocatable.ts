@@ -7,7 +7,7 @@ import type { Signals } from './pressure.ts';
 /** Quantities keyed by resource name, such as `{ cpu: '4', memory: '8Gi' }`. */
 export type Resources = Readonly<Record<string, Quantity>>;
 
-/** Resources that are reserved and unavailable to Pods. An absent field reserves nothing. */
+/** Resources withheld from Pods. An absent field reserves nothing. */
 export interface Reservations {
   /** Reserved for the kubelet and the container runtime. */
   readonly kubeReserved?: Resources;
@@ -17,10 +17,7 @@ export interface Reservations {
   readonly evictionHard?: Signals;
 }
 
-/**
- * Returns the resources available to Pods: the capacity minus all reservations. Huge pages are also
- * subtracted from memory, because nothing else can use them.
- */
+/** Returns what Pods can use: the capacity minus all reservations. Huge pages count as reserved memory. */
 export function allocatableOf(capacity: Resources, reservations: Reservations): Resources {
   const { kubeReserved, systemReserved, evictionHard = {} } = reservations;
   const hugePages = Object.entries(capacity).filter(([name]) => name.startsWith('hugepages-'));

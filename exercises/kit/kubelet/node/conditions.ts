@@ -6,7 +6,7 @@ export type FreshCondition = Required<
   Pick<NodeCondition, 'type' | 'status' | 'reason' | 'message'>
 >;
 
-/** Returns the condition that reports whether the node is under this type of pressure. */
+/** Returns the node condition for this type of pressure. */
 export function pressureCondition(type: PressureType, present: boolean): FreshCondition {
   const [bad, good] = {
     MemoryPressure: ['KubeletHasInsufficientMemory', 'KubeletHasSufficientMemory'],
@@ -17,7 +17,7 @@ export function pressureCondition(type: PressureType, present: boolean): FreshCo
   return { type, status: present ? 'True' : 'False', reason: present ? bad : good, message };
 }
 
-/** Returns the condition that reports whether the node can run Pods. */
+/** Returns the condition for whether the node can run Pods. */
 export function readyCondition(errors: readonly string[]): FreshCondition {
   const type = 'Ready';
   if (errors.length > 0)

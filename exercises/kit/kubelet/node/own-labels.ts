@@ -11,15 +11,12 @@ export const ownLabels: readonly string[] = [
   'topology.kubernetes.io/zone',
 ];
 
-/**
- * The annotation that determines who attaches volumes: a controller if a Node has it, and otherwise
- * the kubelet.
- */
+/** If a Node has this annotation, a controller attaches its volumes instead of the kubelet. */
 export const attachAnnotation = 'volumes.kubernetes.io/controller-managed-attach-detach';
 
 /**
- * Returns the existing Node with the kubelet's labels and annotation updated from `own`, or
- * undefined if they already match. Everything that other clients wrote is kept, including taints.
+ * Returns the existing Node with the kubelet's labels and annotation updated from `own`, or undefined if they already
+ * match. Everything that other clients wrote is kept, including taints.
  */
 export function reconciled<T extends Node>(existing: T, own: Node): T | undefined {
   const labels = { ...existing.metadata?.labels };

@@ -1,7 +1,7 @@
 import type { Quantity } from '../../kubernetes.ts';
 import { compareQuantities } from '../../quantity/arithmetic.ts';
 
-/** A measurement that the kubelet uses to detect that its node is running low on a resource. */
+/** A measurement that tells the kubelet if its node is low on a resource. */
 export type Signal =
   | 'memory.available'
   | 'nodefs.available'
@@ -13,7 +13,7 @@ export type Signal =
 /** Quantities keyed by signal: either the amounts available or the minimum thresholds. */
 export type Signals = Readonly<Partial<Record<Signal, Quantity>>>;
 
-/** The condition types that report what a node is running low on. */
+/** The conditions that report what a node is low on. */
 export type PressureType = 'MemoryPressure' | 'DiskPressure' | 'PIDPressure';
 
 const pressureOf: Readonly<Record<Signal, PressureType>> = {
@@ -25,10 +25,7 @@ const pressureOf: Readonly<Record<Signal, PressureType>> = {
   'pid.available': 'PIDPressure',
 };
 
-/**
- * Returns the pressures that the node is under right now, where the available amount is below the
- * threshold.
- */
+/** Returns the node's current pressures, where less than the threshold is available. */
 export function pressuresSeen(available: Signals, evictionHard: Signals): PressureType[] {
   const short = (Object.keys(pressureOf) as Signal[]).filter((signal) => {
     const [left, threshold] = [available[signal], evictionHard[signal]];

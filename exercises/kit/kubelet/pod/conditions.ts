@@ -4,8 +4,7 @@ import type { Container, ContainerStatus, Pod, PodCondition } from '../../kubern
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 
 /**
- * Returns the ContainersReady condition, which is true if all containers and sidecars are ready.
- * It's false for a Pod that has finished.
+ * Returns the condition for whether all containers and sidecars are ready. It's false for a finished Pod.
  * Upstream: kubernetes pkg/kubelet/status/generate.go, GenerateContainersReadyCondition.
  */
 export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
@@ -23,8 +22,7 @@ export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * Returns the Initialized condition, which is true if all init containers have done their work.
- * It's always true once a regular container has started.
+ * Returns the condition for whether all init containers are done. It's true once a regular container has started.
  * Upstream: kubernetes pkg/kubelet/status/generate.go, GeneratePodInitializedCondition.
  */
 export function initialized(pod: Pod, phase: PodPhase): PodCondition {
@@ -42,8 +40,7 @@ export function initialized(pod: Pod, phase: PodPhase): PodCondition {
 }
 
 /**
- * Reports whether a new Pod is waiting for a sidecar that is running but not yet `started`. A Pod
- * stops being new once a regular container has started.
+ * Reports whether a new Pod (no regular container has started) is waiting for a sidecar that is running but not `started`.
  * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, getPhase.
  */
 export function isSidecarStarting(pod: Pod): boolean {
@@ -53,10 +50,7 @@ export function isSidecarStarting(pod: Pod): boolean {
   return sidecars.some((sidecar) => isStarting(statusOf(pod, sidecar))) && !hasStarted(pod);
 }
 
-/**
- * Reports whether any of `containers` is running or terminated. A waiting one doesn't count, even
- * if it ran before.
- */
+/** Reports whether any of `containers` is running or terminated. A waiting one doesn't count, even if it ran before. */
 function hasStarted(pod: Pod): boolean {
   return pod.spec!.containers.some((container) => {
     const state = statusOf(pod, container)?.state;
@@ -96,10 +90,7 @@ function sorted(
   return { unknown, lacking };
 }
 
-/**
- * Formats `containers with unknown status: [a b], containers with unready status: [c]`, or '' if
- * all lists are empty.
- */
+/** Formats `containers with unknown status: [a b], containers with unready status: [c]`, or '' if all lists are empty. */
 function told(names: Record<string, string[]>): string {
   return Object.entries(names)
     .filter(([, list]) => list.length > 0)

@@ -1,14 +1,11 @@
 import type { Container, Pod } from '../../kubernetes.ts';
 import { compareQuantities } from '../../quantity/arithmetic.ts';
 
-/**
- * A Pod's quality of service class. When a node runs out of memory, the kernel prefers to kill Pods
- * with weaker guarantees.
- */
+/** A Pod's quality of service class. When a node runs out of memory, the kernel prefers to kill Pods with weaker guarantees. */
 export type QosClass = 'BestEffort' | 'Burstable' | 'Guaranteed';
 
 /**
- * Returns a copy of the Pod in which missing requests default to the corresponding limits.
+ * Returns a copy of the Pod with missing requests defaulted to the limits.
  * Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Pod.
  */
 export function withDefaultRequests(pod: Pod): Pod {
@@ -28,8 +25,7 @@ function withRequests(container: Container): Container {
 }
 
 /**
- * Returns the class shared by all of the Pod's containers, or Burstable if they differ. Only CPU
- * and memory count.
+ * Returns the class shared by all of the Pod's containers, or Burstable if they differ. Only CPU and memory count.
  * Upstream: kubernetes pkg/apis/core/v1/helper/qos/qos.go, ComputePodQOS.
  */
 export function qosClass({ spec }: Pod): QosClass {
