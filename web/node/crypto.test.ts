@@ -60,5 +60,5 @@ it('makes a key that Node can read', () => {
 
 it('refuses keys of other kinds', () => {
   for (const key of ['-----BEGIN PUBLIC KEY-----', { kty: 'RSA', n: 'AQ', e: 'AQAB' }] as const)
-    expect(() => createPublicKey({ key })).toThrow('need the installed course');
+    expect(() => createPublicKey({ key })).toThrow('require the installed course');
 });

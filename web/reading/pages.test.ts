@@ -63,7 +63,7 @@ it('the key p becomes a link to the simulation', () => {
   expect(pageOf('etcd/revisions')).toContain(
     '<a href="/workbench.html#simulation/etcd/mvcc-store" target="workbench">Open</a> a store with',
   );
-  expect(pageOf('etcd/watch')).toContain('>Open the simulation</a>, and then press Space');
+  expect(pageOf('etcd/watch')).toContain('>Open the simulation</a>, then press Space');
 });
 
 it('a lesson links to the lessons that it names, and a goal to the installation', () => {
@@ -108,8 +108,8 @@ describe('the search', () => {
   it('finds terms, lessons, sections and exercises, but no answer of a quiz', () => {
     expect(find('tombstone')[0]).toBe('glossary/#tombstone');
     expect(find('etcd/revisions')[0]).toBe('lessons/etcd/revisions/');
-    expect(find('forgetting the past')[0]).toBe('lessons/etcd/revisions/#forgetting-the-past');
-    expect(find('forgets nothing')[0]).toBe('workbench.html#etcd/mvcc-store');
+    expect(find('deletions and tombstones')[0]).toBe('lessons/etcd/revisions/#deletions-and-tombstones');
+    expect(find('old changes are kept')[0]).toBe('workbench.html#etcd/mvcc-store');
     expect(find('ConfigMap compaction 8000')).toEqual([]);
   });
 

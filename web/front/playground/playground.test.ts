@@ -25,9 +25,9 @@ describe("the front page's cluster", () => {
     expect(await play(await Playground.open(), { do: 'scale', by: 1 })).toEqual([
       'The Deployment now asks for 5 Pods.',
       'The Deployment controller scales its ReplicaSet to 5 Pods.',
-      'The ReplicaSet controller wants 5 Pods and sees 4. So it creates 1.',
+      'The ReplicaSet controller wants 5 Pods and sees 4, so it creates 1.',
       'The scheduler calls your function and binds POD to NODE.',
-      'The kubelet of NODE runs POD.',
+      'The kubelet on NODE starts POD.',
     ]);
   });
 
@@ -47,8 +47,8 @@ describe("the front page's cluster", () => {
     const playground = await Playground.open();
     const deed: Deed = { do: 'delete', pod: playground.now.picture.nodes[0]!.pods[0]!.name };
     const texts = await play(playground, deed, deed);
-    expect(texts).toContain('The ReplicaSet controller wants 4 Pods and sees 3. So it creates 1.');
-    expect(texts).toContain('The kubelet of NODE has stopped POD.');
+    expect(texts).toContain('The ReplicaSet controller wants 4 Pods and sees 3, so it creates 1.');
+    expect(texts).toContain('The kubelet on NODE has stopped POD.');
     expect(await play(playground, deed)).toEqual(['You delete POD.']);
   });
 
@@ -72,12 +72,12 @@ describe("the front page's cluster", () => {
   });
 
   it.each([
-    ['const index = ;', 'Line 3 is not complete'],
+    ['const index = ;', 'Line 3 has a syntax error'],
     ['for (;;);', 'infinite loop'],
     ['', 'index is not defined'],
-    ['return ready[0];', 'gives {"name":"node-1"'],
-    ['return;', 'gives undefined'],
-    ['throw null;', 'stops: null'],
+    ['return ready[0];', 'returned {"name":"node-1"'],
+    ['return;', 'returned undefined'],
+    ['throw null;', 'failed: null'],
   ])('says what is wrong with "%s", and goes on when it is mended', async (line, trouble) => {
     const playground = await Playground.open();
     await play(playground, choose(line));
