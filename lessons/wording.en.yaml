@@ -1,25 +1,25 @@
-# What the program needs to show content in a language. To add a language, copy this file to wording.<tag>.yaml.
+# The settings and labels for showing content in one language. To add a language, copy this file to wording.<tag>.yaml.
 name: English
 # Shown with every translated text. Keep it within 56 columns.
-notice: A model translated this text from English.
-# A careful reader's speed per minute. Add `characters` for a script that has no spaces between words.
+notice: This text was translated from English by a model.
+# Reading speed per minute for a careful reader. Add `characters` for scripts without spaces between words.
 pace: { words: 130 }
-# Labels around the content. Translate the right side. A translation needs every key.
+# Labels around the content. Translate only the values. Every key is required.
 phrases:
   More: More
   Note: Note
-  Watch out: Watch out
+  Warning: Warning
   History: History
   Sources: Sources
   Then and now: Then and now
-  Older texts say: Older texts say
+  Older sources say: Older sources say
   Today: Today
   ", ": ", "
   ". ": ". "
-  What older texts say: What older texts say
+  What older sources say: What older sources say
   "Was: ": "Was: "
   "Now: ": "Now: "
-  "Picture: ": "Picture: "
+  "Diagram: ": "Diagram: "
   Upstream source: Upstream source
   Out of scope: Out of scope
   Upstream names: Upstream names
@@ -28,10 +28,10 @@ phrases:
   Question: Question
   Answer: Answer
   Try it on your cluster.: Try it on your cluster.
-  " The first line opens its shell.": " The first line opens its shell."
-  Practise on a cluster: Practise on a cluster
-  In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.:
-    In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.
+  " The first command opens a cluster shell.": " The first command opens a cluster shell."
+  Practice on a cluster: Practice on a cluster
+  Goals let you use what you learned here to fix or build something. Start your cluster first with `npx course cluster up`.:
+    Goals let you use what you learned here to fix or build something. Start your cluster first with `npx course cluster up`.
   # Chapter titles. Those named after a program aren't translated.
   Warm-up: Warm-up
   The whole picture: The whole picture

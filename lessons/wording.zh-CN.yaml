@@ -1,22 +1,22 @@
-# translated by a model from wording.en.yaml 107ab2e6727c
+# translated by a model from wording.en.yaml a99545f0973f
 name: 简体中文
 notice: 本文由模型译自英文，如有出入，以英文原文为准。
 pace: { words: 130, characters: 260 }
 phrases:
   More: 延伸阅读
   Note: 说明
-  Watch out: 注意
+  Warning: 注意
   History: 历史
   Sources: 资料来源
   Then and now: 今昔对比
-  Older texts say: 旧资料的说法
+  Older sources say: 旧资料的说法
   Today: 现在
   ", ": 、
   ". ": 。
-  What older texts say: 旧资料里的说法
+  What older sources say: 旧资料里的说法
   "Was: ": 过去：
   "Now: ": 现在：
-  "Picture: ": 图：
+  "Diagram: ": 图：
   Upstream source: 真实的源码
   Out of scope: 不在本练习范围内
   Upstream names: 名称对照
@@ -25,9 +25,9 @@ phrases:
   Question: 一个问题
   Answer: 答案
   Try it on your cluster.: 在你的集群上试一试。
-  " The first line opens its shell.": 第一行命令会打开集群的 shell。
-  Practise on a cluster: 在集群上练习
-  In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.:
+  " The first command opens a cluster shell.": 第一行命令会打开集群的 shell。
+  Practice on a cluster: 在集群上练习
+  Goals let you use what you learned here to fix or build something. Start your cluster first with `npx course cluster up`.:
     在目标（goal）里，你要用本课学到的知识修复或搭建一些东西。请先用 `npx course cluster up` 启动集群。
   Warm-up: 热身
   The whole picture: 全貌

@@ -6,7 +6,7 @@ import { builtWords as words } from './wording.ts';
 export function builtMarkdown({ own, references }: Built, figures: Figures): string {
   const files = own.map(({ id }) => figures[id]!);
   const table = [
-    '| Part | What it does | My file | Passed |',
+    '| Component | What it does | My file | Passed |',
     '|---|---|---|---|',
     ...own.map((exercise) => tableRow(exercise, figures[exercise.id]!)),
   ];

@@ -21,7 +21,7 @@ export function measureBuilt({ workspace, outline, progress }: LearnerSession): 
 export function builtPage(session: LearnerSession): string {
   const built = findBuilt(session.outline, session.progress.read());
   if (built.own.length === 0)
-    throw new UsageError(builtWords.nothing, '"npx course launch" opens the next exercise.');
+    throw new UsageError(builtWords.nothing, 'Run `npx course launch` to open the next exercise.');
   return builtMarkdown(built, measureBuilt(session));
 }
 

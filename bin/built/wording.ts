@@ -4,19 +4,19 @@ import type { FileFigures } from './built.ts';
 
 /** What the screen, the Markdown page and the commands say about what was built. */
 export const builtWords = {
-  ends: { 'short-way': 'The short way is complete', course: 'Your cluster is complete' },
-  endTitles: { 'short-way': 'The end of the short way', course: 'The end of the course' },
+  ends: { 'short-way': 'The core path is complete', course: 'Your cluster is complete' },
+  endTitles: { 'short-way': 'The end of the core path', course: 'The end of the course' },
   pageTitle: 'My Kubernetes cluster',
   written: (who: 'I' | 'You', parts: number, files: readonly FileFigures[]) =>
-    `${who} wrote ${countNoun(parts, 'part')} of a Kubernetes cluster in TypeScript${totalsText(files)}.`,
+    `${who} wrote ${countNoun(parts, 'component')} of a Kubernetes cluster in TypeScript${totalsText(files)}.`,
   references: (count: number) =>
     count === 1
-      ? 'The other part is a reference solution of the course.'
-      : `The other ${count} parts are reference solutions of the course.`,
-  frame: 'The course supplies the tests, and the code that joins the parts.',
-  runIt: 'The cluster runs on one computer, and the real `kubectl` drives it:',
-  nothing: 'You have not built a part of your cluster yet.',
-  saved: (path: string) => `Saved: ${path}`,
+      ? "The other component is the course's reference solution."
+      : `The other ${count} components are the course's reference solutions.`,
+  frame: 'The course provides the tests and the code that connects the components.',
+  runIt: 'The cluster runs on a single machine and works with the real `kubectl`:',
+  nothing: "You haven't built any of your cluster's components yet.",
+  saved: (path: string) => `Saved ${path}`,
   savedHere: (name: string) => `Saved as ${name} in your workspace.`,
   lines: ({ lines }: FileFigures) => (lines === null ? 'missing' : countNoun(lines, 'line')),
   tests: ({ tests }: FileFigures) => {

@@ -16,6 +16,6 @@ export function checkTerm(word: string, glossary: Glossary, file: string): void 
     file,
     `[[${word}]]`,
     'is not in the glossary',
-    `add it to lessons/glossary.en.yaml${nearest ? ` or write a word that is there, such as [[${nearest}]]` : ''}`,
+    `add it to lessons/glossary.en.yaml${nearest ? ` or use an existing term, such as [[${nearest}]]` : ''}`,
   );
 }

@@ -61,7 +61,7 @@ export function findEarlyTerms(way: readonly WayText[], glossary: Glossary): Aut
           file,
           place,
           'is used before it is explained',
-          `explain it and write [[${term}]] here, in a text before, or say it in other words`,
+          `explain it and write [[${term}]] here or in an earlier text, or use different words`,
         );
       });
   });

@@ -10,8 +10,8 @@ export function findLesson<L extends LessonHead>(lessons: readonly L[], id: stri
   if (named.length === 1) return named[0]!;
   if (named.length > 1)
     throw new UsageError(
-      `"${id}" is the name of ${named.length} lessons.`,
-      `Say which: ${named.map((lesson) => lesson.id).join(' or ')}.`,
+      `"${id}" matches ${named.length} lessons.`,
+      `Specify one: ${named.map((lesson) => lesson.id).join(' or ')}.`,
     );
   const near = closestId(
     id,
@@ -21,6 +21,6 @@ export function findLesson<L extends LessonHead>(lessons: readonly L[], id: stri
     `There is no lesson "${id}".`,
     near === undefined
       ? 'This course has no lessons.'
-      : `Did you mean "${near}"? \`npx course list\` shows all.`,
+      : `Did you mean "${near}"? Run \`npx course list\` to see them all.`,
   );
 }

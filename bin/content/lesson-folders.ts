@@ -23,7 +23,7 @@ function componentHeads(dir: string, component: string, factsOf: FactsOf): Lesso
     throw new AuthorError(
       path,
       '',
-      'is no component',
+      'is not a known component',
       `use one of ${components.map(({ id }) => id).join(', ')}`,
     );
   return folders(path).map((folder) => readHead(path, component, folder, factsOf));
@@ -35,7 +35,7 @@ function readHead(dir: string, component: string, folder: string, factsOf: Facts
     throw new AuthorError(
       join(dir, folder),
       '',
-      'is no lesson folder',
+      'is not a valid name for a lesson folder',
       'name it NN-name, for example 01-revisions',
     );
   const file = join(dir, folder, `${originalLanguage}.md`);
@@ -44,7 +44,7 @@ function readHead(dir: string, component: string, folder: string, factsOf: Facts
       file,
       '',
       'is missing',
-      'write the lesson there; every lesson exists in English',
+      'write the lesson there; every lesson needs an English version',
     );
   const text = readFileSync(file, 'utf8');
   return {

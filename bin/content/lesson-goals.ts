@@ -20,9 +20,9 @@ export function addGoals(
     );
   if (items.length === 0) return body;
   const section = [
-    `## ${phrase('Practise on a cluster', wording)}`,
+    `## ${phrase('Practice on a cluster', wording)}`,
     phrase(
-      'In a goal, you repair or build something with what you have learned here. Start your cluster first, with `npx course cluster up`.',
+      'Goals let you use what you learned here to fix or build something. Start your cluster first with `npx course cluster up`.',
       wording,
     ),
     ...items,

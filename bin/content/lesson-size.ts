@@ -74,19 +74,25 @@ export function findWrongSize(lesson: Lesson): AuthorError[] {
       ? [wrong('', `has ${words} words`, `keep ${most.words} and move the rest below ## More`)]
       : []),
     ...(before === null
-      ? [wrong('', 'gives its readers nothing to do', 'add a simulation or a try fence')]
+      ? [wrong('', 'gives the reader nothing to do', 'add a simulation or a try fence')]
       : []),
     ...(before !== null && before > most.wordsBeforeDoing
       ? [
           wrong(
             '',
-            `lets its readers do something only after ${before} words`,
-            `let them after ${most.wordsBeforeDoing}`,
+            `gives the reader nothing to do for the first ${before} words`,
+            `add an activity within the first ${most.wordsBeforeDoing}`,
           ),
         ]
       : []),
     ...(minutes !== lesson.minutes
-      ? [wrong('minutes', `is ${lesson.minutes}, but it takes ${minutes}`, `write ${minutes}`)]
+      ? [
+          wrong(
+            'minutes',
+            `is ${lesson.minutes}, but the lesson takes ${minutes}`,
+            `set it to ${minutes}`,
+          ),
+        ]
       : []),
   ];
 }

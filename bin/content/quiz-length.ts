@@ -15,8 +15,8 @@ export function findGuessable(lesson: Lesson): AuthorError[] {
     new AuthorError(
       lesson.file,
       guessable.map(({ id }) => id).join(', '),
-      `can be guessed: the right answer is the longest in ${guessable.length} of ${questions.length} questions`,
-      `give ${guessable.length - most(questions.length)} of them a longer wrong answer, one that somebody could believe`,
+      `is easy to guess: the correct answer is the longest in ${guessable.length} of ${questions.length} questions`,
+      `give ${guessable.length - most(questions.length)} of them a longer wrong answer that is still plausible`,
     ),
   ];
 }

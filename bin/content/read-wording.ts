@@ -12,7 +12,7 @@ const WordingSchema = v.object({
   name: text,
   notice: text,
   pace: v.strictObject({ words: perMinute, characters: v.exactOptional(perMinute) }),
-  phrases: v.optional(v.record(v.string(), v.string('a text')), {}),
+  phrases: v.optional(v.record(v.string(), v.string('a string')), {}),
 });
 
 /** Reads the wording of one of `listLanguages`. Throws AuthorError. */

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { AuthorError } from '../../exercises/checked.ts';
 
 /** The schema of a field in which an author has to write something. */
-export const text = v.pipe(v.string('a text'), v.trim(), v.minLength(1, 'write something here'));
+export const text = v.pipe(v.string('a string'), v.trim(), v.minLength(1, 'fill it in'));
 
 /** Parses YAML. Throws AuthorError naming the part of the file and the line within it. */
 export function readYaml(yaml: string, file: string, part: string): unknown {
@@ -14,8 +14,8 @@ export function readYaml(yaml: string, file: string, part: string): unknown {
     throw new AuthorError(
       file,
       part,
-      `is not YAML: ${problem?.replace(/:$/, '')}`,
-      'correct it there',
+      `is not valid YAML: ${problem?.replace(/:$/, '')}`,
+      'fix the syntax there',
     );
   }
 }

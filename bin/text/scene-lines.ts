@@ -21,12 +21,12 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
       return wrapLine(line(event.text, 'strong'), columns);
     case 'call': {
       const { stoodIn } = event;
-      const who = stoodIn === 'all' ? 'The reference' : 'Your file';
+      const who = stoodIn === 'all' ? 'The reference' : 'Your code';
       const label = (text: string) => line(`  ${text}`.padEnd(who.length + 12), 'muted');
       const helped = Array.isArray(stoodIn) ? ` (with the reference's ${stoodIn.join(', ')})` : '';
       return [
-        ...hang(label(`${who} is asked`), line(event.asked)),
-        ...hang(label('and answers'), [
+        ...hang(label(`${who} receives`), line(event.asked)),
+        ...hang(label('and returns'), [
           span(event.answered, 'accent', 'strong'),
           span(helped, 'muted'),
         ]),

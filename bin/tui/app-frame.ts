@@ -47,7 +47,7 @@ export function drawFrame(state: AppState): Frame {
   };
 }
 
-const typing = 'Keys go into your file. Press Esc to use them here.';
+const typing = 'The editor has the keyboard. Press Esc to use the keys below.';
 
 /** What was just said, or what the screen has to say. */
 function statusLine(state: AppState): Line {

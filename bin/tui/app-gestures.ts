@@ -48,7 +48,7 @@ function click(state: AppState, gesture: Extract<Gesture, { type: 'click' }>): S
   const { key, pick } = meant;
   const isInFooter = gesture.at.row === state.world.size.rows - 2;
   if (gesture.repeats && !(isInFooter && key && repeatable.has(key))) return stay(state);
-  const act = gesture.focuses ? say('The window has the focus now. Click again.') : press(key);
+  const act = gesture.focuses ? say('The window is now focused. Click again.') : press(key);
   if (isInFooter) return key ? act(state) : stay(state);
   if (!isReachable(state) || !(key || pick || pane)) return stay(state);
   const ready = modeOf(state) === 'search' ? press('enter')(state) : say(null)(state);
@@ -75,7 +75,7 @@ function scroll(state: AppState, at: Cell, by: 1 | -1): Step {
 
 function paste(state: AppState, text: string): Step {
   const { type } = tableOf(activeScreen(state));
-  if (!type) return say('The paste was ignored, because no field is open here.')(state);
+  if (!type) return say("Paste ignored: there's no text field here.")(state);
   const words = removeControlCharacters(text.replace(/\s+/g, ' ')).trim();
   const kept = [...words].slice(0, longestPaste).join('');
   return chain(state, [

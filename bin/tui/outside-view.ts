@@ -49,7 +49,7 @@ export function describeVerdict(state: AppState): string {
   const failure = record.problem ?? firstFailure(record);
   const points = `${headline(record)}: ${scoreText(scoreRecord(state.world.outline, record))}.`;
   if (!failure) return points;
-  const line = failure.at ? `, in line ${failure.at.line}` : '';
+  const line = failure.at ? ` on line ${failure.at.line}` : '';
   const test = 'name' in failure ? `“${failure.name}”. ` : '';
   return `${points} First failure${line}: ${test}${failure.message.split('\n')[0]}`;
 }

@@ -38,6 +38,6 @@ const byKind = new Map(screens.map((screen) => [screen.kind, screen]));
 /** The record of an open screen. A record only ever gets states of its own kind, which the compiler cannot see here. */
 export function screenOf<State extends ScreenState>({ kind }: State): Screen<State> {
   const screen = byKind.get(kind);
-  if (!screen) throw new Error(`Expected a screen that screens.ts lists, got ${kind}`);
+  if (!screen) throw new Error(`Expected a screen listed in screens.ts, got ${kind}`);
   return screen as unknown as Screen<State>;
 }

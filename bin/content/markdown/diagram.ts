@@ -12,7 +12,7 @@ export function readDiagram(text: string, file: string, part: string): DiagramBl
     throw new AuthorError(
       file,
       part,
-      'does not start with a sentence for screen readers',
+      'does not start with a description for screen readers',
       'write `alt: ...` on its first line, then a blank line, then the drawing',
     );
   const lines = drawing
@@ -26,13 +26,14 @@ export function readDiagram(text: string, file: string, part: string): DiagramBl
 }
 
 function checkLine(line: string, file: string, part: string): void {
-  if (line.includes('\t')) throw new AuthorError(file, part, 'has a tab', 'draw with spaces');
+  if (line.includes('\t'))
+    throw new AuthorError(file, part, 'contains a tab', 'use spaces instead');
   const width = widthOf(line);
   if (width > diagramWidth)
     throw new AuthorError(
       file,
       part,
       `is ${width} columns wide`,
-      `draw it within ${diagramWidth} columns`,
+      `keep it within ${diagramWidth} columns`,
     );
 }

@@ -10,7 +10,7 @@ const source = v.union(
     ),
     v.strictObject({ title: text, url: v.exactOptional(v.pipe(v.string(), v.url())) }),
   ],
-  'write a text, or title and url',
+  'write a string, or a title and url',
 );
 
 const FrontMatterSchema = v.strictObject({
@@ -18,7 +18,7 @@ const FrontMatterSchema = v.strictObject({
   summary: text,
   minutes: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** Upstream files with their tag, papers with their section, pages of the documentation. */
-  sources: v.pipe(v.array(source), v.minLength(1, 'name at least one source')),
+  sources: v.pipe(v.array(source), v.minLength(1, 'list at least one source')),
   outdated: v.optional(v.array(v.strictObject({ was: text, now: text })), []),
 });
 

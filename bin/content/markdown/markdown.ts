@@ -49,8 +49,8 @@ export function checkMarkdown(tokens: readonly Token[], glossary: Glossary, file
       throw new AuthorError(
         file,
         `"# ${token.text}"`,
-        'is a heading of the first level',
-        'write ##: the title stands in the front matter',
+        'is a top-level heading',
+        'use ##; the title belongs in the front matter',
       );
   });
 }
@@ -60,21 +60,21 @@ function checkHtml(raw: string, file: string): void {
   throw new AuthorError(
     file,
     `"${raw.trim().split('\n')[0]}"`,
-    'is HTML, which no terminal shows',
-    'write it as Markdown, or in backquotes if it is meant literally',
+    "is HTML, which a terminal can't render",
+    'use Markdown, or wrap it in backticks if you mean it literally',
   );
 }
 
 function checkFence(token: Token, file: string): void {
   if (token.type !== 'code' || token.codeBlockStyle === 'indented') return;
-  const start = `the code "${token.text.split('\n')[0]}"`;
+  const start = `the code block "${token.text.split('\n')[0]}"`;
   const fence = fenceOf(token);
   if (!fence)
     throw new AuthorError(
       file,
       start,
-      'names no language',
-      'write one behind ```, `text` if there is none',
+      'has no language',
+      'add one after ```, or `text` if none applies',
     );
   if (specialFences.includes(fence))
     throw new AuthorError(
@@ -91,7 +91,7 @@ function checkCallout(text: string, file: string): void {
     throw new AuthorError(
       file,
       mark!,
-      'is no known mark',
-      `write one of ${callouts.map((name) => `[!${name}]`).join(', ')}`,
+      'is not a known callout',
+      `use one of ${callouts.map((name) => `[!${name}]`).join(', ')}`,
     );
 }

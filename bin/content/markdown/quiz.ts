@@ -11,9 +11,12 @@ const ChoiceSchema = v.strictObject({
 });
 
 const QuestionSchema = v.strictObject({
-  id: v.pipe(v.string(), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lower-case words joined by -')),
+  id: v.pipe(
+    v.string(),
+    v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lowercase words joined by hyphens'),
+  ),
   question: text,
-  choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'give at least two choices')),
+  choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'provide at least two choices')),
 });
 
 /** Reads the YAML of one quiz fence. `part` names the quiz in messages: `quiz 1`. Throws AuthorError. */
@@ -23,7 +26,7 @@ export function readQuiz(yaml: string, file: string, part: string): Question[] {
     throw new AuthorError(
       file,
       part,
-      'holds no list of questions',
+      'is not a list of questions',
       'write `- id: ...` for each question',
     );
   return list.map((value, index) => readQuestion(value, file, `${part}, question ${index + 1}`));
@@ -50,8 +53,8 @@ export function checkQuestionIds(questions: readonly Question[], file: string): 
       throw new AuthorError(
         file,
         `question "${id}"`,
-        'occurs twice',
-        'give each question of the lesson its own id',
+        'appears twice',
+        'give each question in the lesson a unique id',
       );
     seen.add(id);
   }

@@ -76,7 +76,7 @@ function specialBlock(
       file,
       part,
       `is "${name}"`,
-      'write the id of one exercise that has a simulation, component/exercise',
+      'use the id (component/exercise) of an exercise that has a simulation',
     );
   return { type: 'simulation', name };
 }

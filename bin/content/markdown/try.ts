@@ -19,7 +19,7 @@ export function readTry(text: string, file: string, part: string): TryBlock {
         file,
         part,
         `begins with "${line}"`,
-        'write a command behind `$ `, then the lines that it shows',
+        'write a command after `$ `, followed by its output',
       );
   }
   for (const { command } of steps) checkCommand(command, file, part);

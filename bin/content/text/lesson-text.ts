@@ -52,14 +52,14 @@ function blockLines(
 }
 
 function answersHint({ id }: Lesson, setting: Setting): Line[] {
-  const text = `\`npx course quiz ${id}\` takes your answers and says why they are right or wrong.`;
+  const text = `Run \`npx course quiz ${id}\` to check your answers and see the explanations.`;
   return typesetAll(parseMarkdown(text), setting);
 }
 
 function outdatedLines({ outdated }: Lesson, setting: Setting): Line[] {
   if (outdated.length === 0) return [];
   return [
-    ...headingLines('What older texts say', 2, setting),
+    ...headingLines('What older sources say', 2, setting),
     ...outdated.flatMap(({ was, now }) => [
       [],
       ...typesetBehindMark(phrase('Was: ', setting.wording), parseMarkdown(was), setting),

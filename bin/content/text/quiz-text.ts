@@ -58,6 +58,6 @@ export function letterOf(choice: number): string {
 
 function answerLines(question: Question, choice: number, setting: Setting): Line[] {
   const { correct, why } = question.choices[choice]!;
-  const text = `**${correct ? 'Right' : 'Wrong'}:** ${why}`;
+  const text = `**${correct ? 'Correct' : 'Incorrect'}:** ${why}`;
   return typesetBehindMark(`${letterOf(choice)}) `, parseMarkdown(text), setting);
 }

@@ -40,18 +40,18 @@ function checkName(
   languages: readonly string[],
 ): AuthorError | undefined {
   const wrong = (problem: string, fix: string) => new AuthorError(file, '', problem, fix);
-  const rename = `name it with one of the course's tags (${languages.join(', ') || 'none yet'})`;
+  const rename = `use one of the course's language tags (${languages.join(', ') || 'none yet'})`;
   if (!existsSync(original))
     return wrong(`has no original ${basename(original)}`, 'rename, move or remove it');
   if (!isTag(language))
-    return wrong(`has the misspelt tag "${language}"`, `${rename}, or a new one such as pt-BR`);
+    return wrong(`has the misspelled tag "${language}"`, `${rename}, or a new one such as pt-BR`);
   if (!languages.includes(language))
     return wrong(
-      `is in "${language}", into which the course is not translated`,
-      `${rename}, or write lessons/wording.${language}.yaml`,
+      `is in "${language}", which is not one of the course's languages`,
+      `${rename}, or create lessons/wording.${language}.yaml`,
     );
   const name = basename(original).replace(/(?:\ben\.)?(\w+)$/, `${language}.$1`);
-  return basename(file) === name ? undefined : wrong('is never read', `name it ${name}`);
+  return basename(file) === name ? undefined : wrong('is never read', `rename it to ${name}`);
 }
 
 function isTag(tag: string): boolean {

@@ -16,7 +16,7 @@ const byMarks: Key = ({ kind, marks, parts = [] }) => [kind, marks, parts.map(by
 const citation = /\b(?:rule|step)s? \d+(?:(?:,| and| or| to) \d+)*/gi;
 
 const keepTitle =
-  'begin a line with bold words only where the original does, and keep them in English: they name the tests of the rules below';
+  'start a line with bold text only where the original does, and keep that text in English: it names the tests for the rules below';
 
 /** Where a translation departs from its original. What cannot be read is not compared. */
 export function comparePieces(
@@ -29,11 +29,11 @@ export function comparePieces(
     const place = own ? `${translation.file}:${own.line}` : translation.file;
     const source = `${basename(translation.original)}${english ? `:${english.line}` : ''}`;
     const wrong = (problem: string, fix: string) => [new AuthorError(place, '', problem, fix)];
-    if (!own) return wrong(`lacks the ${english!.kind} of ${source}`, 'add it');
+    if (!own) return wrong(`is missing the ${english!.kind} at ${source}`, 'add it');
     if (!english) return wrong(`this ${own.kind} is not in ${source}`, 'remove it');
     const differences = tellDifferences(english, own);
     const problem = `this ${own.kind} ${differences}, unlike ${source}`;
-    const fix = differences.includes('"**') ? keepTitle : 'write it as the original does';
+    const fix = differences.includes('"**') ? keepTitle : 'make it match the original';
     return [
       ...(differences ? wrong(problem, fix) : []),
       ...comparePieces(translation, english.parts, own.parts),
@@ -53,7 +53,7 @@ function tellDifferences(english: Piece, own: Piece): string {
   return listNames([
     ...tell('has', only(own, english)),
     ...tell('lacks', only(english, own)),
-    ...tell('lacks a number of', uncited),
+    ...tell('lacks a number from', uncited),
   ]);
 }
 

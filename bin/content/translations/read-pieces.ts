@@ -53,7 +53,7 @@ export class PieceReader {
     const parts = this.attempt(() =>
       readHead(text, this.file).facts.outdated.map(({ was, now }) => {
         this.line += 1;
-        return this.readProse('entry of outdated', lex(`${was}\n\n${now}`), 'was:');
+        return this.readProse('outdated entry', lex(`${was}\n\n${now}`), 'was:');
       }),
     );
     const head = { ...this.locate('front matter', '---'), line: 1, parts };
@@ -159,7 +159,11 @@ export class PieceReader {
       if (token.type === 'term') return [`[[${this.findTerm(token.text)}]]`];
       const inner = 'tokens' in token && token.tokens ? this.readMarks(token.tokens) : undefined;
       if (!inner && token.raw.includes('**'))
-        this.note('', 'has a ** that makes nothing bold', 'put punctuation outside of the bold');
+        this.note(
+          '',
+          'has a ** that does not render as bold',
+          'move punctuation outside the ** markers',
+        );
       return [...('href' in token ? [token.href] : []), ...(inner ?? [])];
     });
   }
@@ -167,7 +171,7 @@ export class PieceReader {
   private findTerm(word: string): string {
     const entry = this.glossary.find(word);
     if (entry) return entry.original ?? entry.term;
-    this.note(`[[${word}]]`, 'is not in the glossary', 'write its `term`, or add it to `also`');
+    this.note(`[[${word}]]`, 'is not in the glossary', 'use its `term`, or add it to `also`');
     return word;
   }
 

@@ -23,13 +23,16 @@ export function checkStamp({ kind, file, original }: Translation): AuthorError[]
   const now = stampOf(hashText(readText(original)));
   if (written === now) return [];
   const wrong = (problem: string, first: string) => [
-    new AuthorError(`${file}:${line}`, '', problem, `${first}, and then write "${now}" here`),
+    new AuthorError(`${file}:${line}`, '', problem, `${first}, then write "${now}" here`),
   ];
   if (!hash || written !== stampOf(hash))
-    return wrong('is no stamp', `make sure that the text says what ${basename(original)} says now`);
+    return wrong(
+      'is not a valid translation stamp',
+      `check that the text matches the current ${basename(original)}`,
+    );
   return wrong(
     `is stale: ${basename(original)} has changed since it was translated`,
-    `see the change with "${findDiffCommand(original, hash)}", mend the translation`,
+    `review the change with "${findDiffCommand(original, hash)}", update the translation`,
   );
 }
 

@@ -6,7 +6,7 @@ export type Tone = 'note' | 'warning' | 'history';
 
 export const toneWords: Readonly<Record<Tone, string>> = {
   note: 'Note',
-  warning: 'Watch out',
+  warning: 'Warning',
   history: 'History',
 };
 

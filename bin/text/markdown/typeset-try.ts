@@ -35,9 +35,9 @@ function typesetCaption(setting: Setting): Line[] {
   ];
 }
 
-const needsInstall = ' (Commands need the installed course.)';
-const onlyShown = 'This is what you would type and see in the installed course.';
-const openShell = ' The first line opens its shell.';
+const needsInstall = ' (Commands require the installed course.)';
+const onlyShown = "Here's what you would run and see in the installed course.";
+const openShell = ' The first command opens a cluster shell.';
 const shell = 'npx course cluster shell';
 
 /** A command in the background speaks while others are typed, so what it shows stands below the last one. */

@@ -77,7 +77,7 @@ function typesetDiagram(alt: string, text: string, setting: Setting): Line[] {
   if (setting.spoken) return typesetText(line(alt), setting);
   const drawing = text.split('\n').map((row) => line(row));
   if (!setting.printed) return drawing;
-  const caption = typesetText(line(phrase('Picture: ', setting.wording) + alt), setting);
+  const caption = typesetText(line(phrase('Diagram: ', setting.wording) + alt), setting);
   return [...caption, [], ...indentLines(drawing, '  ')];
 }
 
@@ -128,7 +128,7 @@ function typesetSimulation(id: string, title: string, setting: Setting): Line[] 
   const { width, spoken, printed } = setting;
   if (printed) return typesetText([span('Simulation: '), span(commandFor(id), 'code')], setting);
   const text = [span('Simulation: ', 'accent'), span(title, 'strong'), span('   ')];
-  const how = [span('p', 'key'), span(' plays it', 'muted')];
+  const how = [span('press ', 'muted'), span('p', 'key')];
   if (spoken) return typesetText([...text, ...how], setting);
   const rule = (left: string, right: string) =>
     line(`${left}${'─'.repeat(width - 2)}${right}`, 'border');

@@ -8,10 +8,21 @@ interface Sign {
   readonly says: string;
 }
 
+const standingLabels: Readonly<Record<Standing, string>> = {
+  open: 'not started',
+  begun: 'in progress',
+  done: 'done',
+};
+
+/** A standing in words, for the legend and for screen readers. */
+export function standingLabel(standing: Standing): string {
+  return standingLabels[standing];
+}
+
 /** How far a lesson, an exercise or a goal is: a sign that can be told from the others without its color. */
 const standings: Readonly<Record<Standing, Sign>> = {
-  open: { sign: '○', look: 'muted', says: 'not begun; group not written yet' },
-  begun: { sign: '◐', look: 'partial', says: 'begun; exercise with some points' },
+  open: { sign: '○', look: 'muted', says: 'not started; test group not implemented yet' },
+  begun: { sign: '◐', look: 'partial', says: 'in progress; exercise with partial credit' },
   done: { sign: '●', look: 'pass', says: 'lesson read, exercise passed, goal reached' },
 };
 
@@ -25,22 +36,22 @@ export function signOf(standing: Standing): Span {
 export const legend: Line = Object.entries(standings).flatMap(([word, { sign, look }], index) => [
   span(index > 0 ? '  ' : ''),
   span(sign, look),
-  span(` ${word}`, 'muted'),
+  span(` ${standingLabel(word as Standing)}`, 'muted'),
 ]);
 
 /** Marks what is on the short way. */
 export const heartSign: Sign = {
   sign: '★',
   look: 'accent',
-  says: 'on the short way, which builds the main parts of a cluster',
+  says: "on the core path, which builds a cluster's main components",
 };
 
 /** Signs that tell how something stands: no two of them look alike anywhere. */
 export const standingSigns: readonly Sign[] = [
   ...Object.values(standings),
-  { sign: '✓', look: 'pass', says: 'test, group or part passed; lesson read; right choice' },
-  { sign: '✗', look: 'fail', says: 'test or group not passed; wrong choice; failed request' },
-  { sign: '◷', look: 'fail', says: 'test ran too long and was stopped' },
+  { sign: '✓', look: 'pass', says: 'test, group or component passed; lesson read; correct answer' },
+  { sign: '✗', look: 'fail', says: 'test or group failed; wrong answer; failed request' },
+  { sign: '◷', look: 'fail', says: 'test timed out' },
 ];
 
 /** All signs and what they mean, for the help. */
@@ -50,14 +61,14 @@ export const signs: readonly Sign[] = [
   {
     sign: '▸',
     look: 'accent',
-    says: 'what is selected; the step at hand; something folded, Enter unfolds it',
+    says: 'selected item; current step; collapsed (Enter to expand)',
   },
-  { sign: '▾', look: 'muted', says: 'something unfolded, Enter folds it' },
-  { sign: '┃', look: 'focus', says: 'beside what is selected in a verdict, and beside questions' },
-  { sign: '▶', look: 'accent', says: 'a simulation, p plays it' },
-  { sign: '≡', look: 'term', says: 'word of the glossary' },
-  { sign: '↪', look: 'muted', says: 'this line continues the line above' },
+  { sign: '▾', look: 'muted', says: 'expanded (Enter to collapse)' },
+  { sign: '┃', look: 'focus', says: 'marks the selection in a verdict, and quiz questions' },
+  { sign: '▶', look: 'accent', says: 'simulation (press p to play)' },
+  { sign: '≡', look: 'term', says: 'glossary term' },
+  { sign: '↪', look: 'muted', says: 'continued from the previous line' },
   { sign: '▲', look: 'muted', says: 'more lines above' },
   { sign: '▼', look: 'muted', says: 'more lines below' },
-  { sign: '…', look: 'muted', says: 'there is more text than fits here' },
+  { sign: '…', look: 'muted', says: 'text truncated to fit' },
 ];

@@ -16,20 +16,20 @@ export const helpKey: SharedKey = {
 
 export const languageKey: SharedKey = {
   keys: ['A'],
-  does: 'Change the language of the texts',
+  does: 'Switch the content language',
   press: (state) => ({ state, effects: [{ effect: 'turn-language' }] }),
 };
 
 export const suspendKey: SharedKey = {
   keys: ['ctrl+z'],
-  does: 'To the shell; fg comes back',
+  does: 'Suspend to the shell (fg to resume)',
   needsShell: true,
   press: (state) => ({ state, effects: [{ effect: 'suspend' }] }),
 };
 
 export const quitKey: SharedKey = {
   keys: ['q', 'ctrl+c'],
-  does: 'Quit; everything is kept',
+  does: 'Quit (your progress is saved)',
   footer: { rank: 0, word: 'quit' },
   press: (state) => ({ state, effects: [{ effect: 'quit' }] }),
 };

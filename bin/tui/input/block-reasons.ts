@@ -4,20 +4,20 @@ import type { GoOnFacts, MoveFacts, PlayFacts, SearchFacts, StepFacts } from './
 // Why a key that several screens have cannot work now.
 
 function allInView({ atTop, atEnd }: MoveFacts): Reason {
-  return atTop && atEnd && 'All of it is in view.';
+  return atTop && atEnd && "There's nothing to scroll.";
 }
 
 export function isEnd(facts: MoveFacts): Reason {
-  return allInView(facts) || (facts.atEnd && 'This is the end.');
+  return allInView(facts) || (facts.atEnd && "You're already at the end.");
 }
 
 export function isTop(facts: MoveFacts): Reason {
-  return allInView(facts) || (facts.atTop && 'This is the beginning.');
+  return allInView(facts) || (facts.atTop && "You're already at the top.");
 }
 
 export function nothingFound({ matches }: SearchFacts): Reason {
-  if (matches === 0) return 'The search found nothing.';
-  return matches === null && 'Nothing was searched yet; / starts a search.';
+  if (matches === 0) return 'No matches.';
+  return matches === null && 'No search yet. Press / to start one.';
 }
 
 export function isLast({ after }: StepFacts): Reason {
@@ -29,9 +29,9 @@ export function isFirst({ before }: StepFacts): Reason {
 }
 
 export function noSimulation({ simulation }: PlayFacts): Reason {
-  return !simulation && 'There is no simulation here.';
+  return !simulation && "There's no simulation here.";
 }
 
 export function nothingNext({ next }: GoOnFacts): Reason {
-  return !next && 'You have done everything.';
+  return !next && "You've finished everything.";
 }

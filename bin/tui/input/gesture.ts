@@ -22,4 +22,4 @@ export type Gesture =
 export const notchLines = 3;
 
 /** The terminal gives a drag to us, unless one of these keys is held. */
-export const howToSelect = 'To select text, hold Shift while you drag. On a Mac: Option or Fn.';
+export const howToSelect = 'To select text, hold Shift while dragging (Option or Fn on a Mac).';

@@ -107,5 +107,5 @@ function tableAsMarkdown({ title, keys }: AnyKeyTable): string {
     const labels = labelsOf(key.keys).map((label) => `\`${label}\``);
     return `| ${labels.join(' ')} | ${key.does} |`;
   });
-  return [`## ${title}`, '', '| Key | Does |', '|---|---|', ...rows, ''].join('\n');
+  return [`## ${title}`, '', '| Key | Action |', '|---|---|', ...rows, ''].join('\n');
 }

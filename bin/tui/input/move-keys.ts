@@ -10,17 +10,17 @@ type Move<State> = (state: State, world: World, to: Movement) => Outcome<State>;
 
 /** The keys that move through a list; `rank` is the footer's. */
 export function listKeys<State>(move: Move<State>, rank = 3): Key<State, MoveFacts>[] {
-  const up = moveKey(move, 'up', ['up', 'k'], 'Up by one');
-  const down = moveKey(move, 'down', ['down', 'j'], 'Down by one');
+  const up = moveKey(move, 'up', ['up', 'k'], 'Move up');
+  const down = moveKey(move, 'down', ['down', 'j'], 'Move down');
   return [
     { ...down, footer: { rank, word: 'move' }, twin: up },
     up,
-    moveKey(move, 'page-down', ['space', 'pagedown', 'ctrl+f'], 'Down by a page'),
-    moveKey(move, 'page-up', ['b', 'pageup', 'ctrl+b'], 'Up by a page'),
-    moveKey(move, 'half-down', ['ctrl+d'], 'Down by half a page'),
-    moveKey(move, 'half-up', ['ctrl+u'], 'Up by half a page'),
-    moveKey(move, 'top', ['g', 'home'], 'To the beginning'),
-    moveKey(move, 'bottom', ['G', 'end'], 'To the end'),
+    moveKey(move, 'page-down', ['space', 'pagedown', 'ctrl+f'], 'Page down'),
+    moveKey(move, 'page-up', ['b', 'pageup', 'ctrl+b'], 'Page up'),
+    moveKey(move, 'half-down', ['ctrl+d'], 'Half page down'),
+    moveKey(move, 'half-up', ['ctrl+u'], 'Half page up'),
+    moveKey(move, 'top', ['g', 'home'], 'Go to the top'),
+    moveKey(move, 'bottom', ['G', 'end'], 'Go to the end'),
   ];
 }
 

@@ -29,7 +29,7 @@ export function refusalOf<State extends ScreenState>(
   if (key) return blockReason(key, screenOf(state).facts(state, world), world.noShell);
   return table.type || table.isSilent
     ? null
-    : `${keyLabel(name)} does nothing here; ? shows the keys.`;
+    : `${keyLabel(name)} does nothing here. Press ? for help.`;
 }
 
 /** Is the key in the table that is in use? */

@@ -24,13 +24,13 @@ export function matchKeys<State>(search: Search<State>): Key<State, SearchFacts>
   return [
     {
       keys: ['n'],
-      does: 'To the next place found',
+      does: 'Next match',
       blocked: nothingFound,
       press: (state, world) => search(state, world, { type: 'go-to-match', by: 1 }),
     },
     {
       keys: ['N'],
-      does: 'To the previous place found',
+      does: 'Previous match',
       blocked: nothingFound,
       press: (state, world) => search(state, world, { type: 'go-to-match', by: -1 }),
     },
@@ -47,13 +47,13 @@ export function searchTable<State>(
     keys: [
       {
         keys: ['enter'],
-        does: 'Stay here; n and N go on searching',
-        footer: { rank: 1, word: 'stay' },
+        does: 'Confirm the search (then n and N for more matches)',
+        footer: { rank: 1, word: 'confirm' },
         press: (state, world) => search(state, world, { type: 'accept-search' }),
       },
       {
         keys: ['esc'],
-        does: 'Back to where the search began',
+        does: 'Back to where you started searching',
         footer: { rank: 1, word: 'cancel' },
         press: (state, world) => search(state, world, { type: 'cancel-search' }),
       },

@@ -27,7 +27,7 @@ export function findKey<State>(
 ): Key<State, object> {
   return {
     keys: ['f'],
-    does: 'Find in lessons, exercises and the glossary',
+    does: 'Search all lessons, exercises and the glossary',
     footer: { rank, word: 'find' },
     press: (state, world) => leave(state, { to: 'screen', screen: openedFind }, world),
   };
@@ -40,7 +40,7 @@ export function clusterKey<State>(
 ): Key<State, object> {
   return {
     keys: ['K'],
-    does: 'Watch your running cluster',
+    does: 'Watch your live cluster',
     needsShell: true,
     footer: { rank, word: 'cluster' },
     press: (state, world) => leave(state, { to: 'screen', screen: openedCluster }, world),
@@ -50,7 +50,7 @@ export function clusterKey<State>(
 /** `p` plays the story of the whole cluster. */
 export const storyKey: SharedKey = {
   keys: ['p'],
-  does: 'Play the story: the parts of the course as one cluster',
+  does: 'Play the story: see all the components work together',
   footer: { rank: 9, word: 'story' },
   press: (state, world) => ({ state, ...openSimulation(storyId, world) }),
 };
@@ -61,7 +61,7 @@ export function playKey<State>(
 ): Key<State, PlayFacts> {
   return {
     keys: ['p'],
-    does: 'Play the simulation; after a pass with your own file',
+    does: 'Play the simulation (with your code, once it passes)',
     footer: { rank: 5, word: 'play' },
     blocked: noSimulation,
     press: play,
@@ -74,7 +74,7 @@ export function nextStepKey<State extends ItemName>(
 ): Key<State, StepFacts> {
   return {
     keys: [']'],
-    does: 'To the next lesson or exercise',
+    does: 'Next lesson or exercise',
     footer: ({ done }) => ({ rank: done ? 1 : 8, word: 'next' }),
     blocked: isLast,
     press: (state, world) =>
@@ -88,7 +88,7 @@ export function nextStepKey<State extends ItemName>(
 function showMap<State extends ItemName>(state: State, world: World): Outcome<State> | null {
   const isWarmUp = lookUpExercise(world.outline, state.id)?.component === warmUp;
   if (!isWarmUp || !hasPassed(world.progress, state.id)) return null;
-  const says = 'This is the map of your cluster. ] goes on, and Esc leads back here.';
+  const says = 'This is the map of your cluster. Press ] to continue, or Esc to return here.';
   return { state, go: { to: 'map', item: neighborOf(world, state, 1)! }, says };
 }
 
@@ -98,7 +98,7 @@ export function previousStepKey<State extends ItemName>(
 ): Key<State, StepFacts> {
   return {
     keys: ['['],
-    does: 'To the one before',
+    does: 'Previous lesson or exercise',
     blocked: isFirst,
     press: (state, world) => leave(state, goBeside(state, world, -1), world),
   };

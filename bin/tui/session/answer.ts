@@ -133,7 +133,8 @@ const answers: Answers = {
 /** What is open stays open, at the same paragraph. */
 async function turnLanguage(helpers: Helpers): Promise<void> {
   const { ports, tell, screens } = helpers;
-  if (!ports.language) return tell({ type: 'said', says: 'Here the page chooses the language.' });
+  if (!ports.language)
+    return tell({ type: 'said', says: "Use the page's language setting instead." });
   const says = await ports.language.turn();
   tell({ type: 'outline-read', outline: ports.content.outline() });
   for (const { kind, id } of screens()) {

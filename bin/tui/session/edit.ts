@@ -17,7 +17,7 @@ export async function edit(
       tell({ type: 'said', says: `Opened ${path} in ${editor.name}.` });
   } catch (error) {
     const why = troubleText(error as Error, log);
-    tell({ type: 'said', says: `${editor.name} could not be opened: ${why}` });
+    tell({ type: 'said', says: `Couldn't open ${editor.name}: ${why}` });
   }
 }
 

@@ -12,11 +12,10 @@ export function newsOf(workspace: WorkspacePort): string[] {
 
 function addedText([first, ...others]: readonly string[]): string {
   if (others.length === 0) return `New in the course: ${first}.`;
-  return `New in the course: ${others.length + 1} exercises, the first is ${first}.`;
+  return `New in the course: ${others.length + 1} exercises, starting with ${first}.`;
 }
 
 function outdatedText(count: number): string {
-  const [stubs, them] =
-    count === 1 ? ['is a newer stub', 'it'] : [`are ${count} newer stubs`, 'them'];
-  return `There ${stubs}. npx course update adds ${them} and keeps your edits.`;
+  const stubs = count === 1 ? 'A newer stub is' : `${count} newer stubs are`;
+  return `${stubs} available. Run npx course update; it keeps your edits.`;
 }

@@ -2,7 +2,7 @@ import { UsageError } from '../../usage-error.ts';
 import type { LogPort } from '../ports.ts';
 import type { Action } from './action.ts';
 
-const replaced = 'The course was updated. Press q and start it again. Nothing is lost.';
+const replaced = 'The course was updated. Press q and launch it again. Your work is safe.';
 
 /** What a learner is told of an error; the log gets all of it. */
 export function troubleText(error: Error, log: LogPort): string {
@@ -25,6 +25,6 @@ export function tellRefusal(act: () => void, tell: (action: Action) => void): vo
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const what = error.message.replace(/^\/[^:]*\//, '');
-    tell({ type: 'said', says: `${what} “npx course doctor” tells more.` });
+    tell({ type: 'said', says: `${what} Run npx course doctor for details.` });
   }
 }

@@ -22,35 +22,34 @@ export const clusterKeys: readonly ClusterKey[] = [
   ...listKeys(move),
   {
     keys: ['tab', 'right', 'l'],
-    does: 'To the next part of the picture',
+    does: 'Next pane',
     footer: ({ nextPane }) => ({ rank: 1, word: paneWords[nextPane] }),
     press: (state) => ({ state: updateCluster(state, { type: 'go-to-pane', by: 1 }) }),
   },
   {
     keys: ['shift+tab', 'left', 'h'],
-    does: 'To the part before',
+    does: 'Previous pane',
     press: (state) => ({ state: updateCluster(state, { type: 'go-to-pane', by: -1 }) }),
   },
   {
     keys: ['s'],
-    does: 'Stop the selected node or member of etcd, or bring it back',
+    does: 'Stop or restore the selected node or etcd member',
     footer: ({ turn }) => ({ rank: 1, word: turn ? interferenceWords[turn] : '' }),
-    blocked: ({ turn }) =>
-      turn === null && 'Select a node or a member of etcd first; Tab leads there.',
+    blocked: ({ turn }) => turn === null && 'Press Tab to select a node or an etcd member first.',
     press: (state) => turnMachine(state, selectedRow(state)),
   },
   {
     keys: ['L'],
-    does: 'Stop the leader of etcd',
+    does: 'Stop the etcd leader',
     footer: ({ pane }) => (pane === 'machines' ? { rank: 3, word: 'stop leader' } : null),
-    blocked: ({ leader }) => !leader && 'No member of etcd leads now.',
+    blocked: ({ leader }) => !leader && 'etcd has no leader right now.',
     press: stopLeader,
   },
   {
     keys: ['enter'],
-    does: 'Open the exercise of this code',
+    does: 'Open the exercise for this code',
     footer: { rank: 4, word: 'exercise' },
-    blocked: ({ exercise }) => !exercise && 'No exercise belongs to this line.',
+    blocked: ({ exercise }) => !exercise && 'This line has no related exercise.',
     press: (state) => {
       const id = selectedRow(state)!.exercise!;
       return { state, go: { to: 'item', item: { kind: 'exercise', id } } };
@@ -58,11 +57,11 @@ export const clusterKeys: readonly ClusterKey[] = [
   },
   {
     keys: ['e'],
-    does: 'Open your file where it failed',
+    does: 'Open your file at the line that failed',
     footer: { rank: 2, word: 'edit' },
     blocked: ({ place, editor }) =>
-      (!place && 'This line names no place in your files.') ||
-      (!editor && 'No editor was found; set VISUAL or EDITOR, for example EDITOR=vim.'),
+      (!place && "This line doesn't point to any of your files.") ||
+      (!editor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.'),
     press: (state) => {
       const { place, exercise } = selectedRow(state)!;
       const at = { at: place!, name: null };
@@ -71,35 +70,38 @@ export const clusterKeys: readonly ClusterKey[] = [
   },
   {
     keys: ['p'],
-    does: 'Pause the picture, or show what happens now',
-    footer: ({ paused, still }) => ({ rank: 3, word: still ? 'news' : paused ? 'go on' : 'pause' }),
+    does: 'Pause or resume live updates',
+    footer: ({ paused, still }) => ({
+      rank: 3,
+      word: still ? 'refresh' : paused ? 'resume' : 'pause',
+    }),
     press: pauseOrGoOn,
   },
   {
     keys: ['m'],
-    does: 'Only requests of you and your code, or all requests',
+    does: 'Show only requests from you and your code, or all',
     footer: ({ pane, onlyMine }) =>
-      pane === 'log' ? { rank: 3, word: onlyMine ? 'others too' : 'only mine' } : null,
+      pane === 'log' ? { rank: 3, word: onlyMine ? 'everyone' : 'only mine' } : null,
     press: (state) => ({ state: { ...state, onlyMine: !state.onlyMine } }),
   },
   {
     keys: ['a'],
-    does: 'Everything, or only what changes something',
+    does: 'Show everything, or only changes',
     footer: ({ pane }) => (pane === 'log' ? { rank: 6, word: 'all' } : null),
     press: (state) => ({ state: { ...state, all: !state.all } }),
   },
   {
     keys: ['r'],
-    does: 'Another resource: Pods, Deployments and so on',
+    does: 'Switch resource (Pods, Deployments and so on)',
     footer: ({ pane }) => (pane === 'objects' ? { rank: 2, word: 'resource' } : null),
     blocked: ({ resources }) => resources < 2 && 'There are no other objects.',
     press: (state) => ({ state: { ...state, resource: nextResource(state) } }),
   },
   {
     keys: ['n'],
-    does: 'Another namespace, or all',
+    does: 'Switch namespace, or show all',
     footer: ({ pane }) => (pane === 'objects' ? { rank: 3, word: 'namespace' } : null),
-    blocked: ({ namespaces }) => namespaces < 2 && 'There is only one namespace with objects.',
+    blocked: ({ namespaces }) => namespaces < 2 && 'Only one namespace has objects.',
     press: (state) => ({ state: { ...state, namespace: nextNamespace(state) } }),
   },
   backKey,
@@ -111,8 +113,8 @@ export const noClusterKeys: readonly ClusterKey[] = [
   {
     keys: ['enter'],
     does: 'Start your cluster',
-    footer: { rank: 1, word: 'start it' },
-    blocked: ({ starting }) => starting && 'It starts already.',
+    footer: { rank: 1, word: 'start' },
+    blocked: ({ starting }) => starting && 'The cluster is already starting.',
     press: (state) => ({
       state: { ...state, standing: 'starting', trouble: null },
       effects: [{ effect: 'start-cluster' }],

@@ -28,7 +28,7 @@ import { words } from './wording.ts';
 export const clusterPicture: Picture<ClusterState> = {
   header: ({ view, standing, goal }) => [
     [
-      span(`${goal?.throwaway ? 'throwaway cluster' : 'my-cluster'} › `, 'muted'),
+      span(`${goal?.throwaway ? 'temporary cluster' : 'my-cluster'} › `, 'muted'),
       span(words.standings[standing], 'title'),
     ],
     view && standing === 'live' ? summary(view) : [],

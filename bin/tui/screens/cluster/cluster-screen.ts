@@ -8,8 +8,8 @@ import { type ClusterState, type Pane, selectRow, showView } from './cluster-sta
 export const clusterScreen: Screen<ClusterState, ClusterFacts, 'cluster' | 'no-cluster'> = {
   kind: 'cluster',
   modes: {
-    cluster: { title: 'Running cluster', keys: clusterKeys },
-    'no-cluster': { title: 'No cluster runs', keys: noClusterKeys },
+    cluster: { title: 'Live cluster', keys: clusterKeys },
+    'no-cluster': { title: 'Cluster not running', keys: noClusterKeys },
   },
   mode: ({ standing }) => (standing === 'live' ? 'cluster' : 'no-cluster'),
   facts: clusterFacts,

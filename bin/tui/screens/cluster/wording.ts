@@ -6,30 +6,30 @@ import { kindsOf } from './log/read-request.ts';
 export const words = {
   standings: { looking: '', absent: 'not running', starting: 'starting', live: 'running' },
   looking: 'Looking for your cluster …',
-  absent: 'Your cluster does not run. Press Enter to start it, or type in a shell:',
+  absent: "Your cluster isn't running. Press Enter to start it, or run this in a shell:",
   up: (cd: string) => `${cd} && npx course cluster up`,
-  starting: 'Your cluster starts. This takes a few seconds …',
-  paused: 'Paused. p shows what happens now.',
-  still: 'The picture is paused. p shows what is new.',
+  starting: 'Starting your cluster. This takes a few seconds …',
+  paused: 'Paused. Press p to resume.',
+  still: 'Live updates are paused. Press p to refresh.',
   titles: {
     picture: 'The cluster',
     log: 'Requests to the apiserver',
-    machines: 'Nodes, and the members of etcd',
-    parts: 'Whose code runs',
+    machines: 'Nodes and etcd members',
+    parts: 'Whose code is running',
   },
   inNamespace: (namespace: string | null) =>
     namespace === null ? 'all namespaces' : `namespace ${namespace}`,
   nothingOf: (resource: string) => `There are no ${kindsOf(resource)}.`,
   onlyMine: 'only you and your code',
-  all: 'with reads and events',
+  all: 'including reads and events',
   nothingYet: 'Nothing has happened yet.',
   /** With the commands it fits into three rows of the smallest terminal. */
-  noPods: 'No Pods yet. In a second terminal, type:',
+  noPods: 'No Pods yet. In a second terminal, run:',
   tryThis: (cd: string) => [
     `${cd} && npx course cluster shell`,
     'kubectl create deployment web --image=web --replicas=2',
   ],
-  nothingMine: 'Neither you nor your code has asked for anything yet. m shows the others.',
+  nothingMine: "No requests from you or your code yet. Press m to see everyone's.",
 } as const;
 
 /** The footer's word for a pane. */
@@ -43,7 +43,7 @@ export const paneWords: Readonly<Record<Pane, string>> = {
 /** The footer's word for what `s` does. */
 export const interferenceWords: Readonly<Record<Interference['do'], string>> = {
   'cut-node': 'cut off',
-  'reconnect-node': 'connect',
+  'reconnect-node': 'reconnect',
   'stop-member': 'stop',
   'start-member': 'start',
   'stop-component': 'stop',

@@ -29,7 +29,7 @@ type ExerciseKey = Key<ExerciseState, ExerciseFacts>;
 
 const hintKey: ExerciseKey = {
   keys: ['h'],
-  does: 'The next hint',
+  does: 'Show the next hint',
   footer: ({ done, sheet }) =>
     done ? null : { rank: 3, word: sheet === 'hints' ? 'next hint' : 'hint' },
   blocked: noMoreHints,
@@ -38,24 +38,24 @@ const hintKey: ExerciseKey = {
 
 const solutionKey: ExerciseKey = {
   keys: ['s'],
-  does: 'The solution, after a pass',
+  does: 'Show the solution (once you pass)',
   footer: ({ done }) => ({ rank: done ? 3 : 7, word: 'solution' }),
   blocked: ({ sheet, passed }) => {
-    if (sheet === 'solution') return 'This is the solution.';
-    return !passed && 'The solution opens once your own file has passed.';
+    if (sheet === 'solution') return "You're already viewing the solution.";
+    return !passed && 'The solution unlocks once your code passes.';
   },
   press: (state) => ({ state, effects: [{ effect: 'solution', exercise: state.id }] }),
 };
 
 const diffKey: ExerciseKey = {
   keys: ['d'],
-  does: 'Your changes to the stub; after a pass your file and the solution',
+  does: 'Diff against the stub, or against the solution once you pass',
   footer: ({ untouched, compares, done }) => {
     if (untouched) return null;
     return compares ? { rank: 4, word: 'compare' } : { rank: done ? 4 : 5, word: 'my changes' };
   },
   blocked: ({ sheet, passed }) =>
-    sheet === 'diff' && !passed && 'After a pass, d compares your file with the solution as well.',
+    sheet === 'diff' && !passed && 'Once you pass, d also compares your file with the solution.',
   press: (state, world) => ({
     state,
     effects: [{ effect: 'diff', exercise: state.id, against: nextDiff(state, world) }],
@@ -81,12 +81,12 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     does: 'Search the brief',
     footer: { rank: 9, word: 'search' },
     blocked: ({ pane }) =>
-      pane === 'verdict' && 'The search looks through the brief; Tab goes there.',
+      pane === 'verdict' && 'Search only works in the brief. Press Tab to switch to it.',
   },
   ...matchKeys(searchBrief),
   {
     keys: ['tab', 'left', 'right', 'l'],
-    does: 'From brief to verdict and back',
+    does: 'Switch between the brief and the verdict',
     footer: ({ pane }) => ({ rank: 3, word: pane === 'verdict' ? 'brief' : 'verdict' }),
     press: (state) => ({
       state: { ...state, pane: state.pane === 'verdict' ? 'brief' : 'verdict' },
@@ -94,9 +94,9 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['enter'],
-    does: 'Unfold or fold a remark',
-    footer: ({ unfolded }) => ({ rank: 1, word: unfolded ? 'fold' : 'unfold' }),
-    blocked: ({ foldable }) => !foldable && 'Nothing to unfold here.',
+    does: 'Expand or collapse details',
+    footer: ({ unfolded }) => ({ rank: 1, word: unfolded ? 'hide' : 'expand' }),
+    blocked: ({ foldable }) => !foldable && 'Nothing to expand here.',
     press: unfoldOrFold,
   },
   watchKey(),
@@ -106,7 +106,7 @@ export const exerciseKeys: readonly ExerciseKey[] = [
     does: 'Open your file in your editor',
     footer: ({ done }) => ({ rank: done ? 6 : 2, word: 'edit' }),
     blocked: ({ editor }) =>
-      !editor && 'No editor was found; set VISUAL or EDITOR, for example EDITOR=vim.',
+      !editor && 'No editor found. Set VISUAL or EDITOR, for example EDITOR=vim.',
     press: (state, world) => ({
       state,
       effects: [{ effect: 'edit', exercise: state.id, place: placeToEdit(state, world) }],
@@ -115,15 +115,15 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   hintKey,
   {
     keys: ['T'],
-    does: 'Look up the types and functions of the kit',
+    does: "Look up the kit's types and functions",
     footer: ({ done, pane }) => (done ? null : { rank: pane === 'verdict' ? 8 : 5, word: 'types' }),
     press: (state) => ({ state, go: { to: 'screen', screen: openedTypes(state.id) } }),
   },
   {
     keys: ['t'],
-    does: 'Replay the failing test: what happened in your run',
+    does: 'Replay the failing test step by step',
     footer: { rank: 4, word: 'trace' },
-    blocked: ({ failing }) => !failing && 'No test fails, so there is nothing to replay.',
+    blocked: ({ failing }) => !failing && "No tests are failing, so there's nothing to replay.",
     press: (state) => ({
       state,
       effects: [{ effect: 'trace', exercise: state.id, test: testToReplay(state)! }],
@@ -131,10 +131,10 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   },
   {
     keys: ['D'],
-    does: 'Run the failing test for your debugger, with your breakpoints',
+    does: 'Run the failing test in your debugger, with your breakpoints',
     needsShell: true,
     footer: { rank: 8, word: 'debug' },
-    blocked: ({ failing }) => !failing && 'No test fails, so there is nothing to debug.',
+    blocked: ({ failing }) => !failing && "No tests are failing, so there's nothing to debug.",
     press: (state) => ({
       state,
       effects: [{ effect: 'debug', exercise: state.id, test: testToReplay(state)! }],
@@ -152,25 +152,25 @@ export const exerciseKeys: readonly ExerciseKey[] = [
   diffKey,
   {
     keys: ['r'],
-    does: 'Grade now; each save grades too',
+    does: 'Run the tests now (they also run on every save)',
     footer: ({ done }) => ({ rank: done ? 9 : 7, word: 'grade' }),
     press: gradeNow,
   },
   {
     keys: ['R'],
-    does: 'Put the stub back; your file is saved first',
+    does: 'Reset to the stub (your file is backed up first)',
     press: (state) => ({ state: { ...state, confirming: true }, says: words.confirmReset }),
   },
   {
     keys: ['u'],
-    does: 'Bring back what the last reset saved',
-    blocked: ({ undo }) => !undo && 'Nothing to undo: this exercise was not reset.',
+    does: 'Undo the last reset',
+    blocked: ({ undo }) => !undo && "Nothing to undo: this exercise hasn't been reset.",
     press: (state) => ({ state, effects: [{ effect: 'undo', exercise: state.id }] }),
   },
   {
     keys: ['L'],
     does: "Open the exercise's lesson",
-    blocked: ({ lesson }) => !lesson && 'The lesson of this exercise is not in the course.',
+    blocked: ({ lesson }) => !lesson && "This exercise's lesson isn't in the course.",
     press: (state, { outline }) => {
       const { lesson } = lookUpExercise(outline, state.id)!;
       return { state, go: { to: 'item', item: { kind: 'lesson', id: lesson } } };
@@ -226,8 +226,8 @@ export const confirmKeys: readonly ExerciseKey[] = [
 
 function noMoreHints({ hints, hintless, sheet, rungs }: ExerciseFacts): Reason {
   if (!hints) return 'This exercise has no hints.';
-  if (hintless) return `There is no hint on “${hintless}”.`;
-  return sheet === 'hints' && !rungs && 'That was the last hint of this group.';
+  if (hintless) return `There are no hints for “${hintless}”.`;
+  return sheet === 'hints' && !rungs && 'That was the last hint for this group.';
 }
 
 function move(state: ExerciseState, world: World, to: Movement): Outcome<ExerciseState> {

@@ -253,7 +253,7 @@ function spokenRow(row: Line, selected: boolean): Line {
 }
 
 function foldSpoken(part: Span): Span {
-  const said = { '▸ ': 'folded: ', '▾ ': '' }[part.text];
+  const said = { '▸ ': 'collapsed: ', '▾ ': '' }[part.text];
   return said === undefined ? part : { ...part, text: said };
 }
 
@@ -292,13 +292,13 @@ function sheetPanel(
 function sheetTitle(sheet: Sheet, { text }: ExerciseState): string {
   switch (sheet.kind) {
     case 'hints':
-      return `Hints on “${sheet.group}”, ${sheet.rungs} of ${rungsOf(text, sheet.group).length}`;
+      return `Hints for “${sheet.group}”, ${sheet.rungs} of ${rungsOf(text, sheet.group).length}`;
     case 'term':
       return sheet.term;
     case 'diff':
-      return sheet.against === 'stub' ? 'Your changes' : 'From the solution to your file';
+      return sheet.against === 'stub' ? 'Your changes' : 'Your file compared with the solution';
     case 'solution':
-      return 'The solution';
+      return 'Reference solution';
     case 'guide':
       return 'A guide to the real code';
     case 'trace':

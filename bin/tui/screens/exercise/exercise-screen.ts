@@ -17,7 +17,7 @@ export const exerciseScreen: Screen<ExerciseState, ExerciseFacts, ExerciseMode> 
   modes: {
     exercise: { title: 'Exercise', keys: exerciseKeys },
     sheet: { title: 'Hints, changes, solution, guide', keys: sheetKeys },
-    confirm: { title: 'A question to you', keys: confirmKeys, isSilent: true },
+    confirm: { title: 'Confirmation', keys: confirmKeys, isSilent: true },
     search: searchTable(searchBrief, ({ reading }) => reading.search?.query),
   },
   mode: ({ confirming, reading, sheet }) => {

@@ -7,12 +7,12 @@ import type { ExerciseState } from './exercise-state.ts';
 /** Opens the guide, without the answer to its question. */
 export const guideKey: Key<ExerciseState, ExerciseFacts> = {
   keys: ['o'],
-  does: 'A guide to the real code, after a pass',
+  does: 'Show the guide to the real code (once you pass)',
   footer: ({ done }) => ({ rank: done ? 5 : 7, word: 'guide' }),
   blocked: ({ guide, sheet, passed }) => {
     if (!guide) return 'This exercise has no guide.';
-    if (sheet === 'guide') return 'This is the guide.';
-    return !passed && 'The guide opens once your own file has passed.';
+    if (sheet === 'guide') return "You're already viewing the guide.";
+    return !passed && 'The guide unlocks once your code passes.';
   },
   press: (state) => ({
     state: { ...state, sheet: { kind: 'guide', id: state.id, isAnswered: false }, sheetTop: 0 },
@@ -22,10 +22,10 @@ export const guideKey: Key<ExerciseState, ExerciseFacts> = {
 /** Adds the answer to the open guide, and scrolls to it. */
 export const answerKey: Key<ExerciseState, ExerciseFacts> = {
   keys: ['a'],
-  does: "The answer to the guide's question",
+  does: "Show the answer to the guide's question",
   footer: { rank: 1, word: 'answer' },
   blocked: ({ sheet, answered }) => {
-    if (sheet !== 'guide') return 'Only a guide has a question.';
+    if (sheet !== 'guide') return 'Only guides have a question.';
     return answered && 'The answer is at the end of the guide.';
   },
   press: (state, world) => {

@@ -35,7 +35,7 @@ export function sheetBlocks(
 }
 
 function explainTerm(term: string, { definition }: World): string {
-  return definition(term) ?? 'The glossary does not explain it.';
+  return definition(term) ?? "This term isn't in the glossary.";
 }
 
 /** The rungs of a group's ladder; none when the group has none. */
@@ -57,7 +57,7 @@ function hintBlocks(
       indentLines(typesetAll(parseMarkdown(rung), setting), line(`${index + 1}. `, 'accent')),
     );
   const more = rungs.length - sheet.rungs;
-  const rest = more > 0 ? `${more} more: h shows the next one.` : 'That was the last one.';
+  const rest = more > 0 ? `${more} more. Press h for the next hint.` : 'That was the last hint.';
   const [first = [], ...others] = shown;
   return [withNotice(first, setting), ...others, [line(rest, 'muted')]];
 }

@@ -7,82 +7,80 @@ export const words = {
   /** A text that offers a key. While the editor beside has the keyboard, that key alone would land in the file. */
   withKey: (text: string, isTyping = false) =>
     isTyping ? text.replace(/\b[a-z](?= (to|shows|opens) )/, 'Esc, then $&,') : text,
-  notBegun: 'Not begun yet',
+  notBegun: 'Not started',
   howToStart: (file: string, editor: string | null) =>
     editor
-      ? `Press e to open ${file} in ${editor}. Each save is graded at once; the verdict appears here.`
-      : `Open ${file} in your editor. Each save is graded at once; the verdict appears here.`,
+      ? `Press e to open ${file} in ${editor}. Every save runs the tests, and the verdict appears here.`
+      : `Open ${file} in your editor. Every save runs the tests, and the verdict appears here.`,
   passedSteps: (last: number) =>
-    last === 1 ? 'Step 1 works' : `Steps 1 ${last === 2 ? 'and' : 'to'} ${last} work`,
-  passedParts: (count: number) => (count === 1 ? '1 part works' : `${count} parts work`),
+    last === 1 ? 'Step 1 passes' : `Steps 1 ${last === 2 ? 'and' : 'to'} ${last} pass`,
+  passedParts: (count: number) => (count === 1 ? '1 group passes' : `${count} groups pass`),
   groupOfStep: (group: string, { number }: Step, all: number) =>
     `Step ${number} of ${all}: ${group}`,
-  workedBefore: '(it worked before)',
+  workedBefore: '(passed before)',
   attempt: (count: number) => `attempt ${count}`,
-  rulesOfBrief: (rules: string) => `${rules} of the brief (Tab)`,
+  rulesOfBrief: (rules: string) => `${rules} in the brief (Tab)`,
   whatHelps: (hasLesson: boolean, hasHint: boolean) =>
     ['the brief (Tab)', hasLesson && 'the lesson (L)', hasHint && 'a hint (h)']
       .filter(Boolean)
       .join(', '),
   grading: 'grading …',
-  running: 'Your code runs in a small cluster …',
+  running: 'Running your code in a small cluster …',
   /** From the most to the least that can be said. */
   howToEdit: (file: string, editor: string | null) =>
     editor
       ? [
-          `e opens ${file} in ${editor}, or use your own: each save is graded.`,
-          `e opens ${file} in ${editor}. Each save is graded.`,
-          `e opens it in ${editor}. Each save is graded.`,
+          `Press e to open ${file} in ${editor}, or use any editor. Save to run the tests.`,
+          `Press e to open ${file} in ${editor}. Save to run the tests.`,
+          `Press e to edit in ${editor}. Save to run the tests.`,
         ]
-      : [`Open ${file} in your editor: each save is graded.`, 'Each save of it is graded.'],
+      : [`Open ${file} in your editor. Save to run the tests.`, 'Save your file to run the tests.'],
   howToEditBeside: [
-    'e goes to the editor, and Esc comes back. Each save is graded.',
-    'e goes to the editor, and Esc comes back.',
+    'Press e to edit and Esc to come back. Save to run the tests.',
+    'Press e to edit and Esc to come back.',
   ],
   failuresBelow: (count: number) => `, ${countNoun(count, 'more failure')}`,
   typeError: (error: string, others: number) =>
-    `Type error in ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
-  typeErrors: (count: number) =>
-    `${countNoun(count, 'type error')}; this does not change the verdict`,
-  printed: (count: number) => `your code printed something in ${countNoun(count, 'test')}`,
-  printedBefore: 'Before that, it printed:',
+    `Type error on ${error}${others > 0 ? ` (${others} more: G, Enter)` : ''}`,
+  typeErrors: (count: number) => `${countNoun(count, 'type error')} (no effect on the verdict)`,
+  printed: (count: number) => `your code printed output in ${countNoun(count, 'test')}`,
+  printedBefore: 'Output before the error:',
   seed: (seed: number, hasShell: boolean) =>
-    hasShell ? `${seed}; npx course grade --seed ${seed} repeats this input` : `${seed}`,
-  mustBeMissing: 'nothing (it should not be there)',
-  isMissing: 'nothing (it is not there)',
+    hasShell ? `${seed}; reproduce with npx course grade --seed ${seed}` : `${seed}`,
+  mustBeMissing: 'nothing (should be absent)',
+  isMissing: 'nothing (missing)',
   morePlaces: (count: number) => `, and ${countNoun(count, 'more place')}`,
   bothValues: 'both values in full',
-  callsLeft: (count: number) => `… ${countNoun(count, 'more call')}; t replays all`,
+  callsLeft: (count: number) => `… ${countNoun(count, 'more call')}; press t to see all`,
   earlierItems: (count: number) => `… ${countNoun(count, 'earlier item')},`,
-  toldError: 'the error of the note',
-  earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; t replays all`,
-  gradedMeanwhile: (points: string) => `Graded: ${points}. Esc shows the verdict.`,
-  failsNoMore: 'That test does not fail any more.',
-  replayOf: (test: string) => `Your run of “${test}”`,
+  toldError: 'the error noted above',
+  earlierCalls: (count: number) => `… ${countNoun(count, 'earlier call')}; press t to see all`,
+  gradedMeanwhile: (points: string) => `Graded: ${points}. Press Esc to see the verdict.`,
+  failsNoMore: 'That test no longer fails.',
+  replayOf: (test: string) => `Replay of “${test}”`,
   cameOfIt: 'Result',
-  waiting: (count: number, step: string) =>
-    `${countNoun(count, 'test')} ${count === 1 ? 'waits' : 'wait'} for ${step}`,
-  nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. e opens it.`,
-  nextPart: (step: string) => `Next to write: ${step}. e opens it.`,
-  stepWorks: ({ number, title }: Step, all: number) => `Step ${number} of ${all} works: ${title}`,
-  stepsWork: (count: number, all: number) => `${count} of ${all} steps work`,
-  noTestRan: 'no test ran',
+  waiting: (count: number, step: string) => `${countNoun(count, 'test')} waiting for ${step}`,
+  nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. Press e to edit.`,
+  nextPart: (step: string) => `Next up: ${step}. Press e to edit.`,
+  stepWorks: ({ number, title }: Step, all: number) => `Step ${number} of ${all} passes: ${title}`,
+  stepsWork: (count: number, all: number) => `${count} of ${all} steps pass`,
+  noTestRan: 'no tests ran',
   brokeToo: (broken: Step, first: Step) =>
-    `Step ${broken.number} worked before and fails now, too. Begin with step ${first.number}.`,
+    `Step ${broken.number} used to pass but now fails too. Fix step ${first.number} first.`,
   notRun: (count: number) => `${countNoun(count, 'test')} not run`,
-  confirmReset: 'Put the stub back? Your file is saved; u brings it back.',
-  wasReset: 'The stub is back. Your file was saved; u brings it back.',
-  wasUndone: 'Your file is back.',
-  nothingUndone: 'There was nothing to bring back.',
-  noChanges: 'You have not changed the stub yet.',
-  sameAsReference: 'Your file and the solution are exactly the same.',
-  advice: (text: string) => `Advice, which costs no point: ${text}`,
-  toGuide: 'You have just written this: o shows the real code.',
-  toAnswer: 'a shows the answer.',
+  confirmReset: 'Reset to the stub? Your file is backed up, and u restores it.',
+  wasReset: 'Reset to the stub. Your file was backed up; press u to restore it.',
+  wasUndone: 'Your file has been restored.',
+  nothingUndone: 'There was nothing to restore.',
+  noChanges: "You haven't changed the stub yet.",
+  sameAsReference: 'Your file is identical to the solution.',
+  advice: (text: string) => `Tip (no points lost): ${text}`,
+  toGuide: 'Press o to see the real code for what you just wrote.',
+  toAnswer: 'Press a to see the answer.',
   toAddresses: (id: string) =>
-    `If a link does not open, npx course guide ${id} prints its address.`,
-  afterPass: 's shows the solution, and d compares it with yours.',
-  next: (title: string) => `Next: ${title}, with ]`,
+    `If a link doesn't open, run npx course guide ${id} to print its URL.`,
+  afterPass: 'Press s to see the solution, or d to compare it with yours.',
+  next: (title: string) => `Next: ${title} (press ])`,
 } as const;
 
 /** The verdict in a few words. */
@@ -91,15 +89,15 @@ export function headline(record: ResultRecord): string {
     case 'passed':
       return 'Passed';
     case 'failed':
-      if (record.tests.length === 0) return 'Your code cannot run yet';
-      if (judgeTests(record.tests) !== 'waiting') return 'Not there yet';
-      return passedOf(record) > 0 ? 'Good so far' : 'Just begun';
+      if (record.tests.length === 0) return "Your code can't run yet";
+      if (judgeTests(record.tests) !== 'waiting') return 'Not passing yet';
+      return passedOf(record) > 0 ? 'Passing so far' : 'Just getting started';
     case 'timed-out':
-      return 'Ran out of time';
+      return 'Timed out';
     case 'error':
-      return 'Could not be graded: our fault';
+      return "Couldn't be graded: internal error";
     case 'not-gradable':
-      return 'Could not be graded';
+      return "Couldn't be graded";
   }
 }
 
@@ -111,16 +109,16 @@ function passedOf({ tests }: ResultRecord): number {
 export function problemAdvice(kind: string): string {
   switch (kind) {
     case 'syntax':
-      return 'This is not TypeScript yet, so no test ran.';
+      return 'Your file has a syntax error, so no tests ran.';
     case 'missing':
-      return 'No test ran. R puts the stub back.';
+      return 'No tests ran. Press R to restore the stub.';
     case 'load':
-      return 'Your file fails while it loads, so no test ran.';
+      return 'Your file failed to load, so no tests ran.';
     case 'timed-out':
-      return 'Your file does not finish loading, so no test ran.';
+      return 'Your file timed out while loading, so no tests ran.';
     case 'engine':
-      return 'This is our mistake, not yours. Your points stay as they were. Please report it.';
+      return 'This is a bug in the course, not in your code. Your points are unchanged. Please report it.';
     default:
-      return 'No test ran.';
+      return 'No tests ran.';
   }
 }

@@ -15,30 +15,30 @@ export interface FindFacts extends MoveFacts, SearchFacts {
   readonly opens: boolean;
 }
 
-const up = moveKey('up', ['up', 'ctrl+p'], 'Up by one');
+const up = moveKey('up', ['up', 'ctrl+p'], 'Move up');
 
 export const findKeys: readonly Key<FindState, FindFacts>[] = [
   {
-    ...moveKey('down', ['down', 'ctrl+n'], 'Down by one'),
+    ...moveKey('down', ['down', 'ctrl+n'], 'Move down'),
     footer: { rank: 2, word: 'move' },
     twin: up,
   },
   up,
-  moveKey('page-down', ['pagedown'], 'Down by a page'),
-  moveKey('page-up', ['pageup'], 'Up by a page'),
+  moveKey('page-down', ['pagedown'], 'Page down'),
+  moveKey('page-up', ['pageup'], 'Page up'),
   {
     keys: ['enter'],
-    does: 'Open it where the words are',
+    does: 'Open at the match',
     footer: { rank: 1, word: 'open' },
     blocked: (facts) =>
-      nothingListed(facts) || (!facts.opens && 'This is all that the course says about it.'),
+      nothingListed(facts) || (!facts.opens && "That's all the course says about it."),
     press: openSelected,
   },
   {
     keys: ['ctrl+u'],
-    does: 'Other words',
+    does: 'Clear the search',
     footer: { rank: 3, word: 'clear' },
-    blocked: ({ matches }) => matches === null && 'Nothing is typed yet.',
+    blocked: ({ matches }) => matches === null && "You haven't typed anything yet.",
     press: () => ({ state: openedFind }),
   },
   { ...backKey, footer: { rank: 0, word: 'back' } },
@@ -60,8 +60,8 @@ function moveKey(to: Stride, keys: readonly string[], does: string): Key<FindSta
 }
 
 function nothingListed({ matches }: FindFacts): Reason {
-  if (matches === 0) return 'The search found nothing.';
-  return matches === null && 'Type some words first.';
+  if (matches === 0) return 'No matches.';
+  return matches === null && 'Type something to search for first.';
 }
 
 function openSelected(state: FindState, world: World): Outcome<FindState> {

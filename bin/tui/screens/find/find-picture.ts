@@ -20,7 +20,7 @@ export const findPicture: Picture<FindState> = { header: drawHeader, body: drawB
 /** How much was found. */
 function drawHeader(state: FindState, world: World): readonly [Line, Line] {
   const count = resultsOf(state, world).length;
-  const note = state.query ? `found in ${countNoun(count, 'text')}` : '';
+  const note = state.query ? countNoun(count, 'result') : '';
   return [
     [span('Find', 'title'), span('  in lessons, exercises and the glossary', 'muted')],
     [span(note, 'muted')],
@@ -56,10 +56,10 @@ function queryLine({ query }: FindState): Line {
 
 function advice({ query }: FindState): Line[] {
   if (query.trim() === '')
-    return [[span('Type some words. The search finds texts that contain all of them.', 'muted')]];
+    return [[span('Type to search. Results contain all of the words you type.', 'muted')]];
   return [
-    [span(`Nothing contains “${query.trim()}”.`)],
-    [span('To find more, type fewer words, or only the beginning of a word.', 'muted')],
+    [span(`No results for “${query.trim()}”.`)],
+    [span('Try fewer words, or just the start of a word.', 'muted')],
   ];
 }
 

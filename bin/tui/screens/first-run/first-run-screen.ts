@@ -14,12 +14,12 @@ export const firstRunScreen: Screen<FirstRunState> = {
   kind: 'first-run',
   modes: {
     'first-run': {
-      title: 'First start',
+      title: 'First launch',
       keys: [
         {
           keys: ['enter'],
           does: 'Create the workspace',
-          footer: { rank: 1, word: 'create it' },
+          footer: { rank: 1, word: 'create' },
           press: (state) => ({ state, effects: [{ effect: 'create-workspace' }] }),
         },
         ...appKeys,
@@ -64,20 +64,20 @@ function textLines(state: FirstRunState, world: World, width: number): Line[] {
 
 function folderLines(folder: string, width: number): Line[] {
   return [
-    ...wrapLine([span('Your code needs a folder. Enter creates this one:')], width),
+    ...wrapLine([span('Your code needs a directory. Press Enter to create this one:')], width),
     [],
     ...indentLines(wrapLine([span(folder, 'accent', 'strong')], width - 2), '  '),
     [],
     ...wrapLine(
       [
         span(
-          'It gets a file for each exercise, and your progress in .course/. Files that exist already stay as they are.',
+          "It will hold one file per exercise, plus your progress in .course/. Existing files won't be changed.",
         ),
       ],
       width,
     ),
     [],
-    ...wrapLine([span('If you want another folder, press q, then type:', 'muted')], width),
+    ...wrapLine([span('To use a different directory, press q and run:', 'muted')], width),
     [span('  npx course init DIR', 'muted')],
   ];
 }

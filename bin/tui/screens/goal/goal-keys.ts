@@ -28,7 +28,7 @@ export interface GoalFacts extends MoveFacts {
 export const goalKeys: readonly Key<GoalState, GoalFacts>[] = [
   {
     keys: ['enter'],
-    does: 'Set the goal up; when it is reached, open the next goal',
+    does: "Set up the goal, or open the next one once you've reached it",
     footer: ({ standing }) => ({ rank: 1, word: standing === 'reached' ? 'next goal' : 'set up' }),
     blocked: ({ standing, hasNext }) => {
       if (standing === 'reached') return !hasNext && words.noNext;
@@ -38,14 +38,14 @@ export const goalKeys: readonly Key<GoalState, GoalFacts>[] = [
   },
   {
     keys: ['s'],
-    does: 'Open a shell for kubectl in this terminal; exit comes back',
+    does: 'Open a kubectl shell in this terminal (exit to return)',
     footer: ({ standing }) => (standing === 'playing' ? { rank: 1, word: 'shell' } : null),
     blocked: notSetUp,
     press: (state) => ({ state, effects: [{ effect: 'open-shell', goal: state.goal }] }),
   },
   {
     keys: ['t'],
-    does: 'Open a shell for kubectl in a new pane of tmux',
+    does: 'Open a kubectl shell in a new tmux pane',
     footer: ({ standing }) => (standing === 'playing' ? { rank: 5, word: 'pane' } : null),
     blocked: (facts) => notSetUp(facts) || (!facts.hasPanes && words.noTmux),
     press: (state) => ({ state, effects: [{ effect: 'open-pane' }] }),
@@ -61,7 +61,7 @@ export const goalKeys: readonly Key<GoalState, GoalFacts>[] = [
   },
   {
     keys: ['K'],
-    does: 'Watch the cluster of the goal',
+    does: "Watch the goal's cluster",
     footer: { rank: 6, word: 'cluster' },
     blocked: notSetUp,
     press: (state) => {
@@ -72,17 +72,17 @@ export const goalKeys: readonly Key<GoalState, GoalFacts>[] = [
   },
   {
     keys: ['l'],
-    does: 'Open the lesson of the goal',
+    does: "Open the goal's lesson",
     footer: ({ standing }) => ({ rank: standing === 'reached' ? 2 : 8, word: 'lesson' }),
     press: (state) => ({
       state,
       go: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
     }),
   },
-  { keys: ['R'], does: 'Set the goal up again, from the start', blocked: notSetUp, press: setUp },
+  { keys: ['R'], does: 'Restart the goal from scratch', blocked: notSetUp, press: setUp },
   {
     keys: ['x'],
-    does: 'Leave the goal, and remove its objects',
+    does: 'Leave the goal and delete its objects',
     footer: { rank: 3, word: 'remove' },
     blocked: notSetUp,
     press: (state) => ({

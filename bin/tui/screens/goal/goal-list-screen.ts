@@ -76,7 +76,7 @@ function goalLine(goal: Goal, isSelected: boolean, { size, spoken, progress }: W
   const left = [span(isSelected ? '▸ ' : '  ', 'accent'), mark, span(` ${goal.title}`)];
   const row = spreadLine(
     left,
-    [span(goal.kind === 'build' ? `to build, ${goal.level}` : goal.level, 'muted')],
+    [span(goal.kind === 'build' ? `build, ${goal.level}` : goal.level, 'muted')],
     width,
   );
   return isSelected ? meaning(fillLine(row, width), 'selected') : row;

@@ -18,8 +18,8 @@ type AnyKey = Key<ScreenState, object>;
 const keyColumn = 22;
 
 const mouseRows = [
-  ['Click', 'A tab, a row, an answer, a term, or a key in the last line'],
-  ['Wheel', 'Scroll what is under the pointer'],
+  ['Click', 'Select a tab, row, answer or term, or a key in the footer'],
+  ['Wheel', 'Scroll the pane under the pointer'],
   ['Drag', howToSelect],
 ] as const;
 
@@ -36,21 +36,21 @@ export const helpPage = rememberLast((below: ScreenState, world: World): Page =>
   const blocks = [
     block(title, others.filter((key) => !isBlocked(key)).flatMap(draw)),
     block(
-      'Not now',
+      'Currently unavailable',
       others.filter(isBlocked).flatMap((key) => keyLines(key, width, blockReason(key, facts)!)),
     ),
     block('Only in the installed course', elsewhere.flatMap(draw)),
-    block('To move', keys.filter(isMove).flatMap(draw)),
+    block('Navigation', keys.filter(isMove).flatMap(draw)),
     block(
       'Mouse',
       world.mouse ? mouseRows.flatMap(([name, does]) => row(span(name, 'key'), does, width)) : [],
     ),
     block(
-      'Signs',
+      'Symbols',
       signs.flatMap(({ sign, look, says }) => row(span(sign, look), says, width)),
     ),
     wrapLine(
-      [span('Every screen has keys of its own. Press ? there to see them.', 'muted')],
+      [span('Each screen has its own keys. Press ? on any screen to see them.', 'muted')],
       width,
     ),
   ];

@@ -15,7 +15,7 @@ export const helpScreen: Screen<HelpState, MoveFacts> = {
   kind: 'help',
   modes: {
     help: {
-      title: 'This help',
+      title: 'Help',
       keys: [
         ...textKeys((state: HelpState, _, to) => ({
           state: { ...state, top: moveTop(to, state.top, state.page) },

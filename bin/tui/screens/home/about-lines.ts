@@ -30,7 +30,7 @@ import { type Entry, entryTitle } from './home-sections.ts';
 export function aboutLines(item: Entry, world: World, width: number): Line[] {
   const head = [
     ...wrapLine([span(entryTitle(item), 'strong')], width),
-    [span(`${factsOf(item, world)}${item.heart ? ', on the short way' : ''}`, 'muted')],
+    [span(`${factsOf(item, world)}${item.heart ? ', on the core path' : ''}`, 'muted')],
     [],
   ];
   if (item.kind === 'goal') return [...head, ...goalLines(item.goal, world, width)];
@@ -76,7 +76,7 @@ function summaryOf(item: Entry, world: World): string {
 export function nextLine(world: World): Line {
   const next = nextItem(world.outline, world.progress);
   const title = dueEndTitle(world) ?? (next && titleOf(next));
-  if (!title) return [span('everything is done', 'pass')];
+  if (!title) return [span('all done', 'pass')];
   return [span('next: ', 'muted'), span(title, 'accent'), span(' (c)', 'muted')];
 }
 
@@ -98,8 +98,8 @@ function exerciseRows(item: ExerciseItem, world: World): [string, string][] {
   const groups = Object.entries(exercise.points).map(([group, points]) => `${group} ${points}`);
   const score = scoresOf(world)?.exercises.get(exercise.id);
   return [
-    ['you build', exercise.file],
-    ['so far', standing(item, world)],
+    ['your file', exercise.file],
+    ['status', standing(item, world)],
     ['taught in', lesson ? titleOf(lesson) : exercise.lesson],
     ['points', score ? `${score.worth} in your assignment` : groups.join(' · ')],
   ];
@@ -107,9 +107,9 @@ function exerciseRows(item: ExerciseItem, world: World): [string, string][] {
 
 function standing({ exercise }: ExerciseItem, world: World): string {
   if (hasPassed(world.progress, exercise.id))
-    return isClusterPart(exercise.id, world) ? 'passed: it is a part of your cluster' : 'passed';
+    return isClusterPart(exercise.id, world) ? 'passed, and now part of your cluster' : 'passed';
   const { attempts } = exerciseProgress(world.progress, exercise.id);
-  if (attempts === 0) return 'not begun';
+  if (attempts === 0) return 'not started';
   const score = scoresOf(world)?.exercises.get(exercise.id);
   return score ? scoreText(score) : standingText(exercise, world.progress);
 }

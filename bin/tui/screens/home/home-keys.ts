@@ -36,18 +36,18 @@ export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
 
 const previousPart: Key<HomeState, HomeFacts> = {
   keys: ['left', 'h', 'shift+tab'],
-  does: 'To the previous part of the cluster',
-  blocked: ({ firstPart }) => firstPart && 'This is the first part.',
+  does: 'Previous component',
+  blocked: ({ firstPart }) => firstPart && 'This is the first component.',
   isObvious: true,
   press: (state, world) => actAtHome(state, world, { type: 'go-to-part', by: -1 }),
 };
 
 const nextPart: Key<HomeState, HomeFacts> = {
   keys: ['right', 'l', 'tab'],
-  does: 'To the next part of the cluster',
-  footer: { rank: 6, word: 'part' },
+  does: 'Next component',
+  footer: { rank: 6, word: 'component' },
   twin: previousPart,
-  blocked: ({ lastPart }) => lastPart && 'This is the last part.',
+  blocked: ({ lastPart }) => lastPart && 'This is the last component.',
   isObvious: true,
   press: (state, world) => actAtHome(state, world, { type: 'go-to-part', by: 1 }),
 };
@@ -62,7 +62,7 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   },
   {
     keys: ['c', ']'],
-    does: 'Go on with what is next',
+    does: 'Continue with the next lesson or exercise',
     footer: { rank: 2, word: 'continue' },
     blocked: nothingNext,
     press: (state, world) => {
@@ -74,9 +74,9 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   },
   {
     keys: ['w'],
-    does: 'Watch the code of a passed exercise at work',
+    does: 'Watch your code from a passed exercise in action',
     footer: ({ hasScene }) => (hasScene ? { rank: 3, word: 'watch' } : null),
-    blocked: ({ hasScene }) => !hasScene && 'Select an exercise with a ★ that you have passed.',
+    blocked: ({ hasScene }) => !hasScene && "Select a ★ exercise that you've passed.",
     press: (state, world) => {
       const screen = createSceneState(sceneAtHome(state, world)!.id, world);
       return { state, go: { to: 'screen', screen } };
@@ -84,16 +84,16 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   },
   {
     keys: ['a'],
-    does: 'Show all of the course with its goals, or only the short way',
+    does: 'Switch between the core path and the full course with its goals',
     footer: ({ all, hasEnd, assigned }) => ({
       rank: hasEnd ? 4 : 2,
-      word: all ? (assigned ? 'assignment' : 'short way') : 'show all',
+      word: all ? (assigned ? 'assignment' : 'core path') : 'show all',
     }),
     press: switchList,
   },
   {
     keys: ['i'],
-    does: 'What you have built of this part',
+    does: "Show what you've built of this component",
     press: (state, world) => {
       const item = selectedEntry(state, world);
       return showPart(
@@ -104,13 +104,13 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   },
   {
     keys: ['I'],
-    does: 'What you have built of the whole cluster',
+    does: "Show what you've built of the whole cluster",
     footer: ({ hasEnd }) => (hasEnd ? { rank: 2, word: 'built' } : null),
     press: (state) => showPart(state),
   },
   {
     keys: ['r'],
-    does: 'Repair a broken cluster: the list of all goals',
+    does: 'List all goals (broken clusters to fix)',
     footer: ({ atGoal }) => (atGoal ? { rank: 2, word: 'all goals' } : null),
     press: (state, world) => {
       const screen: GoalListState = { kind: 'goals', at: firstOpenAt(world) };
@@ -127,7 +127,7 @@ export const homeKeys: readonly Key<HomeState, HomeFacts>[] = [
   languageKey,
   {
     ...backKey,
-    blocked: ({ outermost }) => outermost && 'This is the first screen; q quits.',
+    blocked: ({ outermost }) => outermost && 'This is the home screen. Press q to quit.',
     press: (state, world) => actAtHome(state, world, { type: 'forget-search' }),
   },
   ...appKeys,

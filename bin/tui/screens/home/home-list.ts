@@ -4,7 +4,7 @@ import { scoreText } from '../../../plan/assignment-standing.ts';
 import { cutLine, fillLine, spreadLine } from '../../../text/fill.ts';
 import { foldForSearch } from '../../../text/fold-width.ts';
 import { type Line, lineWidth, meaning, pickable, span } from '../../../text/line.ts';
-import { heartSign, signOf } from '../../components/signs.ts';
+import { heartSign, signOf, standingLabel } from '../../components/signs.ts';
 import { componentOf, standingText, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 import { markMatches } from '../../text/search.ts';
@@ -124,7 +124,8 @@ const kindWidth = 'exercise'.length;
 function marksOf(entry: Entry, { world, all }: Rows): Line {
   const standing = entryStanding(entry, world);
   const isStarred = all && entry.heart;
-  if (world.spoken) return [span(`${isStarred ? 'short way, ' : ''}${entry.kind}, ${standing}: `)];
+  if (world.spoken)
+    return [span(`${isStarred ? 'core path, ' : ''}${entry.kind}, ${standingLabel(standing)}: `)];
   return [
     ...(all ? [span(isStarred ? `${heartSign.sign} ` : '  ', heartSign.look)] : []),
     signOf(standing),

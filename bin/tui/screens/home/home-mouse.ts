@@ -17,7 +17,10 @@ export const homeMouse: Mouse<HomeState> = {
       const own = homeList(state, world).items.filter(({ component }) => component === part);
       const next = own.find(({ item }) => entryStanding(item, world) !== 'done') ?? own[0];
       if (!next)
-        return { state, says: `This list has nothing of ${partNames[part]}; a shows all.` };
+        return {
+          state,
+          says: `Nothing from ${partNames[part]} in this list. Press a to show all.`,
+        };
       return actAtHome(state, world, { type: 'select', item: next.item });
     },
   },

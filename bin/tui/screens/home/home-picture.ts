@@ -91,10 +91,12 @@ function drawStatus(state: HomeState, world: World): Line {
   if (search) return searchLine(search, matchesOf(search.query, homeList(state, world)).length);
   if (world.news.length > 0) return [span(world.news.join(' '), 'note')];
   const end = !isReadyToHandIn(world.outline, world.progress) && dueEndTitle(world);
-  if (end) return [span(`Next: ${end}, with c`, 'pass')];
+  if (end) return [span(`Next: ${end} (press c)`, 'pass')];
   const assignment = assignmentLine(world);
   const scene = assignment.length === 0 && sceneAtHome(state, world);
-  return scene ? [span(`A scene waits: w shows "${scene.title}" at work.`, 'accent')] : assignment;
+  return scene
+    ? [span(`New scene: press w to watch "${scene.title}" in action.`, 'accent')]
+    : assignment;
 }
 
 /** The map of the cluster, the list, a word about the selected item. */
@@ -174,7 +176,7 @@ function underList(state: HomeState, world: World, width: number): Line {
 /** Each mark that the list has. */
 function legendOf(state: HomeState, world: World): Line {
   if (!isAllShown(state, world)) return legend;
-  return [...legend, span(`  ${heartSign.sign}`, heartSign.look), span(' short way', 'muted')];
+  return [...legend, span(`  ${heartSign.sign}`, heartSign.look), span(' core path', 'muted')];
 }
 
 function beyondList(state: HomeState, world: World): Line {

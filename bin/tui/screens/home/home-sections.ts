@@ -54,7 +54,7 @@ export function sectionsOf(
   if (!all) return corePathSections(outline);
   return [
     ...outline.components.map(({ title, items }) => ({ title, entries: items })),
-    ...(entries.length > 0 ? [{ title: 'Goals to reach with kubectl', entries }] : []),
+    ...(entries.length > 0 ? [{ title: 'Hands-on goals with kubectl', entries }] : []),
   ];
 }
 

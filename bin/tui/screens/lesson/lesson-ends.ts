@@ -23,8 +23,9 @@ export function foldedMore(topics: readonly string[], { wording }: Lesson): Bloc
   const text = [
     span('▸ ', 'accent'),
     span(topics.join(phrase(', ', wording)) + phrase('. ', wording)),
+    span('Press '),
     span('m', 'key'),
-    span(' shows it.'),
+    span(' to expand.'),
   ];
   return topics.length === 0
     ? []
@@ -43,7 +44,7 @@ function changes(lesson: Lesson): Block[] {
     section('Then and now'),
     {
       kind: 'table',
-      header: ['Older texts say', 'Today'].map((title) => line(phrase(title, lesson.wording))),
+      header: ['Older sources say', 'Today'].map((title) => line(phrase(title, lesson.wording))),
       rows,
       align: ['left', 'left'],
     },

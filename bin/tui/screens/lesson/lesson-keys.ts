@@ -15,7 +15,7 @@ export const lessonKeys: readonly Key<LessonState, LessonFacts>[] = [
   ...matchKeys(actInLesson),
   {
     keys: ['tab', 'enter'],
-    does: 'To the next open question',
+    does: 'Go to the next unanswered question',
     footer: { rank: 4, word: 'quiz' },
     blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
     press: (state, world) => goToQuestion(state, world, 1),
@@ -24,14 +24,14 @@ export const lessonKeys: readonly Key<LessonState, LessonFacts>[] = [
   answerInViewKey,
   {
     keys: ['t'],
-    does: 'Explain the terms in view',
+    does: 'Define the terms on screen',
     footer: { rank: 6, word: 'terms' },
-    blocked: ({ terms }) => terms === 0 && 'No glossary term is in view.',
+    blocked: ({ terms }) => terms === 0 && 'There are no glossary terms on screen.',
     press: (state) => ({ state: { ...state, terms: true } }),
   },
   {
     keys: ['m'],
-    does: 'Unfold or fold the part under More',
+    does: 'Expand or collapse the More section',
     footer: { rank: 9, word: 'more' },
     press: foldMore,
   },

@@ -12,7 +12,7 @@ export const lessonMouse: Mouse<LessonState> = {
     term: (state, world, term) =>
       world.definition(term)
         ? { state: { ...state, terms: term } }
-        : { state, says: `The glossary does not explain “${term}”.` },
+        : { state, says: `“${term}” isn't in the glossary.` },
     question: (state, world, at) =>
       actInLesson(state, world, { type: 'quiz', quiz: { type: 'enter-question', at: Number(at) } }),
     section: (state, world, line) =>

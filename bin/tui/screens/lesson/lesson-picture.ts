@@ -39,7 +39,7 @@ function drawHeader(state: LessonState, world: World): readonly [Line, Line] {
     [span(`${component?.title ?? ''} › `, 'muted'), span(state.lesson?.title ?? '', 'title')],
     [
       ...(isRead(world.progress, state.id) ? [span('✓ read', 'pass'), span('  ')] : []),
-      span(`${percent(page, topOf(state.position, page))} %`, 'muted'),
+      span(`${percent(page, topOf(state.position, page))}%`, 'muted'),
     ],
   ];
 }
@@ -57,7 +57,7 @@ function drawStatus(state: LessonState, world: World): Line {
 /** What comes behind this lesson, for a reader who has come to its end. */
 function nextStep(state: LessonState, world: World): Line {
   const next = neighborOf(world, { kind: 'lesson', id: state.id }, 1);
-  return next ? clickable([span(`Next: ${titleOf(next)}, with ]`, 'muted')], { key: ']' }) : [];
+  return next ? clickable([span(`Next: ${titleOf(next)} (press ])`, 'muted')], { key: ']' }) : [];
 }
 
 function drawBody(state: LessonState, world: World): Line[] {
@@ -99,7 +99,7 @@ function withTerms(
   const lines = termLines(termsInView(page, state, world), textWidth - 4);
   const box = panel({
     spoken: world.spoken,
-    title: [span(state.terms === true ? 'Terms in view' : 'Glossary', 'strong')],
+    title: [span(state.terms === true ? 'Terms on screen' : 'Glossary', 'strong')],
     lines,
     width: textWidth,
     height: Math.min(lines.length + 2, height),
@@ -143,7 +143,7 @@ function quizLines(state: LessonState): Line[] {
   const all = questions(state);
   if (all.length === 0) return [];
   const right = rightAnswers(all, state.quiz);
-  return [[], [span('Quiz', 'muted')], [], [span(`  ${right} of ${all.length} right`)]];
+  return [[], [span('Quiz', 'muted')], [], [span(`  ${right} of ${all.length} correct`)]];
 }
 
 function exerciseLines(state: LessonState, world: World): Line[] {

@@ -14,7 +14,7 @@ type QuizKey = Key<LessonState, LessonFacts>;
 
 export const previousQuestionKey: QuizKey = {
   keys: ['shift+tab'],
-  does: 'To the question before',
+  does: 'Previous question',
   blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
   press: (state, world) => goToQuestion(state, world, -1),
 };
@@ -24,14 +24,14 @@ const digits = ['1', '2', '3', '4', '5', '6'];
 /** A reader who sees a question can answer it without going there first. */
 export const answerInViewKey: QuizKey = {
   keys: digits,
-  does: 'Answer the question in view with the choice of this number',
+  does: 'Answer the question on screen by number',
   blocked: ({ questions }) => questions === 0 && 'This lesson has no quiz.',
   press: answerInView,
 };
 
 const chooseUpKey: QuizKey = {
   keys: ['up', 'k'],
-  does: 'To the choice above',
+  does: 'Previous choice',
   blocked: isAnswered,
   press: (state, world) => actInQuiz(state, world, { type: 'choose-next', by: -1 }),
 };
@@ -40,14 +40,14 @@ const chooseUpKey: QuizKey = {
 export const quizKeys: readonly QuizKey[] = [
   {
     keys: ['tab'],
-    does: 'To the next question, after the last one back to the text',
-    footer: ({ lastQuestion }) => ({ rank: 3, word: lastQuestion ? 'go on' : 'next question' }),
+    does: 'Next question, or back to the text after the last one',
+    footer: ({ lastQuestion }) => ({ rank: 3, word: lastQuestion ? 'continue' : 'next question' }),
     press: (state, world) => goToQuestion(state, world, 1),
   },
   previousQuestionKey,
   {
     keys: ['down', 'j'],
-    does: 'To the next choice',
+    does: 'Next choice',
     footer: { rank: 1, word: 'choose' },
     twin: chooseUpKey,
     blocked: isAnswered,
@@ -56,23 +56,23 @@ export const quizKeys: readonly QuizKey[] = [
   chooseUpKey,
   {
     keys: digits,
-    does: 'Answer with the choice of this number',
+    does: 'Answer by number',
     blocked: (facts) => facts.right && isAnswered(facts),
     press: answerByDigit,
   },
   {
     keys: ['enter', 'space'],
-    does: 'Answer',
+    does: 'Submit the selected answer',
     footer: { rank: 1, word: 'answer' },
     blocked: isAnswered,
     press: answerQuestion,
   },
   {
     keys: ['r'],
-    does: 'Answer this question again',
+    does: 'Try this question again',
     // Who is right need not try again, but may.
     footer: ({ right }) => (right ? null : { rank: 2, word: 'try again' }),
-    blocked: ({ answered }) => !answered && 'This question is not answered yet.',
+    blocked: ({ answered }) => !answered && "You haven't answered this question yet.",
     press: (state, world) => actInQuiz(state, world, { type: 'try-again' }),
   },
   ...onwardKeys,
@@ -85,7 +85,7 @@ export const quizKeys: readonly QuizKey[] = [
 ];
 
 function isAnswered({ answered }: LessonFacts): Reason {
-  return answered && 'This question is answered; r tries again, Tab goes on.';
+  return answered && 'Already answered. Press r to try again, or Tab to continue.';
 }
 
 /** From the text: to an open question; from a question: to its neighbor. */
@@ -121,7 +121,7 @@ function actInQuiz(state: LessonState, world: World, quiz: QuizAction): Outcome<
 function answerByDigit(state: LessonState, world: World, digit: string): Outcome<LessonState> {
   const { length } = questions(state)[state.quiz.at!]!.choices;
   const choice = Number(digit) - 1;
-  if (choice >= length) return { state, says: `This question has the choices 1 to ${length}.` };
+  if (choice >= length) return { state, says: `Choose a number from 1 to ${length}.` };
   return answerQuestion(actInQuiz(state, world, { type: 'choose', choice }).state, world);
 }
 
@@ -135,7 +135,7 @@ function answerInView(state: LessonState, world: World, digit: string): Outcome<
       : [],
   );
   if (at === undefined || others.length > 0)
-    return { state, says: 'Press Tab to go to a question. Then a digit answers it.' };
+    return { state, says: 'Press Tab to go to a question, then a number to answer it.' };
   return answerByDigit(actInQuiz(state, world, { type: 'enter-question', at }).state, world, digit);
 }
 

@@ -69,7 +69,7 @@ function verdictLines(question: Question, quiz: QuizState, active: boolean): Lin
   if (answerTo(question, quiz) === undefined) return [];
   if (isRight(question, quiz)) return [[], rightLine(question, quiz)];
   const again = active ? ' Press r to try again.' : ' Press Tab to come back and try again.';
-  return [[], [span('✗ Not that one.', 'fail'), span(again, 'muted')]];
+  return [[], [span('✗ Not quite.', 'fail'), span(again, 'muted')]];
 }
 
 function rightLine(question: Question, quiz: QuizState): Line {
@@ -77,7 +77,7 @@ function rightLine(question: Question, quiz: QuizState): Line {
     ({ correct }, choice) => !correct && wasTaken(question, choice, quiz),
   );
   return [
-    span('✓ Right.', 'pass'),
-    ...(before ? [span(' ✗ marks what you chose before.', 'muted')] : []),
+    span('✓ Correct.', 'pass'),
+    ...(before ? [span(' ✗ marks what you chose earlier.', 'muted')] : []),
   ];
 }

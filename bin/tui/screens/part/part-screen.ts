@@ -29,13 +29,13 @@ export const partScreen: Screen<PartState, PartFacts> = {
   kind: 'part',
   modes: {
     part: {
-      title: 'What you have built',
+      title: "What you've built",
       keys: [
         ...textKeys(scroll),
         {
           keys: ['enter', 'c'],
-          does: 'Go on with what is next',
-          footer: { rank: 1, word: 'go on' },
+          does: 'Continue with the next lesson or exercise',
+          footer: { rank: 1, word: 'continue' },
           blocked: nothingNext,
           press: (state, { outline, progress }) => {
             const item = nextItem(outline, progress)!;
@@ -44,14 +44,14 @@ export const partScreen: Screen<PartState, PartFacts> = {
         },
         {
           keys: ['s'],
-          does: 'Save what you have built as Markdown, for a README',
+          does: 'Save this page as Markdown for a README',
           footer: ({ end }) => ({ rank: end ? 2 : 8, word: 'save' }),
           blocked: ({ own }) => !own && builtWords.nothing,
           press: (state) => ({ state, effects: [{ effect: 'save-built' }] }),
         },
         {
           keys: ['w'],
-          does: 'Watch one Pod travel through your parts, at the end of a way',
+          does: 'Watch a Pod travel through your components (after the last ★)',
           footer: { rank: 3, word: 'watch' },
           blocked: ({ end }) => !end && words.noEnd,
           press: (state, world) => ({

@@ -14,32 +14,32 @@ export interface WayOn {
 /** The ways to go on, in the order in which an end offers them. */
 export const waysOn: readonly WayOn[] = [
   {
-    title: 'Go on with the course.',
+    title: 'Continue the course.',
     text: ({ outline, progress }) => {
       const next = nextItem(outline, progress);
-      return next ? `Enter opens “${titleOf(next)}”.` : null;
+      return next ? `Press Enter to open “${titleOf(next)}”.` : null;
     },
   },
   {
-    title: 'Repair a broken cluster.',
-    text: () => 'Each goal is a small puzzle for kubectl.',
+    title: 'Fix a broken cluster.',
+    text: () => 'Each goal is a small puzzle to solve with kubectl.',
     command: 'npx course cluster goal',
   },
   {
     title: 'Use your own cluster.',
-    text: () => 'K shows it live. For kubectl, type:',
+    text: () => 'Press K to watch it live. For kubectl, run:',
     command: 'npx course cluster up && npx course cluster shell',
   },
   {
-    title: 'Meet the real Kubernetes.',
-    text: () => 'The last lesson puts your code to work in it.',
+    title: 'Try real Kubernetes.',
+    text: () => 'The last lesson runs your code in a real cluster.',
     command: 'npx course read addons/the-real-one',
   },
   {
-    title: 'Measure your cluster.',
+    title: 'Test your cluster.',
     text: ({ outline, progress }) =>
       findEnd(outline, progress) === 'course'
-        ? 'See how much it does of what the official conformance tests ask for.'
+        ? 'See how much of the behavior in the official conformance tests it supports.'
         : null,
     command: 'npx course cluster check',
   },

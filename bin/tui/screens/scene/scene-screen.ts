@@ -37,9 +37,9 @@ interface SceneFacts {
 
 const stepBack: Key<SceneState, SceneFacts> = {
   keys: ['left', 'h'],
-  does: 'One step back',
+  does: 'Step back',
   footer: { rank: 2, word: 'step' },
-  blocked: ({ before }) => !before && 'This is the beginning of the scene.',
+  blocked: ({ before }) => !before && 'This is the start of the scene.',
   press: (state) =>
     stopAt(
       state,
@@ -51,9 +51,9 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   stepBack,
   {
     keys: ['right', 'l'],
-    does: 'One step on',
+    does: 'Step forward',
     footer: { rank: 2, word: 'next' },
-    blocked: ({ after }) => !after && 'The scene has told no more.',
+    blocked: ({ after }) => !after && 'There are no more steps to show.',
     press: (state) =>
       stopAt(
         state,
@@ -62,18 +62,18 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   },
   {
     keys: ['G', 'end'],
-    does: 'To the end of the scene',
+    does: 'Jump to the end of the scene',
     footer: { rank: 5, word: 'end' },
-    blocked: ({ after }) => !after && 'The scene has told no more.',
+    blocked: ({ after }) => !after && 'There are no more steps to show.',
     press: (state) => ({ state: { ...state, at: state.events.length - 1, beats: 0 } }),
   },
   {
     keys: ['space'],
-    does: 'Pause, or play on',
+    does: 'Pause or resume',
     footer: ({ paused }) => ({ rank: 1, word: paused ? 'play' : 'pause' }),
     blocked: ({ over, still }) =>
-      (over && 'The scene is over. r plays it again.') ||
-      (still && 'Nothing moves by itself. The arrow keys step through the scene.'),
+      (over && 'The scene is over. Press r to replay it.') ||
+      (still && 'Autoplay is off. Use the arrow keys to step through the scene.'),
     press: (state) => ({
       state: { ...state, paused: !state.paused },
       effects: [{ effect: 'resume-scene' }],
@@ -81,29 +81,29 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
   },
   {
     keys: ['c'],
-    does: 'Show the same as commands, or the picture again',
-    footer: ({ showsCommands }) => ({ rank: 4, word: showsCommands ? 'picture' : 'commands' }),
+    does: 'Switch between the diagram and the equivalent commands',
+    footer: ({ showsCommands }) => ({ rank: 4, word: showsCommands ? 'diagram' : 'commands' }),
     press: (state) => ({ state: { ...state, showsCommands: !state.showsCommands } }),
   },
   {
     keys: ['enter', ']'],
-    does: 'Go on, or back to a file that does not pass yet',
+    does: "Continue, or return to your file if it doesn't pass yet",
     footer: ({ over, unfinished }) =>
-      unfinished ? null : { rank: 1, word: over ? 'go on' : 'skip' },
+      unfinished ? null : { rank: 1, word: over ? 'continue' : 'skip' },
     press: goOn,
   },
   {
     keys: ['r'],
-    does: 'Play the scene again',
-    footer: ({ over }) => (over ? { rank: 2, word: 'again' } : null),
+    does: 'Replay the scene',
+    footer: ({ over }) => (over ? { rank: 2, word: 'replay' } : null),
     press: (state) => ({ state: { ...state, ...unplayed }, effects: play(state) }),
   },
   {
     keys: ['K'],
-    does: 'Watch your running cluster: only you and your code',
+    does: 'Watch your live cluster (only you and your code)',
     needsShell: true,
     footer: ({ unfinished }) => (unfinished ? null : { rank: 5, word: 'cluster' }),
-    blocked: ({ over }) => !over && 'The scene still plays. K works when it is over.',
+    blocked: ({ over }) => !over && "The scene is still playing. Press K when it's over.",
     press: watchLive,
   },
   backKey,
@@ -113,7 +113,7 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
 /** A short scene: the picture of a cluster, and below it what is done, what the learner's file is asked, and what it answers. */
 export const sceneScreen: Screen<SceneState, SceneFacts> = {
   kind: 'scene',
-  modes: { scene: { title: 'Your code at work', keys: sceneKeys } },
+  modes: { scene: { title: 'Your code in action', keys: sceneKeys } },
   mode: () => 'scene',
   facts: (state, world) => ({
     ...state,

@@ -43,7 +43,7 @@ export function playsEarly(showing: Showing): boolean {
 export function watchKey<State extends { readonly id: string }>(): Key<State, WatchFacts> {
   return {
     keys: ['w'],
-    does: 'Watch your code at work; without a ★, only after a pass',
+    does: 'Watch your code in action (exercises without a ★ must pass first)',
     footer: ({ done, showing }) => ({
       rank: done ? 1 : playsEarly(showing) ? 4 : 7,
       word: 'watch',

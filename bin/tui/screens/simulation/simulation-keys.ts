@@ -12,7 +12,7 @@ type SimulationKey = Key<SimulationState, SimulationFacts>;
 
 const chooseUpKey: SimulationKey = {
   keys: ['up', 'k'],
-  does: 'To the choice above',
+  does: 'Previous action',
   blocked: noChoices,
   press: (state, world) => select(state, world, -1),
 };
@@ -20,21 +20,21 @@ const chooseUpKey: SimulationKey = {
 export const simulationKeys: readonly SimulationKey[] = [
   {
     keys: ['space', 'right', 'l'],
-    does: 'One step on',
+    does: 'Step forward',
     footer: { rank: 1, word: 'step' },
     blocked: isOver,
     press: (state, { still, spoken }) => stepByHand(hideChoices(state), still || spoken),
   },
   {
     keys: ['left', 'h'],
-    does: 'Back by one moment',
+    does: 'Step back',
     footer: { rank: 3, word: 'back' },
     blocked: isBeginning,
     press: (state) => pauseRun(hideChoices(state), { type: 'go-to', at: state.at - 1 }),
   },
   {
     keys: ['r'],
-    does: 'Let it run, or pause it',
+    does: 'Run or pause',
     footer: ({ running }) => ({ rank: 2, word: running ? 'pause' : 'run' }),
     blocked: cannotRun,
     press: (state) => runOrPause(hideChoices(state)),
@@ -43,7 +43,7 @@ export const simulationKeys: readonly SimulationKey[] = [
   { keys: ['-'], does: 'Slower', press: (state) => changePace(state, -1) },
   {
     keys: ['down', 'j'],
-    does: 'To the next choice',
+    does: 'Next action',
     footer: ({ choosing, choices }) =>
       choosing && choices > 1 ? { rank: 3, word: 'choose' } : null,
     twin: chooseUpKey,
@@ -53,22 +53,22 @@ export const simulationKeys: readonly SimulationKey[] = [
   chooseUpKey,
   {
     keys: ['enter'],
-    does: 'Do what is chosen',
+    does: 'Perform the selected action',
     footer: ({ choosing }) =>
-      choosing ? { rank: 1, word: 'do it' } : { rank: 2, word: 'choices' },
+      choosing ? { rank: 1, word: 'apply' } : { rank: 2, word: 'actions' },
     blocked: noChoices,
     press: (state, world) =>
       areChoicesSeen(state, world) ? takeChoice(state) : showChoices(state),
   },
   {
     keys: ['g', 'home'],
-    does: 'To the beginning',
+    does: 'Jump to the start',
     blocked: isBeginning,
     press: (state) => pauseRun(state, { type: 'go-to', at: 0 }),
   },
   {
     keys: ['G', 'end'],
-    does: 'To the newest moment',
+    does: 'Jump to the latest moment',
     blocked: notReady,
     press: (state) => ({
       state: updateSimulation(state, { type: 'go-to', at: state.moments.length - 1 }),
@@ -76,17 +76,17 @@ export const simulationKeys: readonly SimulationKey[] = [
   },
   {
     keys: ['n'],
-    does: 'Begin again with another seed, so other things happen',
+    does: 'Restart with a new seed for a different run',
     footer: ({ choices }) => (choices > 0 ? { rank: 4, word: 'new run' } : null),
     blocked: notReady,
     press: (state) => beginRun(state, state.seed + 1, state.own),
   },
   {
     keys: ['w'],
-    does: 'With your own file, or with the reference',
-    footer: { rank: 4, word: 'own or reference' },
+    does: 'Switch between your code and the reference solution',
+    footer: { rank: 4, word: 'switch code' },
     blocked: ({ ownParts }) =>
-      !ownParts && 'Your own file can be used here after it has passed its exercise.',
+      !ownParts && 'You can use your own code here once it passes its exercise.',
     press: (state) => beginRun(state, state.seed, nextOwn(state)),
   },
   { ...backKey, press: goBack },
@@ -94,27 +94,27 @@ export const simulationKeys: readonly SimulationKey[] = [
 ];
 
 function notReady({ ready }: SimulationFacts): Reason {
-  return !ready && 'The simulation is not ready yet.';
+  return !ready && "The simulation isn't ready yet.";
 }
 
 function isOver({ steppable }: SimulationFacts): Reason {
-  return !steppable && 'Nothing more happens; ← looks back, n begins again.';
+  return !steppable && 'This run is over. Press ← to rewind, or n for a new run.';
 }
 
 function isBeginning(facts: SimulationFacts): Reason {
-  return notReady(facts) || (!facts.rewindable && 'This is the beginning.');
+  return notReady(facts) || (!facts.rewindable && "You're already at the start.");
 }
 
 function cannotRun(facts: SimulationFacts): Reason {
   return (
     isOver(facts) ||
-    (facts.spoken && 'For a screen reader nothing runs by itself; Space steps on.') ||
-    (facts.still && 'With REDUCED_MOTION nothing runs by itself; Space steps on.')
+    (facts.spoken && 'Autoplay is off for screen readers. Press Space to step.') ||
+    (facts.still && 'Autoplay is off because REDUCED_MOTION is set. Press Space to step.')
   );
 }
 
 function noChoices(facts: SimulationFacts): Reason {
-  return notReady(facts) || (facts.choices === 0 && 'There is nothing to do at this moment.');
+  return notReady(facts) || (facts.choices === 0 && 'No actions are available right now.');
 }
 
 function select(state: SimulationState, world: World, by: 1 | -1): Outcome<SimulationState> {

@@ -121,7 +121,7 @@ export function choiceLines(
     ];
     const line = [
       ...text,
-      ...(why ? [span('  not now', 'muted')] : []),
+      ...(why ? [span('  unavailable', 'muted')] : []),
       ...moreSign(index, seen.length, top > 0, top + rows < choices.length),
     ];
     return pickable(

@@ -30,9 +30,7 @@ function drawHeader(state: SimulationState, world: World): readonly [Line, Line]
   const title = state.about?.title ?? lookUpExercise(world.outline, state.id)?.title ?? state.id;
   const played = state.parts.length;
   const parts =
-    state.own.length === 0
-      ? words.reference(played > 1)
-      : words.own(state.own, played > state.own.length);
+    state.own.length === 0 ? words.reference : words.own(state.own, played > state.own.length);
   return [
     [span(title, 'title'), span(`  with ${parts}`, 'muted')],
     [

@@ -1,35 +1,35 @@
 /** All that the simulation screen says to a learner. */
 export const words = {
-  loading: 'Getting ready …',
+  loading: 'Loading …',
   waiting: 'waiting for your code …',
-  reference: (several: boolean) => (several ? 'the references' : 'the reference'),
+  reference: 'reference code',
   /** `others`: parts that stay the reference's. */
   own: (parts: readonly string[], others: boolean) => {
-    if (!others) return 'your own';
-    if (parts.length > 2) return `${parts.length} parts of your own`;
+    if (!others) return 'your code';
+    if (parts.length > 2) return `${parts.length} of your files`;
     return `your ${parts.map((id) => id.split('/')[1]).join(' and your ')}`;
   },
   ownPlay: (own: readonly string[]) =>
     own.length === 1
-      ? `The simulation uses your own ${own[0]}. w changes that.`
-      : `The simulation uses ${own.length} of your own files. w changes that.`,
+      ? `The simulation is using your ${own[0]}. Press w to switch.`
+      : `The simulation is using ${own.length} of your files. Press w to switch.`,
   /** Where a file of the learner's cannot be played. */
-  wayOut: 'Or press w to play without your own files.',
+  wayOut: 'Or press w to run it without your files.',
   seed: (seed: number) => `seed ${seed}`,
   moment: (at: number, last: number) =>
-    at === last ? `moment ${at}` : `moment ${at} of ${last}, looking back`,
-  rewound: 'You see an earlier moment. Space goes on. What you do here changes the rest.',
-  running: 'running; r pauses',
-  longEnough: 'This run is long enough.',
-  over: 'Nothing more happens. ← looks back, n begins another run.',
+    at === last ? `moment ${at}` : `moment ${at} of ${last}, rewound`,
+  rewound: 'Rewound. Press Space to step forward. Acting now changes what happens next.',
+  running: 'Running. Press r to pause.',
+  longEnough: 'This run has reached its length limit.',
+  over: 'This run is over. Press ← to rewind, or n for a new run.',
   pace: (ms: number) => `One step every ${ms < 1000 ? `${ms} ms` : `${ms / 1000} s`}.`,
-  nothingToDo: 'There is nothing to do at this moment.',
-  notPossible: (label: string, why: string) => `Not now: ${label}. ${why}`,
-  beginning: 'At the beginning',
+  nothingToDo: 'No actions are available right now.',
+  notPossible: (label: string, why: string) => `Unavailable: ${label}. ${why}`,
+  beginning: 'At the start',
   step: (number: number) => `Step ${number}`,
   did: (label: string) => `You: ${label}`,
   whatHappened: 'What happened',
-  choices: 'What you can do',
-  choicesHint: 'Enter does it',
-  tooNarrow: 'The picture is wider. 80 columns show all of it.',
+  choices: 'Actions',
+  choicesHint: 'Enter to apply',
+  tooNarrow: 'The diagram is cut off. Widen to 80 columns to see it all.',
 } as const;

@@ -15,7 +15,7 @@ export const tooSmallScreen: Screen = {
   kind: 'too-small',
   modes: {
     'too-small': {
-      title: 'Small terminal',
+      title: 'Terminal too small',
       isSilent: true,
       keys: [suspendKey, quitKey],
     },
@@ -26,7 +26,7 @@ export const tooSmallScreen: Screen = {
 };
 
 function drawMessage(_: ScreenState, { size }: World): Line[] {
-  const text = `This terminal has ${size.columns}×${size.rows} characters. Please enlarge it to at least ${floor.columns}×${floor.rows}. q quits.`;
+  const text = `This terminal is ${size.columns}×${size.rows}. Resize it to at least ${floor.columns}×${floor.rows}, or press q to quit.`;
   const rows = Math.max(1, size.rows - 1);
   const lines = wrapLine([span(text)], Math.max(10, size.columns - 4)).map((row) =>
     centerLine(row, size.columns),

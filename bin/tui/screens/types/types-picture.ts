@@ -13,7 +13,7 @@ import type { ListView, TypesState, TypeView } from './types-state.ts';
 /** How the kit's types look: a list to choose from, or one declaration. */
 export const typesPicture: Picture<TypesState> = {
   header: ({ exercise }) => [
-    [span('Types', 'title'), span('  of course/kit', 'muted')],
+    [span('Types', 'title'), span('  in course/kit', 'muted')],
     [span(exercise, 'muted')],
   ],
   body: (state, world) =>
@@ -61,7 +61,9 @@ function drawList(state: TypesState, view: ListView, world: World): Line[] {
       title: [span(titleOf(view), 'strong')],
       note: [span(types.length > 0 ? `${view.selected + 1} of ${types.length}` : '', 'muted')],
       lines:
-        types.length > 0 ? lines : [[span('Nothing. Type a part of a name, or a whole field.')]],
+        types.length > 0
+          ? lines
+          : [[span('No matches. Type part of a name, or a full field name.')]],
       width: size.columns,
       height: rows + panelBorder.rows,
       focused: true,
@@ -75,8 +77,8 @@ function queryLine({ query }: ListView): Line {
 }
 
 function titleOf({ of, query }: ListView): string {
-  if (query.trim() !== '') return 'Found in the kit';
-  return of === null ? 'What the stub imports' : `What ${of} names`;
+  if (query.trim() !== '') return 'Matches in the kit';
+  return of === null ? 'Imported by the stub' : `Types used by ${of}`;
 }
 
 function drawType(view: TypeView, world: World): Line[] {

@@ -25,20 +25,20 @@ const stepBackKey: TypesKey = {
   },
 };
 
-const up = moveKey(move, 'up', ['up', 'ctrl+p'], 'Up by one');
+const up = moveKey(move, 'up', ['up', 'ctrl+p'], 'Move up');
 
 const listKeys: readonly TypesKey[] = [
   {
-    ...moveKey(move, 'down', ['down', 'ctrl+n'], 'Down by one'),
+    ...moveKey(move, 'down', ['down', 'ctrl+n'], 'Move down'),
     footer: { rank: 2, word: 'move' },
     twin: up,
   },
   up,
-  moveKey(move, 'page-down', ['pagedown'], 'Down by a page'),
-  moveKey(move, 'page-up', ['pageup'], 'Up by a page'),
+  moveKey(move, 'page-down', ['pagedown'], 'Page down'),
+  moveKey(move, 'page-up', ['pageup'], 'Page up'),
   {
     keys: ['enter'],
-    does: 'Show its declaration',
+    does: 'Show the declaration',
     footer: { rank: 1, word: 'open' },
     blocked: ({ leadsOn }) => !leadsOn && 'The list is empty.',
     press: follow,
@@ -52,9 +52,9 @@ const typeKeys: readonly TypesKey[] = [
   ...textKeys(move),
   {
     keys: ['enter'],
-    does: 'List the types that this one names',
-    footer: { rank: 1, word: 'its types' },
-    blocked: ({ leadsOn }) => !leadsOn && 'It names no other type of the kit.',
+    does: 'List the types this one uses',
+    footer: { rank: 1, word: 'related types' },
+    blocked: ({ leadsOn }) => !leadsOn && "This type doesn't use any other kit types.",
     press: follow,
   },
   {
@@ -72,14 +72,14 @@ export const typesScreen: Screen<TypesState, TypesFacts> = {
   kind: 'types',
   modes: {
     'types-list': {
-      title: 'The kit’s types',
+      title: 'Kit types',
       keys: listKeys,
       type: (state, _, change) => {
         const view = state.view as ListView;
         return { state: { ...state, view: { ...view, query: change(view.query), selected: 0 } } };
       },
     },
-    'types-type': { title: 'One type of the kit', keys: typeKeys },
+    'types-type': { title: 'Type details', keys: typeKeys },
   },
   mode: ({ view }) => `types-${view.shows}`,
   facts: typesFacts,

@@ -1,56 +1,57 @@
 import { type AnsweredRequest, type Request, readRequest } from './read-request.ts';
 
-const olderList = 'This is the older form of an EndpointSlice. Some programs still read it.';
+const olderList = 'Endpoints is the predecessor of EndpointSlice. Some programs still read it.';
 
 /** What follows from a request that was carried out, by verb and path. */
 const meanings: Readonly<Record<string, string>> = {
   'create deployments':
-    'A Deployment only says what you want. The Deployment controller sees it and creates a ReplicaSet.',
+    'A Deployment only declares the desired state. The Deployment controller sees it and creates a ReplicaSet.',
   'create replicasets':
-    'A Deployment starts no Pods itself. Its ReplicaSet says how many Pods it needs, and a controller creates them.',
-  'create pods':
-    'The Pod has no node yet, so nothing runs. The scheduler must choose a node for it.',
+    "A Deployment doesn't start Pods itself. Its ReplicaSet specifies how many it needs, and a controller creates them.",
+  'create pods': "The Pod has no node yet, so it isn't running. The scheduler has to pick one.",
   'create pods/binding':
-    'The scheduler chose a node for this Pod. Now the kubelet of that node starts the containers.',
+    "The scheduler picked a node for this Pod. That node's kubelet now starts the containers.",
   'report pods':
-    'The kubelet tells how the containers are. `kubectl get pods` shows what was reported here.',
+    "The kubelet reports the containers' status, which is what `kubectl get pods` shows.",
   'report replicasets':
-    'The controller counted the Pods of this ReplicaSet. The Deployment controller reads the number.',
+    "The controller counted this ReplicaSet's Pods. The Deployment controller reads that count.",
   'report deployments':
-    'The controller counted the ready Pods. `kubectl get deployments` shows the number.',
-  'report nodes': 'The kubelet tells what its node has, and whether it is ready for Pods.',
-  'change deployments': 'The Deployment controller compares what you want now with what is there.',
+    'The controller counted the ready Pods. `kubectl get deployments` shows that count.',
+  'report nodes': "The kubelet reports its node's resources and whether it's ready for Pods.",
+  'change deployments':
+    'The Deployment controller compares the new desired state with the actual state.',
   'change replicasets':
-    'The number of Pods changes. The ReplicaSet controller creates or deletes the difference.',
+    'The replica count changed. The ReplicaSet controller creates or deletes Pods to match.',
   'delete pods':
-    'The kubelet ends the containers first. A ReplicaSet that still needs this Pod gets a new one.',
+    'The kubelet stops the containers first. If a ReplicaSet still needs this Pod, it gets a replacement.',
   'create endpointslices':
-    'This list names the Pods behind a Service. kube-proxy sends connections to them.',
+    'An EndpointSlice lists the Pods behind a Service. kube-proxy routes connections to them.',
   'change endpointslices':
-    'This list names the Pods behind a Service. kube-proxy sends connections to them.',
+    'An EndpointSlice lists the Pods behind a Service. kube-proxy routes connections to them.',
   'create endpoints': olderList,
   'change endpoints': olderList,
   'create services':
-    'The name server now knows the name of this Service, and kube-proxy knows its address.',
+    "The DNS server now knows this Service's name, and kube-proxy knows its address.",
   'create ingresses':
-    'An Ingress is only data. The router reads it, and passes on the requests that fit.',
-  'report ingresses': 'The router has read this Ingress and writes its own address into it.',
+    'An Ingress is just data. The router reads it and forwards matching requests.',
+  'report ingresses': 'The router has read this Ingress and records its own address in it.',
   'create horizontalpodautoscalers':
-    'This says how busy a Pod should be. The autoscaler compares it with what the Pods use.',
+    "This sets a target load per Pod. The autoscaler compares it with the Pods' actual usage.",
   'report horizontalpodautoscalers':
-    'The autoscaler tells what it has measured. `kubectl get hpa` shows it.',
-  'change leases': 'This is a heartbeat. Without it, the node counts as lost after 50 seconds.',
+    'The autoscaler reports its measurements. Run `kubectl get hpa` to see them.',
+  'change leases':
+    'This is a heartbeat. After 50 seconds without one, the node is considered lost.',
 };
 
 /** Why a request was refused. */
 const refusals: Readonly<Record<number, string>> = {
-  401: 'The apiserver does not know who sent this.',
+  401: "The apiserver couldn't authenticate the sender.",
   403: 'No role allows this request.',
-  404: 'There is no such object.',
-  409: 'The object exists already, or it was changed first. The client must read it again.',
-  422: 'The object has a value that is not allowed.',
-  429: 'The apiserver has too much to do. The client must try again later.',
-  503: 'The apiserver cannot answer now. Check whether etcd has a leader.',
+  404: "The object doesn't exist.",
+  409: 'The object already exists, or someone else changed it first. The client must read it again.',
+  422: 'The object has an invalid value.',
+  429: 'The apiserver is overloaded. The client must retry later.',
+  503: 'The apiserver is unavailable. Check whether etcd has a leader.',
 };
 
 /** Why this request was made, or refused. */
@@ -59,14 +60,14 @@ export function explainRequest(request: AnsweredRequest): string {
   const code = part ? `${own ? 'Your code' : 'Reference'}: ${part}.` : '';
   const why =
     status >= 400
-      ? `Refused with ${status}. ${refusals[status] ?? 'The apiserver could not do it.'}`
+      ? `Rejected with ${status}. ${refusals[status] ?? 'The request failed.'}`
       : explainSuccess(readRequest(request));
   return [why, code].filter(Boolean).join(' ');
 }
 
 function explainSuccess({ verb, resource, subresource }: Request): string {
-  if (verb === 'watch') return 'From now on, the apiserver sends every change of these objects.';
-  if (verb === 'get' || verb === 'list') return 'Reading changes nothing.';
+  if (verb === 'watch') return 'From now on, the apiserver streams every change to these objects.';
+  if (verb === 'get' || verb === 'list') return "Reads don't change anything.";
   const isChange = verb === 'update' || verb === 'patch';
   const deed = isChange ? (subresource === 'status' ? 'report' : 'change') : verb;
   const path = subresource === 'status' || !subresource ? resource : `${resource}/${subresource}`;

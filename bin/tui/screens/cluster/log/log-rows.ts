@@ -59,10 +59,10 @@ function rowOf(happening: ClusterHappening, key: string): Row {
     };
   if (happening.kind === 'event') {
     const { object, reason, message } = happening;
-    return { key, draw, about: () => `Event of ${object}. ${reason}: ${message}` };
+    return { key, draw, about: () => `Event for ${object}. ${reason}: ${message}` };
   }
   if (happening.kind === 'work') {
-    const about = () => `Your file worked on this change. ${tellCalls(happening.calls)}.`;
+    const about = () => `Your code handled this change. ${tellCalls(happening.calls)}.`;
     return { key, draw, about, exercise: Object.keys(happening.calls)[0] };
   }
   const place = findPlace(happening.message);
@@ -94,7 +94,7 @@ function wordsOf(happening: ClusterHappening): readonly [who: Line, ...what: Lin
     const { warning, object, message } = happening;
     const look = warning ? 'warning' : 'muted';
     return [
-      [span(`${warning ? 'warning' : 'event'} of ${shortObject(object)}`, look)],
+      [span(`${warning ? 'warning' : 'event'} for ${shortObject(object)}`, look)],
       span(message, look),
     ];
   }

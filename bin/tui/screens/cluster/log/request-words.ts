@@ -13,11 +13,11 @@ const verbs: Readonly<Record<string, string>> = {
 
 /** What a request of a subresource does; `%` is the object. */
 const subresources: Readonly<Record<string, string>> = {
-  binding: 'give % a node',
+  binding: 'bind % to a node',
   status: 'report on %',
   scale: 'scale %',
   eviction: 'evict %',
-  log: 'read the log of %',
+  log: 'read the logs of %',
   exec: 'run a command in %',
 };
 

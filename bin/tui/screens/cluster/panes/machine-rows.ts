@@ -16,8 +16,8 @@ function nodeRow(node: NodeView): Row {
     draw: () => drawMachine(name, nodeState(node)),
     about: () =>
       cut
-        ? `The kubelet on ${name} cannot reach the apiserver. Its containers still run. s connects it again.`
-        : `${name} runs Pods. s cuts its connection to the apiserver.`,
+        ? `The kubelet on ${name} can't reach the apiserver, but its containers keep running. Press s to reconnect it.`
+        : `${name} runs Pods. Press s to disconnect it from the apiserver.`,
     turn: cut
       ? { deed: { do: 'reconnect-node', node: name }, note: joinNote(name) }
       : { deed: { do: 'cut-node', node: name }, note: cutNote(name) },
@@ -28,7 +28,7 @@ function nodeState({ ready, cut, unschedulable }: NodeView): Span[] {
   return [
     ready ? span('Ready', 'pass') : span('NotReady', 'fail'),
     ...(cut ? [span(', cut off', 'warning')] : []),
-    ...(unschedulable ? [span(', takes no new Pods', 'warning')] : []),
+    ...(unschedulable ? [span(', cordoned', 'warning')] : []),
   ];
 }
 
@@ -55,11 +55,11 @@ function memberState({ runs, leads, term, revision }: MemberView, columns: numbe
 }
 
 function explainMember({ id, runs, leads }: MemberView): string {
-  if (!runs) return `Member ${id} of etcd is stopped. s starts it again.`;
+  if (!runs) return `etcd member ${id} is stopped. Press s to restart it.`;
   const role = leads
-    ? 'The leader takes every write and sends it to the other members.'
-    : 'A follower keeps a copy of all data.';
-  return `${role} s stops this member.`;
+    ? 'The leader handles every write and replicates it to the other members.'
+    : 'A follower keeps a copy of all the data.';
+  return `${role} Press s to stop this member.`;
 }
 
 function drawMachine(name: string, state: readonly Span[]): Line {

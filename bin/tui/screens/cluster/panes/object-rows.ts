@@ -68,9 +68,9 @@ export function keepEnd(name: string, columns: number): string {
 function explainObject({ resource, namespace, name, node, isWell }: ObjectView): string {
   const command = `kubectl describe ${kindOf(resource).toLowerCase()} ${name}`;
   const where = namespace && namespace !== 'default' ? ` -n ${namespace}` : '';
-  const more = `\`${command}${where}\` shows more.`;
+  const more = `Run \`${command}${where}\` for details.`;
   if (resource !== 'pods' || isWell) return more;
   return node
-    ? `The kubelet on ${node} works on this Pod. ${more}`
-    : `This Pod waits for the scheduler, which must choose a node. ${more}`;
+    ? `The kubelet on ${node} manages this Pod. ${more}`
+    : `This Pod is waiting for the scheduler to pick a node. ${more}`;
 }

@@ -50,7 +50,7 @@ function faultTexts({ fault, backsOffUntil = 0 }: ComponentView, now: number): s
   if (!fault) return [];
   return [
     fault,
-    ...(backsOffUntil > now ? [`It starts again at ${clockTime(backsOffUntil)}.`] : []),
+    ...(backsOffUntil > now ? [`It will restart at ${clockTime(backsOffUntil)}.`] : []),
   ];
 }
 

@@ -30,7 +30,7 @@ function shortenLines(lines: readonly string[], before: number, after: number): 
   if (missing < 2) return lines.map(both);
   return [
     ...lines.slice(0, before).map(both),
-    { side: 'left-out', text: `… ${missing} equal lines …` },
+    { side: 'left-out', text: `… ${missing} identical lines …` },
     ...lines.slice(lines.length - after).map(both),
   ];
 }

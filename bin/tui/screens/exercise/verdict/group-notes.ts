@@ -120,7 +120,7 @@ function pointsText({ points }: Facts): string {
 /** What a group is waiting for, in so many columns; null when it is not waiting. */
 function waitingText({ step }: Facts, columns: number): string | null {
   if (step === null) return null;
-  const text = [`${step} not written yet`, `${step} to write`, step].find(
+  const text = [`${step} not implemented`, `${step} to do`, step].find(
     (each) => each.length + 2 <= columns,
   );
   return `  ${text ?? step}`.padEnd(columns);

@@ -15,7 +15,7 @@ export function ruleRows(
   const nameOthers = (quoted: readonly Rule[]) => {
     const others = rules.filter((rule) => !quoted.includes(rule));
     if (others.length === 0) return [];
-    return labelLines('read', wrapLine(line(words.rulesOfBrief(nameRules(others))), width));
+    return labelLines('see', wrapLine(line(words.rulesOfBrief(nameRules(others))), width));
   };
   for (let count = nearest.length; count > 0; count--) {
     const quoted = rules.filter((rule) => nearest.slice(0, count).includes(rule));
