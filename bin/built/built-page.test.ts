@@ -46,7 +46,7 @@ it('grade names the scene after a pass, and built then prints and saves the part
   const { out } = await course(folder, ['built']);
   const lines = readFileSync(path, 'utf8').match(/^.*\S.*$/gm)!.length;
   expect(out).toContain(`[${file}](${file}), ${lines} lines |`);
-  expect(out).toMatch(/The other \d+ parts are reference solutions/);
+  expect(out).toMatch(/The other \d+ components are the course's reference solutions/);
   await course(folder, ['built', '--save']);
   expect(readFileSync(join(folder, 'my-cluster', 'what-i-built.md'), 'utf8')).toBe(out);
 });

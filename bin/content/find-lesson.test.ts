@@ -23,7 +23,7 @@ it('finds a lesson by its id, or by its name alone where that is clear', () => {
 
 it('asks which one is meant where it is not', () => {
   expect(fixOf('overview')).toBe(
-    '"overview" is the name of 2 lessons. Say which: etcd/overview or proxy/overview.',
+    '"overview" matches 2 lessons. Specify one: etcd/overview or proxy/overview.',
   );
 });
 
@@ -32,7 +32,7 @@ it('names the nearest one', () => {
     /There is no lesson "ectd\/revision". Did you mean "etcd\/revisions"/,
   );
   expect(fixOf('revsions')).toMatch(
-    /Did you mean "etcd\/revisions"\? `npx course list` shows all\./,
+    /Did you mean "etcd\/revisions"\? Run `npx course list` to see them all\./,
   );
   expect(fixOf('a', [])).toMatch(/This course has no lessons\./);
 });

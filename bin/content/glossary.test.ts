@@ -45,7 +45,7 @@ it.each([
   ['lease:', /lease is null/],
   ['- lease', /the glossary is a list/],
   ['lease: [1, 2]', /lease/],
-  ['lease: a\nlease: b', /is not YAML: Map keys must be unique/],
+  ['lease: a\nlease: b', /is not valid YAML: Map keys must be unique/],
 ])('tells an author what is wrong with %j', (yaml, message) => {
   expect(() => parseGlossary(yaml, 'g.yaml')).toThrow(AuthorError);
   expect(() => parseGlossary(yaml, 'g.yaml')).toThrow(message);
@@ -54,6 +54,6 @@ it.each([
 it('tells an author which word is missing and which one is near', () => {
   const check = () => checkTerm('revison', glossary, 'en.md');
   expect(check).toThrow(
-    'en.md: [[revison]] is not in the glossary. Fix: add it to lessons/glossary.en.yaml or write a word that is there, such as [[Revision]].',
+    'en.md: [[revison]] is not in the glossary. Fix: add it to lessons/glossary.en.yaml or use an existing term, such as [[Revision]].',
   );
 });

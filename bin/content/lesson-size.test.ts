@@ -34,12 +34,14 @@ it('finds nothing wrong with a short lesson that lets its readers do something',
 it('says what is too long, and what would be honest', () => {
   expect(said(`${words(300)}${simulation}${words(1000)}`, 12)).toEqual([
     'has 1300 words. Fix: keep 1200 and move the rest below ## More.',
-    'lets its readers do something only after 300 words. Fix: let them after 250.',
+    'gives the reader nothing to do for the first 300 words. Fix: add an activity within the first 250.',
   ]);
   expect(said(words(130), 1)).toEqual([
-    'gives its readers nothing to do. Fix: add a simulation or a try fence.',
+    'gives the reader nothing to do. Fix: add a simulation or a try fence.',
   ]);
-  expect(said(`${words(650)}`, 3).at(-1)).toBe('minutes is 3, but it takes 5. Fix: write 5.');
+  expect(said(`${words(650)}`, 3).at(-1)).toBe(
+    'minutes is 3, but the lesson takes 5. Fix: set it to 5.',
+  );
 });
 
 it('gives a simulation two minutes and a question half of one', () => {

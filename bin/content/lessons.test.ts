@@ -105,12 +105,12 @@ describe('an author is told', () => {
     [
       'which component is unknown',
       { 'etdc/01-a/en.md': text },
-      /etdc: is no component. Fix: use one of start, course, etcd,/,
+      /etdc: is not a known component. Fix: use one of start, course, etcd,/,
     ],
     [
       'how a folder must be named',
       { 'etcd/1-a/en.md': text },
-      /1-a: is no lesson folder. Fix: name it NN-name/,
+      /1-a: is not a valid name for a lesson folder. Fix: name it NN-name/,
     ],
     ['that English is missing', { 'etcd/01-a/zh.md': text }, /en\.md: is missing/],
     [
@@ -138,17 +138,17 @@ describe('an author is told', () => {
     [
       'that it names no source',
       { 'etcd/01-a/en.md': text.replace('[the manual]', '[]') },
-      /sources.*name at least one source/,
+      /sources.*list at least one source/,
     ],
     [
       'what a source looks like',
       { 'etcd/01-a/en.md': text.replace('the manual', '{titel: x}') },
-      /sources\.0.*write a text, or title and url/,
+      /sources\.0.*write a string, or a title and url/,
     ],
     [
       'that it is not YAML',
       { 'etcd/01-a/en.md': text.replace('title: ', 'title: a: ') },
-      /front matter is not YAML: .* line 1/,
+      /front matter is not valid YAML: .* line 1/,
     ],
   ];
   it.each(wrong)('%s', (_, files, message) => {

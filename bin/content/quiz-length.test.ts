@@ -19,6 +19,6 @@ function lessonWith(...lengths: number[]): Lesson {
 it('a quiz is found whose right answers are mostly the longest', () => {
   expect(findGuessable(lessonWith(9, 4, 5))).toEqual([]);
   const [found] = findGuessable(lessonWith(9, 9, 5));
-  expect(found?.message).toContain('q0, q1 can be guessed');
+  expect(found?.message).toContain('q0, q1 is easy to guess');
   expect(found?.message).toContain('2 of 3');
 });

@@ -74,7 +74,7 @@ it('the click that gives the focus only selects', async () => {
 
 it('neither the click that gives the focus nor half of a double click takes a hint', async () => {
   openExercise();
-  expect(await click('h hint', { focuses: true })).not.toContain('Hints on');
+  expect(await click('h hint', { focuses: true })).not.toContain('Hints for');
   await click('h hint');
   await click('h next hint', { repeats: true });
   expect(front()).toMatchObject({ sheet: { kind: 'hints', rungs: 1 } });
@@ -106,15 +106,15 @@ it('the wheel scrolls the pane under the pointer by three lines', async () => {
 it('the wheel scrolls the help, and says nothing at its beginning', async () => {
   openHome();
   stage.press('?');
-  expect(await turnWheel(-1)).not.toContain('This is the beginning');
+  expect(await turnWheel(-1)).not.toContain('already at the top');
   expect(await turnWheel(1)).toContain('▲ 3 lines above');
 });
 
 it('a choice answers its question, and the wheel leaves a question that is out of view', async () => {
   openLesson();
   stage.press('tab', 'esc');
-  expect(await click('A write is an event', { focuses: true })).not.toContain('✓ Right.');
-  expect(await click('A write is an event')).toContain('✓ Right.');
+  expect(await click('A write is an event', { focuses: true })).not.toContain('✓ Correct.');
+  expect(await click('A write is an event')).toContain('✓ Correct.');
   for (let notch = 0; notch < 10; notch++) await turnWheel(-1);
   expect(front()).toMatchObject({ quiz: { at: null } });
 });
@@ -127,7 +127,7 @@ it('a term is explained until the next click', async () => {
 
 it('a simulation opens, and a choice is taken', async () => {
   openLesson(large);
-  stage.press('/', ...'plays it', 'enter');
+  stage.press('/', ...'press p', 'enter');
   await click('▶ Simulation');
   expect(await click('put a')).toContain('You put a.');
 });
@@ -160,7 +160,7 @@ it('a paste elsewhere and a drag only get a word', async () => {
   openExercise();
   const before = front();
   stage.session.gesture({ type: 'paste', text: '// hhh' });
-  expect(await stage.picture()).toContain('The paste was ignored');
+  expect(await stage.picture()).toContain('Paste ignored');
   stage.session.gesture({ type: 'drag' });
   expect(await stage.picture()).toContain('hold Shift');
   expect(front()).toBe(before);
@@ -179,7 +179,7 @@ it('the invitation opens the guide, and its last line shows the answer', async (
   openExercise();
   stage.ports.save();
   stage.ports.verdict(passedRecord);
-  expect(await click('You have just written this')).toContain('A guide to the real code');
+  expect(await click('Press o to see the real code')).toContain('A guide to the real code');
   stage.press('G');
-  expect(await click('a shows the answer')).toContain('It keeps a tombstone.');
+  expect(await click('Press a to see the answer')).toContain('It keeps a tombstone.');
 });

@@ -39,7 +39,7 @@ it('a terminal that is too small says so, and only q works', async () => {
   stage = play({ progress: begunProgress }, { columns: 40, rows: 10 });
   expectGolden(`${folder}/screens/too-small`, '40x10', await stage.picture());
   stage.press('enter');
-  expect(await stage.picture()).toContain('Please enlarge');
+  expect(await stage.picture()).toContain('Resize it to');
   stage.press('q');
   expect(stage.quits()).toBe(1);
 });
@@ -77,7 +77,7 @@ it('keys arrive from the terminal, several at once too', async () => {
 it('a key that does nothing says so, once', async () => {
   stage = play({ progress: begunProgress }, small);
   stage.press('Z');
-  expect(await stage.picture()).toContain('Z does nothing here; ? shows the keys.');
+  expect(await stage.picture()).toContain('Z does nothing here. Press ? for help.');
   const told = stage.pictures();
   stage.press('Z');
   expect(stage.pictures()).toBe(told);

@@ -24,7 +24,7 @@ const answers = () => stage.ports.done.filter((deed) => deed.startsWith('keep an
 it('the words of f do not hide what is next in a lesson', async () => {
   stage = play({ progress: begunProgress });
   stage.press('f', ...'tombstone', 'enter', 'G');
-  expect(await stage.picture()).toMatch(/Next: MVCC store, with \] +\/tombstone/);
+  expect(await stage.picture()).toMatch(/Next: MVCC store \(press \]\) +\/tombstone/);
 });
 
 it('a search in the brief does not hide what is next after a pass', async () => {
@@ -53,7 +53,7 @@ it('after many searches, three times Esc lead to the map', () => {
 it('a digit answers a question, and one that is no choice does not', async () => {
   stage = play(inLesson());
   stage.press('tab', '6');
-  expect(await stage.picture()).toMatch(/This question has the choices 1 to \d\./);
+  expect(await stage.picture()).toMatch(/Choose a number from 1 to \d\./);
   expect(answers()).toEqual([]);
   stage.press('2');
   expect(answers()).toEqual([expect.stringMatching(/ 1$/)]);
@@ -75,7 +75,7 @@ it.each([
   stage = play(inLesson(before));
   stage.press('G');
   const next = nextFromPlace(fixtureOutline, stage.ports.progress.read())!;
-  expect(await stage.picture()).toContain(`Next: ${titleOf(next)}, with ]`);
+  expect(await stage.picture()).toContain(`Next: ${titleOf(next)} (press ])`);
 });
 
 it('behind what was just finished, ] skips what is done, as c and the next start do', () => {
@@ -94,7 +94,7 @@ it.each(['enter', 'space'])(
       stage.press(each);
       await stage.picture();
     }
-    expect(await stage.picture()).toContain('Enter do it');
+    expect(await stage.picture()).toContain('Enter apply');
     stage.press(key);
     expect(await stage.picture()).toContain('Enter choices');
   },

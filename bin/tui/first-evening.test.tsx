@@ -33,7 +33,7 @@ afterAll(async () => {
 async function gradeWith(line: string): Promise<ResultRecord> {
   const path = join(folder, warmUp.file);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, stub.replace(/return .*/, line));
+  writeFileSync(path, stub.replace(/(?<=^ +)return .*/m, line));
   return grader.grade({ exercise: warmUp, root: folder });
 }
 
@@ -103,7 +103,7 @@ it('the first evening of a new learner: little to read and few keys before the f
   await see('] shows the map', ']');
   expect(frames.at(-1)).toContain('kube-apiserver');
   await see('The map offers the scene', 'down');
-  expect(frames.at(-1)).toContain('A scene waits: w shows');
+  expect(frames.at(-1)).toContain('New scene: press w to watch');
   await see('] opens the first lesson', ']');
   expect(await stage.picture()).toContain('The whole picture ›');
   expectGolden(import.meta.dirname, 'walk-first-evening', frames.join('\n\n'));

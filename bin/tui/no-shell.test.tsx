@@ -24,7 +24,7 @@ it.each(['K', 'D', 'ctrl+z'])('without a shell, %s only says why it cannot work'
 it('without a shell, a scene plays, but does not lead to the cluster', async () => {
   const { press, picture } = openExercise();
   press('w');
-  expect(await picture()).toContain('Your code at work');
+  expect(await picture()).toContain('Your code in action');
   press('K');
   expect(await picture()).toContain(noShell);
 });
@@ -42,11 +42,11 @@ it('without a shell, a text says where its commands work', () => {
   const read = (block: Parameters<typeof typeset>[0]) =>
     typeset(block, { width: 100, noShell }).map(plainText);
   expect(read({ kind: 'paragraph', text: [{ text: 'Type npx course list.' }] })).toEqual([
-    'Type npx course list. (Commands need the installed course.)',
+    'Type npx course list. (Commands require the installed course.)',
   ]);
   expect(read({ kind: 'paragraph', text: [{ text: 'Read on.' }] })).toEqual(['Read on.']);
   expect(read({ kind: 'try', steps: [{ command: 'kubectl get pods', shows: [] }] })).toEqual([
-    'This is what you would type and see in the installed course.',
+    "Here's what you would run and see in the installed course.",
     '$ kubectl get pods',
   ]);
 });

@@ -72,12 +72,12 @@ describe('an author is told', () => {
     [
       'that a diagram is too wide',
       writeFence('diagram', `alt: A.\n\n\n${'集'.repeat(38)}-`),
-      /diagram 1, line 2 is 77 columns wide. Fix: draw it within 76 columns/,
+      /diagram 1, line 2 is 77 columns wide. Fix: keep it within 76 columns/,
     ],
     [
       'that a diagram has no sentence',
       writeFence('diagram', '+--+'),
-      /diagram 1 does not start with a sentence for screen readers/,
+      /diagram 1 does not start with a description for screen readers/,
     ],
     [
       'that a diagram has no drawing',
@@ -97,9 +97,9 @@ describe('an author is told', () => {
     [
       'that an output has no command',
       writeFence('try', 'NAME READY'),
-      /try 1 begins with "NAME READY".*write a command behind `\$ `/,
+      /try 1 begins with "NAME READY".*write a command after `\$ `/,
     ],
-    ['that a diagram has tabs', writeFence('diagram', 'alt: A.\n\n\t|'), /line 1 has a tab/],
+    ['that a diagram has tabs', writeFence('diagram', 'alt: A.\n\n\t|'), /line 1 contains a tab/],
     [
       'that a choice has no why',
       choices('    - {text: So, correct: true}\n    - {text: a, why: b}'),
@@ -118,7 +118,7 @@ describe('an author is told', () => {
     [
       'that one choice is no choice',
       choices('    - {text: a, why: b, correct: true}'),
-      /question 1, choices.*give at least two choices/,
+      /question 1, choices.*provide at least two choices/,
     ],
     [
       'that a question has no id',
@@ -128,10 +128,14 @@ describe('an author is told', () => {
     [
       'that an id is no id',
       writeFence('quiz', question('Why not')),
-      /lower-case words joined by -/,
+      /lowercase words joined by hyphens/,
     ],
-    ['that a quiz is empty', writeFence('quiz', ''), /quiz 1 holds no list of questions/],
-    ['that a quiz is not YAML', writeFence('quiz', '- id: a: b'), /quiz 1 is not YAML: .* line 1/],
+    ['that a quiz is empty', writeFence('quiz', ''), /quiz 1 is not a list of questions/],
+    [
+      'that a quiz is not YAML',
+      writeFence('quiz', '- id: a: b'),
+      /quiz 1 is not valid YAML: .* line 1/,
+    ],
     [
       'which quiz is wrong',
       writeFence('quiz', question('a')) + writeFence('quiz', question('B')),
@@ -140,7 +144,7 @@ describe('an author is told', () => {
     [
       'that two questions have one id',
       writeFence('quiz', question('a')) + writeFence('quiz', question('a')),
-      /question "a" occurs twice/,
+      /question "a" appears twice/,
     ],
     [
       'that a word in a quiz is unknown',
@@ -167,17 +171,17 @@ describe('an author is told', () => {
       `- a\n\n  ${writeFence('diagram', 'alt: A.').replaceAll('\n', '\n  ')}`,
       /is a diagram inside a list or a quote/,
     ],
-    ['that a heading is too high', '# Title\n', /"# Title" is a heading of the first level/],
-    ['that code has no language', '```\nx\n```', /the code "x" names no language/],
+    ['that a heading is too high', '# Title\n', /"# Title" is a top-level heading/],
+    ['that code has no language', '```\nx\n```', /the code block "x" has no language/],
     [
       'that HTML does not show',
       'Path /registry/<namespace>/pods.',
-      /"<namespace>" is HTML, which no terminal shows/,
+      /"<namespace>" is HTML, which a terminal can't render/,
     ],
     [
       'that a mark is unknown',
       '> [!DANGER]\n> Hot.',
-      /\[!DANGER\] is no known mark. Fix: write one of \[!NOTE\]/,
+      /\[!DANGER\] is not a known callout. Fix: use one of \[!NOTE\]/,
     ],
   ];
   it.each(wrong)('%s', (_, body, message) => {

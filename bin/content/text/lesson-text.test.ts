@@ -90,8 +90,8 @@ describe('a quiz as text', () => {
     expect(questionText(question, 2, { width: 80 })).toBe(
       '2. And `delete` of a key that is not there?\n\n   a) A revision.\n   b) No revision.\n',
     );
-    expect(answerText(question, 0, { width: 80 })).toBe('a) Wrong: Only writes make one.\n');
-    expect(answerText(question, 1, { width: 80 })).toBe('b) Right: Nothing was written.\n');
+    expect(answerText(question, 0, { width: 80 })).toBe('a) Incorrect: Only writes make one.\n');
+    expect(answerText(question, 1, { width: 80 })).toBe('b) Correct: Nothing was written.\n');
   });
 
   it('is empty for a lesson without one', () => {

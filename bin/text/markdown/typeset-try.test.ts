@@ -7,7 +7,7 @@ import { typesetTry } from './typeset-try.ts';
 function rowsOf(steps: Parameters<typeof typesetTry>[0], setting: Setting = { width: 76 }) {
   const cd = () => 'cd ~/my-cluster';
   const [caption, shell, ...rows] = typesetTry(steps, { ...setting, cd }).map(plainText);
-  expect(caption).toBe('Try it on your cluster. The first line opens its shell.');
+  expect(caption).toBe('Try it on your cluster. The first command opens a cluster shell.');
   expect(shell?.trim()).toBe('$ cd ~/my-cluster && npx course cluster shell');
   return rows;
 }

@@ -51,7 +51,7 @@ it('who has finished what was at hand begins the next day with what comes next',
 
 it('stubs that are newer in the course are told of at the start, once', () => {
   const { session, press } = open({ outdated: ['etcd/watch', 'etcd/lease'] });
-  expect(session.current().says).toMatch(/^There are 2 newer stubs\. npx course update/);
+  expect(session.current().says).toMatch(/^2 newer stubs are available\. Run npx course update/);
   press('j');
   expect(session.current().says).toBeNull();
   expect(session.current().world.news).toHaveLength(1);
@@ -185,7 +185,7 @@ it('a part of the course that was replaced while it was open says what to do', a
   await new Promise((resolve) => setImmediate(resolve));
   expect(front()).toBe('home');
   expect(session.current().says).toBe(
-    'The course was updated. Press q and start it again. Nothing is lost.',
+    'The course was updated. Press q and launch it again. Your work is safe.',
   );
   expect(ports.done.join()).toContain('log Error: Cannot find module');
 });

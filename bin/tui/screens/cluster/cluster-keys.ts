@@ -42,7 +42,7 @@ export const clusterKeys: readonly ClusterKey[] = [
     keys: ['L'],
     does: 'Stop the etcd leader',
     footer: ({ pane }) => (pane === 'machines' ? { rank: 3, word: 'stop leader' } : null),
-    blocked: ({ leader }) => !leader && 'etcd has no leader right now.',
+    blocked: ({ leader }) => !leader && "There's no etcd leader right now.",
     press: stopLeader,
   },
   {

@@ -89,7 +89,7 @@ it('a cluster that starts or stops in another window is noticed', async () => {
   stage.ports.stopCluster();
   cluster.end();
   await stage.picture();
-  expect(await stage.picture()).toContain('Your cluster does not run.');
+  expect(await stage.picture()).toContain("Your cluster isn't running.");
 });
 
 it('nothing is drawn while nothing happens', async () => {
@@ -109,11 +109,11 @@ it('a node is cut off and comes back, and each time it says what to watch for', 
   await stage.picture();
   const cut = await stage.picture();
   expect(cut).toContain('Ready, cut off');
-  expect(cut).toContain('Watch node-1: without heartbeats it is NotReady after 50 seconds');
+  expect(cut).toContain('Watch node-1: after 50 seconds without heartbeats it becomes NotReady');
   expect(cut).toContain('s connect');
   stage.press('s');
   await stage.picture();
-  expect(await stage.picture()).toContain('its kubelet sends heartbeats again');
+  expect(await stage.picture()).toContain('its kubelet is sending heartbeats again');
 });
 
 it('L stops the leader of etcd, the next one is seen, and without a majority it warns', async () => {
@@ -126,7 +126,7 @@ it('L stops the leader of etcd, the next one is seen, and without a majority it 
   expect(await stage.picture()).toContain('etcd needs a majority');
   stage.press('s');
   await stage.picture();
-  expect(await stage.picture()).toContain('it catches up with the leader');
+  expect(await stage.picture()).toContain('catch up with the leader');
 });
 
 it('whoever looks back sees the log stand still, until its end is reached', async () => {
@@ -135,7 +135,7 @@ it('whoever looks back sees the log stand still, until its end is reached', asyn
   pass(cluster, 4);
   stage.press('k');
   const back = await stage.picture();
-  expect(back).toContain('Paused. p shows what happens now.');
+  expect(back).toContain('Paused. Press p to resume.');
   pass(cluster);
   expect(await stage.picture()).toBe(back);
   stage.press('G');
@@ -148,7 +148,7 @@ it('the arrow of the picture is the request that is selected', async () => {
   pass(cluster);
   expect(await stage.picture()).toContain('╰── controllers  “report on Deployment web”');
   stage.press('k', 'k', 'k', 'k');
-  expect(await stage.picture()).toContain('╰── [scheduler]  [“give Pod web-m4qzt a node”]');
+  expect(await stage.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt to a node”]');
 });
 
 it('m shows only the learner and their code, a shows reads, heartbeats and events', async () => {
@@ -163,7 +163,7 @@ it('m shows only the learner and their code, a shows reads, heartbeats and event
   stage.press('m', 'a');
   expect(await stage.picture()).toContain('lists Nodes');
   expect(await stage.picture()).toContain('changes Lease node-1');
-  expect(await stage.picture()).toContain('event of Pod x7k2p         Started container web');
+  expect(await stage.picture()).toContain('event for Pod x7k2p        Started container web');
 });
 
 it('r goes through the resources', async () => {

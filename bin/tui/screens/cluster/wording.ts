@@ -43,7 +43,7 @@ export const paneWords: Readonly<Record<Pane, string>> = {
 /** The footer's word for what `s` does. */
 export const interferenceWords: Readonly<Record<Interference['do'], string>> = {
   'cut-node': 'cut off',
-  'reconnect-node': 'reconnect',
+  'reconnect-node': 'connect',
   'stop-member': 'stop',
   'start-member': 'start',
   'stop-component': 'stop',

@@ -50,7 +50,7 @@ it.each(sizes)('every sheet has its place, at %s', async (name, size) => {
     await stage.picture();
     expectGolden(folder, `${sheet}-${name}`, await stage.picture());
     stage.press('esc');
-    expect(await stage.picture()).toContain(record === passedRecord ? 'Passed' : 'Not there yet');
+    expect(await stage.picture()).toContain(record === passedRecord ? 'Passed' : 'Not passing yet');
   }
 });
 
@@ -58,11 +58,11 @@ it('the guide opens after a pass, and its answer after one more key', async () =
   stage = play(inExercise, small);
   verdict();
   stage.press('o');
-  expect(await stage.picture()).toContain('The guide opens once your own file has passed.');
+  expect(await stage.picture()).toContain('The guide unlocks once your code passes.');
   verdict(passedRecord);
-  expect(await stage.picture()).toContain('You have just written this');
+  expect(await stage.picture()).toContain('Press o to see the real code');
   stage.press('o', 'G');
-  expect(await stage.picture()).toContain('a shows the answer.');
+  expect(await stage.picture()).toContain('Press a to see the answer.');
   expect(await stage.picture()).not.toContain('tombstone');
   stage.press('g', 'a');
   expect(await stage.picture()).toContain('It keeps a tombstone.');
@@ -76,7 +76,7 @@ it('a pass without a guide invites to none', async () => {
   stage.press('o');
   expect(await stage.picture()).toContain('Passed');
   expect(await stage.picture()).toContain('This exercise has no guide.');
-  expect(await stage.picture()).not.toContain('You have just written this');
+  expect(await stage.picture()).not.toContain('Press o to see the real code');
 });
 
 it('before the first verdict it says how to begin', async () => {
@@ -95,11 +95,11 @@ it.each([
     verdict(begunRecord);
     expectGolden(folder, `begun-${name}`, await stage.picture());
     stage.press('enter');
-    expect(await stage.picture()).toContain('3 tests wait for step 2: range');
+    expect(await stage.picture()).toContain('3 tests waiting for step 2: range');
     stage.press('e');
     expect(stage.ports.done.at(-1)).toBe('edit /home/ada/my-cluster/etcd/mvcc-store.ts:40:11');
     stage.press('h');
-    expect(await stage.picture()).toContain('Hints on “Ranges”');
+    expect(await stage.picture()).toContain('Hints for “Ranges”');
   },
 );
 
@@ -127,7 +127,7 @@ it('the untouched stub gets no verdict, only the goals', async () => {
   expectGolden(folder, 'new-120x40', await stage.picture());
   stage.ports.save();
   stage.ports.verdict(failedRecord);
-  expect(await stage.picture()).toContain('Not there yet');
+  expect(await stage.picture()).toContain('Not passing yet');
 });
 
 it('brief and verdict stand side by side, the first failure unfolded, the others folded', async () => {
@@ -155,7 +155,7 @@ it('Enter unfolds the selected failure and folds it again', async () => {
   stage.press('tab', 'j', 'enter', 'j', 'enter');
   expectGolden(folder, 'second-unfolded-120x40', await stage.picture());
   stage.press('enter', 'k', 'k', 'enter');
-  expect(await stage.picture()).not.toContain('did  ');
+  expect(await stage.picture()).not.toContain('calls  ');
 });
 
 it('what is unfolded at the lower edge comes into view', async () => {
@@ -199,7 +199,7 @@ it('without a failing test there is nothing to replay', async () => {
   stage = play(inExercise, small);
   verdict(passedRecord);
   stage.press('t');
-  expect(await stage.picture()).toContain('No test fails, so there is nothing to replay.');
+  expect(await stage.picture()).toContain("No tests are failing, so there's nothing to replay.");
 });
 
 it('/ searches the brief, n goes on, Esc forgets the search and then leaves', async () => {
@@ -207,7 +207,9 @@ it('/ searches the brief, n goes on, Esc forgets the search and then leaves', as
   stage.press('/', ...'revision', 'enter', 'n');
   expectGolden(folder, 'search-80x24', await stage.picture());
   stage.press('tab', '/');
-  expect(await stage.picture()).toContain('The search looks through the brief; Tab goes there.');
+  expect(await stage.picture()).toContain(
+    'Search only works in the brief. Press Tab to switch to it.',
+  );
   stage.press('esc');
   expect(await stage.picture()).not.toContain('/revision');
   stage.press('esc');
@@ -239,7 +241,9 @@ it('a verdict that comes while a sheet is open is told, and Esc leads to it', as
   verdict();
   stage.press('h');
   verdict();
-  expect(await stage.picture()).toContain('✗ Graded: 30 of 100 points. Esc shows the verdict.');
+  expect(await stage.picture()).toContain(
+    '✗ Graded: 30 of 100 points. Press Esc to see the verdict.',
+  );
   stage.press('h');
   expect(await stage.picture()).toContain('✗ Graded: 30 of 100 points.');
   stage.press('esc');
@@ -257,9 +261,9 @@ it('hints come one rung at a time, for the group that fails', async () => {
   stage = play(inExercise, small);
   verdict();
   stage.press('h');
-  expect(await stage.picture()).toContain('Hints on “Ranges”, 1 of 3');
+  expect(await stage.picture()).toContain('Hints for “Ranges”, 1 of 3');
   stage.press('h', 'h', 'h');
-  expect(await stage.picture()).toContain('That was the last hint of this group.');
+  expect(await stage.picture()).toContain('That was the last hint for this group.');
   expect(stage.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
     'keep hint Ranges 1',
     'keep hint Ranges 2',
@@ -272,9 +276,9 @@ it('h helps with the failure that is selected, or says that there is no hint on 
   verdict();
   verdict();
   stage.press('j', 'enter', 'j', 'h');
-  expect(await stage.picture()).toContain('Hints on “Deleting”, 1 of 1');
+  expect(await stage.picture()).toContain('Hints for “Deleting”, 1 of 1');
   stage.press('esc', 'j', 'h');
-  expect(await stage.picture()).toContain('There is no hint on “Compaction”.');
+  expect(await stage.picture()).toContain('There are no hints for “Compaction”.');
   stage.press('enter', 'j', 'enter');
   expect(await stage.picture()).toMatch(/the brief \(Tab\), the lesson \(L\) /);
   expect(stage.ports.done.filter((words) => words.startsWith('keep hint'))).toEqual([
@@ -287,7 +291,7 @@ it('in a small pane what differs stands before the calls, and the edge tells wha
   verdict();
   verdict();
   const picture = await stage.picture();
-  expect(picture.indexOf('received')).toBeLessThan(picture.indexOf('did  '));
+  expect(picture.indexOf('received')).toBeLessThan(picture.indexOf('calls  '));
   expect(picture).toMatch(/▼ \d+ lines below, 2 more failures/);
   expect(picture).toContain('h hint');
 });
@@ -305,7 +309,7 @@ it.each(sizes)(
   'until it passes the status line says how the file is graded, at %s',
   async (_, size) => {
     stage = play({ ...inExercise, untouched: true }, size);
-    const how = /e opens etcd\/mvcc-store\.ts in vim.*[Ee]ach save is graded/;
+    const how = /Press e to open etcd\/mvcc-store\.ts in vim.*Save to (run the tests|test)\./;
     expect(await stage.picture()).toMatch(how);
     verdict();
     expect(await stage.picture()).toMatch(how);
@@ -330,7 +334,7 @@ it('a hint leaves what it is about in sight', async () => {
   stage.press('h');
   const picture = await stage.picture();
   expect(picture).toContain('the end of a range is not part of it');
-  expect(picture).toContain('Hints on “Ranges”, 1 of 3');
+  expect(picture).toContain('Hints for “Ranges”, 1 of 3');
   expect(picture).toContain('h next hint');
 });
 
@@ -353,7 +357,7 @@ it('the footer calls d by what it does: my changes before a pass, compare after 
   expect(await stage.picture()).not.toContain('h hint');
   stage.press('d');
   await stage.picture();
-  expect(await stage.picture()).toContain('From the solution to your file');
+  expect(await stage.picture()).toContain('Your file compared with the solution');
   expect(await stage.picture()).toContain('d my changes');
   stage.press('d');
   await stage.picture();
@@ -364,24 +368,24 @@ it('d shows the changes', async () => {
   stage = play(inExercise, large);
   stage.press('d', 'd');
   expect(await stage.picture()).toContain(
-    'After a pass, d compares your file with the solution as well.',
+    'Once you pass, d also compares your file with the solution.',
   );
 });
 
 it('the solution opens only after a pass', async () => {
   stage = play(inExercise, small);
   stage.press('s');
-  expect(await stage.picture()).toContain('The solution opens once your own file has passed.');
+  expect(await stage.picture()).toContain('The solution unlocks once your code passes.');
   verdict(passedRecord);
   stage.press('s');
-  expect(await stage.picture()).toContain('The solution');
+  expect(await stage.picture()).toContain('Reference solution');
 });
 
 it('a pasted word does not put the stub back', async () => {
   stage = play(inExercise, small);
   await stage.picture();
   stage.type('Registry');
-  expect(await stage.picture()).toContain('Put the stub back?');
+  expect(await stage.picture()).toContain('Reset to the stub?');
   expect(stage.ports.done).not.toContain('reset');
 });
 
@@ -389,25 +393,25 @@ it('a reset is asked for first, and Esc takes it back', async () => {
   stage = play(inExercise, small);
   stage.press('R', 'Z');
   expect(await stage.picture()).toContain(
-    'Put the stub back? Your file is saved; u brings it back.',
+    'Reset to the stub? Your file is backed up, and u restores it.',
   );
   stage.press('esc');
   expect(stage.ports.done).not.toContain('reset');
   stage.press('R', 'y');
   expect(stage.ports.done).toContain('reset');
-  expect(await stage.picture()).toContain('The stub is back.');
+  expect(await stage.picture()).toContain('Reset to the stub. Your file was backed up');
 });
 
 it('without a reset there is nothing to undo', async () => {
   stage = play(inExercise, small);
   stage.press('u');
-  expect(await stage.picture()).toContain('Nothing to undo: this exercise was not reset.');
+  expect(await stage.picture()).toContain("Nothing to undo: this exercise hasn't been reset.");
 });
 
 it('a reset can be undone, once', async () => {
   stage = play(inExercise, small);
   stage.press('R', 'y', 'u');
-  expect(await stage.picture()).toContain('Your file is back.');
+  expect(await stage.picture()).toContain('Your file has been restored.');
   stage.press('u');
   expect(await stage.picture()).toContain('Nothing to undo');
 });
@@ -432,7 +436,7 @@ it('the likely type error comes at the lower edge, and nothing else moves', asyn
   const before = await rows();
   stage.ports.verdict(failedRecord);
   const after = await rows();
-  const at = after.findIndex((row) => row.includes('Type error in line 48'));
+  const at = after.findIndex((row) => row.includes('Type error on line 48'));
   expect(after[at + 1]).toContain('╰');
   expect(after.slice(0, at)).toEqual(before.slice(0, at));
 });
@@ -449,7 +453,7 @@ it('advice stands right below a pass', async () => {
   const tests = passedRecord.tests.with(0, { ...passedRecord.tests[0]!, advice: 'Keep less.' });
   verdict({ ...passedRecord, tests });
   stage.press('tab');
-  expect(await stage.picture()).toContain('Advice, which costs no point: Keep less.');
+  expect(await stage.picture()).toContain('Tip (no points lost): Keep less.');
 });
 
 it('a slow grading is seen, and leaves the verdict before it readable', async () => {
@@ -489,7 +493,7 @@ it('a file that cannot be read is opened at its mistake', async () => {
 it('without an editor e says what to set', async () => {
   stage = play({ ...inExercise, editor: null }, small);
   stage.press('e');
-  expect(await stage.picture()).toContain('No editor was found; set VISUAL or EDITOR');
+  expect(await stage.picture()).toContain('No editor found. Set VISUAL or EDITOR');
 });
 
 it('who listens gets the verdict without borders', async () => {
@@ -498,5 +502,5 @@ it('who listens gets the verdict without borders', async () => {
   verdict();
   expectGolden(folder, 'spoken-80x24', await stage.picture());
   stage.press('enter');
-  expect(await stage.picture()).toContain('▸ folded: ✗ the end of a range');
+  expect(await stage.picture()).toContain('▸ collapsed: ✗ the end of a range');
 });

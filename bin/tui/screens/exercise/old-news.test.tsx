@@ -44,17 +44,17 @@ it('a file that cannot be played has no picture', async () => {
   save(warmUp);
   await stage.picture();
   const shown = await stage.picture();
-  expect(shown).toContain('Not there yet');
+  expect(shown).toContain('Not passing yet');
   expect(shown).not.toContain(picture);
-  expect(shown).not.toContain('Your code runs in a small cluster');
+  expect(shown).not.toContain('Running your code in a small cluster');
 });
 
 it('why a key could not work is gone with the next verdict', async () => {
   open('etcd/mvcc-store');
   stage.press('G', 'G', 'G', 'j');
-  expect(await stage.picture()).toContain('This is the end.');
+  expect(await stage.picture()).toContain("You're already at the end.");
   save('etcd/mvcc-store', longRecord);
-  expect(await stage.picture()).not.toContain('This is the end.');
+  expect(await stage.picture()).not.toContain("You're already at the end.");
   stage.press('?', 'z');
   expect(await stage.picture()).toContain('z does nothing here');
 });
@@ -62,7 +62,7 @@ it('why a key could not work is gone with the next verdict', async () => {
 it('why a key could not work is gone as soon as it can', async () => {
   open('etcd/mvcc-store');
   stage.press('tab', 'G', 'G');
-  expect(await stage.picture()).toMatch(/This is the end\.|All of it is in view\./);
+  expect(await stage.picture()).toMatch(/already at the end\.|nothing to scroll\./);
   stage.resize({ columns: 60, rows: 16 });
-  expect(await stage.picture()).not.toMatch(/This is the end\.|All of it is in view\./);
+  expect(await stage.picture()).not.toMatch(/already at the end\.|nothing to scroll\./);
 });

@@ -32,6 +32,7 @@ export const words = {
       ? [
           `Press e to open ${file} in ${editor}, or use any editor. Save to run the tests.`,
           `Press e to open ${file} in ${editor}. Save to run the tests.`,
+          `Press e to open ${file} in ${editor}. Save to test.`,
           `Press e to edit in ${editor}. Save to run the tests.`,
         ]
       : [`Open ${file} in your editor. Save to run the tests.`, 'Save your file to run the tests.'],

@@ -30,7 +30,7 @@ it('before the first letter it says what it does', async () => {
 it('nothing found says what finds more', async () => {
   openFind();
   stage.press(...'kubectl apply');
-  expect(await stage.picture()).toContain('Nothing contains “kubectl apply”.');
+  expect(await stage.picture()).toContain('No results for “kubectl apply”.');
 });
 
 it('Enter opens the lesson at the words, n goes on, and Esc comes back to what was found', async () => {
@@ -48,9 +48,9 @@ it('letters that are keys elsewhere are letters here, and Ctrl+U clears them', a
   stage.press('q', '?', 'j');
   expect(await stage.picture()).toContain('› q?j');
   stage.press('ctrl+u');
-  expect(await stage.picture()).toContain('Type some words');
+  expect(await stage.picture()).toContain('Type to search');
   stage.press('enter');
-  expect(await stage.picture()).toContain('Type some words first.');
+  expect(await stage.picture()).toContain('Type something to search for first.');
 });
 
 it('who listens gets words instead of signs', async () => {

@@ -38,7 +38,7 @@ const withGoals = (goals: ReturnType<typeof content.goals>) => ({
 });
 
 it('one key sets a goal up, and the screen tells what is missing as it changes', async () => {
-  expect(await openGoal()).toContain('Enter sets this goal up');
+  expect(await openGoal()).toContain('Press Enter to set up this goal');
   expect(stage.ports.done).not.toContain('set up mill');
   expect(await press('enter')).toContain('Not yet: 0 of 2 Pods are ready.');
   expect(await find('1 of 2 Pods are ready.')).toContain('Not yet: 1 of 2');
@@ -47,8 +47,8 @@ it('one key sets a goal up, and the screen tells what is missing as it changes',
 
 it('without a shell, a goal does not promise a cluster', async () => {
   const picture = await openGoal({ real: { noShell: 'No shell.' } });
-  expect(picture).toContain('A goal needs the cluster of the installed course.');
-  expect(picture).not.toContain('It starts a cluster');
+  expect(picture).toContain("Goals need the installed course's cluster.");
+  expect(picture).not.toContain('starts a cluster');
 });
 
 it('hints come one by one, also where the text must scroll for them', async () => {
@@ -57,7 +57,7 @@ it('hints come one by one, also where the text must scroll for them', async () =
   expect(first).toContain('Hint 1 of 2');
   expect(first).not.toContain('Hint 2 of 2');
   expect(await press('h')).toContain('Hint 2 of 2');
-  expect(await press('h')).toContain('You have seen all hints.');
+  expect(await press('h')).toContain("You've seen all the hints.");
   expect(kept()).toEqual({ hints: 2 });
 });
 
@@ -68,7 +68,9 @@ it('a goal that is reached is kept and explained, and leads to its lesson and th
   expect(kept()?.reachedAt).toBeDefined();
   await press('l');
   expect(stage.ports.progress.read().place).toMatchObject({ id: 'etcd/revisions' });
-  expect(await press('esc', 'enter')).toMatch(/Goals › The ferry.*Enter sets this goal up/s);
+  expect(await press('esc', 'enter')).toMatch(
+    /Goals › The ferry.*Press Enter to set up this goal/s,
+  );
 });
 
 it('the Pods of the goal are seen, and K shows its namespace', async () => {
@@ -90,8 +92,8 @@ it('a task that builds lists its demands, a line each', async () => {
 
 it('a shell opens in this terminal, and in a pane only inside tmux', async () => {
   await openGoal();
-  expect(await press('s')).toContain('The goal is not set up');
-  expect(await press('enter', 's', 't')).toContain('does not run inside tmux');
+  expect(await press('s')).toContain("The goal isn't set up");
+  expect(await press('enter', 's', 't')).toContain("isn't running inside tmux");
   expect(stage.ports.done.filter((each) => /shell|pane/.test(each))).toEqual(['shell for mill']);
   stage.end();
   await openGoal({ hasPanes: true });
@@ -106,7 +108,7 @@ it('Esc says how a goal is removed, the goal goes on when it is opened again, an
   expect(kept()?.reachedAt).toBeUndefined();
   await find('1 of 2');
   expect(await press('enter')).toContain('Not yet: 1 of 2');
-  expect(await press('x')).toMatch(/Enter sets this goal up.*The goal is removed/s);
+  expect(await press('x')).toMatch(/Press Enter to set up this goal.*Goal removed/s);
   expect(stage.ports.done.filter((each) => each.endsWith(' mill'))).toEqual([
     'set up mill',
     'leave mill',

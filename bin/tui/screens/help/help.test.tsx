@@ -23,7 +23,7 @@ it.each(places)(
       stage.press('space');
       pages.push(await stage.picture());
     }
-    expect(pages.at(-1)).toContain('Every screen has keys of its own.');
+    expect(pages.at(-1)).toContain('Each screen has its own keys.');
     expect(pages.join('\n')).not.toMatch(/\S… *│/);
   },
 );

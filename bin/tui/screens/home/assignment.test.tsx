@@ -33,12 +33,12 @@ it('the map has the assignment with its deadline and what is left, and c follows
 
 it('the map offers hand-in when all exercises pass', async () => {
   stage = await playWith('etcd/mvcc-store', '2027-01-10');
-  expect(await stage.picture()).toContain('Hand it in: npx course hand-in');
+  expect(await stage.picture()).toContain('To submit it: npx course hand-in');
 });
 
 it('long after the deadline, the map has the short way again', async () => {
   stage = await playWith('apiserver/registry', '2027-03-01');
-  expect(await stage.picture()).toMatch(/The short way.*Assignment was due/s);
+  expect(await stage.picture()).toMatch(/The core path.*Assignment was due/s);
 });
 
 it.each([

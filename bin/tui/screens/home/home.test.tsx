@@ -78,7 +78,7 @@ it('without anything left on the short way, only the rest has a time', async () 
       noProgress,
     );
   stage = play({ progress }, small);
-  expect(await stage.picture()).toMatch(/whole course .* 5 of 24 built {2}about \d+ h left/);
+  expect(await stage.picture()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
   // Through the last scene and the end of the short way.
   stage.press('c', 'enter', 'enter');
   expect(await stage.picture()).toContain('What etcd is for');
@@ -114,7 +114,7 @@ it('arrows left and right go from part to part', async () => {
 
 it('what is new stays in sight', async () => {
   stage = play({ ...begun, added: ['etcd/lease.ts', 'etcd/watch.ts'] }, small);
-  const news = 'New in the course: 2 exercises, the first is etcd/lease.ts.';
+  const news = 'New in the course: 2 exercises, starting with etcd/lease.ts.';
   expect(await stage.picture()).toContain(news);
   stage.press('j', 'enter', 'esc');
   expect(await stage.picture()).toContain(news);
@@ -123,5 +123,5 @@ it('what is new stays in sight', async () => {
 it('n without a search says how to start one', async () => {
   stage = play(begun, small);
   stage.press('n');
-  expect(await stage.picture()).toContain('Nothing was searched yet; / starts a search.');
+  expect(await stage.picture()).toContain('No search yet. Press / to start one.');
 });

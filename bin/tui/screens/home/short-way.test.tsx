@@ -36,7 +36,7 @@ it('a shows everything, also at the next start, and the bar still counts the sho
   stage.end();
   stage = play({ progress }, large);
   expect(await stage.picture()).toContain(offTheWay);
-  expect(await stage.picture()).toMatch(/short way .* 2 of 5 built/);
+  expect(await stage.picture()).toMatch(/core path .* 2 of 5 built/);
   stage.press('G', 'a');
   expect(await stage.picture()).not.toContain(offTheWay);
   expect(await stage.picture()).toContain('▸ ○ lesson    Watching');
@@ -45,7 +45,7 @@ it('a shows everything, also at the next start, and the bar still counts the sho
 it('a learner who works off the short way sees and counts everything, and can choose the short way', async () => {
   stage = play({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
   expect(await stage.picture()).toContain(offTheWay);
-  expect(await stage.picture()).toMatch(/whole course .* 3 of 24 built/);
+  expect(await stage.picture()).toMatch(/full course .* 3 of 24 built/);
   stage.press('a');
   expect(await stage.picture()).not.toContain(offTheWay);
 });

@@ -31,13 +31,13 @@ it('callouts, tables and Chinese keep their columns', async () => {
 it('what stands under More is folded until m is pressed, and a search finds it', async () => {
   stage = play(inLesson, small);
   stage.press('G');
-  expect(await stage.picture()).toContain('▸ Then and now, Sources. m shows it.');
+  expect(await stage.picture()).toContain('▸ Then and now, Sources. Press m to expand.');
   stage.press('m');
-  expect(await stage.picture()).toContain('Older texts say');
+  expect(await stage.picture()).toContain('Older sources say');
   stage.press('m');
-  expect(await stage.picture()).not.toContain('Older texts say');
-  stage.press('/', ...'older texts', 'enter');
-  expect(await stage.picture()).toContain('Older texts say');
+  expect(await stage.picture()).not.toContain('Older sources say');
+  stage.press('/', ...'older sources', 'enter');
+  expect(await stage.picture()).toContain('Older sources say');
 });
 
 it('a wrong answer says why, and nothing of the other choices', async () => {
@@ -59,7 +59,7 @@ it('the choice that was wrong keeps its mark when the right one is found, and no
   expect(picture).toContain('✗ 1. etcd compares');
   expect(picture).toContain('✓ 2. A write');
   expect(picture).toContain('┃   3. It does not');
-  expect(picture).toContain('✓ Right. ✗ marks what you chose before.');
+  expect(picture).toContain('✓ Correct. ✗ marks what you chose earlier.');
 });
 
 it('at the end of the lesson Tab leads to the first question that is open', async () => {
@@ -74,7 +74,7 @@ it('after the last question Tab goes on with the text', async () => {
   stage = play(inLesson, small);
   stage.press('tab', 'tab');
   expect(await stage.picture()).toContain('Question 2 of 2');
-  expect(await stage.picture()).toContain('Tab go on');
+  expect(await stage.picture()).toContain('Tab continue');
   stage.press('tab');
   expect(await stage.picture()).toContain('Build it yourself');
   expect(await stage.picture()).toContain('] next');
@@ -92,7 +92,7 @@ it('an answer is kept, and can be taken again', async () => {
   stage.press('tab', 'enter', 'r', '2');
   expect(stage.ports.done).toContain('keep answer same-value 0');
   expect(stage.ports.done).toContain('keep answer same-value 1');
-  expect(await stage.picture()).toContain('✓ Right.');
+  expect(await stage.picture()).toContain('✓ Correct.');
 });
 
 it('t explains the terms in view', async () => {
@@ -100,7 +100,7 @@ it('t explains the terms in view', async () => {
   stage.press('t');
   expectGolden(folder, 'terms-80x24', await stage.picture());
   stage.press('esc');
-  expect(await stage.picture()).not.toContain('Terms in view');
+  expect(await stage.picture()).not.toContain('Terms on screen');
 });
 
 it('a search shows how many lines it found, and Esc goes back to where it began', async () => {
@@ -121,7 +121,7 @@ it('n and N go from match to match, around the end', async () => {
   stage.press('n', 'N');
   expect(await stage.picture()).toContain('/guarantees  match 2 of 2');
   stage.press('g', '/', ...'nowhere-to-be-found', 'enter', 'n');
-  expect(await stage.picture()).toContain('The search found nothing.');
+  expect(await stage.picture()).toContain('No matches.');
 });
 
 it('a reader hears the sentence of a diagram instead of the drawing', async () => {
@@ -167,10 +167,10 @@ it.each([small, large])(
 it('the result of an answer comes into view, and who is right is not asked again', async () => {
   stage = play(inLesson, narrow);
   stage.press('tab', 'enter');
-  expect(await stage.picture()).toContain('✗ Not that one.');
+  expect(await stage.picture()).toContain('✗ Not quite.');
   expect(await stage.picture()).toContain('r try again');
   stage.press('r', '2');
-  expect(await stage.picture()).toContain('✓ Right.');
+  expect(await stage.picture()).toContain('✓ Correct.');
   expect(await stage.picture()).not.toContain('r try again');
 });
 

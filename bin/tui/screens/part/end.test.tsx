@@ -12,7 +12,7 @@ let stage: Play;
 afterEach(() => stage.end());
 
 const last = stars.at(-1)!;
-const complete = '✓ The short way is complete';
+const complete = '✓ The core path is complete';
 
 function passAsLast(id: string, size = small, facts: FixtureFacts = {}): void {
   const others = stars.filter((star) => star !== id);
@@ -25,7 +25,7 @@ it.each(stars)(
   'with %s as the last ★, ] leads to the last scene and then to the end',
   async (id) => {
     passAsLast(id);
-    expect(await stage.picture()).toContain('The short way is complete. ] shows it.');
+    expect(await stage.picture()).toContain('The core path is complete. Press ] for a summary.');
     stage.press(']');
     await stage.picture();
     expect(stage.ports.done).toContain('play scene finale');
@@ -75,10 +75,10 @@ it.each([narrow, small, large])(
   async (size) => {
     passAsLast(last, size);
     stage.press('esc', 'j');
-    expect(await stage.picture()).toContain('Next: The end of the short way, with c');
+    expect(await stage.picture()).toContain('Next: The end of the core path (press c)');
     expect(await stage.picture()).not.toMatch(/next: (?!The end)/);
     stage.press('c', 'enter', 'esc');
-    expect(await stage.picture()).not.toContain('The end of the short way');
+    expect(await stage.picture()).not.toContain('The end of the core path');
     expect(await stage.picture()).toContain('I built');
   },
 );
@@ -139,6 +139,6 @@ it('an end that was seen is not offered again after a restart', async () => {
   const progress = stage.ports.progress.read();
   stage.end();
   stage = play({ progress });
-  expect(await stage.picture()).not.toContain('The end of the short way');
+  expect(await stage.picture()).not.toContain('The end of the core path');
   expect(stage.session.current().world.completed).toBeNull();
 });

@@ -35,7 +35,7 @@ export const partScreen: Screen<PartState, PartFacts> = {
         {
           keys: ['enter', 'c'],
           does: 'Continue with the next lesson or exercise',
-          footer: { rank: 1, word: 'continue' },
+          footer: { rank: 1, word: 'next' },
           blocked: nothingNext,
           press: (state, { outline, progress }) => {
             const item = nextItem(outline, progress)!;

@@ -51,7 +51,7 @@ it.each([
   async (name, size) => {
     passLast(passAllBut(last, 'apiserver/patch'), last, size);
     expect(await stage.picture()).toContain('✓ Passed');
-    expect(await stage.picture()).toContain('etcd is complete. ] shows it.');
+    expect(await stage.picture()).toContain('etcd is complete. Press ] for a summary.');
     stage.press(']');
     expectGolden(folder, `etcd-${name}`, await stage.picture());
   },
@@ -81,7 +81,7 @@ it('whoever plays first with what has passed sees it afterwards', async () => {
   await stage.picture();
   expect(stage.ports.done).toContain('play etcd/mvcc-store with etcd/mvcc-store with etcd/watch');
   stage.press('esc');
-  expect(await stage.picture()).toContain('etcd is complete. ] shows it.');
+  expect(await stage.picture()).toContain('etcd is complete. Press ] for a summary.');
   stage.press(']');
   expect(await stage.picture()).toContain('✓ etcd is complete');
 });
@@ -97,12 +97,12 @@ it('it is shown once: Enter goes on with what is next, and Esc home', async () =
 it('Esc leads up from a pass that completed something, and tells the key that shows it', async () => {
   passLast(passAllBut(last, 'apiserver/patch'), last);
   stage.press('esc');
-  expect(await stage.picture()).toContain('etcd is complete; i at home shows it.');
+  expect(await stage.picture()).toContain('etcd is complete. Press i on the map for a summary.');
   expect(await stage.picture()).toContain(' my-cluster   ');
   stage.press('i');
   expect(await stage.picture()).toContain('✓ etcd is complete');
   stage.press('esc');
-  expect(await stage.picture()).not.toContain('is complete;');
+  expect(await stage.picture()).not.toContain('on the map for a summary');
 });
 
 it('a failure completes nothing', async () => {
@@ -132,15 +132,15 @@ it('I says how many parts the learner has written, and the warm-up is none', asy
   const progress = recordGrading(noProgress, warm, may);
   stage = play({ progress }, small);
   stage.press('I');
-  expect(await stage.picture()).toContain('You have not built a part of it yet.');
+  expect(await stage.picture()).toContain("You haven't built any components yet.");
   stage.end();
   stage = play({ progress: begunProgress }, small);
   stage.press('I');
-  expect(await stage.picture()).toContain('You have written 3 of its 24 parts.');
+  expect(await stage.picture()).toContain("You've written 3 of its 24 components.");
   stage.end();
   stage = play({ progress: passAllBut() }, small);
   stage.press('I');
-  expect(await stage.picture()).toContain('You wrote 24 parts');
+  expect(await stage.picture()).toContain('You wrote 24 components');
 });
 
 it('an exercise that the cluster does not run is no part of it, as in cluster status', async () => {
@@ -150,7 +150,7 @@ it('an exercise that the cluster does not run is no part of it, as in cluster st
   };
   stage = play({ progress: begunProgress, real: { simulator } }, small);
   stage.press('I');
-  expect(await stage.picture()).toContain('You have written 1 of its 3 parts.');
+  expect(await stage.picture()).toContain("You've written 1 of its 3 components.");
 });
 
 it('who listens hears it in sentences', async () => {

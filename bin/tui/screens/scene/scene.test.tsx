@@ -37,7 +37,7 @@ it.each([
   ['120x40', large],
 ])('w plays the scene of a passed exercise, at %s', async (name, size) => {
   stage = play(passedAt(store), size);
-  expect(await stage.picture()).toContain('Press w to watch your code at work');
+  expect(await stage.picture()).toContain('Press w to watch your code in action');
   stage.press('w');
   expectGolden(import.meta.dirname, `over-${name}`, await pictureAfter(3));
 });
@@ -46,8 +46,8 @@ it('the caption changes below the picture, and r plays it again', async () => {
   stage = play(passedAt(store));
   stage.press('w');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
-  expect(await pictureAfter(0)).not.toContain('is asked');
-  expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*is asked/);
+  expect(await pictureAfter(0)).not.toContain('receives');
+  expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*receives/);
   expect(await pictureAfter(2)).toMatch(/price=4[\s\S]*Your store keeps the past./);
   stage.press('r');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
@@ -66,9 +66,9 @@ it('people can pause, step back and forth, and see the commands', async () => {
   stage.press('w');
   expect(await pictureAfter(0)).not.toContain('etcdctl');
   stage.press('space');
-  expect(await pictureAfter(3)).toContain('Moment 1 of 4');
+  expect(await pictureAfter(3)).toContain('Paused at step 1 of 4');
   stage.press('right', 'right', 'left');
-  expect(await pictureAfter(3)).toContain('is asked');
+  expect(await pictureAfter(3)).toContain('receives');
   stage.press('space');
   expect(await pictureAfter(2)).toContain('Your store keeps the past.');
   stage.press('c');
@@ -101,7 +101,7 @@ it.each([
   stage = play(passedAt(store, { scene: [trouble] }));
   stage.press('w');
   expect(await pictureAfter(0)).toContain('✗ Port 6443 is in use. Stop the other program.');
-  expect(await stage.picture()).toContain('r plays it again');
+  expect(await stage.picture()).toContain('Press r to replay it');
 });
 
 it('with reduced motion nothing appears until the scene is over', async () => {
@@ -123,7 +123,7 @@ it('a screen reader gets the scene in sentences', async () => {
 
 it('the warm-up is not called a part of the cluster', async () => {
   stage = play(passedAt('start/warm-up'), large);
-  expect(await stage.picture()).toContain('It is no part of your cluster');
+  expect(await stage.picture()).toContain("It isn't part of your cluster");
   expect(await stage.picture()).not.toContain('This part of your cluster');
 });
 
@@ -154,7 +154,7 @@ it('before a pass, w plays the scene, and Enter leads back to the file', async (
 it('a file that the cluster does not run gets no invitation', async () => {
   const simulator = { parts: () => [], open: () => Promise.reject(new Error('not played')) };
   stage = play(passedAt('scheduler/node-affinity', { real: { simulator } }));
-  expect(await stage.picture()).toContain('Your file works.');
+  expect(await stage.picture()).toContain('Your code works.');
   expect(await stage.picture()).not.toContain('watch');
 });
 
@@ -169,7 +169,7 @@ it('a picture beside the screens follows the scene, and the screen does not draw
   stage.press('l');
   const text = await stage.picture();
   expect(show).toHaveBeenLastCalledWith(call!.picture);
-  expect(text).toContain('Your file is asked');
+  expect(text).toContain('Your code receives');
   expect(text).not.toContain('node-1');
   stage.press('esc');
   await stage.picture();

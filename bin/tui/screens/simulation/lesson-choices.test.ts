@@ -8,13 +8,13 @@ const catalog = readCatalog(courseRoot);
 
 /** What lessons ask their readers to choose. */
 const asked: readonly [simulation: string, ...labels: string[]][] = [
-  ['etcd/mvcc-store', 'cut watcher 2 off', 'compact at 6, the newest'],
-  ['etcd/raft-log-replication', 'stop node 3', 'cut node 3 off from all others'],
-  ['scheduler/node-resources-fit', 'delete Pod a on node-1', 'halve the request of Pod d'],
-  ['scheduler/taints-tolerations', 'delete db-3 on b', 'double the request of web-6'],
+  ['etcd/mvcc-store', 'disconnect watcher 2', 'compact at 6, the latest'],
+  ['etcd/raft-log-replication', 'stop node 3', 'disconnect node 3'],
+  ['scheduler/node-resources-fit', 'delete Pod a on node-1', "halve Pod d's request"],
+  ['scheduler/taints-tolerations', 'delete db-3 on b', "double web-6's request"],
   ['proxy/service-proxy', 'open 30 connections like this', 'stop kube-proxy', 'remove Pod a'],
-  ['kubelet/compute-pod-actions', 'let app hang', 'kill the sandbox'],
-  ['controllers/statefulset', 'cut the node of db-1 off', 'want one Pod fewer'],
+  ['kubelet/compute-pod-actions', 'make app hang', 'kill the sandbox'],
+  ['controllers/statefulset', 'disconnect the node of db-1', 'scale down by one Pod'],
 ];
 
 it.each(asked)(

@@ -12,7 +12,7 @@ type SimulationKey = Key<SimulationState, SimulationFacts>;
 
 const chooseUpKey: SimulationKey = {
   keys: ['up', 'k'],
-  does: 'Previous action',
+  does: 'Previous choice',
   blocked: noChoices,
   press: (state, world) => select(state, world, -1),
 };
@@ -43,7 +43,7 @@ export const simulationKeys: readonly SimulationKey[] = [
   { keys: ['-'], does: 'Slower', press: (state) => changePace(state, -1) },
   {
     keys: ['down', 'j'],
-    does: 'Next action',
+    does: 'Next choice',
     footer: ({ choosing, choices }) =>
       choosing && choices > 1 ? { rank: 3, word: 'choose' } : null,
     twin: chooseUpKey,
@@ -53,9 +53,9 @@ export const simulationKeys: readonly SimulationKey[] = [
   chooseUpKey,
   {
     keys: ['enter'],
-    does: 'Perform the selected action',
+    does: 'Apply the selected choice',
     footer: ({ choosing }) =>
-      choosing ? { rank: 1, word: 'apply' } : { rank: 2, word: 'actions' },
+      choosing ? { rank: 1, word: 'apply' } : { rank: 2, word: 'choices' },
     blocked: noChoices,
     press: (state, world) =>
       areChoicesSeen(state, world) ? takeChoice(state) : showChoices(state),
@@ -114,7 +114,7 @@ function cannotRun(facts: SimulationFacts): Reason {
 }
 
 function noChoices(facts: SimulationFacts): Reason {
-  return notReady(facts) || (facts.choices === 0 && 'No actions are available right now.');
+  return notReady(facts) || (facts.choices === 0 && 'There are no choices right now.');
 }
 
 function select(state: SimulationState, world: World, by: 1 | -1): Outcome<SimulationState> {

@@ -116,7 +116,7 @@ describe('a simulation', () => {
   it('does not go on without end', () => {
     expect(endOf(stepped)).toBeNull();
     const inputs = Array.from({ length: 2000 }, () => step);
-    expect(endOf({ ...stepped, inputs })).toBe('This run is long enough.');
+    expect(endOf({ ...stepped, inputs })).toBe('This run has reached its length limit.');
     const over = then(begun, goOn(moment('x.', 'All are dead.')));
     expect(endOf(over)).toBe('All are dead.');
   });

@@ -58,13 +58,15 @@ it('the choices lie over the rest, and Esc takes them away', async () => {
   await press('p', 'space', 'j', 'j', 'j');
   expectGolden(folder, 'choices-80x24', await stage.picture());
   await press('enter');
-  expect(await stage.picture()).toContain('Not now: compact at 2. There is nothing to forget yet.');
+  expect(await stage.picture()).toContain(
+    'Unavailable: compact at 2. There is nothing to forget yet.',
+  );
   await press('k', 'enter');
   expect(await stage.picture()).toContain('moment 2');
   expect(await stage.picture()).toContain('Revision 3: You delete a.');
   await press('enter', 'esc');
   expect(await stage.picture()).toContain('moment 2');
-  expect(await stage.picture()).not.toContain('What you can do');
+  expect(await stage.picture()).not.toContain('Choices');
 });
 
 it('where there is room, picture, sentences and choices stand beside each other', async () => {
@@ -77,10 +79,10 @@ it('in a narrow terminal as much of the picture is drawn as has room, and said',
   stage = play(inLesson, narrow);
   await press('p', 'space', 'space');
   expectGolden(folder, 'narrow-60x20', await stage.picture());
-  expect(await stage.picture()).not.toContain('is wider. 80');
+  expect(await stage.picture()).not.toContain('diagram is cut off');
   for (let step = 0; step < 8; step++) await press('space');
   const picture = await stage.picture();
-  expect(picture).toContain('The picture is wider. 80 columns show all of it.');
+  expect(picture).toContain('The diagram is cut off. It needs 80 columns.');
   expect(picture).toContain('revision  1');
 });
 
@@ -91,7 +93,7 @@ it('the reader goes back, and what they do there begins another future', async (
   await press('enter', 'j', 'enter');
   const forked = await stage.picture();
   expect(forked).toContain('moment 2');
-  expect(forked).not.toContain('looking back');
+  expect(forked).not.toContain('rewound');
   await press('g');
   expect(await stage.picture()).toContain('moment 0 of 2');
   await press('G');
@@ -101,7 +103,7 @@ it('the reader goes back, and what they do there begins another future', async (
 it('it runs by itself, faster and slower, until it is paused or over', async () => {
   stage = play(inLesson, small);
   await press('p', 'r');
-  expect(await stage.picture()).toContain('running; r pauses');
+  expect(await stage.picture()).toContain('Running. Press r to pause.');
   stage.ports.pass();
   await stage.picture();
   stage.ports.pass();
@@ -119,14 +121,14 @@ it('it runs by itself, faster and slower, until it is paused or over', async () 
   }
   expectGolden(folder, 'over-80x24', await stage.picture());
   await press('space');
-  expect(await stage.picture()).toContain('Nothing more happens');
+  expect(await stage.picture()).toContain('This run is over');
 });
 
 it('looking back pauses it', async () => {
   stage = play(inLesson, small);
   await press('p', 'space', 'space', 'r', 'left');
   stage.ports.pass();
-  expect(await stage.picture()).toContain('moment 1 of 2, looking back');
+  expect(await stage.picture()).toContain('moment 1 of 2, rewound');
 });
 
 it('another seed is another course of events', async () => {
@@ -145,7 +147,7 @@ it('it goes on where it was left', async () => {
   expect(stage.ports.done).toContain('end etcd/mvcc-store');
   expect(await stage.picture()).toContain('The problem');
   await press('p');
-  expect(await stage.picture()).toContain('moment 1 of 2, looking back');
+  expect(await stage.picture()).toContain('moment 1 of 2, rewound');
 });
 
 it('after a pass it is played with the learner’s own file', async () => {
@@ -167,7 +169,7 @@ it('the story is played with what has passed, too, and says so', async () => {
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
   expect(stage.ports.done).toContain(`play course/story with ${passed.join(' with ')}`);
   const picture = await stage.picture();
-  expect(picture).toContain('The simulation uses 3 of your own files. w changes that.');
+  expect(picture).toContain('The simulation is using 3 of your files. Press w to switch.');
   await press('w');
   expect(stage.ports.done).toContain('play course/story');
   expect(await stage.picture()).toContain('made with the reference');
@@ -177,7 +179,7 @@ it('the story is played with what has passed, too, and says so', async () => {
 
 it('more parts than the headline has room for are counted', () => {
   expect(words.own(['a/rbac', 'a/registry'], true)).toBe('your rbac and your registry');
-  expect(words.own(['a/rbac', 'a/registry', 'e/watch'], true)).toBe('3 parts of your own');
+  expect(words.own(['a/rbac', 'a/registry', 'e/watch'], true)).toBe('3 of your files');
 });
 
 it('before a pass it is played with the reference, and w says why', async () => {
@@ -186,13 +188,13 @@ it('before a pass it is played with the reference, and w says why', async () => 
   await press('p', 'w');
   const picture = await stage.picture();
   expect(picture).toContain('with the reference');
-  expect(picture).toContain('Your own file can be used here after it has passed its exercise.');
+  expect(picture).toContain('You can use your own code here once it passes its exercise.');
 });
 
 it('an exercise without one says so', async () => {
   stage = play({ progress: { ...begunProgress, place: { screen: 'exercise', id: 'etcd/watch' } } });
   await press('p');
-  expect(await stage.picture()).toContain('There is no simulation here.');
+  expect(await stage.picture()).toContain("There's no simulation here.");
 });
 
 it('trouble is told, and Esc leads out', async () => {
@@ -200,7 +202,7 @@ it('trouble is told, and Esc leads out', async () => {
   stage = play({ ...inExercise, simulationTrouble }, small);
   await press('p');
   expect(await stage.picture()).toContain(simulationTrouble);
-  expect(await stage.picture()).toMatch(/Or press w to\s+play\s+without your own files\./);
+  expect(await stage.picture()).toMatch(/Or press w to\s+run\s+it\s+without\s+your files\./);
   await press('esc');
   expect(await stage.picture()).toContain('Brief');
 });
@@ -216,6 +218,6 @@ it('a reader hears numbered sentences, and nothing runs by itself', async () => 
 it('with reduced motion it is stepped, and never runs by itself', async () => {
   stage = play(inLesson, small, false, { REDUCED_MOTION: '1' });
   await press('p', 'r');
-  expect(await stage.picture()).toContain('With REDUCED_MOTION nothing runs by itself');
+  expect(await stage.picture()).toContain('Autoplay is off because REDUCED_MOTION is set');
   expect(await stage.picture()).not.toContain('r run');
 });

@@ -16,9 +16,9 @@ it.each([false, true])(
     const exercise = await stage.picture();
     expect(await after('T')).toMatch(/PutResponse +The answer to a put\./);
     expect(await after('enter')).toContain('prevKv?: KeyValue;');
-    expect(await after('enter')).toContain('What PutResponse names');
+    expect(await after('enter')).toContain('Types used by PutResponse');
     expect(await after('enter')).toContain('modRevision: number;');
-    expect(await after('enter')).toContain('It names no other type of the kit.');
+    expect(await after('enter')).toContain("This type doesn't use any other kit types.");
     expect(await after('esc', 'esc')).toContain('prevKv?: KeyValue;');
     expect(await after('esc', 'esc')).toBe(exercise);
   },

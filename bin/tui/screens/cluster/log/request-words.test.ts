@@ -15,7 +15,7 @@ const ask = (what: string, more: Partial<AnsweredRequest> = {}): AnsweredRequest
 
 it.each([
   ['create pods web-1', 'creates Pod web-1'],
-  ['create pods/binding web-1', 'gives Pod web-1 a node'],
+  ['create pods/binding web-1', 'binds Pod web-1 to a node'],
   ['patch pods/status web-1', 'reports on Pod web-1'],
   ['update deployments/scale web', 'scales Deployment web'],
   ['watch endpointslices', 'watches EndpointSlices'],
@@ -41,6 +41,6 @@ it('what components read is routine, what people read is not', () => {
 
 it('a refusal says why', () => {
   expect(explainRequest(ask('create pods web-1', { status: 403 }))).toBe(
-    'Refused with 403. No role allows this request.',
+    'Rejected with 403. No role allows this request.',
   );
 });

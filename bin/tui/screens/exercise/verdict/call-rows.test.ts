@@ -21,14 +21,14 @@ it('the constructor is the first that gives way', () => {
 });
 
 it('earlier calls give way to the last one, and are counted', () => {
-  expect(rows(did, 3)).toEqual(['… 3 earlier calls; t replays all', ...did.slice(3)]);
+  expect(rows(did, 3)).toEqual(['… 3 earlier calls; press t to see all', ...did.slice(3)]);
   expect(rows(['f()', '... 8 more calls ...', 'g()', 'h()'], 3)[0]).toBe(
-    '… 9 earlier calls; t replays all',
+    '… 9 earlier calls; press t to see all',
   );
 });
 
 it('the last call comes first where there is room for no other', () => {
-  expect(rows(did, 1)).toEqual([did[4], '… 4 earlier calls; t replays all']);
+  expect(rows(did, 1)).toEqual([did[4], '… 4 earlier calls; press t to see all']);
 });
 
 it('what follows the last call is not taken for a call', () => {
@@ -49,7 +49,7 @@ it('long sentences behind the call that threw do not fold it', () => {
 
 it('an error that the note tells is not told again', () => {
   const test = { did: ['f() -> threw Error: no'], received: null, message: 'It threw Error: no.' };
-  expect(callRows(test, 40, 9).map(plainText)).toEqual(['f() -> threw the error of the note']);
+  expect(callRows(test, 40, 9).map(plainText)).toEqual(['f() -> threw the error noted above']);
 });
 
 it('a list that has no room begins with the item that differs', () => {

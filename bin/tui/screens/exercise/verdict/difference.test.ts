@@ -23,13 +23,13 @@ it('long values are laid over each other, and what is equal is left out but for 
   const list = (revision: number) =>
     ['[', ...'abcdefg', `  revision: ${revision},`, ...'hijklmn', ']'].join('\n');
   expect(compareLines(list(3), list(2))).toEqual([
-    { side: 'left-out', text: '… 6 equal lines …' },
+    { side: 'left-out', text: '… 6 identical lines …' },
     { side: 'both', text: 'f' },
     { side: 'both', text: 'g' },
     { side: 'expected', text: '  revision: 3,' },
     { side: 'received', text: '  revision: 2,' },
     { side: 'both', text: 'h' },
     { side: 'both', text: 'i' },
-    { side: 'left-out', text: '… 6 equal lines …' },
+    { side: 'left-out', text: '… 6 identical lines …' },
   ]);
 });

@@ -73,7 +73,7 @@ export function failureLines(
   const seed = test.seed === null ? '' : words.seed(test.seed, !setting.noShell);
   const lines = [
     ...above,
-    ...labelLines('did', callRows(test, width, room - above.length)),
+    ...labelLines('calls', callRows(test, width, room - above.length)),
     ...inputs.slice(seen).flat(),
     ...labelLines('your log', wrapRecordText(test.output, width)),
     ...labelLines('seed', wrapRecordText(seed, width)),

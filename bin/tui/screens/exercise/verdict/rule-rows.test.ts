@@ -7,6 +7,6 @@ it('the nearest rule stays whole, and the others give way to their numbers', () 
   expect(ruleRows({ rules, nearest: rules.toReversed() }, 40, 4).map(plainText)).toEqual([
     'rule 3    One.',
     '          Two.',
-    'read      rules 1 and 2 of the brief (Tab)',
+    'see       rules 1 and 2 in the brief (Tab)',
   ]);
 });

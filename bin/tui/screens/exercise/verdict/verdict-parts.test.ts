@@ -64,14 +64,14 @@ function screen(height: number, changes: Partial<TestResult> = {}, worked: strin
 
 it('a failure tells its step, its rule, the remark, what differs, and then the last calls', () => {
   expect(screen(12, { name: 'counts (rule 1)', message: 'Rule 1: one key.' })).toEqual([
-    '  ✓ Steps 1 and 2 work (w shows your code at work)',
+    '  ✓ Steps 1 and 2 pass (press w to watch it run)',
     '▾ ✗ Step 3 of 4: Delete',
     '  ▾ ✗ counts',
     '    rule 1    delete counts the keys.',
     '    note      one key.',
     '    expected  1',
     '    received  0',
-    '    did       … 3 earlier calls; t replays all',
+    '    calls     … 3 earlier calls; press t to see all',
     '              store.put("c")',
     '              store.delete("a") -> 0',
   ]);
@@ -115,8 +115,8 @@ it('long values that are cut begin where they differ', () => {
 });
 
 it('a step that broke says so, also if it is a later one', () => {
-  expect(screen(12, {}, ['Delete'])[1]).toBe('▾ ✗ Step 3 of 4: Delete (it worked before)');
+  expect(screen(12, {}, ['Delete'])[1]).toBe('▾ ✗ Step 3 of 4: Delete (passed before)');
   expect(screen(12, {}, ['Watch'])[0]).toBe(
-    '✗ Step 4 worked before and fails now, too. Begin with step 3.',
+    '✗ Step 4 used to pass but now fails too. Fix step 3 first.',
   );
 });
