@@ -9,8 +9,8 @@ interface Sign {
 }
 
 const standingLabels: Readonly<Record<Standing, string>> = {
-  open: 'not started',
-  begun: 'in progress',
+  open: 'to do',
+  begun: 'started',
   done: 'done',
 };
 

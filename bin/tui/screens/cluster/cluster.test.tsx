@@ -148,7 +148,7 @@ it('the arrow of the picture is the request that is selected', async () => {
   pass(cluster);
   expect(await stage.picture()).toContain('╰── controllers  “report on Deployment web”');
   stage.press('k', 'k', 'k', 'k');
-  expect(await stage.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt to a node”]');
+  expect(await stage.picture()).toContain('╰── [scheduler]  [“bind Pod web-m4qzt”]');
 });
 
 it('m shows only the learner and their code, a shows reads, heartbeats and events', async () => {

@@ -393,7 +393,7 @@ it('a reset is asked for first, and Esc takes it back', async () => {
   stage = play(inExercise, small);
   stage.press('R', 'Z');
   expect(await stage.picture()).toContain(
-    'Reset to the stub? Your file is backed up, and u restores it.',
+    'Reset to the stub? Your file is backed up; u restores it.',
   );
   stage.press('esc');
   expect(stage.ports.done).not.toContain('reset');

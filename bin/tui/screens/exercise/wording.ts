@@ -6,7 +6,7 @@ import type { ResultRecord } from '../../ports.ts';
 export const words = {
   /** A text that offers a key. While the editor beside has the keyboard, that key alone would land in the file. */
   withKey: (text: string, isTyping = false) =>
-    isTyping ? text.replace(/\b[a-z](?= (to|shows|opens) )/, 'Esc, then $&,') : text,
+    isTyping ? text.replace(/\b[a-z](?= to )/, 'Esc, then $&,') : text,
   notBegun: 'Not started',
   howToStart: (file: string, editor: string | null) =>
     editor
@@ -62,14 +62,14 @@ export const words = {
   cameOfIt: 'Result',
   waiting: (count: number, step: string) => `${countNoun(count, 'test')} waiting for ${step}`,
   nextStep: ({ number, title }: Step) => `Next: step ${number}, ${title}. Press e to edit.`,
-  nextPart: (step: string) => `Next up: ${step}. Press e to edit.`,
+  nextPart: (step: string) => `Next, implement ${step}. Press e to edit.`,
   stepWorks: ({ number, title }: Step, all: number) => `Step ${number} of ${all} passes: ${title}`,
   stepsWork: (count: number, all: number) => `${count} of ${all} steps pass`,
   noTestRan: 'no tests ran',
   brokeToo: (broken: Step, first: Step) =>
     `Step ${broken.number} used to pass but now fails too. Fix step ${first.number} first.`,
   notRun: (count: number) => `${countNoun(count, 'test')} not run`,
-  confirmReset: 'Reset to the stub? Your file is backed up, and u restores it.',
+  confirmReset: 'Reset to the stub? Your file is backed up; u restores it.',
   wasReset: 'Reset to the stub. Your file was backed up; press u to restore it.',
   wasUndone: 'Your file has been restored.',
   nothingUndone: 'There was nothing to restore.',

@@ -16,7 +16,7 @@ export const words = {
   partDone: (title: string) => `${title} is complete`,
   waysOn: 'Where to go next',
   noShell: 'The commands below require the installed course.',
-  below: 'Press Space to see where to go next, or s to save this page.',
+  below: 'Press Space for next steps, or s to save this page.',
   save: 'Press s to save this page as Markdown for a README.',
   noEnd: "This scene plays from the whole cluster's page, after the last ★.",
   courseMeaning: (passed: number, exercises: number) => {

@@ -89,7 +89,7 @@ const sceneKeys: readonly Key<SceneState, SceneFacts>[] = [
     keys: ['enter', ']'],
     does: "Continue, or return to your file if it doesn't pass yet",
     footer: ({ over, unfinished }) =>
-      unfinished ? null : { rank: 1, word: over ? 'continue' : 'skip' },
+      unfinished ? null : { rank: 1, word: over ? 'done' : 'skip' },
     press: goOn,
   },
   {

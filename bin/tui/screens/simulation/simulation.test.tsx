@@ -169,7 +169,7 @@ it('the story is played with what has passed, too, and says so', async () => {
   const passed = ['etcd/mvcc-store', 'scheduler/node-affinity', 'proxy/service-proxy'];
   expect(stage.ports.done).toContain(`play course/story with ${passed.join(' with ')}`);
   const picture = await stage.picture();
-  expect(picture).toContain('The simulation is using 3 of your files. Press w to switch.');
+  expect(picture).toContain('The simulation uses 3 of your files. Press w to switch.');
   await press('w');
   expect(stage.ports.done).toContain('play course/story');
   expect(await stage.picture()).toContain('made with the reference');

@@ -11,8 +11,8 @@ export const words = {
   },
   ownPlay: (own: readonly string[]) =>
     own.length === 1
-      ? `The simulation is using your ${own[0]}. Press w to switch.`
-      : `The simulation is using ${own.length} of your files. Press w to switch.`,
+      ? `The simulation uses your ${own[0]}. Press w to switch.`
+      : `The simulation uses ${own.length} of your files. Press w to switch.`,
   /** Where a file of the learner's cannot be played. */
   wayOut: 'Or press w to run it without your files.',
   seed: (seed: number) => `seed ${seed}`,

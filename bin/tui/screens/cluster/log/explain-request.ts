@@ -7,7 +7,7 @@ const meanings: Readonly<Record<string, string>> = {
   'create deployments':
     'A Deployment only declares the desired state. The Deployment controller sees it and creates a ReplicaSet.',
   'create replicasets':
-    "A Deployment doesn't start Pods itself. Its ReplicaSet specifies how many it needs, and a controller creates them.",
+    "A Deployment doesn't start Pods itself. Its ReplicaSet sets the count, and a controller creates them.",
   'create pods': "The Pod has no node yet, so it isn't running. The scheduler has to pick one.",
   'create pods/binding':
     "The scheduler picked a node for this Pod. That node's kubelet now starts the containers.",

@@ -15,7 +15,7 @@ const ask = (what: string, more: Partial<AnsweredRequest> = {}): AnsweredRequest
 
 it.each([
   ['create pods web-1', 'creates Pod web-1'],
-  ['create pods/binding web-1', 'binds Pod web-1 to a node'],
+  ['create pods/binding web-1', 'binds Pod web-1'],
   ['patch pods/status web-1', 'reports on Pod web-1'],
   ['update deployments/scale web', 'scales Deployment web'],
   ['watch endpointslices', 'watches EndpointSlices'],

@@ -13,7 +13,7 @@ const verbs: Readonly<Record<string, string>> = {
 
 /** What a request of a subresource does; `%` is the object. */
 const subresources: Readonly<Record<string, string>> = {
-  binding: 'bind % to a node',
+  binding: 'bind %',
   status: 'report on %',
   scale: 'scale %',
   eviction: 'evict %',
