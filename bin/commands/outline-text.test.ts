@@ -16,7 +16,7 @@ it('the short list has only the short way, and says how to see the rest', () => 
 it('after the last ★ the end is next, until something else is begun', () => {
   const atEnd = passAll(stars, stars.at(-1)!);
   const due = outlineText(fixtureOutline, atEnd, true, plainPaint);
-  expect(due).toContain('Next: The end of the short way.');
+  expect(due).toContain('Next: The end of the core path.');
   expect(due).not.toContain('<- next');
   const goneOn = { ...atEnd, current: { kind: 'lesson', id: 'etcd/leases' } } as const;
   const later = outlineText(fixtureOutline, goneOn, true, plainPaint);

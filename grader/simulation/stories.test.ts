@@ -100,7 +100,7 @@ describe('the Raft simulation', () => {
       ]);
       for (const { sentences } of moments) {
         const learns = sentences.findIndex((each) => /learns that entr/.test(each));
-        const has = sentences.findLastIndex((each) => /^Node \d has what node/.test(each));
+        const has = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
         if (learns >= 0) expect(has).toBeLessThan(learns);
         for (const each of sentences)
           expect(each).not.toMatch(/^\d+ messages (do not|to nodes .*the node does)/);

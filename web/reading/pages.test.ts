@@ -88,7 +88,7 @@ it('Next follows the short way from a lesson on it, and else the whole course', 
 });
 
 it.each([
-  ['> [!WARNING]\n> Hot', '<strong>Watch out</strong><p>Hot</p>'],
+  ['> [!WARNING]\n> Hot', '<strong>Warning</strong><p>Hot</p>'],
   ['> Said', '<blockquote><p>Said</p></blockquote>'],
   ['3. a\n   - [x] b', '<ol start="3"><li><p>a</p><ul><li class="checked"><p>b</p>'],
   ['| a |\n|--:|\n| 1 |', '<td style="text-align: right">1</td>'],

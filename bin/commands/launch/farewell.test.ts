@@ -21,7 +21,7 @@ it('who leaves reads one line: the verdict, what is next, how to come back', () 
 
 it('the end is next after the last ★, and not before', () => {
   const last = stars.at(-1)!;
-  expect(nextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the short way');
+  expect(nextTitle(fixtureOutline, passAll(stars, last))).toBe('The end of the core path');
   expect(nextTitle(fixtureOutline, passAll(stars.slice(1), last))).not.toContain('The end');
 });
 

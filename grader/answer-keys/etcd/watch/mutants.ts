@@ -4,7 +4,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 export const mutants: Mutant[] = [
   {
     name: 'begins-at-the-first-drain',
-    find: '    const next = options.startRevision || this.#history.revision + 1;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  /** Returns the events that the watcher hasn't received yet. */\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n',
+    find: "    const next = options.startRevision || this.#history.revision + 1;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  /** Returns the events that the watcher hasn't received yet. */\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n",
     replace:
       '    const next = options.startRevision ?? 0;\n    this.#watchers.set(id, { key, options, next });\n    return id;\n  }\n\n  drain(watchId: number): WatchResponse[] {\n    const watcher = this.#watchers.get(watchId);\n    if (!watcher) return [];\n    watcher.next ||= this.#history.revision + 1;\n',
     fails: [
@@ -61,9 +61,7 @@ export const mutants: Mutant[] = [
     name: 'takes-the-start-for-the-last-one-seen',
     find: '.changes(next)',
     replace: '.changes(next + 1)',
-    fails: [
-      'Replaying the past > delivers the events from startRevision on, and none before',
-    ],
+    fails: ['Replaying the past > delivers the events from startRevision on, and none before'],
   },
   {
     name: 'replays-only-what-is-latest-of-each-key',
@@ -93,9 +91,7 @@ export const mutants: Mutant[] = [
     name: 'forgets-the-range',
     find: 'isInRange(kv.key, key, options.rangeEnd)',
     replace: 'kv.key === key',
-    fails: [
-      'Watching new changes > sends a range watcher the events for its keys, in order',
-    ],
+    fails: ['Watching new changes > sends a range watcher the events for its keys, in order'],
   },
   {
     name: 'takes-the-key-for-a-prefix',
@@ -161,19 +157,25 @@ export const mutants: Mutant[] = [
     name: 'looks-for-the-previous-value-in-the-present',
     find: 'range(key, { revision: modRevision - 1 })',
     replace: 'range(key)',
-    fails: ['Filters and previous values > includes the key-value that an event replaced or deleted'],
+    fails: [
+      'Filters and previous values > includes the key-value that an event replaced or deleted',
+    ],
   },
   {
     name: 'looks-for-the-previous-value-at-the-event-itself',
     find: 'revision: modRevision - 1',
     replace: 'revision: modRevision',
-    fails: ['Filters and previous values > includes the key-value that an event replaced or deleted'],
+    fails: [
+      'Filters and previous values > includes the key-value that an event replaced or deleted',
+    ],
   },
   {
     name: 'looks-for-the-previous-value-before-the-present',
     find: 'revision: modRevision - 1',
     replace: 'revision: this.#history.revision - 1',
-    fails: ['Filters and previous values > includes the key-value that an event replaced or deleted'],
+    fails: [
+      'Filters and previous values > includes the key-value that an event replaced or deleted',
+    ],
   },
   {
     name: 'takes-another-key-for-the-previous-value',
@@ -205,7 +207,9 @@ export const mutants: Mutant[] = [
     name: 'has-no-previous-value-for-a-deletion',
     find: 'return prevKv ? { ...event, prevKv } : event;',
     replace: "return prevKv && event.type === 'PUT' ? { ...event, prevKv } : event;",
-    fails: ['Filters and previous values > includes the key-value that an event replaced or deleted'],
+    fails: [
+      'Filters and previous values > includes the key-value that an event replaced or deleted',
+    ],
   },
   {
     name: 'gives-no-previous-value-beside-a-filter',
@@ -281,7 +285,9 @@ export const mutants: Mutant[] = [
     name: 'is-too-late-at-every-drain',
     find: '      this.cancel(watchId);\n',
     replace: '',
-    fails: ['Canceling and compaction > sends nothing more after canceling a watcher that fell behind (rule 12)'],
+    fails: [
+      'Canceling and compaction > sends nothing more after canceling a watcher that fell behind (rule 12)',
+    ],
   },
   {
     name: 'goes-on-after-the-gap-as-if-nothing-was-lost',
@@ -368,7 +374,9 @@ export const mutants: Mutant[] = [
     name: 'tells-a-thousand-events-at-most',
     find: '      .changes(next)\n',
     replace: '      .changes(next)\n      .slice(0, 1000)\n',
-    fails: ['Canceling and compaction > delivers everything that a watcher missed during a long absence'],
+    fails: [
+      'Canceling and compaction > delivers everything that a watcher missed during a long absence',
+    ],
   },
   {
     name: 'counts-ids-downwards',
@@ -397,7 +405,9 @@ export const mutants: Mutant[] = [
     name: 'ends-a-watcher-that-is-far-behind',
     find: 'if (watcher.next <= compactRevision)',
     replace: 'if (watcher.next <= compactRevision || revision - watcher.next > 1000)',
-    fails: ['Canceling and compaction > delivers everything that a watcher missed during a long absence'],
+    fails: [
+      'Canceling and compaction > delivers everything that a watcher missed during a long absence',
+    ],
   },
   {
     name: 'compares-its-position-as-text',
@@ -437,7 +447,9 @@ export const mutants: Mutant[] = [
     name: 'compares-the-compaction-as-text',
     find: 'watcher.next <= compactRevision',
     replace: 'String(watcher.next) <= String(compactRevision)',
-    fails: ['Canceling and compaction > keeps a watcher with a future startRevision through a compaction (rule 7)'],
+    fails: [
+      'Canceling and compaction > keeps a watcher with a future startRevision through a compaction (rule 7)',
+    ],
   },
   {
     name: 'remembers-the-cancel-of-an-unknown-id',
@@ -462,6 +474,8 @@ export const mutants: Mutant[] = [
     find: '    return events.length === 0',
     replace:
       '    const counted = watcher as { empty?: number };\n    counted.empty = events.length > 0 ? 0 : (counted.empty ?? 0) + 1;\n    if (counted.empty > 100) this.cancel(watchId);\n    return events.length === 0',
-    fails: ['Canceling and compaction > keeps a watcher however often it drains without getting an event'],
+    fails: [
+      'Canceling and compaction > keeps a watcher however often it drains without getting an event',
+    ],
   },
 ];
