@@ -5,6 +5,7 @@ import { type Markup, markup } from '../../grader/report/markup.ts';
 import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Course } from './course.ts';
+import { formerAnchors } from './former-anchors.ts';
 import { neighborsMarkup, sideList } from './navigation.ts';
 import { cutLesson, type Part, type Section, termAnchor } from './sections.ts';
 import { typeset } from './typeset.ts';
@@ -33,7 +34,7 @@ function lessonBody(lesson: Lesson, setting: Setting): Markup {
   const parts = [...body, ...more].flatMap((section) => section.parts);
   const around = setting.words.mark(words.language);
   const typesetSection = (section: Section) =>
-    markup`${typesetHeading(section, setting)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...setting, simulation: simulationFor(each, parts) })}\n`)}`;
+    markup`${typesetHeading(section, lesson, setting)}${section.parts.map((each) => markup`${typesetPart(each, lesson, { ...setting, simulation: simulationFor(each, parts) })}\n`)}`;
   return markup`<div class="book">
 ${sideList(course, link, { item, language: lesson.language, sections: [...body, more[0]!] })}
 <main id="main" class="text" data-lesson="${lesson.id}">
@@ -56,10 +57,17 @@ ${[...terms].map((entry) => explanation(entry, course, link))}
 </div>`;
 }
 
-function typesetHeading({ heading, anchor }: Section, setting: Setting): Markup | null {
+function typesetHeading(
+  { heading, anchor }: Section,
+  { id }: Lesson,
+  setting: Setting,
+): Markup | null {
   if (!heading) return null;
   const text = typesetLine(heading.text, { ...setting, isControl: true });
-  return markup`<h${heading.level} id="${anchor}"><a href="#${anchor}">${text}</a></h${heading.level}>\n`;
+  const aliases = Object.entries(formerAnchors[id] ?? {})
+    .filter(([, current]) => current === anchor)
+    .map(([former]) => markup`<span id="${former}"></span>`);
+  return markup`<h${heading.level} id="${anchor}">${aliases}<a href="#${anchor}">${text}</a></h${heading.level}>\n`;
 }
 
 function typesetPart(part: Part, lesson: Lesson, setting: Setting): Markup {

@@ -6,6 +6,7 @@ import { findInTexts } from '../../bin/tui/screens/find/find-in-texts.ts';
 import { markup } from '../../grader/report/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
 import { readCourse } from './course.ts';
+import { formerAnchors } from './former-anchors.ts';
 import { listReadingPages } from './pages.ts';
 import { listPassages, type Passage } from './search/passages.ts';
 import { typeset } from './typeset.ts';
@@ -59,6 +60,13 @@ describe.each(course.lessons)('the page of $id', (lesson) => {
   });
 });
 
+it.each(Object.entries(formerAnchors))(
+  '%s keeps the anchors of its former headings',
+  (id, anchors) => {
+    expect(idsOf(pageOf(id))).toEqual(expect.arrayContaining(Object.keys(anchors)));
+  },
+);
+
 it('the key p becomes a link to the simulation', () => {
   expect(pageOf('etcd/revisions')).toContain(
     '<a href="/workbench.html#simulation/etcd/mvcc-store" target="workbench">Open</a> a store with',
@@ -108,7 +116,9 @@ describe('the search', () => {
   it('finds terms, lessons, sections and exercises, but no answer of a quiz', () => {
     expect(find('tombstone')[0]).toBe('glossary/#tombstone');
     expect(find('etcd/revisions')[0]).toBe('lessons/etcd/revisions/');
-    expect(find('deletions and tombstones')[0]).toBe('lessons/etcd/revisions/#deletions-and-tombstones');
+    expect(find('deletions and tombstones')[0]).toBe(
+      'lessons/etcd/revisions/#deletions-and-tombstones',
+    );
     expect(find('old changes are kept')[0]).toBe('workbench.html#etcd/mvcc-store');
     expect(find('ConfigMap compaction 8000')).toEqual([]);
   });
