@@ -31,7 +31,7 @@ export async function openAddons(
       open.push(opened);
       views.push({ name: addon.name, use: opened.use, httpsPort: opened.httpsPort });
     } catch (error) {
-      remarks.push(`${addon.name}: this does not work now. ${(error as Error).message}`);
+      remarks.push(`${addon.name} is unavailable. ${(error as Error).message}`);
     }
   return {
     views,

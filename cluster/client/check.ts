@@ -23,6 +23,6 @@ export async function runCheck<Client extends ClusterClient>(
   } catch (error) {
     if (error instanceof Surprise) return error.seen;
     // An answer that nobody can read, such as an object without its status.
-    return cluster.fail('an answer that makes sense', String(error)).seen;
+    return cluster.fail('a valid response', String(error)).seen;
   }
 }

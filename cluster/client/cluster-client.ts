@@ -52,7 +52,7 @@ export class ClusterClient<B extends Backend = Backend> {
       const came = await look();
       if (deepEqual(came, correct)) return;
       if (this.backend.now >= end)
-        throw this.fail(tellValue(correct), `${tellValue(came)}, still after ${seconds} seconds`);
+        throw this.fail(tellValue(correct), `${tellValue(came)}, even after ${seconds} seconds`);
       await this.awaitAnswer(this.backend.pause(pauses));
     }
   }
@@ -67,7 +67,7 @@ export class ClusterClient<B extends Backend = Backend> {
     return look();
   }
 
-  protected awaitAnswer<T>(work: Promise<T>, correct = 'an answer'): Promise<T> {
+  protected awaitAnswer<T>(work: Promise<T>, correct = 'a response'): Promise<T> {
     return work.catch((error: Error) => {
       throw this.fail(correct, error.message);
     });

@@ -10,7 +10,7 @@ export interface Seen {
 export class Surprise extends Error {
   override readonly name = 'Surprise';
   constructor(readonly seen: Seen) {
-    super(`${seen.request}: correct is ${seen.correct}, and ${seen.came} came`);
+    super(`${seen.request}: expected ${seen.correct}, but got ${seen.came}`);
   }
 }
 

@@ -6,5 +6,5 @@ import type { LivingCore } from '../supervisor/living-core.ts';
 export async function answerWeb(core: LivingCore, request: WebRequest): Promise<HttpAnswer> {
   const { answer, pieces } = await core.askStream({ web: request });
   if ('web' in answer) return { ...answer.web, ...(answer.streams && { pieces }) };
-  throw new Error('failed' in answer ? answer.failed : 'the core gave an answer to something else');
+  throw new Error('failed' in answer ? answer.failed : 'the core responded to a different request');
 }

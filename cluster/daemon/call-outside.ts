@@ -54,7 +54,7 @@ async function post(
       const { statusCode = 0 } = response;
       text(response).then((answer) => {
         if (statusCode >= 200 && statusCode < 300) resolve(answer);
-        else reject(new Error(`the server answered with the status ${statusCode}`));
+        else reject(new Error(`the server responded with status ${statusCode}`));
       }, reject);
     });
   });

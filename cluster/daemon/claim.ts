@@ -62,7 +62,7 @@ function look(folder: ClusterFolder, text: string | undefined, claim: Claim): vo
 
 function taken(): MachineFault {
   return new MachineFault(
-    'Another command starts or stops your cluster at this moment.',
-    'Try it again in some seconds: npx course cluster up',
+    'Another command is starting or stopping your cluster right now.',
+    'Try again in a few seconds: npx course cluster up',
   );
 }

@@ -137,8 +137,8 @@ export class ClusterFolder {
     if (settings?.format === format) return settings;
     if (/^course\/cluster\/v\d+$/.test(String(settings?.format)))
       throw new MachineFault(
-        `${path} has the format ${JSON.stringify(settings!.format)}, which this course does not know.`,
-        'A newer course has made this cluster. Use that one.',
+        `${path} uses the format ${JSON.stringify(settings!.format)}, which this version of the course doesn't support.`,
+        'This cluster was created by a newer version of the course. Use that version instead.',
       );
     renameSync(path, `${path}.damaged`);
     return undefined;
@@ -170,7 +170,7 @@ export class ClusterFolder {
     const text = this.readKubeconfig();
     if (text === undefined) return;
     replaceFile(`${this.kubeconfig}.before`, text);
-    const why = 'This cluster has not started yet. Type: npx course cluster up';
+    const why = 'This cluster has not started yet. Run: npx course cluster up';
     replaceFile(this.kubeconfig, writeDeadEnd(why));
   }
 

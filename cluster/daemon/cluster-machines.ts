@@ -125,7 +125,7 @@ export class ClusterMachines {
     const answer = await this.#core().ask({ dial: { ...door, ...(source && { source }) } });
     const end = 'dial' in answer ? answer.dial : 'dropped';
     if (typeof end !== 'string') return end;
-    throw new NoPodError(`${door.address}:${door.port}: the connection is ${end}`);
+    throw new NoPodError(`${door.address}:${door.port}: the connection was ${end}`);
   }
 
   #findAddress(podUid?: string): string | undefined {
@@ -217,7 +217,7 @@ export class ClusterMachines {
     if (!isPod) return this.dialService(address, port, thisComputer);
     if (await isOwnCaller(caller))
       return this.#network.dialPod(address, port, undefined, thisComputer);
-    throw new Error(`another user called ${address}:${port}`);
+    throw new Error(`another user connected to ${address}:${port}`);
   }
 }
 

@@ -21,7 +21,7 @@ export function coreEtcd(core: LivingCore): EtcdCalls {
 /** What is no answer of etcd's means that it cannot answer now. */
 function readAnswer(answer: Answer): EtcdAnswer {
   if ('etcd' in answer) return answer.etcd;
-  return { unavailable: 'failed' in answer ? answer.failed : 'no answer' };
+  return { unavailable: 'failed' in answer ? answer.failed : 'no response' };
 }
 
 async function* readResponses(pieces: AsyncIterable<string>): AsyncGenerator<WatchResponse> {

@@ -7,9 +7,9 @@ import { ClusterFolder } from './cluster-folder.ts';
 import { throwawayLink } from './throwaway-note.ts';
 
 const told = {
-  own: 'This cluster is deleted. For a new one, type: npx course cluster up',
-  real: 'This server is deleted with its cluster. For a new one, type: npx course cluster real-apiserver',
-  throwaway: 'The throwaway cluster of the goal is gone. Leave this shell with: exit',
+  own: 'This cluster was deleted. To create a new one, run: npx course cluster up',
+  real: 'This server was deleted with its cluster. To start a new one, run: npx course cluster real-apiserver',
+  throwaway: 'The throwaway cluster for this goal no longer exists. To leave this shell, run: exit',
 };
 
 /** Deletes all that the cluster of a workspace has left on disk. It must not run. Its kubeconfigs stay as dead ends, for open shells. */

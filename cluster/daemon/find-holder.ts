@@ -43,7 +43,7 @@ function describe(folder: ClusterFolder, claim: ClaimNote, hears: boolean): Hold
   const text = readClaim(folder);
   return {
     hears,
-    outOfReach: `Your cluster runs in another container or on another computer (${host}), which has the same folder.`,
+    outOfReach: `Your cluster is running in another container or on another computer (${host}) that shares this directory.`,
     lives: () => (here ? isAlive(pid) : readClaim(folder) === text),
     stop: () =>
       hears ? askControl(controlSocket(claim), { ask: 'stop' }) : sayThroughFolder(folder, 'stop'),

@@ -13,6 +13,6 @@ export async function findRunning(folder: ClusterFolder): Promise<RunningRecord 
   if (!record || holder.hears) return record;
   throw new ClusterOutOfReach(
     holder.outOfReach,
-    '`npx course cluster down` stops it, and then `npx course cluster up` starts it here, with all objects.',
+    'Stop it with `npx course cluster down`, then run `npx course cluster up` to start it here with all its objects.',
   );
 }

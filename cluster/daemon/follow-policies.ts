@@ -41,5 +41,5 @@ export async function announcePolicies(client: AdminClient, mark: string): Promi
 function tellEnforced(keys: readonly string[]): string {
   const more = keys.length > mostNames ? ` and ${keys.length - mostNames} more` : '';
   const names = `${keys.slice(0, mostNames).join(', ')}${more}`;
-  return `This cluster now enforces NetworkPolicies. Before, it only stored them. So these policies can now cut traffic: ${names}. If a connection hangs, read them with \`kubectl describe networkpolicies -A\`.`;
+  return `This cluster now enforces NetworkPolicies instead of just storing them, so these policies may block traffic: ${names}. If a connection hangs, check them with \`kubectl describe networkpolicies -A\`.`;
 }

@@ -54,7 +54,7 @@ async function startClaimed(
     pid: process.pid,
     course: courseVersion,
     runFolder,
-    ...(!walls.found && { remark: `${walls.says} \`npx course doctor\` says more.` }),
+    ...(!walls.found && { remark: `${walls.says} For details, run \`npx course doctor\`.` }),
     apiserver: cluster.web.port,
     etcd: cluster.etcd.endpoints,
     ...(door && { debugPort: door.port }),
@@ -70,8 +70,8 @@ async function startClaimed(
 async function openDoor(port: number): Promise<DebugPort> {
   return DebugPort.open(port, 'My cluster').catch((error: NodeJS.ErrnoException) => {
     throw new MachineFault(
-      `Port ${port}, at which debuggers would connect, cannot be used (${error.code})`,
-      `End the program that has it, or choose another port: npx course cluster up --debug ${port + 10}`,
+      `Can't listen for debuggers on port ${port} (${error.code})`,
+      `Stop the program that's using it, or choose another port: npx course cluster up --debug ${port + 10}`,
     );
   });
 }

@@ -25,7 +25,7 @@ export async function findOldHolder(
   }
   return {
     hears,
-    outOfReach: `Your cluster runs as process ${pid}, but no command reaches it, because its folder ${runFolder} was deleted.`,
+    outOfReach: `Your cluster is running as process ${pid}, but commands can't reach it because its directory ${runFolder} was deleted.`,
     lives: () => pid !== undefined && isAlive(pid),
     stop: async () => {
       if (hears) await askControl(socket, { ask: 'stop' });

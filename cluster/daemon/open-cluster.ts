@@ -47,7 +47,7 @@ const measureMs = 15_000;
 
 /** For the shells of clusters that an older course has made. */
 const etcdAsks =
-  'etcd asks its clients for a certificate. For etcdctl, open a new `npx course cluster shell`.';
+  'etcd requires a client certificate. To use etcdctl, open a new `npx course cluster shell`.';
 
 /** What a cluster is opened with. */
 export interface OpenRequest {
@@ -172,9 +172,15 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
         for (const { name, parts } of living.components)
           if (parts.includes(id as never)) faults.forget(name);
       }
-      const message = problem ?? 'the cluster now uses your new file';
+      const message = problem ?? 'the cluster is now using your new file';
       const [warning, reason] = [problem !== undefined, problem ? 'NotExchanged' : 'Exchanged'];
-      happenings.noteEvent({ at: clusterNow(), warning, object: `Part ${id}`, reason, message });
+      happenings.noteEvent({
+        at: clusterNow(),
+        warning,
+        object: `Component ${id}`,
+        reason,
+        message,
+      });
     },
   });
   const measuring = setInterval(async () => living.hearUsage(await machines.measure()), measureMs);
@@ -244,7 +250,7 @@ async function openWhereItWas<Ports, Server>(
     if (ports === undefined) throw error;
     const { message } = error as Error;
     remarks.push(
-      `${message} The cluster has another port now: open a new \`npx course cluster shell\`.`,
+      `${message} The cluster has moved to another port, so open a new \`npx course cluster shell\`.`,
     );
     return open();
   }

@@ -19,10 +19,10 @@ const usualNodes = 2;
 
 const told = {
   damaged:
-    'The settings of your cluster were missing or damaged, so it has new ones. Open a new `npx course cluster shell`.',
-  empty: 'The saved state of your cluster is gone, so it starts without your objects.',
+    "Your cluster's settings were missing or corrupted, so they've been recreated. Open a new `npx course cluster shell`.",
+  empty: "Your cluster's saved state is missing, so it's starting without your objects.",
   expired:
-    'Your cluster has new certificates, because the old ones are not valid now, or not for much longer. If you have copied its kubeconfig to another place, copy it again.',
+    'Your cluster has new certificates because the old ones were invalid or about to expire. If you copied its kubeconfig elsewhere, copy it again.',
 };
 
 /**

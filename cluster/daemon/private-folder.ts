@@ -17,7 +17,7 @@ export function makePrivateFolder(path: string, shown?: string): string | undefi
     if (!entry.isSymbolicLink() && !isShown) closeToOthers(place);
   }
   if (!isOpenToOthers(path)) return undefined;
-  return `Other users of this computer can read the keys in ${path}, because this disk does not know whose a file is. Use a workspace in your home folder.`;
+  return `Other users on this computer can read the keys in ${path}, because this file system doesn't track file ownership. Use a workspace in your home directory.`;
 }
 
 function closeToOthers(path: string): void {

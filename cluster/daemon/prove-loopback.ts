@@ -13,10 +13,10 @@ export async function proveLoopback(): Promise<void> {
   } catch (error) {
     const fix =
       process.platform === 'linux'
-        ? 'Turn its loopback interface on: sudo ip link set lo up'
-        : 'Turn its loopback interface on: sudo ifconfig lo0 127.0.0.1 up';
+        ? 'Bring up its loopback interface: sudo ip link set lo up'
+        : 'Bring up its loopback interface: sudo ifconfig lo0 127.0.0.1 up';
     throw new MachineFault(
-      `This computer does not reach its own address 127.0.0.1 (${(error as NodeJS.ErrnoException).code}).`,
+      `This computer can't reach its own address, 127.0.0.1 (${(error as NodeJS.ErrnoException).code}).`,
       fix,
     );
   } finally {

@@ -75,7 +75,7 @@ function launchProgram(folder: ClusterFolder, order: StartOrder): Promise<StartN
       resolve(news);
     });
     child.once('exit', () =>
-      resolve({ problem: `its program has ended. ${folder.log} says more.` }),
+      resolve({ problem: `its process exited. For details, see ${folder.log}.` }),
     );
   });
 }

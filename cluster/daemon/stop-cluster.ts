@@ -23,8 +23,8 @@ export async function stopCluster(root: string): Promise<boolean> {
   holder.kill();
   if (await endsIn(lastMs, holder)) return true;
   throw new MachineFault(
-    `Your cluster does not stop. ${holder.outOfReach}`,
-    'Stop it where it runs: npx course cluster down',
+    `Can't stop your cluster. ${holder.outOfReach}`,
+    "Stop it where it's running: npx course cluster down",
   );
 }
 

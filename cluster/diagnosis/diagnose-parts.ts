@@ -60,7 +60,7 @@ export async function diagnoseParts({
     const isNamed = ({ id, file }: Exercise) => message.includes(id) || message.includes(file);
     return {
       check: 'The cluster starts.',
-      request: 'the start of a new cluster',
+      request: 'start a new cluster',
       correct: 'it starts',
       came: message,
       suspect: exercises.find((each) => own.includes(each.id) && isNamed(each))?.id,

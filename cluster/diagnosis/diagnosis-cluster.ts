@@ -29,7 +29,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<PaperMachin
   ): Promise<EtcdAnswers[C] & { readonly refused?: string }> {
     this.request = tellCall(call);
     const { etcd } = await this.awaitAnswer(this.backend.ask({ etcd: call }, 'etcd'));
-    if ('unavailable' in etcd) throw this.fail('an answer', etcd.unavailable);
+    if ('unavailable' in etcd) throw this.fail('a response', etcd.unavailable);
     return ('value' in etcd ? etcd.value : etcd) as EtcdAnswers[C];
   }
 
@@ -57,7 +57,7 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<PaperMachin
 
   /** Asks a component what only it knows. */
   async question<T>(to: string, about: object): Promise<T> {
-    this.request = `a question to the ${to}: ${tellValue(about)}`;
+    this.request = `a query to the ${to}: ${tellValue(about)}`;
     const { told } = await this.awaitAnswer(this.backend.ask({ question: { to, about } }, 'told'));
     return told as T;
   }

@@ -103,7 +103,8 @@ export class BoxedScheduler {
   }
 
   #serve(call: unknown): Promise<string> {
-    if (++this.#calls > mostCalls) throw new Error('The scheduler calls without end.');
+    if (++this.#calls > mostCalls)
+      throw new Error('The scheduler is making an endless stream of calls.');
     return this.#settings.serve(call);
   }
 }

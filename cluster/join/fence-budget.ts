@@ -17,7 +17,7 @@ export class WriteBudget {
     for (const [each, fullAt] of this.#fullAt) if (fullAt <= now) this.#fullAt.delete(each);
     const fullAt = (this.#fullAt.get(key) ?? now) + this.#refillMs;
     if (fullAt - now > this.#burst * this.#refillMs) {
-      const message = 'The fence refuses: your scheduler writes too many events and conditions.';
+      const message = 'Request blocked: your scheduler is writing too many events and conditions.';
       throw new ApiError({ code: 429, reason: 'TooManyRequests', message });
     }
     this.#fullAt.set(key, fullAt);

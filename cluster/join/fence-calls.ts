@@ -74,7 +74,7 @@ export type CallOf<Verb> = Extract<AllowedCall, { verb: Verb }>;
 
 /** The answer to a call that the fence does not let through. */
 export function refusal(why: string): ApiError {
-  return new ApiError({ code: 403, reason: 'Forbidden', message: `The fence refuses: ${why}.` });
+  return new ApiError({ code: 403, reason: 'Forbidden', message: `Request blocked: ${why}.` });
 }
 
 /** A copy of the call with only the checked fields. Throws ApiError 403, which repeats no free text of the box. */
@@ -86,7 +86,7 @@ export function parseCall(call: unknown): AllowedCall {
   const what = isWord(verb) && isWord(resource) ? `${verb} ${resource}` : 'make this call';
   const field = v.getDotPath(issues[0]) ?? 'verb';
   const how = ['verb', 'resource'].includes(field) ? '' : ` with this value of ${field}`;
-  throw refusal(`your scheduler cannot ${what}${how}`);
+  throw refusal(`your scheduler isn't allowed to ${what}${how}`);
 }
 
 /** The path of a resource, or of one of its objects. The names must have been checked. */

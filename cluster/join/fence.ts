@@ -41,8 +41,8 @@ export class NoConsentError extends Error {
   readonly lacks: 'namespace' | 'label';
 
   constructor(namespace: string, lacks: 'namespace' | 'label') {
-    const label = `does not have the label ${consentLabel.key}=${consentLabel.value}`;
-    const why = lacks === 'label' ? label : 'does not exist, or is being deleted';
+    const label = `doesn't have the label ${consentLabel.key}=${consentLabel.value}`;
+    const why = lacks === 'label' ? label : "doesn't exist or is being deleted";
     super(`The namespace ${namespace} ${why}.`);
     this.lacks = lacks;
   }
@@ -167,7 +167,7 @@ export class Fence {
     const pod = found as Stored<Pod> | undefined;
     if (!pod) throw notFound(apiResources.pods, name);
     if (pod.spec?.schedulerName !== schedulerName)
-      throw refusal(`the Pod ${name} does not have schedulerName: ${schedulerName}`);
+      throw refusal(`the Pod ${name} doesn't have schedulerName: ${schedulerName}`);
     if (uid !== undefined && uid !== pod.metadata.uid)
       throw conflict(apiResources.pods, name, 'this name now belongs to another Pod');
     return pod;
@@ -175,7 +175,7 @@ export class Fence {
 
   #requireOurs(namespace: string): void {
     if (namespace !== this.#given.namespace)
-      throw refusal(`your scheduler works only in the namespace ${this.#given.namespace}`);
+      throw refusal(`your scheduler may only work in the ${this.#given.namespace} namespace`);
   }
 
   #spend(key: string): void {
@@ -202,7 +202,7 @@ function listOrWatch({ verb, resource, namespace, query }: CallOf<'list' | 'watc
 function requireWaiting(pod: Stored<Pod>): Stored<Pod> {
   const { metadata, spec } = pod;
   const refuse = (why: string) => conflict(apiResources.pods, metadata.name, why);
-  if (spec?.nodeName) throw refuse(`the Pod is already on the node ${spec.nodeName}`);
+  if (spec?.nodeName) throw refuse(`the Pod is already on node ${spec.nodeName}`);
   if (metadata.deletionTimestamp) throw refuse('the Pod is being deleted');
   if (spec?.schedulingGates?.length) throw refuse('the Pod still has a scheduling gate');
   return pod;

@@ -28,11 +28,11 @@ const requirements: readonly Demand[] = [
       ),
   },
   {
-    what: 'matchLabelKeys in a spread',
+    what: 'matchLabelKeys in a spread constraint',
     isIn: (spec) => findSpreads(spec).some(({ matchLabelKeys = [] }) => matchLabelKeys.length > 0),
   },
   {
-    what: 'a spread over only some nodes',
+    what: 'a spread constraint that covers only some nodes',
     isIn: (spec) =>
       findSpreads(spec).some(
         ({ nodeTaintsPolicy, nodeAffinityPolicy }) =>

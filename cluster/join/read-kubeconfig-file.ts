@@ -15,7 +15,7 @@ export class KubeconfigError extends Error {
 
 /** What to do about a file that is damaged. */
 export const writeAgain =
-  'Let your cluster write the file again. With kind, type:\n  kind get kubeconfig > kind.kubeconfig';
+  'Export the file from your cluster again. With kind, run:\n  kind get kubeconfig > kind.kubeconfig';
 
 const text = v.nullish(v.string(), '');
 const cluster = v.looseObject({
@@ -53,16 +53,16 @@ export interface Context {
 
 /** Reads a file. The error calls it `what`, because a secret can stand where a path belongs. */
 export function readNamedFile(path: string, what: string): string {
-  let why = 'it is a folder or a device';
+  let why = "it's a directory or a device";
   try {
     const found = statSync(path);
     if (found.isFile() || found.isFIFO()) return readFileSync(path, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    why = code === 'ENOENT' ? 'it does not exist' : `the system says ${code}`;
+    why = code === 'ENOENT' ? "it doesn't exist" : `the system returned ${code}`;
   }
-  const fix = 'Check the path, and that you can read the file.';
-  throw new KubeconfigError(`The course cannot read ${what}, because ${why}.`, fix);
+  const fix = "Check the path and the file's permissions.";
+  throw new KubeconfigError(`Can't read ${what} because ${why}.`, fix);
 }
 
 /** The named context of a file, or else its current one. */
@@ -70,7 +70,7 @@ export function readContext(file: string, wanted: string | undefined): Context {
   const config = parseKubeconfig(file);
   const name = wanted ?? config['current-context'];
   if (name === '') {
-    const fix = `Name one with --context. ${tellNames('context', config.contexts)}`;
+    const fix = `Choose one with --context. ${tellNames('context', config.contexts)}`;
     throw new KubeconfigError(`${file} has no current context.`, fix);
   }
   const { context } = findEntry(file, 'context', config.contexts, name);
@@ -86,16 +86,16 @@ export function readContext(file: string, wanted: string | undefined): Context {
 /** The parsers' own messages quote the file, so only the place of a fault is told. */
 function parseKubeconfig(file: string): v.InferOutput<typeof kubeconfig> {
   const damaged = (why: string) =>
-    new KubeconfigError(`${file} is not a kubeconfig: ${why}.`, writeAgain);
+    new KubeconfigError(`${file} isn't a valid kubeconfig: ${why}.`, writeAgain);
   const content = readNamedFile(file, `the kubeconfig ${file}`);
   const document = parseDocument(content, { logLevel: 'error', merge: true });
   const [fault] = document.errors;
-  if (fault) throw damaged(`line ${fault.linePos?.[0].line ?? 1} is not valid YAML`);
+  if (fault) throw damaged(`line ${fault.linePos?.[0].line ?? 1} isn't valid YAML`);
   let data: unknown;
   try {
     data = document.toJS();
   } catch {
-    throw damaged('a YAML alias in it is not valid');
+    throw damaged('it contains an invalid YAML alias');
   }
   const { success, output, issues } = v.safeParse(kubeconfig, data);
   if (success) return output;
@@ -110,7 +110,7 @@ function findEntry<T extends { name: string }>(
   name: string,
 ): T {
   const [found, second] = entries.filter((each) => each.name === name);
-  const called = `${kind} with the name ${JSON.stringify(name)}`;
+  const called = `${kind} named ${JSON.stringify(name)}`;
   if (!found) throw new KubeconfigError(`${file} has no ${called}.`, tellNames(kind, entries));
   if (second) throw new KubeconfigError(`${file} has more than one ${called}.`, 'Keep only one.');
   return found;
@@ -118,5 +118,5 @@ function findEntry<T extends { name: string }>(
 
 function tellNames(kind: string, entries: readonly { name: string }[]): string {
   const names = entries.map(({ name }) => JSON.stringify(name)).join(', ');
-  return names ? `You can use these ${kind}s: ${names}.` : writeAgain;
+  return names ? `Available ${kind}s: ${names}.` : writeAgain;
 }

@@ -26,19 +26,19 @@ export interface Connection {
 }
 
 const useOwnCredentials =
-  'Use a kubeconfig with a client certificate or a token, as kind and minikube write it.';
+  'Use a kubeconfig with a client certificate or a token, like the ones kind and minikube create.';
 
 /** Fields that are refused. To ignore one would mean to connect in another way than the file says. */
 const refusedFields = [
-  ['user', ['exec', 'auth-provider'], 'runs no login plugin', useOwnCredentials],
-  ['user', ['username', 'password'], 'sends no password', useOwnCredentials],
+  ['user', ['exec', 'auth-provider'], "doesn't run login plugins", useOwnCredentials],
+  ['user', ['username', 'password'], "doesn't send passwords", useOwnCredentials],
   [
     'user',
     ['as', 'as-uid', 'as-groups', 'as-user-extra'],
-    'acts as no other user',
+    "doesn't impersonate other users",
     useOwnCredentials,
   ],
-  ['cluster', ['proxy-url'], 'uses no proxy', 'Use a cluster that you can reach directly.'],
+  ['cluster', ['proxy-url'], "doesn't use proxies", 'Use a cluster that you can reach directly.'],
 ] as const;
 
 /** Reads this file and the files that it names, and nothing from the environment. Throws KubeconfigError. */
@@ -79,22 +79,22 @@ function problem({ name }: Context, what: string, fix = writeAgain): KubeconfigE
 function refuseFields(context: Context): void {
   for (const [entry, fields, why, fix] of refusedFields) {
     const field = fields.find((each) => context[entry][each]);
-    if (field) throw problem(context, `has ${field} in its ${entry}, but the course ${why}`, fix);
+    if (field) throw problem(context, `sets ${field} on its ${entry}, but the course ${why}`, fix);
   }
 }
 
 function readServer(context: Context): URL {
   const { server, 'insecure-skip-tls-verify': unchecked } = context.cluster;
   if (!/^https?:\/\//i.test(server) || !URL.canParse(server))
-    throw problem(context, 'has no server with an address like https://127.0.0.1:6443');
+    throw problem(context, 'needs a server address such as https://127.0.0.1:6443');
   const url = new URL(server);
   if (url.username || url.password || url.search || url.hash)
-    throw problem(context, 'has a user, a password, a ? or a # in the address of its server');
+    throw problem(context, 'has a username, a password, a ? or a # in its server address');
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname)) return url;
-  const fix = 'Use https, and give the cluster its certificate-authority.';
-  const where = `for ${url.host}, which is not on this computer`;
+  const fix = "Use https, and set the cluster's certificate-authority.";
+  const where = `for ${url.host}, which isn't on this computer`;
   if (url.protocol === 'http:') throw problem(context, `uses plain http ${where}`, fix);
-  if (unchecked) throw problem(context, `has insecure-skip-tls-verify ${where}`, fix);
+  if (unchecked) throw problem(context, `sets insecure-skip-tls-verify ${where}`, fix);
   return url;
 }
 
@@ -112,8 +112,8 @@ function readTls(context: Context, folder: string): https.AgentOptions {
     }
   };
   if (ca !== undefined)
-    attempt('has a certificate-authority that is not valid', () => new X509Certificate(ca));
-  const secureContext = attempt('has a client-certificate and a client-key that are no pair', () =>
+    attempt('has an invalid certificate-authority', () => new X509Certificate(ca));
+  const secureContext = attempt("has a client-certificate and a client-key that don't match", () =>
     // As for kubectl, the authority need not be a root.
     createSecureContext({ ca, cert, key, allowPartialTrustChain: true }),
   );
@@ -130,7 +130,7 @@ function readPem<Field extends string>(
 ): string | undefined {
   const [data, path] = [entry[`${field}-data`], entry[field]];
   if (data) return Buffer.from(data, 'base64').toString();
-  return path ? readNamedFile(resolve(folder, path), `the file of ${field}`) : undefined;
+  return path ? readNamedFile(resolve(folder, path), `the ${field} file`) : undefined;
 }
 
 function readAuthorization(context: Context, folder: string): http.OutgoingHttpHeaders {
@@ -138,6 +138,6 @@ function readAuthorization(context: Context, folder: string): http.OutgoingHttpH
   if (!token && !tokenFile) return {};
   const found = tokenFile ? readNamedFile(resolve(folder, tokenFile), 'the tokenFile') : token;
   if (!/^[!-~]+$/.test(found.trim()))
-    throw problem(context, 'has a token that is empty, or has characters that no token has');
+    throw problem(context, 'has a token that is empty or contains invalid characters');
   return { authorization: `Bearer ${found.trim()}` };
 }

@@ -46,10 +46,10 @@ export async function startRealApiserver(
   replaceFile(note, JSON.stringify(access));
   if (!(await becomesReady(child, access))) {
     await child.stop();
-    throw explainEnd('did not become ready', log);
+    throw explainEnd("didn't become ready", log);
   }
   replaceFile(kubeconfig, writeKubeconfig({ ...access, name: 'real' }));
-  const watch = () => child.ended.then(() => Promise.reject(explainEnd('has ended', log)));
+  const watch = () => child.ended.then(() => Promise.reject(explainEnd('exited', log)));
   return { port: access.port, kubeconfig, log, watch };
 }
 
@@ -57,8 +57,8 @@ export async function startRealApiserver(
 async function refuseSecond(earlier: Access | undefined, kubeconfig: string): Promise<void> {
   if (!earlier || (await askReadiness(earlier)) === undefined) return;
   throw new MachineFault(
-    `The real kube-apiserver of this workspace already runs, at port ${earlier.port}.`,
-    `Stop it with Ctrl+C in its terminal, or use it with this kubeconfig: ${kubeconfig}`,
+    `The real kube-apiserver is already running for this workspace, on port ${earlier.port}.`,
+    `Press Ctrl+C in its terminal to stop it, or connect to it with this kubeconfig: ${kubeconfig}`,
   );
 }
 
@@ -94,6 +94,6 @@ function explainEnd(what: string, log: string): MachineFault {
   const lines = readFileSync(log, 'utf8').trimEnd().split('\n').slice(-3).join('\n');
   return new MachineFault(
     `The real kube-apiserver ${what}.${lines && ` Its log ends with:\n${lines}`}`,
-    `The whole log is in ${log}\nTo check your etcd, type: npx course cluster status`,
+    `The full log is in ${log}\nTo check your etcd, run: npx course cluster status`,
   );
 }

@@ -191,7 +191,7 @@ class LocalMachine implements Machine {
       this.#network.join(placeOf(pod, this.#walls, this.#address));
       return;
     }
-    this.#tellNoStart(order.id, `the Pod's sandbox ${order.sandbox} does not run`);
+    this.#tellNoStart(order.id, `the Pod's sandbox ${order.sandbox} isn't running`);
   }
 
   #refreshFiles({ id, files, folders }: Order<'refresh-files'>): void {
@@ -265,7 +265,7 @@ class LocalMachine implements Machine {
   #findRun(id: string): { pod: LocalPod; run: ContainerRun } {
     for (const pod of this.#pods.values())
       for (const run of pod.runs) if (run.id === id && run.running) return { pod, run };
-    throw new Error('the container does not run');
+    throw new Error("the container isn't running");
   }
 
   #run(id: string): ContainerRun | undefined {

@@ -17,7 +17,11 @@ export async function tryPod(folder: string): Promise<string | undefined> {
   let isOver = false;
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<string>((resolve) => {
-    timer = setTimeout(resolve, patienceMs, `it did not answer in ${patienceMs / 1000} seconds`);
+    timer = setTimeout(
+      resolve,
+      patienceMs,
+      `it did not answer within ${patienceMs / 1000} seconds`,
+    );
   });
   try {
     return await Promise.race([runServer(machine, () => isOver), late]);
@@ -47,13 +51,13 @@ async function runServer(machine: Machine, isOver: () => boolean): Promise<strin
     if (machine.takeNews().length > 0) break;
     await pause(100);
   }
-  return `its web server has ended: ${await readLog(machine).catch(() => '')}`;
+  return `its web server exited: ${await readLog(machine).catch(() => '')}`;
 }
 
 async function askPage(connection: Duplex): Promise<string | undefined> {
   connection.write('GET / HTTP/1.0\r\n\r\n');
   const [status] = (await text(connection)).split('\r\n');
-  return status?.includes(' 200 ') ? undefined : `its web server answered "${status}"`;
+  return status?.includes(' 200 ') ? undefined : `its web server responded with "${status}"`;
 }
 
 async function readLog(machine: Machine): Promise<string> {

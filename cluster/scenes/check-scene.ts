@@ -14,7 +14,7 @@ const [fewestCalls, mostCalls] = [3, 8];
 export async function checkSceneOf({ id, dir, heart, hasScene }: Exercise): Promise<AuthorError[]> {
   const path = join(dir, publicFiles.scene);
   if (hasScene) return checkScene(await loadScene(id), path, [id]);
-  const fix = 'write it, because each exercise of the short way has a scene';
+  const fix = 'add it, because every exercise on the core path needs a scene';
   return heart ? [new AuthorError(path, '', 'is missing', fix)] : [];
 }
 
@@ -46,7 +46,7 @@ export async function checkScene(
     return find('play', `stops early: ${end.text}`, 'compare it with the calls in `listens`');
   const called = events.flatMap((event) => (event.kind === 'call' ? [event.exercise] : []));
   const idle = own.find((id) => !called.includes(id));
-  if (idle) return find('play', `shows no call of ${idle}`, 'wait for one with `stage.show`');
+  if (idle) return find('play', `shows no call to ${idle}`, 'wait for one with `stage.show`');
   if (called.length >= fewestCalls && called.length <= mostCalls) return [];
   return find('play', `shows ${called.length} calls`, `show ${fewestCalls} to ${mostCalls}`);
 }

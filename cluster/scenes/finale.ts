@@ -28,15 +28,15 @@ const stations = [
     name: 'controller',
     call: 'ReplicaSetController.sync',
     gets: '1 Pod wanted',
-    did: 'ordered it',
+    did: 'requested it',
   },
   { name: 'registry', call: 'Registry.create', gets: 'create a Pod', did: 'named it' },
-  { name: 'store', call: 'MvccStore.write.put', gets: 'put', did: 'keeps it' },
-  { name: 'watch hub', call: 'WatchHub.drain', gets: 'a new revision', did: 'told the watchers' },
+  { name: 'store', call: 'MvccStore.write.put', gets: 'put', did: 'saved it' },
+  { name: 'watch hub', call: 'WatchHub.drain', gets: 'a new revision', did: 'notified watchers' },
   { name: 'informer', call: onAdd, gets: 'an event', did: 'cached it' },
-  { name: 'scheduler', call: 'filterResources', gets: 'a Pod waits', did: 'found room' },
+  { name: 'scheduler', call: 'filterResources', gets: 'a pending Pod', did: 'found room' },
   { name: 'kubelet', call: 'computePodActions', gets: 'a Pod for you', did: 'started it' },
-  { name: 'proxy', call: 'iptablesRules', gets: 'a Pod is ready', did: 'leads requests to it' },
+  { name: 'proxy', call: 'iptablesRules', gets: 'a ready Pod', did: 'routes traffic to it' },
 ] as const;
 
 /** One Pod travels through all eight parts of the short way. */
@@ -54,7 +54,7 @@ export const scene: Scene = {
   async play(stage) {
     const journey = new Journey(stage);
     await stage.step(
-      'The scene creates a Service, and a Deployment that wants one Pod.',
+      'The scene creates a Service and a Deployment that wants one Pod.',
       createServiceCommand,
       createWebCommand(1),
     );
@@ -69,17 +69,19 @@ export const scene: Scene = {
     );
     const started = stage.isSimulated ? 'the container' : 'a real process';
     await journey.next((call: ActionsCall) =>
-      wordActions(call, `The kubelet starts ${started}, as your function says.`),
+      wordActions(call, `Your function tells the kubelet to start ${started}.`),
     );
-    await journey.next(wordRules(address, pods, 'Your rules lead the Service to the Pod.'));
+    await journey.next(
+      wordRules(address, pods, "Your rules route the Service's traffic to the Pod."),
+    );
     await stage.step(
       'The scene sends a request to the Service.',
       `curl http://${address}:${servicePort}`,
     );
     const answering = await stage.visit(address, servicePort);
     const request = { from: 'proxy', to: shortName(name!), label: 'a request', mine: true };
-    stage.seen(`${answering ? shortName(answering) : 'Nobody'} answers.`, request);
-    return 'One Pod has passed through eight parts of Kubernetes, and you wrote all eight.';
+    stage.seen(answering ? `${shortName(answering)} responds.` : 'There is no response.', request);
+    return 'One Pod just passed through eight Kubernetes components, and you wrote all eight.';
   },
 };
 
@@ -122,7 +124,7 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
     return {
       asked: 'create(a new Pod)',
       answered: `Pod ${result.metadata?.name}, resourceVersion ${result.metadata?.resourceVersion}`,
-      meaning: 'Your registry gives the Pod its name, and writes it to etcd.',
+      meaning: 'Your registry names the Pod and writes it to etcd.',
     };
   });
   await journey.next(({ args, result }: Call<[string], PutResponse>) => {
@@ -130,13 +132,13 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
     return {
       asked: `put("${key}", …)`,
       answered: `revision ${result.revision}`,
-      meaning: 'Your store keeps the Pod. It counts only the changes of its own keys.',
+      meaning: 'Your store saves the Pod. Its revision counts only changes to its own keys.',
     };
   });
   await journey.next(({ args: [id], result }: Call<[number], WatchResponse[]>) => {
     const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
-    const meaning = 'Your hub tells each watcher of Pods about it.';
+    const meaning = 'Your hub notifies everyone who is watching Pods.';
     return { asked: `drain(${id})`, answered: `${event.type} ${key}`, meaning };
   });
   await journey.next(({ args: [added] }: Call<[Pod]>) => {
@@ -144,7 +146,7 @@ async function showStoring(journey: Journey, key: string): Promise<void> {
     return {
       asked: 'poll()',
       answered: `calls onAdd(Pod ${added.metadata?.name})`,
-      meaning: 'Your informer puts the Pod into its cache, and tells its handlers.',
+      meaning: 'Your informer adds the Pod to its cache and calls its handlers.',
     };
   });
 }

@@ -34,7 +34,7 @@ export function performAlone(
         tell({ kind: 'call', exercise, ...words, ...helped, picture: draw(travels) });
         return call;
       }
-      throw new Error(`there was no call of ${name}`);
+      throw new Error(`${name} was never called`);
     },
   };
   return alone(stage);

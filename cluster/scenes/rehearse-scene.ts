@@ -40,7 +40,7 @@ export async function playUnfinished(
     return await playInBoxes(scene, { root, own, standing: 'unwritten', signal, onEvent });
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
-    const text = `Your file cannot be read: ${error.message.split('\n')[0]}`;
+    const text = `Your file can't be loaded: ${error.message.split('\n')[0]}`;
     return [{ kind: 'end', ok: false, outcome: 'stopped', text }];
   }
 }

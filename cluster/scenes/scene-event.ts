@@ -42,5 +42,5 @@ export interface SceneEnd {
 
 /** What was wanted and what came, in one sentence. */
 export function tellMismatch({ wanted, came }: Mismatch): string {
-  return `The scene wanted ${wanted}, but ${came}.`;
+  return `The scene expected ${wanted}, but ${came}.`;
 }

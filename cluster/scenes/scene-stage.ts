@@ -80,7 +80,7 @@ export class SceneStage implements Stage {
   }
 
   show<Args, Result>(name: string, word: Wording<Args, Result>): Promise<Call<Args, Result>> {
-    return this.until(`a call of ${name}`, async () => {
+    return this.until(`a call to ${name}`, async () => {
       await this.#listen();
       for (const [index, call] of this.#heard.entries()) {
         const words = call.name === name && word(call as Call<Args, Result>);
@@ -105,13 +105,13 @@ export class SceneStage implements Stage {
       await this.#given.connection.pause();
       await this.#listen();
     }
-    throw new Error(`it has waited too long for ${what}`);
+    throw new Error(`timed out waiting for ${what}`);
   }
 
   async etcd(etcd: SceneEtcdCall): Promise<number> {
     const answer = await this.#given.connection.ask({ etcd });
     if (!('etcd' in answer && 'value' in answer.etcd))
-      throw new Error(`etcd gives no answer: ${JSON.stringify(answer)}`);
+      throw new Error(`etcd didn't respond as expected: ${JSON.stringify(answer)}`);
     if (etcd.call === 'watch') this.watches.push(answer.id);
     return answer.etcd.revision;
   }
@@ -120,7 +120,7 @@ export class SceneStage implements Stage {
   visit(address: string, port: number): Promise<string | undefined> {
     const { visit, isSimulated } = this.#given.connection;
     if (isSimulated) return visit(address, port);
-    return this.until(`an answer from ${address}:${port}`, () => visit(address, port));
+    return this.until(`a response from ${address}:${port}`, () => visit(address, port));
   }
 
   async call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call> {
@@ -153,7 +153,7 @@ export class SceneStage implements Stage {
   async #listen(): Promise<void> {
     const { connection, listens: calls, namespace: about } = this.#given;
     const answer = await connection.ask({ tap: { calls, about } });
-    if (!('told' in answer)) throw new Error('failed' in answer ? answer.failed : 'no answer');
+    if (!('told' in answer)) throw new Error('failed' in answer ? answer.failed : 'no response');
     for (const text of answer.told as string[]) this.#heard.push(JSON.parse(text));
   }
 }

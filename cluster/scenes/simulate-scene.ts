@@ -50,7 +50,7 @@ export async function simulateScene(
   if (production.hasPassed) return simulatePassed(scene, production, onEvent);
   const { standIns, isUnwritten, firstTask } = production;
   const takeOver = async (reason: string, actsShown: number, next: string) => {
-    const text = `${reason}, so the reference plays this scene${actsShown > 0 ? ' from here' : ''}.`;
+    const text = `${reason}, so ${actsShown > 0 ? 'the rest of ' : ''}this scene uses the reference solution.`;
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
     let act = 0;
     const { end } = await attempt(scene, production, true, (event) => {
@@ -76,8 +76,8 @@ export async function simulateScene(
 /** Passes on each act once the next one begins. The last act is held back, because the reference may have to replay it. */
 async function playOwnFile(scene: Scene, production: Production, onEvent: OnEvent) {
   const standIns = [...production.standIns.keys()];
-  const how = scene.alone && production.openAlone ? 'as it is' : 'on a simulated cluster';
-  const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference stands in for ${nameSteps(standIns, production)}.` : ''}`;
+  const how = scene.alone && production.openAlone ? 'on its own' : 'on a simulated cluster';
+  const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference solution fills in for ${nameSteps(standIns, production)}.` : ''}`;
   onEvent({ kind: 'preparing', text, cast: { standIns } });
   const lastAct: SceneEvent[] = [];
   let acts = 0;
@@ -95,14 +95,14 @@ async function simulatePassed(
   production: Production,
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
-  const text = 'Your code runs on a simulated cluster. Its machines are made up.';
+  const text = 'Your code runs on a simulated cluster with fake machines.';
   onEvent({ kind: 'preparing', text, cast: { standIns: [] } });
   const { end, sentence } = await attempt(scene, production, false, onEvent);
   return { kind: 'end', ok: sentence !== undefined, text: sentence ?? end.text };
 }
 
 function unfinishedEnd(next: string): SceneEnd {
-  const text = `The reference filled in for the code that you haven't written yet. Write ${next}, then watch again.`;
+  const text = `The reference solution filled in for the code you haven't written yet. Write ${next}, then watch again.`;
   return { kind: 'end', ok: false, outcome: 'right', text };
 }
 
@@ -127,10 +127,10 @@ function tellStop(stack: string, production: Production): SceneEnd {
   const where = at ? `line ${at.line} of ${at.file}` : undefined;
   const message = stack.split('\n')[0]!.slice(0, 200).replace(/\.$/, '');
   const text = message.includes('a loop does not end')
-    ? `The loop in ${where ?? 'your file'} does not end.`
+    ? `The loop ${where ? `on ${where}` : 'in your file'} never ends.`
     : where
-      ? `Your code has thrown in ${where}: ${message}.`
-      : `The scene could not go on with your file: ${message.replace(/^(Error|CoreLost): /, '')}.`;
+      ? `Your code threw an error on ${where}: ${message}.`
+      : `The scene couldn't continue with your file: ${message.replace(/^(Error|CoreLost): /, '')}.`;
   return { kind: 'end', ok: false, outcome: 'stopped', text };
 }
 
@@ -160,7 +160,7 @@ async function attempt(
     const last = await perform();
     const isRight = typeof last === 'string';
     const text = isRight
-      ? 'All went as the scene wanted. The tests ask for more.'
+      ? 'Everything went as expected, but the tests check more than this scene does.'
       : tellMismatch(last);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
     return { end, sentence: isRight ? last : undefined };
@@ -179,7 +179,7 @@ function connect(backend: SimulatedBackend<SceneMachine>, theater: Theater): Sce
   const authorization = [`Bearer ${theater.adminToken}`];
   let thrown = 0;
   const stopAtFault = () => {
-    if (backend.faults.length > 0) throw new Error('a part has thrown');
+    if (backend.faults.length > 0) throw new Error('a component threw an error');
   };
   return {
     namespace: 'scene-0000',

@@ -2,6 +2,6 @@
 export class PortTakenError extends Error {
   override readonly name = 'PortTakenError';
   constructor(readonly port: number) {
-    super(`Port ${port} of 127.0.0.1 is taken by another program.`);
+    super(`Port ${port} on 127.0.0.1 is in use by another program.`);
   }
 }

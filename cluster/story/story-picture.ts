@@ -16,9 +16,9 @@ import { imageOf, shortNameOf, type Write } from '#small-cluster';
 import { programOf } from './program-of.ts';
 
 const roles = {
-  apiserver: 'keeps all data',
-  controllers: 'create what is missing',
-  scheduler: 'chooses a node for each Pod',
+  apiserver: 'stores all data',
+  controllers: "create what's missing",
+  scheduler: 'picks a node for each Pod',
 };
 
 /** What a label's verb means; `%` stands for the objects. */

@@ -102,7 +102,7 @@ export class StoryRun implements SimulationRun {
   #beginScene(): void {
     this.#scene = this.#left.shift();
     if (!this.#scene) {
-      this.#over = 'You have seen the whole story.';
+      this.#over = "That's the end of the story.";
       this.#ahead.push(this.#moment(outcome(this.#cluster)));
       return;
     }
@@ -167,5 +167,5 @@ function whatIsMissing(scene: Scene, cluster: StoryCluster): string | undefined 
 }
 
 function refusalText({ message }: ApiError): string {
-  return `the apiserver answers "${message}"`;
+  return `the apiserver responded with "${message}"`;
 }

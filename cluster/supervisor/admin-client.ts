@@ -32,7 +32,7 @@ export class AdminClient {
   /** The answer's JSON. Rejects with the apiserver's message when it refuses. */
   async get<T>(url: string, accept = 'application/json'): Promise<T> {
     const answer = await this.#core.ask({ web: this.#request(url, accept) });
-    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no answer');
+    if (!('web' in answer)) throw new Error('failed' in answer ? answer.failed : 'no response');
     const body = JSON.parse(answer.web.body) as T & { message?: string };
     if (answer.web.status >= 400) throw new Error(body.message);
     return body;

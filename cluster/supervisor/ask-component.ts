@@ -8,5 +8,5 @@ export async function askComponent(
 ): Promise<unknown> {
   const answer = await core.ask({ question: { to, about } });
   if ('told' in answer) return answer.told;
-  throw new Error('failed' in answer ? answer.failed : 'no answer');
+  throw new Error('failed' in answer ? answer.failed : 'no response');
 }

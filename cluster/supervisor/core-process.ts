@@ -31,10 +31,10 @@ export class CoreLost extends Error {
 }
 
 const reasons = {
-  hangs: 'it does not end, probably because of an endless loop',
-  ended: 'its process has ended',
+  hangs: 'it never finished, probably because of an infinite loop',
+  ended: 'its process exited',
   /** No code of the cluster does that, not even one that needs too much memory. */
-  killed: 'somebody has killed its process',
+  killed: 'its process was killed',
 };
 
 /** Something that the core threw as a whole: a part that cannot even be loaded or started. */

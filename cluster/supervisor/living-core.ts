@@ -172,7 +172,7 @@ export class LivingCore {
     this.#isClosing = true;
     this.#wake?.();
     await this.#life;
-    this.#requests.close('the cluster is being stopped');
+    this.#requests.close('the cluster is shutting down');
     this.#process.kill();
     await this.#process.gone;
     this.#settings.files.close();
@@ -241,7 +241,7 @@ export class LivingCore {
       return true;
     } catch (error) {
       this.#tellFault('disk', error as Error);
-      const failed = `the cluster cannot write to its disk: ${(error as Error).message}`;
+      const failed = `the cluster can't write to disk: ${(error as Error).message}`;
       for (const each of waiting) each.settle({ id: each.request.id, failed });
       this.#takeBack(news);
       await this.#beginAgain();
@@ -283,7 +283,7 @@ export class LivingCore {
     this.#tellFault(component, error, request);
     this.#takeBack(news);
     if (request) {
-      const failed = `a part of the cluster does not come to an end with this request: ${error.message}`;
+      const failed = `a cluster component failed to finish this request: ${error.message}`;
       for (const each of waiting) each.settle({ id: each.request.id, failed });
     } else this.#requests.giveBack(waiting);
     // Whoever asks a name once will ask again, and so lose the cluster each time.

@@ -15,8 +15,8 @@ export function blameText({ parts, report }: Blame): string {
   const place = thrown?.place;
   return [
     parts.length === 1
-      ? `Your ${parts[0]} is to blame. Every correct cluster does this, and yours does not:`
-      : `These files of yours cause it together: ${parts.join(', ')}. Every correct cluster does this, and yours does not:`,
+      ? `The problem is in your ${parts[0]}. Every correct cluster passes this check, but yours doesn't:`
+      : `The problem comes from these files together: ${parts.join(', ')}. Every correct cluster passes this check, but yours doesn't:`,
     '',
     `  ${check}`,
     '',
@@ -46,9 +46,9 @@ export function failedBlame(failed: readonly ResultRecord[]): Blame | null {
 /** What it says when the cluster does all that was tried, but files do not pass the tests of their exercises. */
 export function failedText(failed: readonly ResultRecord[]): string {
   const ids = failed.map(({ exercise }) => exercise);
-  const [it, its] = ids.length === 1 ? ['does', 'its exercise'] : ['do', 'their exercises'];
+  const [it, its] = ids.length === 1 ? ['fails', 'its'] : ['fail', 'their'];
   return [
-    `Your ${listNames(ids)} ${it} not pass the tests of ${its}, so look there first:`,
+    `Your ${listNames(ids)} ${it} ${its} tests, so look there first:`,
     '',
     ...failed.map(({ exercise, points, maxPoints }) => {
       return `  ${exercise}  ${points} of ${maxPoints} points`;
@@ -72,11 +72,11 @@ export function nothingFoundText(
   const rest = checks.length - Math.min(about.length, mostChecks);
   const files = own.length === 1 ? `your ${own[0]}` : `your ${own.length} files`;
   return [
-    `No mistake was found in ${files}. There can still be one that shows only elsewhere.`,
+    `No bugs found in ${files}, though there may be one that these checks don't trigger.`,
     '',
     own.length === 1
-      ? 'It passes the tests of its exercise. A new cluster with it did all of this:'
-      : 'They pass the tests of their exercises. A new cluster with them did all of this:',
+      ? 'It passes its tests, and a new cluster running it passed these checks:'
+      : 'They pass their tests, and a new cluster running them passed these checks:',
     '',
     ...about.slice(0, mostChecks).map(({ name }) => `  ${name}`),
     `  And ${countNoun(rest, 'other check')}.`,
@@ -86,7 +86,7 @@ export function nothingFoundText(
 
 /** What it says when the learner has no part in the cluster. */
 export function nothingOwnText(faults: Happenings): string {
-  return `None of the parts is your code yet, so none of your files is to blame.\nTry a file that has not passed: npx course cluster blame --with etcd/mvcc-store\n${faultsText(faults)}`;
+  return `None of the components run your code yet, so your files aren't the cause.\nTo try a file that hasn't passed: npx course cluster blame --with etcd/mvcc-store\n${faultsText(faults)}`;
 }
 
 function faultsText(faults: Happenings): string {
@@ -94,5 +94,5 @@ function faultsText(faults: Happenings): string {
     const time = new Date(fault.at).toTimeString().slice(0, 8);
     return fault.kind === 'fault' ? `  ${time}  ${fault.component}: ${fault.message}\n` : '';
   });
-  return last.length > 0 ? `\nThe last faults of the running cluster:\n${last.join('')}` : '';
+  return last.length > 0 ? `\nRecent errors in the running cluster:\n${last.join('')}` : '';
 }

@@ -35,7 +35,7 @@ export function checkText(report: CheckReport, catalog: readonly Exercise[]): st
     return `  ${area.name.padEnd(width)}  ${String(area.passed).padStart(3)} of ${area.all}`;
   });
   return [
-    `Your cluster does what ${passed} of ${all} official conformance tests of Kubernetes ask for.`,
+    `Your cluster behaves as ${passed} of ${all} official Kubernetes conformance tests require.`,
     '',
     ...table,
     '',
@@ -67,7 +67,7 @@ function failedLines(
 
 function notTried(areas: readonly AreaReport[]): string {
   const count = areas.flatMap(({ leftOut }) => leftOut).filter(({ notHere }) => notHere).length;
-  return `This computer cannot try ${countNoun(count, 'more test')}. That is no fault of your cluster:`;
+  return `${countNoun(count, 'more test')} can't run on this computer. Your cluster isn't at fault:`;
 }
 
 /** What this course or this computer cannot check, so that nobody looks for it in their own code. */

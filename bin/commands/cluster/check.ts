@@ -60,7 +60,7 @@ async function chooseAreas(only: readonly string[]): Promise<string[]> {
     const area = areas.find((each) => each === name || each === `sig-${name}`);
     if (area) return area;
     const known = areas.map((each) => each.replace('sig-', '')).join(', ');
-    throw new UsageError(`There is no area "${name}".`, `Choose one of these: ${known}.`);
+    throw new UsageError(`Unknown area "${name}".`, `Choose one of these: ${known}.`);
   });
 }
 

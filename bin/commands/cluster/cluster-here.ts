@@ -45,18 +45,18 @@ export async function findThrowaway(options: ClusterOptions): Promise<Throwaway 
   if (await throwaway.runs()) {
     const elsewhere =
       first !== undefined && first !== throwaway.kubeconfig && first !== throwaway.link
-        ? 'kubectl reaches it only in a new `npx course cluster shell`.\n'
+        ? 'To use kubectl with it, open a new `npx course cluster shell`.\n'
         : '';
     printText(
-      `This is the throwaway cluster of the goal "${throwaway.goal}", not your own cluster.\n${elsewhere}`,
+      `This is the throwaway cluster for the "${throwaway.goal}" goal, not your own cluster.\n${elsewhere}`,
       process.stderr,
     );
     return throwaway;
   }
   if (!isItsShell) return undefined;
   throw new UsageError(
-    'This shell belongs to the throwaway cluster of a goal, and that cluster is gone.',
-    'To reach your own cluster, type: KUBECONFIG= npx course cluster shell',
+    "This shell was connected to a goal's throwaway cluster, which no longer exists.",
+    'To connect to your own cluster, run: KUBECONFIG= npx course cluster shell',
   );
 }
 
@@ -75,7 +75,7 @@ export async function requireCluster(
   });
   if (cluster) return cluster;
   throw new UsageError(
-    'Your cluster does not run.',
-    aimCommands('Start it: npx course cluster up', options),
+    "Your cluster isn't running.",
+    aimCommands('To start it, run: npx course cluster up', options),
   );
 }

@@ -11,7 +11,7 @@ export async function down(options: DownOptions): Promise<void> {
   const throwaway = await findThrowaway(options);
   if (throwaway) {
     await throwaway.remove();
-    return void printText('The throwaway cluster is deleted. Your own cluster is as it was.\n');
+    return void printText('Deleted the throwaway cluster. Your own cluster is unchanged.\n');
   }
   const root = findRoot(options);
   const ran = await stopCluster(root);
@@ -22,8 +22,8 @@ export async function down(options: DownOptions): Promise<void> {
 
 function resultText(ran: boolean, isDeleted: boolean): string {
   if (isDeleted)
-    return 'Your cluster is deleted, with all objects in it. Your files are as they were.\n`npx course cluster up` makes a new cluster.';
+    return 'Deleted your cluster and all its objects. Your files are unchanged.\nTo create a new cluster, run `npx course cluster up`.';
   return ran
-    ? 'Your cluster has stopped. `npx course cluster up` brings it back as it was.'
-    : 'Your cluster does not run.';
+    ? 'Your cluster has stopped. Run `npx course cluster up` to bring it back as it was.'
+    : "Your cluster isn't running.";
 }

@@ -47,8 +47,8 @@ export async function findResources(
     if (category.length > 0) return category;
     const near = closestId(word, [...new Set(all.map(({ resource }) => resource))]);
     throw new UsageError(
-      `The cluster has no resource ${JSON.stringify(word)}.`,
-      `Did you mean ${near}? With kubectl, \`kubectl api-resources\` lists them all.`,
+      `The cluster has no resource type ${JSON.stringify(word)}.`,
+      `Did you mean ${near}? If you have kubectl, \`kubectl api-resources\` lists them all.`,
     );
   });
 }

@@ -71,7 +71,7 @@ function prefixNames(table: Table, { prefix }: FoundResource): Table {
 function refuse(error: Error): never {
   throw new UsageError(
     error.message,
-    '`npx course cluster get pods -A` shows the Pods of all namespaces.',
+    'To list the Pods in all namespaces, run `npx course cluster get pods -A`.',
   );
 }
 

@@ -33,7 +33,7 @@ export async function install(chart: string, options: InstallOptions): Promise<v
 /** What an installation has done. */
 export function installedText({ name, revision, outcomes, notes }: Installed): string {
   const what = revision === 1 ? 'installed' : `upgraded to revision ${revision}`;
-  const parts = [`The release "${name}" is ${what}.`, outcomesText(outcomes), notes];
+  const parts = [`The release "${name}" was ${what}.`, outcomesText(outcomes), notes];
   return `${parts.filter(Boolean).join('\n\n')}\n`;
 }
 

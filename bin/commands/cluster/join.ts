@@ -18,8 +18,8 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 export async function join({ kubeconfig, context, namespace, ...options }: JoinOptions) {
   if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
     throw new UsageError(
-      `"${namespace}" is not the name of a namespace.`,
-      'Use small letters, digits and "-", for example: --namespace course',
+      `"${namespace}" isn't a valid namespace name.`,
+      'Use lowercase letters, digits and "-". For example: --namespace course',
     );
   const catalog = readCatalog(courseRoot);
   const parts = chooseOwnParts(theCluster, catalog, options);

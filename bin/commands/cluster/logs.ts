@@ -50,7 +50,10 @@ export async function logs({ grep, since, ...options }: LogsOptions): Promise<vo
 export function readDuration(text: string): number {
   const units: Record<string, number> = { s: 1000, m: 60_000, h: 3_600_000 };
   if (!/^(\d+[smh])+$/.test(text))
-    throw new UsageError(`${JSON.stringify(text)} is no time.`, 'Write it like this: --since 10m');
+    throw new UsageError(
+      `${JSON.stringify(text)} isn't a valid duration.`,
+      'For example: --since 10m',
+    );
   const parts = text.match(/\d+[smh]/g)!;
   return parts.reduce((sum, part) => sum + Number.parseInt(part, 10) * units[part.at(-1)!]!, 0);
 }
@@ -70,5 +73,5 @@ function showLine(line: CollectedLine, { timestamps, json }: LogsOptions): strin
 
 function refuse(error: Error): never {
   if (error.name !== 'SelectorSyntaxError') throw error;
-  throw new UsageError(error.message, 'Write it like this: --selector app=web');
+  throw new UsageError(error.message, 'For example: --selector app=web');
 }

@@ -28,9 +28,9 @@ export async function realApiserver(options: ClusterOptions): Promise<void> {
 /** Where the program comes from, for this kind of computer. */
 export function howToGet({ platform, arch }: Pick<NodeJS.Process, 'platform' | 'arch'>): string {
   if (platform !== 'linux')
-    return `The releases of Kubernetes have this program only for Linux.
-Run the course in a virtual machine with Linux, for example with Lima.
-Or go on without it: \`npx course cluster join\` puts your scheduler into a cluster of kind or minikube.`;
+    return `Kubernetes only releases this program for Linux.
+Run the course in a Linux virtual machine, for example with Lima.
+Or continue without it: \`npx course cluster join\` connects your scheduler to a kind or minikube cluster.`;
   const processor = { x64: 'amd64', ppc64: 'ppc64le' }[arch as string] ?? arch;
   return `Download it from the Kubernetes project:
   mkdir -p ~/.local/bin && export PATH=~/.local/bin:"$PATH"
@@ -43,9 +43,9 @@ Or install it from conda-forge:
 function readyText({ port, kubeconfig, log }: RealApiserver): string {
   const short = (path: string): string => quotePath(path, process.cwd());
   return `The real kube-apiserver is ready at https://127.0.0.1:${port}.
-It keeps its objects in the etcd of your cluster, under /real.
-Its log is ${short(log)}. Try:
+It stores its objects in your cluster's etcd, under /real.
+It logs to ${short(log)}. Try:
   kubectl --kubeconfig ${short(kubeconfig)} get namespaces
-Ctrl+C stops it.
+Press Ctrl+C to stop it.
 `;
 }

@@ -10,9 +10,9 @@ interface RestoreOptions extends ClusterOptions {
   readonly yes?: boolean;
 }
 
-const howToSave = 'Name a file that `etcdctl snapshot save` has written.';
+const howToSave = 'Pass a file created by `etcdctl snapshot save`.';
 const loss =
-  'A restore replaces all objects of your own cluster. Each change since the snapshot is lost.';
+  'Restoring replaces every object in your own cluster. All changes since the snapshot will be lost.';
 
 /** Starts the cluster again from a snapshot of etcd. On the learner's own cluster, it asks first. */
 export async function restore(file: string, { yes, ...options }: RestoreOptions): Promise<void> {
@@ -24,7 +24,7 @@ export async function restore(file: string, { yes, ...options }: RestoreOptions)
   const own = parts.filter((part) => part.own).map(({ exercise }) => exercise);
   await restoreCluster(root, own, contents);
   printText(
-    `etcd has the ${contents.kvs.length} keys of the snapshot again, as they were at revision ${contents.revision}.\nAll parts and containers start again. The files in volumes are as they were.\n`,
+    `Restored ${contents.kvs.length} keys to etcd, as they were at revision ${contents.revision}.\nAll components and containers are restarting. Files in volumes are unchanged.\n`,
   );
 }
 
@@ -32,13 +32,13 @@ export async function restore(file: string, { yes, ...options }: RestoreOptions)
 async function readContents(file: string) {
   const contents = await readSnapshotFile(readBytes(file));
   if (!contents)
-    throw new UsageError(`${file} is not a snapshot of etcd, or it is damaged.`, howToSave);
+    throw new UsageError(`${file} isn't an etcd snapshot, or it's corrupted.`, howToSave);
   // A real apiserver stores protobuf, and ours JSON.
   const namespace = contents.kvs.find(({ key }) => key === '/registry/namespaces/default');
   if (namespace?.value.startsWith('{')) return contents;
   throw new UsageError(
-    `${file} is a snapshot of etcd, but not from a cluster of this course.`,
-    'Save one in `npx course cluster shell`, with `etcdctl snapshot save`.',
+    `${file} is an etcd snapshot, but not from one of this course's clusters.`,
+    'To create one, run `etcdctl snapshot save` inside `npx course cluster shell`.',
   );
 }
 
@@ -47,7 +47,7 @@ function readBytes(file: string): Buffer {
     return readFileSync(file);
   } catch (error) {
     throw new UsageError(
-      `The course cannot read ${resolve(file)} (${(error as NodeJS.ErrnoException).code}).`,
+      `Can't read ${resolve(file)} (${(error as NodeJS.ErrnoException).code}).`,
       howToSave,
     );
   }
@@ -55,6 +55,6 @@ function readBytes(file: string): Buffer {
 
 async function confirmLoss(): Promise<boolean> {
   if (!process.stdin.isTTY)
-    throw new UsageError(loss, 'The course cannot ask you here. If you want this, add --yes.');
+    throw new UsageError(loss, "Can't ask for confirmation here. To restore anyway, add --yes.");
   return confirm(`${loss}\nRestore the snapshot?`);
 }

@@ -23,7 +23,8 @@ export function tellPlaces(places: Awaited<ReturnType<RunningCluster['places']>>
   const told = places.filter(
     ({ target, at, problem }) => problem && !(at && target.name.startsWith('Pod ')),
   );
-  const curl = 'In `npx course cluster shell`, curl also finds them at their own addresses.';
+  const curl =
+    'Inside `npx course cluster shell`, curl can also reach them at their usual addresses.';
   return [...told.map(({ problem }) => problem!), ...(told.some(({ at }) => at) ? [curl] : [])];
 }
 
@@ -38,9 +39,9 @@ export function statusText(view: ClusterView, remarks: readonly string[] = []): 
     `Your code  ${tellOwn(parts)}`,
     ...parts.flatMap(({ exercise, note }) => (note ? [`  ${exercise}: ${note}`] : [])),
     ...section('Add-ons:', tellAddons(addons)),
-    ...section('What went wrong:', tellFaults(view)),
+    ...section('Errors:', tellFaults(view)),
     ...section(
-      'What happened last:',
+      'Recent activity:',
       happenings.filter(isTold).filter(isNews).slice(-5).map(tellHappening),
     ),
     ...section('On this computer:', remarks),
@@ -49,8 +50,8 @@ export function statusText(view: ClusterView, remarks: readonly string[] = []): 
 
 function tellHalt({ file, line }: HaltView): string[] {
   return [
-    `Your debugger has stopped the cluster at ${file}${line > 0 ? `:${line}` : ''}.`,
-    'All parts wait there, and kubectl, too, until you let it go on.',
+    `Your debugger has paused the cluster at ${file}${line > 0 ? `:${line}` : ''}.`,
+    'Every component will wait until you resume it, and so will kubectl.',
     '',
   ];
 }
@@ -62,7 +63,7 @@ function tellMachines(view: ClusterView): string[] {
   return [
     `Nodes      ${tellNodes(view)}`,
     ...tellPods(view),
-    `etcd       ${running} of ${members.length} members run, ${leader ? `member ${leader.id} leads` : 'no leader'}`,
+    `etcd       ${running} of ${members.length} members running, ${leader ? `member ${leader.id} is the leader` : 'no leader'}`,
     ...tellStopped(view),
   ];
 }
@@ -88,12 +89,11 @@ function tellPods({ objects }: ClusterView): string[] {
 }
 
 function tellNodes({ nodes, trouble }: ClusterView): string {
-  if (trouble) return `cannot be read: ${trouble}${/ENOSPC|EDQUOT/.test(trouble) ? fullDisk : ''}`;
+  if (trouble) return `unavailable: ${trouble}${/ENOSPC|EDQUOT/.test(trouble) ? fullDisk : ''}`;
   return nodes.map(({ name, ready }) => `${name} ${ready ? 'ready' : 'not ready'}`).join(', ');
 }
 
-const fullDisk =
-  '\n           The disk is full. Free some space, and the cluster goes on by itself.';
+const fullDisk = '\n           The disk is full. Free up some space and the cluster will resume.';
 
 /** A file that throws can have got nonsense from another one, so of several nobody is called guilty here. */
 function tellFaults({ components, parts }: ClusterView): string[] {
@@ -108,17 +108,17 @@ function tellFaults({ components, parts }: ClusterView): string[] {
 }
 
 const whoIsToBlame = [
-  'The cause can be in another of your files. This command looks for it:',
+  'The cause may be in another of your files. To look for it, run:',
   '  npx course cluster blame',
 ];
 
 function tellOwn(parts: ClusterView['parts']): string {
   const own = parts.filter((part) => part.own).map(({ exercise }) => exercise);
-  if (own.length === 0) return 'none yet, all parts come from the course';
-  if (own.length === parts.length) return `all ${own.length} parts`;
+  if (own.length === 0) return 'none yet, every component is a reference solution';
+  if (own.length === parts.length) return `all ${own.length} components`;
   const rest = own.length - mostNamed;
   const named = own.slice(0, mostNamed).join(', ');
-  return `${own.length} of ${parts.length} parts: ${named}${rest > 0 ? ` and ${rest} more` : ''}`;
+  return `${own.length} of ${parts.length} components: ${named}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
 function section(title: string, lines: readonly string[]): string[] {

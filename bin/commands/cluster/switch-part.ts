@@ -26,13 +26,13 @@ function findSwitch(all: readonly Switch[], verb: Verb, wanted: string): Switch 
   const whole = `To ${verb} the whole cluster: npx course cluster ${verb === 'stop' ? 'down' : 'up'}`;
   throw new UsageError(
     wanted
-      ? `The cluster has no part "${wanted}" that you can ${verb}.`
-      : `Name the part to ${verb}.`,
+      ? `The cluster has no component "${wanted}" that you can ${verb}.`
+      : `Specify which component to ${verb}.`,
     `Choose one of these:\n${names}\n${whole}`,
   );
 }
 
 function resultText(verb: Verb, name: string, changes: boolean): string {
-  if (verb === 'start') return `${name} runs ${changes ? 'again' : 'already'}.`;
-  return `${name} ${changes ? 'has stopped' : 'was stopped already'}. To start it: npx course cluster start ${name}`;
+  if (verb === 'start') return `${name} is ${changes ? 'running again' : 'already running'}.`;
+  return `${name} ${changes ? 'has stopped' : 'is already stopped'}. To start it: npx course cluster start ${name}`;
 }

@@ -13,5 +13,5 @@ export async function uninstall(name: string, options: UninstallOptions): Promis
   const cluster = await requireCluster(options);
   const { namespace } = options;
   const outcomes = await uninstallRelease(cluster, { name, namespace }).catch(orUsageError);
-  printText(`The release "${name}" is gone.\n\n${outcomesText(outcomes)}\n`);
+  printText(`The release "${name}" was uninstalled.\n\n${outcomesText(outcomes)}\n`);
 }

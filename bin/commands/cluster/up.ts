@@ -49,9 +49,9 @@ export async function up({ nodes, debug, ...options }: UpOptions): Promise<void>
 function explainStart(error: Error, options: OwnPartsOptions): Error {
   if (tellMachineTrouble(error)) return aimFault(error, options);
   return new UsageError(
-    `The cluster did not start: ${error.message}`,
+    `The cluster failed to start: ${error.message}`,
     aimCommands(
-      'This computer can be too busy, or have too little memory. Close other programs, then try it again: npx course cluster up',
+      'This computer may be too busy or low on memory. Close other programs, then try again: npx course cluster up',
       options,
     ),
   );

@@ -9,38 +9,38 @@ export function upText(
   { walls, failure }: PodReport,
 ): string {
   if (failure)
-    return `Your cluster has started, but Pods do not start on this computer: ${failure}\nThis command says what to do: npx course doctor\n`;
+    return `Your cluster started, but Pods can't start on this computer: ${failure}\nTo find out how to fix this, run: npx course doctor\n`;
   const own = parts.filter((part) => part.own).length;
   const whose =
     own === 0
-      ? 'All its parts come from the course.\nEach exercise that you pass replaces one of them with your code.'
-      : `${countNoun(own, 'part')} of it ${own === 1 ? 'is' : 'are'} your code.`;
+      ? 'For now, every component is a reference solution.\nEach exercise you pass replaces one of them with your code.'
+      : `It uses your code for ${countNoun(own, 'component')}.`;
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!walls.found)
     notes.push(
-      `${walls.says}\nkubectl warns you where this matters, and \`npx course doctor\` says more.\n`,
+      `${walls.says}\nkubectl will warn you when this matters. For details, run \`npx course doctor\`.\n`,
     );
   const next = kubectl
     ? [
-        'kubectl is not installed here, so the course shows the tables:',
+        "kubectl isn't installed, but you can list objects without it:",
         '',
         '  npx course cluster get pods -A',
         '',
-        `Get kubectl: ${kubectl}`,
+        `To install kubectl: ${kubectl}`,
       ]
     : [
-        'Next, open a shell in which kubectl and etcdctl speak to it:',
+        'Next, open a shell where kubectl and etcdctl are connected to it:',
         '',
         '  npx course cluster shell',
         '  kubectl get nodes',
         '  kubectl create deployment web --image=web --replicas=2',
         '  kubectl get pods',
         '',
-        'Or repair something that is broken: npx course cluster goal',
+        'Or practice fixing a broken cluster: npx course cluster goal',
       ];
   const also = tellAddons(addons).map((line) => `  ${line}\n`);
-  const more = also.length > 0 ? `\nIts add-ons:\n${also.join('')}` : '';
-  return `Your cluster runs. ${whose}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${next.join('\n')}\n${more}\n\`npx course cluster down\` stops it and keeps its objects.\n`;
+  const more = also.length > 0 ? `\nAdd-ons:\n${also.join('')}` : '';
+  return `Your cluster is running. ${whose}\n\n${notes.length > 0 ? `${notes.join('')}\n` : ''}${next.join('\n')}\n${more}\nTo stop it and keep its objects, run \`npx course cluster down\`.\n`;
 }
 
 /** Each with what people type. */
@@ -51,12 +51,12 @@ export function tellAddons(addons: ClusterView['addons']): string[] {
 
 /** What `cluster up --nodes` says when there is a cluster already. */
 export function keepsNodes(count: number): string {
-  return `Your cluster exists already and keeps its ${countNoun(count, 'node')}. To make a new one: npx course cluster down --delete`;
+  return `Your cluster already exists, so it keeps its ${countNoun(count, 'node')}. To start over, delete it first: npx course cluster down --delete`;
 }
 
 /** What a second `cluster up` says. */
 export function alreadyUp({ pid }: Pick<RunningCluster, 'pid'>): string {
-  return `Your cluster runs already (process ${pid}). \`npx course cluster status\` shows more.\n`;
+  return `Your cluster is already running (process ${pid}). For details, run \`npx course cluster status\`.\n`;
 }
 
 /** What the shell says when it opens. `kubectl` tells how to get it where it is missing. */
@@ -64,25 +64,31 @@ export function shellText(kubectl: string | null, missing: readonly LessonTool[]
   const hasEtcdctl = !missing.includes('etcdctl');
   const lines = [
     ...(kubectl
-      ? [`kubectl is not installed here. Get it: ${kubectl}`, 'Until then:', '']
+      ? [`kubectl isn't installed. To install it: ${kubectl}`, 'Until then, try:', '']
       : [
-          `In this shell, ${hasEtcdctl ? 'kubectl and etcdctl speak' : 'kubectl speaks'} to your cluster. Try:`,
+          `In this shell, ${hasEtcdctl ? 'kubectl and etcdctl are' : 'kubectl is'} connected to your cluster. Try:`,
           '',
           '  kubectl get nodes',
           '  kubectl create deployment web --image=web --replicas=2',
           '  kubectl get pods -o wide',
           '  kubectl expose deployment web --port=80',
-          '  kubectl get services      then curl the address below CLUSTER-IP',
+          '  kubectl get services      then curl the address under CLUSTER-IP',
         ]),
     ...(kubectl ? ['  npx course cluster get pods -A'] : []),
     ...(hasEtcdctl ? ['  etcdctl get / --prefix --keys-only'] : []),
     ...(missing.length > 0
       ? [
           '',
-          `Some lessons and goals need what this computer lacks: ${missing.join(', ')}.`,
+          `Some lessons and goals need tools that aren't installed: ${missing.join(', ')}.`,
           `To install: ${adviseInstall(missing)}`,
         ]
       : []),
   ];
-  return [...lines, '', '`exit` leaves this shell. The cluster keeps running.', '', ''].join('\n');
+  return [
+    ...lines,
+    '',
+    'Run `exit` to leave this shell. The cluster will keep running.',
+    '',
+    '',
+  ].join('\n');
 }

@@ -5,7 +5,7 @@ import { isInstalled } from './kubectl-here.ts';
 
 /** It leaves the PATH itself before it looks for the real etcdctl, so that the wrappers of two clusters end there, too. */
 const wrapper = `#!/bin/sh
-# etcdctl refuses a flag whose variable is set. This script lets the flag win.
+# etcdctl rejects a flag if its variable is also set. This script lets the flag win.
 for word; do
   case "$word" in
     --) break;;

@@ -17,7 +17,7 @@ export function findChart(chart: string): string {
   const names = listCharts();
   if (names.includes(chart)) return join(supplied, chart);
   throw new HelmError(
-    `There is no folder ${chart}, and the course has no chart of this name.`,
-    `Name the folder of a chart, or one of the course's charts: ${names.join(', ')}.`,
+    `${chart} is neither a directory nor one of the course's charts.`,
+    `Pass a chart directory, or one of the course's charts: ${names.join(', ')}.`,
   );
 }

@@ -30,7 +30,7 @@ export async function findValues(
     files: isNew ? tables : [last],
   });
   if (!('refused' in values)) return values;
-  throw new HelmError(`${values.refused}.`, 'Write it like this: --set image.tag=2,hosts={a,b}');
+  throw new HelmError(`${values.refused}.`, 'For example: --set image.tag=2,hosts={a,b}');
 }
 
 function readValues(file: string): JsonObject {
@@ -38,7 +38,7 @@ function readValues(file: string): JsonObject {
     return readTable(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;
-    throw new HelmError(`${file} cannot be read.`, 'Name a YAML file after --values.');
+    throw new HelmError(`Can't read ${file}.`, 'Pass a YAML file to --values.');
   }
 }
 

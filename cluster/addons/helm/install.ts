@@ -106,7 +106,7 @@ function addOutcomes(error: unknown, outcomes: readonly ObjectOutcome[]): unknow
   const done = outcomes.filter(({ did }) => did !== 'unchanged');
   if (!(error instanceof HelmError) || done.length === 0) return error;
   const list = done.map(({ did, kind, name }) => `${did} ${kind} ${name}`).join(', ');
-  return new HelmError(error.message, `${error.fix}\nDone before this: ${list}.`);
+  return new HelmError(error.message, `${error.fix}\nCompleted before the error: ${list}.`);
 }
 
 async function findCapabilities(api: ClusterApi, { names }: KnownKinds): Promise<JsonObject> {
@@ -125,8 +125,8 @@ function findObjects({ objects }: RenderedChart, kinds: KnownKinds): RenderedObj
   if (!unknown) return sortObjects(own);
   const { apiVersion, kind } = unknown.object;
   throw new HelmError(
-    `${unknown.source} makes a ${kind} of ${apiVersion}, and the cluster has no such kind.`,
-    '`kubectl api-resources` lists those that it has.',
+    `${unknown.source} renders a ${kind} (${apiVersion}), but the cluster has no such kind.`,
+    'To list the available kinds, run `kubectl api-resources`.',
   );
 }
 
@@ -134,7 +134,7 @@ async function checkNamespace(api: ClusterApi, namespace: string): Promise<void>
   const url = `/api/v1/namespaces/${namespace}`;
   if (await api.request({ method: 'GET', url })) return;
   throw new HelmError(
-    `There is no namespace "${namespace}".`,
-    `Create it: kubectl create namespace ${namespace}`,
+    `The namespace "${namespace}" doesn't exist.`,
+    `To create it, run: kubectl create namespace ${namespace}`,
   );
 }

@@ -18,8 +18,8 @@ export async function uninstallRelease(
   const revisions = await store.list(name);
   if (revisions.length === 0)
     throw new HelmError(
-      `There is no release "${name}" in the namespace "${namespace}".`,
-      'See all releases: npx course cluster get secrets -A -l owner=helm',
+      `There is no release "${name}" in the "${namespace}" namespace.`,
+      'To list all releases, run: npx course cluster get secrets -A -l owner=helm',
     );
   const kinds = await KnownKinds.ask(api);
   const installed = readInstalled(revisions, kinds);

@@ -106,7 +106,7 @@ export class HttpRouter {
       const why = (error as Error).message;
       return {
         status: 500,
-        message: `The router cannot find out where this request goes, because ${why}.`,
+        message: `The router can't determine where to send this request: ${why}.`,
       };
     }
     if ('status' in to) return to;
@@ -116,23 +116,23 @@ export class HttpRouter {
     } catch (error) {
       if (error instanceof DroppedError) return sleep(connectTimeoutMs, tellTimeout(to));
       if (!(error instanceof NoPodError)) return tellSilence(to);
-      const message = `${tellWay(to)}, but none of its Pods is ready.`;
+      const message = `${tellWay(to)}, but none of its Pods are ready.`;
       return { status: 503, message };
     }
   }
 }
 
 function tellWay({ kind = 'Ingress', ingress, service }: ServicePort): string {
-  return `${kind} ${ingress} sends this request to Service ${service}`;
+  return `${kind} ${ingress} routes this request to Service ${service}`;
 }
 
 function tellSilence(to: ServicePort): Refusal {
-  const message = `${tellWay(to)}, but its Pod has closed the connection without an answer.`;
+  const message = `${tellWay(to)}, but its Pod closed the connection without responding.`;
   return { status: 502, message };
 }
 
 function tellTimeout(to: ServicePort): Refusal {
-  const message = `${tellWay(to)}, but a NetworkPolicy denies the connection to its Pod. To allow it, add a rule with the ipBlock 127.0.0.1/32.`;
+  const message = `${tellWay(to)}, but a NetworkPolicy blocks the connection to its Pod. To allow it, add a rule with the ipBlock 127.0.0.1/32.`;
   return { status: 504, message };
 }
 

@@ -144,6 +144,6 @@ const self: LogOwner = {
 
 function tellGaps(gaps: number): Lines[number] {
   const what = gaps === 1 ? 'One file was' : `${gaps} files were`;
-  const text = `${what} deleted before I had read ${gaps === 1 ? 'it' : 'them'}. Lines can be missing.`;
+  const text = `${what} deleted before the collector read ${gaps === 1 ? 'it' : 'them'}. Some lines may be missing.`;
   return { time: '', stream: 'stderr', text };
 }

@@ -1,4 +1,4 @@
 apiVersion: v2
 name: hello
-description: The smallest chart that is of use
+description: The smallest useful chart
 version: 1.0.0

@@ -1,3 +1,3 @@
-# How many Pods. Without a number, an upgrade leaves the number as it is.
+# The number of Pods. If unset, an upgrade keeps the current number.
 replicas: null
 image: web

@@ -1,12 +1,12 @@
-# How many Pods. With autoscaling, the autoscaler decides.
+# The number of Pods. With autoscaling enabled, the autoscaler decides instead.
 replicas: 1
 
 image:
   name: web
-  # If this is empty, the appVersion of Chart.yaml is taken.
+  # Defaults to the appVersion in Chart.yaml.
   tag: ""
 
-# Settings of the shop, as environment variables.
+# The shop's settings, passed as environment variables.
 settings:
   COLOR: red
   CURRENCY: EUR
@@ -26,16 +26,16 @@ autoscaling:
   max: 4
   cpu: 80
 
-# What a Pod needs. The autoscaler compares what it uses with this.
+# Each Pod's resource requests. The autoscaler compares actual usage with these.
 resources:
   requests:
     cpu: 50m
 
-# All charts see these values.
+# Values shared by all charts.
 global:
   team: sales
 
-# The values of the subchart.
+# Values for the subchart.
 cache:
   enabled: true
   replicas: 1

@@ -1,4 +1,4 @@
 apiVersion: v2
 name: websites
-description: The kind Website, for which the cluster has an operator
+description: The Website kind, which the cluster has an operator for
 version: 1.0.0

@@ -20,12 +20,12 @@ export async function askControl<R extends ControlRequest>(
   const socket = createConnection(path);
   socket.setTimeout(ms, () => socket.destroy(silence));
   for await (const value of readAnswers(socket, request)) return value as ControlAnswers[R['ask']];
-  throw new Error('the cluster has ended before it could answer');
+  throw new Error('the cluster exited before it could respond');
 }
 
 const silence = new MachineFault(
-  'Your cluster does not answer.',
-  '`npx course cluster down` ends it and keeps its objects, and `npx course cluster up` starts it again.',
+  "Your cluster isn't responding.",
+  'To restart it, run `npx course cluster down`, then `npx course cluster up`. Its objects will be kept.',
 );
 
 /** Sends a request and gives what comes, until the other side or the reader ends it. Throws when the connection breaks. */

@@ -24,7 +24,7 @@ function viewHalted(cluster: OpenCluster): ClusterView {
     objects: [],
     nodes: [],
     members: [],
-    halt: place ?? { file: 'a file of the course', line: 0 },
+    halt: place ?? { file: "one of the course's files", line: 0 },
     addons: addons.views,
     happenings: happenings.latest,
     parts: listParts(cluster),
@@ -65,9 +65,9 @@ async function observeCluster(cluster: OpenCluster): Promise<ClusterView> {
 export function leftOutNote(id: string, { faults }: Pick<OpenCluster, 'faults'>): string {
   const fault = faults.lastOf(id)?.message;
   const what = fault
-    ? `the cluster does not start with it: ${fault}`
-    : 'it stopped the whole cluster';
-  return `${what}\n    The cluster uses the course’s part until you save the file again.`;
+    ? `the cluster can't start with it: ${fault}`
+    : 'it brought down the whole cluster';
+  return `${what}\n    The cluster will use the reference solution until you save the file again.`;
 }
 
 function listParts(cluster: OpenCluster): PartView[] {

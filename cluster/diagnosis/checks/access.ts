@@ -9,7 +9,7 @@ const everything = { apiGroups: ['*'], resources: ['*'], verbs: ['*'] };
 /** What is asked, who comes in, and what they can do. */
 export const accessChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The apiserver understands each request.',
+    name: 'The apiserver parses every request correctly.',
     suspect: 'apiserver/request-info',
     async look(cluster) {
       const kindOf = async (url: string) => (await cluster.get<{ kind: string }>(url)).kind;
@@ -28,7 +28,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'The apiserver knows who sends a request.',
+    name: 'The apiserver identifies who sent a request.',
     suspect: 'apiserver/authentication',
     async look(cluster) {
       cluster.expect(await statusFor(cluster, 'nobody-has-this-token'), 401);
@@ -52,7 +52,7 @@ export const accessChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'Roles decide what a user can do.',
+    name: 'Roles determine what a user may do.',
     suspect: 'apiserver/rbac-authorizer',
     async look(cluster) {
       await cluster.do('POST', accounts, { metadata: { name: 'reader' } });

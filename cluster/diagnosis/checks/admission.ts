@@ -7,7 +7,7 @@ const namespace = '/api/v1/namespaces/default';
 /** Which rules have a say in what is stored. */
 export const admissionChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The rules of a namespace change new Pods, and refuse some.',
+    name: "A namespace's rules modify new Pods and reject some of them.",
     suspect: 'apiserver/admission',
     async look(cluster) {
       const limits = [{ type: 'Container', default: { memory: '64Mi' } }];

@@ -7,7 +7,7 @@ const scalersUrl = '/apis/autoscaling/v2/namespaces/default/horizontalpodautosca
 /** How many replicas an autoscaler wants. */
 export const autoscalingChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'An autoscaler doubles a Deployment whose Pods use twice as much as they should.',
+    name: 'An autoscaler doubles a Deployment whose Pods use twice their target.',
     suspect: 'addons/horizontal-pod-autoscaler',
     async look(cluster) {
       const machines = Object.values(cluster.machines);
@@ -22,7 +22,7 @@ export const autoscalingChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'An autoscaler keeps a Deployment between its bounds, and leaves one alone that is scaled to 0.',
+    name: 'An autoscaler keeps a Deployment within its bounds, and ignores one that is scaled to 0.',
     suspect: 'addons/horizontal-pod-autoscaler',
     async look(cluster) {
       await startScaler(cluster, 'elastic', 1, { minReplicas: 2, maxReplicas: 3 });

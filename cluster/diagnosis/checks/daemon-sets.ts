@@ -7,7 +7,7 @@ const daemonSetsUrl = '/apis/apps/v1/namespaces/default/daemonsets';
 /** What becomes of a DaemonSet. */
 export const daemonSetChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A DaemonSet has one Pod on each node. A taint NoSchedule keeps only new Pods away.',
+    name: 'A DaemonSet runs one Pod on each node. A NoSchedule taint only keeps new Pods away.',
     suspect: 'controllers/daemonset',
     async look(cluster) {
       await cluster.do('POST', daemonSetsUrl, makeDeployment('guard', {}));

@@ -7,7 +7,7 @@ const flood = 200;
 /** Who is answered first when there are too few seats. */
 export const floodChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A quiet client does not wait behind the flood of another one.',
+    name: "A quiet client doesn't wait behind another client's flood.",
     suspect: 'apiserver/flow-control',
     async look(cluster) {
       const ask = (as: string) => ({ web: writeRequest('GET', '/api', { token: adminToken, as }) });
@@ -20,7 +20,7 @@ export const floodChecks: readonly DiagnosisCheck[] = [
       const place = answers.findIndex(({ id }) => id === last);
       cluster.expect(answers[place]?.web.status, 200);
       if (place > flood / 2)
-        throw cluster.fail('an early answer for the quiet user', `answer number ${place + 1}`);
+        throw cluster.fail('an early response for the quiet user', `response number ${place + 1}`);
     },
   },
 ];

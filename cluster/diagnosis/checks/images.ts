@@ -10,7 +10,7 @@ const [pulled, present] = [['Pulling', 'Successfully pulled'], ['already present
 /** What kubelets do with images. */
 export const imageChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A node pulls an image as the policy says, and lists it under its full name.',
+    name: 'A node pulls an image according to the pull policy, and lists it under its full name.',
     suspect,
     async look(cluster) {
       await expectPull(cluster, 'never', 'shop:1', 'Never', ['is not present']);
@@ -29,7 +29,7 @@ export const imageChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'If its disk is 85 % full, a node removes unused images down to 80 %, the oldest first.',
+    name: 'When its disk is 85% full, a node removes unused images, oldest first, until it is down to 80%.',
     suspect,
     // The numbers follow from the layers and the disk in cluster/kubernetes/node/images/manifest.ts.
     async look(cluster) {

@@ -9,7 +9,7 @@ const node = 'node-1';
 /** What becomes of work that ends. */
 export const jobChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A Job runs Pods until enough of them have succeeded, and counts each of them once.',
+    name: 'A Job runs Pods until enough have succeeded, and counts each one exactly once.',
     suspect: 'controllers/job',
     async look(cluster) {
       const spec = { restartPolicy: 'Never', nodeSelector: { 'kubernetes.io/hostname': node } };

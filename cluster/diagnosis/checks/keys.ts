@@ -6,7 +6,7 @@ const all = { rangeEnd: prefixEnd('/tour/') };
 /** What etcd does with keys. */
 export const keyChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'etcd keeps each version of a key until you compact it.',
+    name: 'etcd keeps every version of a key until you compact it.',
     suspect: 'etcd/mvcc-store',
     async look(cluster) {
       await put(cluster, '/tour/b', 'one');
@@ -29,7 +29,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A transaction of etcd runs one branch as a whole, at one revision.',
+    name: 'An etcd transaction runs one branch atomically, at a single revision.',
     suspect: 'etcd/txn-cas-cad',
     async look(cluster) {
       await put(cluster, '/tour/lock', 'free');
@@ -50,7 +50,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A watch of etcd sends each change once, in order.',
+    name: 'An etcd watch delivers each change once, in order.',
     suspect: 'etcd/watch',
     async look(cluster) {
       const start = (await put(cluster, '/tour/news', '1')) - 1;
@@ -71,14 +71,14 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A watch of etcd is canceled if what it needs next is compacted.',
+    name: 'An etcd watch is canceled if the next revision it needs has been compacted.',
     suspect: 'etcd/watch',
     async look(cluster) {
       const gone = await put(cluster, '/tour/old', '1');
       const next = await put(cluster, '/tour/old', '2');
       await cluster.etcd({ call: 'compact', revision: gone });
       for (const [startRevision, told] of [
-        [gone, 'canceled, and the client hears what is compacted'],
+        [gone, 'canceled, with the compacted revision'],
         [next, 'PUT 2'],
       ] as const) {
         const watch = await cluster.watchKeys({ key: '/tour/old', options: { startRevision } });
@@ -88,7 +88,7 @@ export const keyChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A key stays until its lease ends.',
+    name: 'A key exists until its lease expires.',
     suspect: 'etcd/lease',
     async look(cluster) {
       await cluster.etcd({ call: 'grant', lease: 7, ttl: 30 });
@@ -150,7 +150,7 @@ function swap(cluster: DiagnosisCluster, from: string, to: string) {
 function tellWatch(responses: readonly object[]): string[] {
   const end = (responses as WatchResponse[]).find(({ canceled }) => canceled);
   if (!end) return tellEvents(responses);
-  return [end.compactRevision ? 'canceled, and the client hears what is compacted' : 'canceled'];
+  return [end.compactRevision ? 'canceled, with the compacted revision' : 'canceled'];
 }
 
 function tellEvents(responses: readonly object[]): string[] {

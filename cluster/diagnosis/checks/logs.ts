@@ -7,7 +7,7 @@ const text = '2026-12-21T09:00:00Z stdout F ding\n2026-12-21T09:00:01Z stdout F 
 /** What becomes of the lines that containers print. */
 export const logChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The lines of a log are delivered before the collector notes how far it has read.',
+    name: 'The collector delivers log lines before it records how far it has read.',
     suspect: 'addons/log-collector',
     async look(cluster) {
       const length = text.indexOf('\n') + 1;

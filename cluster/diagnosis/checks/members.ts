@@ -3,7 +3,7 @@ import type { DiagnosisCheck, DiagnosisCluster } from '../diagnosis-cluster.ts';
 /** What the members of etcd do when some of them crash. */
 export const memberChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'If the leader of etcd crashes, another member becomes the leader.',
+    name: 'If the etcd leader crashes, another member takes over.',
     suspect: 'etcd/raft-leader-election',
     async look(cluster) {
       for (const round of [1, 2, 3]) {
@@ -11,7 +11,10 @@ export const memberChecks: readonly DiagnosisCheck[] = [
         await cluster.interfere({ do: 'stop-member', member: leader });
         await cluster.pass(5);
         const next = await onlyView(cluster);
-        cluster.expect(next.leader === leader ? 'the crashed member leads' : 'another', 'another');
+        cluster.expect(
+          next.leader === leader ? 'the crashed member' : 'another member',
+          'another member',
+        );
         await cluster.etcd({ call: 'put', key: '/members/round', value: String(round) });
         await cluster.interfere({ do: 'start-member', member: leader });
         await cluster.pass(2);
@@ -19,7 +22,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'Every member of etcd has the same keys, also after a crash of all of them.',
+    name: 'All etcd members have the same keys, even after they all crash.',
     suspect: 'etcd/raft-log-replication',
     async look(cluster) {
       const { leader } = await onlyView(cluster);
@@ -28,7 +31,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
       for (const value of ['a', 'b', 'c'])
         await cluster.etcd({ call: 'put', key: '/members/letter', value });
       await cluster.interfere({ do: 'start-member', member: follower });
-      await cluster.await(() => revisionsOf(cluster), 'the same revision three times');
+      await cluster.await(() => revisionsOf(cluster), 'the same revision on all three');
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'stop-member', member });
       for (const member of [1, 2, 3]) await cluster.interfere({ do: 'start-member', member });
       await cluster.pass(5);
@@ -37,7 +40,7 @@ export const memberChecks: readonly DiagnosisCheck[] = [
         kvs.map(({ value }) => value),
         ['c'],
       );
-      await cluster.await(() => revisionsOf(cluster), 'the same revision three times');
+      await cluster.await(() => revisionsOf(cluster), 'the same revision on all three');
     },
   },
 ];
@@ -48,10 +51,10 @@ async function onlyView(cluster: DiagnosisCluster): Promise<{ readonly leader: n
     const status = await cluster.etcd({ call: 'status' });
     const views = new Set(status.map(({ leader, term }) => `${leader} in term ${term}`));
     return views.size === 1 && status[0]!.leader !== 0
-      ? 'all members know the same leader'
+      ? 'all members agree on the leader'
       : [...views].join('; ');
   };
-  await cluster.await(look, 'all members know the same leader');
+  await cluster.await(look, 'all members agree on the leader');
   return (await cluster.etcd({ call: 'status' }))[0]!;
 }
 
@@ -59,5 +62,5 @@ async function revisionsOf(cluster: DiagnosisCluster): Promise<string> {
   const status = await cluster.etcd({ call: 'status' });
   const revisions = status.map(({ revision }) => revision);
   const areSame = revisions.length === 3 && new Set(revisions).size === 1;
-  return areSame ? 'the same revision three times' : revisions.join(', ');
+  return areSame ? 'the same revision on all three' : revisions.join(', ');
 }

@@ -8,7 +8,7 @@ const url = '/api/v1/namespaces/default/services';
 /** How programs find each other. */
 export const nameChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The name of a Service leads to its address, or to its Pods if it has none.',
+    name: "A Service's name resolves to its IP address, or to its Pods if it has none.",
     suspect: 'addons/cluster-dns',
     async look(cluster) {
       const ports = [{ name: 'http', port: 80, targetPort: 8080 }];

@@ -4,7 +4,7 @@ import { awaitPlaces, awaitSpread, createPods, hostname, nodes, removePods } fro
 /** How the scheduler places Pods beside other Pods. */
 export const neighbourChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'Pods run on the same node or on different nodes, as their affinity says.',
+    name: 'Pods run on the same node or on different nodes, according to their affinity.',
     suspect: 'scheduler/pod-affinity-and-spread',
     async look(cluster) {
       const apart = { affinity: { podAntiAffinity: termFor('apart') } };
@@ -21,7 +21,7 @@ export const neighbourChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'Pods with a spread constraint are spread evenly over the nodes.',
+    name: 'Pods with a spread constraint are spread evenly across the nodes.',
     suspect: 'scheduler/pod-affinity-and-spread',
     async look(cluster) {
       const constraint = {

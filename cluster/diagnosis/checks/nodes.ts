@@ -13,17 +13,17 @@ import { nodes } from '../placing.ts';
 /** Without nodes, there is nothing else to see. */
 export const startChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'Nodes register, and are ready.',
+    name: 'Nodes register and become ready.',
     suspect: 'kubelet/node-registration-heartbeat',
     look: (cluster) => cluster.await(() => findNodes(cluster, isReady), nodes),
   },
   {
-    name: 'Nodes that are ready have no taints.',
+    name: 'Ready nodes have no taints.',
     suspect: 'controllers/node-lifecycle',
     look: (cluster) => cluster.await(() => findNodes(cluster, hasNoTaint), nodes),
   },
   {
-    name: 'A kubelet keeps reporting that its node is there.',
+    name: 'A kubelet keeps sending heartbeats for its node.',
     suspect: 'kubelet/node-registration-heartbeat',
     async look(cluster) {
       const url = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1';
@@ -36,7 +36,7 @@ export const startChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A Node shows its conditions, since when they hold, and its resources.',
+    name: 'A Node reports its conditions, when they last changed, and its resources.',
     suspect: 'kubelet/node-registration-heartbeat',
     async look(cluster) {
       const read = async () => (await cluster.get<Node>('/api/v1/nodes/node-1')).status ?? {};
@@ -66,7 +66,7 @@ function hasNoTaint({ spec }: Node): boolean {
 /** What becomes of the Pods of a node that is lost. */
 export const nodeChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'If a node sends nothing, its Pods are replaced on other nodes.',
+    name: 'If a node stops sending heartbeats, its Pods are replaced on other nodes.',
     suspect: 'controllers/node-lifecycle',
     async look(cluster) {
       const deployment = makeDeployment('mover', { replicas: 3 });

@@ -8,7 +8,7 @@ const labelled = `${url}?labelSelector=${encodeURIComponent('tour')}`;
 /** How the apiserver keeps objects. */
 export const objectChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The apiserver refuses a write if the client has not seen the latest version.',
+    name: "The apiserver rejects a write if the client hasn't seen the latest version.",
     suspect: 'apiserver/registry',
     async look(cluster) {
       const first = await create(cluster, 'one', { tour: '1', color: 'red' });
@@ -26,7 +26,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'The apiserver lists objects page by page, and then sends each change.',
+    name: 'The apiserver lists objects page by page, then streams every change.',
     suspect: 'apiserver/registry',
     async look(cluster) {
       await create(cluster, 'two', { tour: '22', color: 'blue' });
@@ -51,7 +51,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'An object with a finalizer stays until the finalizer is gone.',
+    name: 'An object with a finalizer remains until the finalizer is removed.',
     suspect: 'apiserver/registry',
     async look(cluster) {
       const metadata = { name: 'held', finalizers: ['tour/hold'] };
@@ -59,7 +59,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
       await cluster.do('DELETE', `${url}/held`);
       const held = await cluster.get<ConfigMap>(`${url}/held`);
       cluster.expect(
-        held.metadata?.deletionTimestamp ? 'being deleted' : 'as before',
+        held.metadata?.deletionTimestamp ? 'being deleted' : 'unchanged',
         'being deleted',
       );
       await cluster.do('PUT', `${url}/held`, {
@@ -70,7 +70,7 @@ export const objectChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A label selector finds the objects that it describes.',
+    name: 'A label selector returns the objects that match it.',
     suspect: 'apiserver/label-selectors',
     async look(cluster) {
       await create(cluster, 'blank', { tour: '0', color: '' });

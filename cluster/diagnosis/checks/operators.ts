@@ -25,7 +25,7 @@ const seconds = 130;
 /** What becomes of a Website. Names and owners of its objects are the operator's choice, so only their label counts. */
 export const operatorChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A Website gets its objects, and gets them back. When it is deleted, nothing is left.',
+    name: "A Website's objects are created and restored. Deleting the Website removes them all.",
     suspect: 'controllers/operator',
     async look(cluster) {
       await cluster.do('POST', definitions, websiteDefinition);

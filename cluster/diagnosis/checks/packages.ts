@@ -7,7 +7,7 @@ const ask = <Q extends HelmQuestion>(cluster: DiagnosisCluster, question: Q) =>
 /** What `cluster install` wants to know. */
 export const packageChecks: readonly DiagnosisCheck[] = [
   {
-    name: "A chart is installed with the user's values over its own.",
+    name: "When a chart is installed, the user's values override its defaults.",
     suspect: 'addons/helm-values',
     async look(cluster) {
       const values = { image: { name: 'web', tag: 1 }, color: 'red' };
@@ -21,7 +21,7 @@ export const packageChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'An upgrade deletes only what the new release does not have.',
+    name: 'An upgrade deletes only the objects that are no longer in the release.',
     suspect: 'addons/helm-values',
     async look(cluster) {
       const [web, job, cache] = ['web', 'job', 'cache'].map((name) => ({

@@ -7,7 +7,7 @@ const strategic = { contentType: 'application/strategic-merge-patch+json' };
 /** How the apiserver changes parts of objects. */
 export const patchChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A merge patch changes the fields that it names, and null removes one.',
+    name: 'A merge patch changes the fields it names, and null removes a field.',
     suspect: 'apiserver/patch',
     async look(cluster) {
       const url = `${namespace}/configmaps`;
@@ -19,7 +19,7 @@ export const patchChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A strategic merge patch changes and deletes single entries of a list.',
+    name: 'A strategic merge patch changes and deletes individual list entries.',
     suspect: 'apiserver/patch',
     async look(cluster) {
       const url = `${namespace}/services`;

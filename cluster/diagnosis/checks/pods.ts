@@ -7,7 +7,7 @@ const node = 'node-1';
 /** What kubelets do with Pods. */
 export const podChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A container that ends starts again if its Pod wants that. Init containers run first.',
+    name: "A container that exits is restarted if its Pod's policy says so. Init containers run first.",
     suspect: 'kubelet/compute-pod-actions',
     async look(cluster) {
       const initContainers: Container[] = [{ name: 'prepare', image: 'web' }];
@@ -36,7 +36,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'The status of a Pod shows how far it is.',
+    name: "A Pod's status shows where it is in its lifecycle.",
     suspect: 'kubelet/pod-phase-and-conditions',
     async look(cluster) {
       const tell = (name: string) => async () => {
@@ -63,7 +63,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A probe that fails makes a Pod unready, or restarts its container.',
+    name: 'A failing probe marks a Pod as not ready, or restarts its container.',
     suspect: 'kubelet/probe-worker',
     async look(cluster) {
       const probe = { httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: 2 };

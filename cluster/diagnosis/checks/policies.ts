@@ -13,7 +13,7 @@ const pods = [
 /** Who can connect to whom. */
 export const policyChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A Pod that a NetworkPolicy selects gets only the connections that a rule allows.',
+    name: 'A Pod selected by a NetworkPolicy only receives connections that a rule allows.',
     suspect: 'proxy/network-policy',
     async look(cluster) {
       await makePods(cluster);

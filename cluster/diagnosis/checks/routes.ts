@@ -8,7 +8,7 @@ const ingresses = '/apis/networking.k8s.io/v1/namespaces/default/ingresses';
 /** How requests from outside find Services. */
 export const routeChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The most specific rule of all Ingresses decides which Service gets a request.',
+    name: 'The most specific rule across all Ingresses decides which Service gets a request.',
     suspect: 'addons/ingress-router',
     async look(cluster) {
       const [lobby, lift] = [

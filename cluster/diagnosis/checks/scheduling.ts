@@ -15,7 +15,7 @@ import {
 /** How the scheduler chooses a node for a Pod. */
 export const schedulingChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A Pod goes only to a node that its node affinity allows.',
+    name: 'A Pod is only scheduled on a node that its node affinity allows.',
     suspect: 'scheduler/node-affinity',
     async look(cluster) {
       const wish = { weight: 100, preference: termFor('In', ['node-3']) };
@@ -29,7 +29,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A Pod goes only to a node whose taints it tolerates.',
+    name: 'A Pod is only scheduled on a node whose taints it tolerates.',
     suspect: 'scheduler/taints-tolerations',
     async look(cluster) {
       const closed = { key: 'tour', value: 'closed', effect: 'NoSchedule' };
@@ -51,7 +51,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A node gets only as many Pods as its resources allow.',
+    name: 'A node only gets as many Pods as its resources allow.',
     suspect: 'scheduler/node-resources-fit',
     async look(cluster) {
       const big = ['big-1', 'big-2', 'big-3'];
@@ -73,7 +73,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'The most important Pod gets the free place first.',
+    name: 'When room frees up, the Pod with the highest priority gets it first.',
     suspect: 'scheduler/scheduling-cycle',
     async look(cluster) {
       // It pushes nobody out, or it would get the place in any case.
@@ -94,7 +94,7 @@ export const schedulingChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A Pod goes for a more important one only if it must.',
+    name: 'A Pod is only preempted for a higher-priority Pod when necessary.',
     suspect: 'scheduler/preemption',
     async look(cluster) {
       await createClass(cluster, 'useful', 500);

@@ -8,7 +8,7 @@ const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices';
 /** How connections find Pods. */
 export const serviceChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'The EndpointSlices of a Service have the addresses of its ready Pods.',
+    name: "A Service's EndpointSlices list the addresses of its ready Pods.",
     suspect: 'proxy/endpointslice-controller',
     async look(cluster) {
       const readinessProbe = { httpGet: { port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
@@ -31,7 +31,7 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'Connections to a Service reach each of its ready Pods, and are refused if there is none.',
+    name: 'Connections to a Service reach all of its ready Pods, and are refused if it has none.',
     suspect: 'proxy/service-proxy',
     async look(cluster) {
       const { spec } = await cluster.get<Service>(`${url}/door`);

@@ -19,7 +19,7 @@ export const volumeChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'If a claim is deleted, no new claim gets its data.',
+    name: 'After a claim is deleted, no new claim gets its data.',
     suspect: 'controllers/pv-binder',
     async look(cluster) {
       await cluster.do('DELETE', `${claimsUrl}/data`);

@@ -18,7 +18,7 @@ const statefulSetsUrl = '/apis/apps/v1/namespaces/default/statefulsets';
 /** What controllers make of Deployments. */
 export const workloadChecks: readonly DiagnosisCheck[] = [
   {
-    name: 'A Deployment gets as many Pods as it wants, and a new Pod for each one that is deleted.',
+    name: 'A Deployment gets its desired number of Pods, and each deleted Pod is replaced.',
     suspect: 'controllers/replicaset',
     async look(cluster) {
       await cluster.do('POST', podsUrl, makePod('store'));
@@ -56,7 +56,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'After a break, controllers find out what they have missed.',
+    name: 'After an interruption, controllers catch up on what they missed.',
     suspect: 'controllers/informer-workqueue',
     async look(cluster) {
       await cluster.do('DELETE', `${podsUrl}/flock`, { gracePeriodSeconds: 0 });
@@ -66,7 +66,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'A rolling update never has fewer or more Pods than allowed.',
+    name: 'A rolling update keeps the number of Pods within its limits.',
     suspect: 'controllers/deployment-rollout',
     async look(cluster) {
       const strategy = { rollingUpdate: { maxSurge: '10%', maxUnavailable: 0 } };
@@ -93,7 +93,7 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
     },
   },
   {
-    name: 'If a Deployment is deleted, its ReplicaSet and its Pods go, too, unless they are left as orphans.',
+    name: 'Deleting a Deployment also deletes its ReplicaSet and Pods, unless they are orphaned.',
     suspect: 'controllers/garbage-collector',
     async look(cluster) {
       const count = async (app: string) => {

@@ -12,7 +12,7 @@ const library = {
 export const bitnamiImages: readonly Image[] = [
   {
     names: ['bitnami/nginx'],
-    says: 'nginx with the files in /app, on port 8080.',
+    says: 'nginx, serving /app on port 8080.',
     runs: {
       site: 'nginx',
       layout: 'bitnami',
@@ -24,7 +24,7 @@ export const bitnamiImages: readonly Image[] = [
   },
   {
     names: ['bitnami/apache'],
-    says: 'httpd with the files in /app, on port 8080.',
+    says: 'httpd, serving /app on port 8080.',
     runs: { site: 'bitnamiApache', ports: [8080], portSettings: ['APACHE_HTTP_PORT_NUMBER'] },
     files: { ...library, '/app/index.html': apachePage },
   },

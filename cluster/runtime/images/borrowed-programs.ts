@@ -35,13 +35,13 @@ const borrowed: Readonly<Record<string, Packages>> = {
 };
 
 const noIcmp =
-  'Pods of this cluster cannot send ICMP packets. To look up a name, type: nslookup NAME. To try a port, type: nc -zv NAME PORT';
+  'Pods in this cluster cannot send ICMP packets. To look up a name, run: nslookup NAME. To test a port, run: nc -zv NAME PORT';
 
 /** What a container says in place of each program that this computer lacks, by the program's name. */
 export function explainMissingPrograms(has: (program: string) => boolean): Record<string, string> {
   const advice = Object.entries(borrowed).map(([name, packages]) => [
     name,
-    `Pods use the programs of this computer, which has no ${name}. Type this outside of the Pod: ${installCommand(packages)}`,
+    `Pods use the programs on this computer, and ${name} is not installed. Run this outside the Pod: ${installCommand(packages)}`,
   ]);
   const all = [...advice, ['ping', noIcmp], ['traceroute', noIcmp]];
   return Object.fromEntries(all.filter(([name]) => !has(name!)));

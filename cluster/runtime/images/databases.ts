@@ -84,7 +84,7 @@ exec "$real" --no-defaults "$@" --datadir="$POD_FILES/var/lib/mysql" --bind-addr
 export const databases: readonly Image[] = [
   {
     names: ['redis', 'valkey'],
-    says: 'The program redis-server of this computer, on port 6379.',
+    says: "This computer's redis-server, on port 6379.",
     runs: {
       entrypoint: [
         'sh',
@@ -101,7 +101,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['gb-redis-follower'],
-    says: 'The same for the guestbook tutorial: it copies what the Service redis-leader has.',
+    says: 'The same, for the guestbook tutorial. It replicates the redis-leader Service.',
     runs: {
       entrypoint: [],
       args: ['sh', '-c', 'exec redis-server --protected-mode no --replicaof redis-leader 6379'],
@@ -112,7 +112,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['postgres'],
-    says: 'The program postgres of this computer, on port 5432.',
+    says: "This computer's postgres, on port 5432.",
     runs: {
       entrypoint: ['sh', '-c', startPostgres, 'postgres'],
       args: [],
@@ -125,7 +125,7 @@ export const databases: readonly Image[] = [
   },
   {
     names: ['mysql', 'mariadb'],
-    says: 'The program mysqld of this computer, on port 3306.',
+    says: "This computer's mysqld, on port 3306.",
     runs: {
       entrypoint: ['sh', '-c', startMysql, 'mysqld'],
       args: [],

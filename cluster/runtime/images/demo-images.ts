@@ -4,7 +4,7 @@ import type { Image } from './image.ts';
 const podcli = `case "$1 $2" in
   'check http') curl -fsS -o /dev/null "$3";;
   'check tcp') nc -z "\${3%:*}" "\${3##*:}";;
-  *) echo 'The small podcli of the course knows only "check http URL" and "check tcp HOST:PORT".' >&2; false;;
+  *) echo 'This simplified podcli only supports "check http URL" and "check tcp HOST:PORT".' >&2; false;;
 esac || exit 1
 echo 'check succeed'`;
 
@@ -12,11 +12,11 @@ echo 'check succeed'`;
 export const demoImages: readonly Image[] = [
   {
     names: ['hello-world'],
-    says: 'Says hello and ends.',
+    says: 'Prints a greeting and exits.',
     runs: {
       entrypoint: [
         'echo',
-        '\nHello from Docker!\nThis message comes from a small program of the course. It has said all, so it ends.\n',
+        '\nHello from Docker!\nThis message comes from a small program included with the course, which now exits.\n',
       ],
       args: [],
     },
@@ -24,7 +24,7 @@ export const demoImages: readonly Image[] = [
   {
     names: ['kuard', 'kuard-amd64'],
     commands: ['kuard'],
-    says: 'The program of "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
+    says: 'The demo app from "Kubernetes: Up and Running", on port 8080: /healthy and /ready.',
     runs: {
       site: 'pages',
       pages: {
@@ -37,12 +37,12 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['kubia'],
-    says: 'The program of "Kubernetes in Action", on port 8080.',
+    says: 'The demo app from "Kubernetes in Action", on port 8080.',
     runs: { site: 'pages', pages: "You've hit $(HOSTNAME)\n", ports: [8080] },
   },
   {
     names: ['kiada'],
-    says: 'The program of its second edition, on port 8080.',
+    says: 'The demo app from its second edition, on port 8080.',
     runs: {
       site: 'pages',
       pages: 'Kiada version $(TAG). Request processed by "$(HOSTNAME)".\n',
@@ -51,7 +51,7 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['k8sbook', 'getting-started-k8s'],
-    says: 'The page of "The Kubernetes Book", on port 8080.',
+    says: 'The demo page from "The Kubernetes Book", on port 8080.',
     runs: {
       site: 'pages',
       pages: '<!doctype html>\n<title>K8s rocks!</title>\n<h1>Kubernetes Rocks!</h1>\n',
@@ -60,14 +60,14 @@ export const demoImages: readonly Image[] = [
   },
   {
     names: ['podinfo'],
-    says: 'Tells about its Pod, on port 9898: /, /version, /healthz, /readyz, /env and others.',
+    says: 'Serves details about its Pod on port 9898: /, /version, /healthz, /readyz, /env and more.',
     runs: { site: 'podinfo', ports: [9898], portSettings: ['port', 'port-metrics'] },
     commands: ['podinfo'],
     scripts: { podcli },
   },
   {
     names: ['hello-kubernetes'],
-    says: 'A page with the name of its Pod, on port 8080.',
+    says: "Serves a page with its Pod's name on port 8080.",
     runs: {
       site: 'pages',
       pages:

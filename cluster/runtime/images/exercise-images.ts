@@ -4,7 +4,7 @@ import type { Image } from './image.ts';
 export const exerciseImages: readonly Image[] = [
   {
     names: ['simpleapp'],
-    says: 'Says hello with the name of its Pod, on port 8080.',
+    says: "Responds with a greeting and its Pod's name, on port 8080.",
     runs: {
       site: 'pages',
       pages: 'Hello world from $(HOSTNAME) and version 2.0\n',
@@ -13,7 +13,7 @@ export const exerciseImages: readonly Image[] = [
   },
   {
     names: ['nodejs-hello-world'],
-    says: 'Says "Hello World", on port 3000.',
+    says: 'Responds with "Hello World" on port 3000.',
     runs: {
       site: 'pages',
       pages: 'Hello World\n',
@@ -23,34 +23,34 @@ export const exerciseImages: readonly Image[] = [
   },
   {
     names: ['http-echo'],
-    says: 'Answers with the text of its argument -text, on port 5678.',
+    says: 'Responds with its -text argument on port 5678.',
     runs: { site: 'told', ports: [5678], portSettings: ['listen'] },
     commands: ['http-echo'],
   },
   {
     names: ['whoami'],
-    says: 'Tells the name and address of its Pod and what was asked, on port 80.',
+    says: "Responds with its Pod's name and address and the request, on port 80.",
     runs: { site: 'whoami', ports: [80], portSettings: ['port'] },
     commands: ['whoami'],
   },
   {
     names: ['webapp-color'],
-    says: 'A page in the color that the variable APP_COLOR or the argument --color names, on port 8080.',
+    says: 'Serves a page in the color set by APP_COLOR or --color, on port 8080.',
     runs: { site: 'color', ports: [8080] },
   },
   {
     names: ['netshoot', 'network-multitool', 'dnsutils', 'jessie-dnsutils', 'ch03-sleep'],
-    says: 'A shell and the tools of this computer for networks.',
+    says: "A shell with this computer's network tools.",
     runs: { entrypoint: [], args: ['sh', '-c', 'while :; do sleep 3600; done'] },
   },
   {
     names: ['node'],
-    says: 'The program node of this computer.',
+    says: "This computer's node.",
     runs: { entrypoint: [], args: ['node'] },
   },
   {
     names: ['kubectl'],
-    says: 'The program kubectl of this computer. It speaks as the ServiceAccount of its Pod.',
+    says: "This computer's kubectl, authenticated as its Pod's ServiceAccount.",
     runs: {
       entrypoint: ['kubectl'],
       args: ['--help'],

@@ -25,7 +25,7 @@ export function explainStartError(message: string, reference: string): string {
 }
 
 function explainSupplied(reference: string): string {
-  return `This cluster does not pull "${reference}". It runs a small program of the course in its place, which lacks the scripts and programs of the real image.`;
+  return `This cluster doesn't pull "${reference}". It runs a small substitute from the course instead, without the real image's scripts and programs.`;
 }
 
 /** Why a container cannot have its image; undefined if it can. `has` says whether this computer has a program. */
@@ -37,16 +37,16 @@ export function explainMissingImage(
   const image = findImage(reference);
   if (!image) {
     const names = images.flatMap((each) => each.names).join(', ');
-    return `there is no image "${reference}" in this cluster. It has ${names}.`;
+    return `there is no image "${reference}" in this cluster. Available images: ${names}.`;
   }
   const tag = tagOf(reference);
   if (tag && image.hasTag && !image.hasTag(tag))
     return `failed to pull and unpack image "${reference}": failed to resolve reference "${reference}": ${reference}: not found`;
   const path = publisherOf(reference) === 'bitnami' && findMissingPath(container, image);
   if (path)
-    return `this container cannot run here, because it needs ${path}. ${explainSupplied(reference)} Use a manifest for the official image ${imageName(reference)} instead.`;
+    return `this container can't run here because it needs ${path}. ${explainSupplied(reference)} Use a manifest for the official ${imageName(reference)} image instead.`;
   const needs = typeof image.runs === 'object' && 'needs' in image.runs && image.runs.needs;
   if (needs && !has(needs.program))
-    return `the image "${reference}" is the program ${needs.program} of this computer, which is not installed. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
+    return `the image "${reference}" needs ${needs.program}, which isn't installed on this computer. Install it, for example with: ${installCommand({ apt: needs.package, brew: needs.brew ?? needs.package })}`;
   return undefined;
 }

@@ -11,72 +11,72 @@ import { webServers } from './web-servers.ts';
 export const images: readonly Image[] = [
   {
     names: ['web', 'hello'],
-    says: 'A web server that tells the name of its Pod, on the ports 80 and 8080.',
+    says: "A web server that responds with its Pod's name, on ports 80 and 8080.",
     runs: { site: 'course' },
   },
   ...webServers,
   ...bitnamiImages,
   {
     names: ['echoserver', 'echo-server', 'goproxy'],
-    says: 'Tells what was asked, on port 8080.',
+    says: 'Echoes the request, on port 8080.',
     runs: { site: 'echo', ports: [8080] },
   },
   {
     names: ['ealen/echo-server'],
-    says: 'Tells what was asked, on port 80.',
+    says: 'Echoes the request, on port 80.',
     runs: { site: 'echo', ports: [80], portSettings: ['PORT'] },
   },
   {
     names: ['hello-app'],
     commands: ['hello-app'],
-    says: 'Says hello with its version, on port 8080.',
+    says: 'Responds with a greeting and its version, on port 8080.',
     runs: { site: 'hello', ports: [8080] },
   },
   {
     names: ['node-hello'],
-    says: 'Says "Hello Kubernetes!", on port 8080.',
+    says: 'Responds with "Hello Kubernetes!" on port 8080.',
     runs: { site: 'pages', pages: 'Hello Kubernetes!', ports: [8080] },
   },
   {
     names: ['hello-go-gke'],
-    says: 'The back of the tutorial about a front and a back, on port 80.',
+    says: 'The backend from the frontend and backend tutorial, on port 80.',
     runs: { site: 'pages', pages: '{"message":"Hello"}\n', ports: [80] },
   },
   {
     names: ['hello-frontend'],
-    says: 'The front of the same tutorial, on port 80.',
+    says: 'The frontend from the same tutorial, on port 80.',
     runs: { site: 'front', ports: [80] },
   },
   {
     names: ['serve_hostname'],
-    says: 'Tells the name of its Pod and nothing else, on port 9376.',
+    says: "Responds with just its Pod's name, on port 9376.",
     runs: { site: 'hostname', ports: [9376] },
   },
   {
     names: ['kubernetes-bootcamp'],
-    says: 'Tells on which Pod it runs, on port 8080.',
+    says: 'Reports which Pod it runs in, on port 8080.',
     runs: { site: 'bootcamp', ports: [8080] },
     hasTag: (tag) => ['v1', 'v2', 'latest'].includes(tag),
   },
   {
     names: ['hpa-example'],
-    says: 'Works 20 ms for each answer, on port 80.',
+    says: 'Spends 20 ms of work on each response, on port 80.',
     runs: { site: 'working', ports: [80] },
   },
   {
     names: ['gb-frontend'],
-    says: 'The page of the guestbook tutorial, on port 80. It needs redis.',
+    says: "The guestbook tutorial's web page, on port 80. It needs redis.",
     runs: { site: 'guestbook', ports: [80] },
   },
   {
     names: ['agnhost'],
-    says: 'The helper of the Kubernetes documentation: netexec, liveness, serve-hostname and others.',
+    says: 'The helper used in the Kubernetes documentation: netexec, liveness, serve-hostname and more.',
     runs: 'agnhost',
     hasTag: versions([2, 99]),
   },
   {
     names: ['stress'],
-    says: 'Uses as much processor and memory as its arguments say.',
+    says: 'Uses as much CPU and memory as its arguments specify.',
     runs: 'stress',
   },
   {
@@ -84,7 +84,7 @@ export const images: readonly Image[] = [
       ...['busybox', 'busyboxplus', 'alpine', 'debian', 'ubuntu', 'bash'],
       ...['fedora', 'centos', 'rockylinux', 'amazonlinux'],
     ],
-    says: 'A shell and the tools of this computer, read-only.',
+    says: "A shell with this computer's tools, read-only.",
     runs: { entrypoint: [], args: ['sh'] },
     isPlain: true,
     // That of busybox asks once, and GNU's twenty times.
@@ -94,7 +94,7 @@ export const images: readonly Image[] = [
   ...demoImages,
   {
     names: ['curl'],
-    says: 'The program curl; other programs can be named, too.',
+    says: 'Runs curl, or another program that you name.',
     runs: {
       // As the real one does it: what is no program is for curl.
       entrypoint: [
@@ -108,7 +108,7 @@ export const images: readonly Image[] = [
   },
   {
     names: ['perl'],
-    says: 'The program perl of this computer.',
+    says: "This computer's perl.",
     runs: {
       entrypoint: [],
       args: ['perl', '-de0'],
@@ -118,7 +118,7 @@ export const images: readonly Image[] = [
   },
   {
     names: ['python'],
-    says: 'The program python3 of this computer.',
+    says: "This computer's python3.",
     runs: {
       entrypoint: [],
       args: ['python3'],
@@ -129,7 +129,7 @@ export const images: readonly Image[] = [
   ...databases,
   {
     names: ['nonewprivs'],
-    says: 'Tells as which user it runs.',
+    says: 'Prints the user it runs as.',
     runs: shell('echo "Effective uid: $(id -u)"'),
   },
   {
@@ -139,19 +139,19 @@ export const images: readonly Image[] = [
   },
   {
     names: ['fluentd'],
-    says: 'Reads the logs of its node in /var/log/pods, and sends them nowhere.',
+    says: "Reads its node's logs from /var/log/pods and discards them.",
     runs: shell(
       'trap "exit 0" TERM INT; echo "I read the logs in /var/log/pods."; while :; do cat "$POD_FILES"/var/log/pods/*/*/*.log > /dev/null 2>&1; sleep 30 & wait; done',
     ),
   },
   {
     names: ['crash'],
-    says: 'Ends with exit code 1 after a second.',
+    says: 'Exits with code 1 after a second.',
     runs: shell('echo "I will crash in a second."; sleep 1; echo "I crash." >&2; exit 1'),
   },
   {
     names: ['hang'],
-    says: 'Ignores SIGTERM, so it ends only when it is killed.',
+    says: 'Ignores SIGTERM, so it only stops when it is killed.',
     runs: shell(
       'trap "echo I ignore SIGTERM." TERM; echo "I hang."; while :; do sleep 3600 & wait; done',
     ),

@@ -10,5 +10,5 @@ export function installCommand(
   platform: string = process.platform,
 ): string {
   if (platform !== 'darwin') return `sudo apt install ${apt}`;
-  return brew ? `brew install ${brew}` : `sudo apt install ${apt} (only Linux has it)`;
+  return brew ? `brew install ${brew}` : `sudo apt install ${apt} (Linux only)`;
 }

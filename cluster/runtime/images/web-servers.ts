@@ -8,7 +8,7 @@ export const nginxPage = `<!DOCTYPE html>
 </head>
 <body>
 <h1>Welcome to nginx!</h1>
-<p>This page comes from a small web server of the course, which serves this folder as nginx does.</p>
+<p>This page comes from a small web server included with the course. It serves this directory the way nginx does.</p>
 </body>
 </html>
 `;
@@ -21,7 +21,7 @@ const apacheFiles = { '/usr/local/apache2/htdocs/index.html': apachePage };
 export const webServers: readonly Image[] = [
   {
     names: ['nginx', 'nginx-slim'],
-    says: 'A web server with the files in /usr/share/nginx/html, on port 80.',
+    says: 'A web server that serves /usr/share/nginx/html on port 80.',
     runs: { site: 'nginx', ports: [80] },
     hasTag: versions([1, 39]),
     files: nginxFiles,
@@ -29,20 +29,20 @@ export const webServers: readonly Image[] = [
   ...['nautilus', 'kitten'].map(
     (name): Image => ({
       names: [name],
-      says: 'Tells which picture it would show, in /data.json on port 80.',
+      says: 'Reports which picture it would show, at /data.json on port 80.',
       runs: { site: 'nginx', ports: [80] },
       files: { '/usr/share/nginx/html/data.json': `{"image": "${name}.jpg"}\n` },
     }),
   ),
   {
     names: ['nginxhttps'],
-    says: 'The same with HTTPS on port 443, and the certificate in /etc/nginx/ssl.',
+    says: 'The same, with HTTPS on port 443 and the certificate in /etc/nginx/ssl.',
     runs: { site: 'nginx', ports: [80, 443], identity: '/etc/nginx/ssl' },
     files: nginxFiles,
   },
   {
     names: ['httpd'],
-    says: 'A web server with the files in /usr/local/apache2/htdocs, on port 80.',
+    says: 'A web server that serves /usr/local/apache2/htdocs on port 80.',
     runs: { site: 'apache', ports: [80] },
     commands: ['httpd-foreground'],
     hasTag: versions([2, 5]),

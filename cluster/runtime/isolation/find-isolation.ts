@@ -22,19 +22,19 @@ export function findIsolation(): Isolation {
 function tryIsolation(): Isolation {
   const isLinux = process.platform === 'linux';
   if (isLinux && canStart(behindWalls('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
-    const says = 'Each Pod has its own network and files, through bubblewrap.';
+    const says = 'bubblewrap gives each Pod its own network and files.';
     return { found: true, says, advice: null };
   }
   if (!isLinux) return withoutWalls('bubblewrap needs Linux', null);
   const { strength, advice } = sandboxReport();
   return strength === 'bubblewrap'
-    ? withoutWalls('bubblewrap cannot start inside bubblewrap here', adviseOnNamespaces())
-    : withoutWalls('bubblewrap does not work here', advice);
+    ? withoutWalls("bubblewrap can't be nested on this computer", adviseOnNamespaces())
+    : withoutWalls("bubblewrap doesn't work here", advice);
 }
 
 function withoutWalls(why: string, advice: string | null): Isolation {
-  const whose = isRoot() ? 'processes of root' : 'plain processes';
-  const says = `Pods are not confined: they are ${whose} that share the network and the files of this computer, because ${why}.`;
+  const whose = isRoot() ? 'root processes' : 'ordinary processes';
+  const says = `Pods aren't isolated, because ${why}. They run as ${whose} that share this computer's network and files.`;
   return { found: false, says, advice };
 }
 

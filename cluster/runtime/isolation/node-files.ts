@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 export function findNode(): string {
   if (existsSync(process.execPath)) return realpathSync(process.execPath);
   throw new Error(
-    `Node's program ${process.execPath} is gone, probably after an upgrade. Start the cluster again: npx course cluster down && npx course cluster up`,
+    `The Node.js executable ${process.execPath} no longer exists, probably because of an upgrade. Restart the cluster: npx course cluster down && npx course cluster up`,
   );
 }
 

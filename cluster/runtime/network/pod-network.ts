@@ -138,7 +138,7 @@ export class PodNetwork {
       const { pod, port } = end ?? this.#findPod(place ?? door, fromPodUid) ?? {};
       if (pod && port) await this.#admit(fromPodUid, { ...door, port }, pod);
       const way = await pod?.dialDatagrams?.(this.#pods.get(fromPodUid)?.address);
-      if (!way || !port) throw new Error(`nobody hears datagrams at ${door.address}`);
+      if (!way || !port) throw new Error(`nothing is listening for datagrams at ${door.address}`);
       return { socket: way, port };
     });
   }
@@ -164,7 +164,7 @@ export class PodNetwork {
 
   async #admit(fromPodUid: string, door: PeerPort, pod?: PodPlace): Promise<void> {
     const from = this.#pods.get(fromPodUid);
-    if (!from) throw new Error('the Pod has ended');
+    if (!from) throw new Error('the Pod has stopped');
     await this.#firewall.admit(peerOf(from), destinationOf(door, pod));
   }
 

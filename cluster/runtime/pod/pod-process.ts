@@ -55,7 +55,7 @@ interface Question {
   reject(error: Error): void;
 }
 
-const gone = new Error('the Pod has ended');
+const gone = new Error('the Pod has stopped');
 
 /** A Pod's sandbox: a process of ours that runs commands in it. What it holds ends with it, and it ends with us. */
 export class PodProcess {
@@ -85,7 +85,7 @@ export class PodProcess {
         if (news.news === 'ready') resolve();
         else this.#hear(news, stream as Socket | undefined);
       });
-      this.#child.once('close', () => reject(new Error(said.trim() || 'it ended at once')));
+      this.#child.once('close', () => reject(new Error(said.trim() || 'it exited immediately')));
     });
     this.ready.catch(() => {});
     this.gone = new Promise((resolve) => {
@@ -147,7 +147,7 @@ export class PodProcess {
     const id = ++this.#asked;
     const { stdout } = await this.#ask(id, { do: 'dial', id, port, ...(caller && { caller }) });
     if (stdout) return stdout;
-    throw new Error('the connection was closed at once');
+    throw new Error('the connection was closed immediately');
   }
 
   /** A socket from which datagrams reach the Pod at 127.0.0.1. It is closed when the Pod has gone. */

@@ -32,7 +32,7 @@ function ask(session: ClientHttp2Session, service: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const fail = (why: string) => reject(new Error(`error: health rpc probe failed: ${why}`));
     session.once('error', reject);
-    session.once('close', () => fail('the server has hung up'));
+    session.once('close', () => fail('the server closed the connection'));
     const asked = session.request({
       ':method': 'POST',
       ':path': healthPath,

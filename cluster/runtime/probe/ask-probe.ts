@@ -13,7 +13,7 @@ export async function askProbe(asked: Asked, probe: Probe): Promise<void> {
   if (httpGet) return requestPage(httpGet, dialer(asked, httpGet.port, httpGet.host), timeoutMs);
   if (tcpSocket) return askSocket(dialer(asked, tcpSocket.port, tcpSocket.host), timeoutMs);
   if (grpc) return askHealth(grpc.service ?? '', dialer(asked, grpc.port), timeoutMs);
-  throw new Error('the probe does not say what to ask');
+  throw new Error("the probe doesn't specify what to check");
 }
 
 async function askSocket({ address, dial }: Dialer, timeoutMs: number): Promise<void> {

@@ -11,7 +11,7 @@ export function withTerminal(command: readonly string[]): string[] {
   const { error, status } = spawnSync('script', ['--version'], { stdio: 'ignore' });
   if (error)
     throw new Error(
-      'a terminal needs the program "script", which this computer lacks. Leave out -t, or install it: sudo apt install bsdutils',
+      'a terminal needs the "script" program, which isn\'t installed. Leave out -t, or install it: sudo apt install bsdutils',
     );
   if (status !== 0) return ['bash', '--norc', '-c', bsdScript, 'bash', ...command];
   return ['script', '-qefc', `exec ${command.map(quoteWord).join(' ')}`, '/dev/null'];

@@ -43,11 +43,11 @@ function files(id: string, rows: [name: string, ends: RegExp, write?: Write][]):
   return rows.map(([name, ends, write = mutant(name)]) => ({ id, name, ends, write }));
 }
 
-const right = /^All went as the scene wanted/;
+const right = /^Everything went as expected/;
 
 /** How every scene ends if all that the learner has written works, and `next` is still missing. */
 export function unfinished(next: string): RegExp {
-  return new RegExp(`^The reference filled in for .* Write ${next}, then watch again\\.$`);
+  return new RegExp(`^The reference solution filled in for .* Write ${next}, then watch again\\.$`);
 }
 
 /** Right files of other designs. */
@@ -144,7 +144,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       /line \d+ of start\/warm-up.ts: TypeError.* return nodes\[9\]/,
       stub([firstNode, 'return nodes[9]!.name;']),
     ],
-    ['a syntax error', /cannot be read: start\/warm-up.ts:\d+/, stub([firstNode, 'return (;'])],
+    ['a syntax error', /can't be loaded: start\/warm-up.ts:\d+/, stub([firstNode, 'return (;'])],
   ]),
   ...files('scheduler/node-resources-fit', [
     ['step 1', /pair to wait, but .* 5 of 4 CPUs.* step 2/, stub(fitting)],
@@ -162,7 +162,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       stub([active, 'return true;']),
     ],
     ['a-terminating-pod-counts', /none came while the old one was ending.* isActive \(step 1/],
-    ['only-running-pods-count', /wanted 3 Pods to be created, but .* isActive \(step 1/],
+    ['only-running-pods-count', /expected 3 Pods to be created, but .* isActive \(step 1/],
     [
       'step 3',
       /3 Pods to be created, but .* created [4-9].* sync and #adjust \(step 4/,
@@ -171,7 +171,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['does-not-expect-creations', /created [4-9].* sync and #adjust \(step 4/],
     [
       'step 4',
-      /wanted 1 Pod, but .* are 3.* #adjust \(step 6/,
+      /expected 1 Pod, but .* are 3.* #adjust \(step 6/,
       stub(
         ['mayAct = true', 'mayAct = expectations.satisfied(key)'],
         [creating, `if (pods.length < replicaSet.spec!.replicas!) { ${expecting} ${create} }`],
@@ -185,12 +185,12 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
     [
       'a runaway',
-      /wanted 3 Pods to be created.* #adjust \(step 3/,
+      /expected 3 Pods to be created.* #adjust \(step 3/,
       stub([creating, 'this.#control.create(replicaSet, 20);']),
     ],
     [
       'a loop',
-      /The loop in line \d+ .* while \(pods/,
+      /The loop on line \d+ .* while \(pods/,
       stub([creating, 'while (pods.length < 3) {}']),
     ],
   ]),

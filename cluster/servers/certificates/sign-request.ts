@@ -28,7 +28,7 @@ export function signRequest(
   const usages = spec.usages ?? [];
   const objections = findObjections(spec.signerName, request, usages);
   if (!objections) return undefined;
-  if (!isSignedByOwner(request)) objections.push('the signature of the request is wrong');
+  if (!isSignedByOwner(request)) objections.push("the request's signature is invalid");
   if (objections.length > 0) throw new Error(objections[0]);
   const { subject, publicKey, names } = request;
   const wanted = (spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1000;

@@ -49,7 +49,7 @@ export class ServiceListener {
       return this.#openAnywhere(
         '127.0.0.1',
         sharedPort(target),
-        `This computer has no address ${address}.`,
+        `This computer doesn't have the address ${address}.`,
       );
     const code = await this.#listen(address, port);
     if (code === null) return { target, at: { host: address, port } };
@@ -57,9 +57,9 @@ export class ServiceListener {
       return this.#openAnywhere(address, 8000 + port, `Only root can listen on port ${port} here.`);
     const why =
       code === 'EADDRINUSE'
-        ? `another program, perhaps the cluster of another workspace, has port ${port} of ${address}`
-        : `${address} cannot be had (${code})`;
-    return { target, at: null, problem: `${target.name} cannot be reached: ${why}.` };
+        ? `port ${port} on ${address} is in use by another program, possibly another workspace's cluster`
+        : `${address} isn't available (${code})`;
+    return { target, at: null, problem: `${target.name} is unreachable: ${why}.` };
   }
 
   /** Closes it, with its connections. */

@@ -17,29 +17,29 @@ const job: Job = {
 };
 
 export const backup: Scene = {
-  title: 'Work that ends',
+  title: 'A Job runs to completion',
   begin({ you }) {
     you.create('jobs', job);
     return [
-      `You create the Job ${name}. ${completions} of its Pods must succeed, and ${parallelism} can work at the same time. Each Pod copies a part of the data, and then it ends.`,
+      `You create a Job named ${name}. It needs ${completions} Pods to succeed, and may run ${parallelism} at a time. Each Pod copies part of the data and then exits.`,
     ];
   },
   missing({ you }) {
     const { status = {} } = you.get('jobs', 'default', name);
     const { succeeded = 0, conditions = [] } = status;
     if (succeeded !== completions)
-      return `the Job ${name} has counted ${succeeded} successful Pods, not ${completions}`;
+      return `the Job ${name} reports ${succeeded} successful Pods instead of ${completions}`;
     const isComplete = conditions.some(({ type }) => type === 'Complete');
-    return isComplete ? undefined : `the Job ${name} is not complete`;
+    return isComplete ? undefined : `the Job ${name} hasn't completed`;
   },
   wrong(cluster) {
     const working = jobPods(cluster).filter(({ status }) => status?.phase !== 'Succeeded').length;
     return working > parallelism
-      ? `${working} Pods of the Job ${name} work at the same time, but only ${parallelism} can`
+      ? `the Job ${name} is running ${working} Pods at once, but its limit is ${parallelism}`
       : undefined;
   },
   end: (cluster) => [
-    `The ${jobPods(cluster).length} Pods have ended, and nothing starts them again. They stay, so that you can read their logs.`,
+    `All ${jobPods(cluster).length} Pods have finished, and nothing restarts them. They're kept so that you can read their logs.`,
   ],
   patience: 60,
 };

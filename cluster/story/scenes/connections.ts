@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import { countNoun, listNames } from '#simulation';
+import { listNames } from '#simulation';
 import { shortNameOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { podsOf, readyPods, web, whatPodsLack } from './view.ts';
@@ -35,10 +35,10 @@ function shares(cluster: StoryCluster): Map<string, number> {
 /** The same in a sentence, once they have equal chances. */
 export function connections(cluster: StoryCluster): string {
   const found = destinations(cluster);
-  const opened = 'A client on node-1 opens connections to the Service.';
+  const opened = 'A client on node-1 connects to the Service.';
   if (found.includes('REJECT'))
-    return `${opened} The kernel refuses them, because the Service has no Pods.`;
-  return `${opened} The rules of kube-proxy send each of them to one of ${countNoun(found.length, 'Pod')}, with equal chances. These Pods are ${listNames(found)}.`;
+    return `${opened} The kernel rejects the connection because the Service has no Pods.`;
+  return `${opened} The rules that kube-proxy wrote send each connection to a random Pod, with an equal chance for ${listNames(found)}.`;
 }
 
 /** What is missing until the Deployment has what its spec says and nothing else, and connections reach exactly that. */
@@ -54,7 +54,7 @@ export function whatConnectionsMiss(
   const names = pods.map(shortNameOf).sort();
   const reached = destinations(cluster);
   if (reached.join() !== names.join())
-    return `connections to the Service end at ${listNames(reached)}, not at ${listNames(names)}`;
+    return `connections to the Service go to ${listNames(reached)} instead of ${listNames(names)}`;
   if (haveEqualChances(cluster)) return undefined;
-  return `connections to the Service reach ${listNames(names)}, but not with equal chances`;
+  return `connections to the Service reach ${listNames(names)}, but aren't spread evenly`;
 }

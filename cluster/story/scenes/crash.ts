@@ -12,12 +12,12 @@ export const crash: Scene = {
     const pod = podsOf(cluster)[0]!;
     machineOf(cluster, pod).crash(pod, crashes - 1);
     return [
-      `The container of ${shortNameOf(pod)} crashes. It will crash ${crashes - 1} more times, each time soon after its start.`,
+      `The container in ${shortNameOf(pod)} crashes. It will crash ${crashes - 1} more times, each time shortly after it starts.`,
     ];
   },
   missing(cluster) {
     const most = Math.max(...podsOf(cluster).map(restarts));
-    if (most < crashes) return `the container was started again ${most} times, not ${crashes}`;
+    if (most < crashes) return `the container was restarted ${most} times instead of ${crashes}`;
     return whatTheDeploymentLacks(cluster);
   },
   patience: 120,

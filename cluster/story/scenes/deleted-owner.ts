@@ -4,16 +4,18 @@ import type { Scene } from './scene.ts';
 const selection = { labelSelector: 'app=db' };
 
 export const deletedOwner: Scene = {
-  title: 'A Deployment is deleted',
+  title: 'Deleting a Deployment',
   begin({ you }) {
     you.delete('deployments', 'default', 'db', { propagationPolicy: 'Background' });
     return [
-      'You delete the Deployment db. The apiserver removes only this one object. Its ReplicaSet and its 2 Pods are still there, but now they have lost their owner.',
+      'You delete the db Deployment. The apiserver removes only that one object. The ReplicaSet and its 2 Pods are still there, but their owner is gone.',
     ];
   },
   missing(cluster) {
     const left = countLeft(cluster);
-    return left === 0 ? undefined : `${left} objects of the Deployment db are still there`;
+    return left === 0
+      ? undefined
+      : `${left} objects that belonged to the db Deployment still exist`;
   },
   patience: 90,
 };

@@ -30,24 +30,26 @@ const deployment: Deployment = {
 };
 
 export const demandingPods: Scene = {
-  title: 'A database with special needs',
+  title: 'A database needs a special node',
   begin({ you }) {
     const node = you.get('nodes', '', 'node-2');
     const metadata = { ...node.metadata, labels: { ...node.metadata.labels, disk: 'ssd' } };
     you.update('nodes', { ...node, metadata, spec: { ...node.spec, taints: [reserved] } });
     you.create('deployments', deployment);
     return [
-      'node-2 has a fast disk. You give it the label disk=ssd, and a taint that keeps all other Pods away.',
-      'You create the Deployment db, which wants 2 Pods with the image redis:7. They need a node with this label, they tolerate the taint, and two of them must not share a node.',
+      'node-2 has a fast disk. You label it disk=ssd and add a taint to keep other Pods away.',
+      'You create a Deployment named db with 2 Pods running redis:7. They require a node with that label and tolerate the taint, but they must not share a node.',
     ];
   },
   missing(cluster) {
     const placed = places(cluster).join(' and ');
-    return placed === 'ready on node-2 and refused by all nodes'
+    return placed === 'ready on node-2 and unschedulable'
       ? undefined
-      : `the Pods of db are ${placed || 'not there'}, not ready on node-2 and refused by all nodes`;
+      : `the db Pods should be ready on node-2 and unschedulable, but they are ${placed || 'missing'}`;
   },
-  end: () => ['One Pod runs on node-2. There is no suitable node for the other one, so it waits.'],
+  end: () => [
+    'One Pod is running on node-2. No node is suitable for the other, so it stays Pending.',
+  ],
   patience: 60,
 };
 
@@ -60,5 +62,5 @@ function places({ you }: StoryCluster): string[] {
 function placeOf(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
   if (nodeName) return `${isPodReady(pod) ? 'ready' : 'not ready'} on ${nodeName}`;
-  return whyUnscheduled(pod) ? 'refused by all nodes' : 'not looked at';
+  return whyUnscheduled(pod) ? 'unschedulable' : 'waiting for the scheduler';
 }

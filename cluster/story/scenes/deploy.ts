@@ -8,7 +8,7 @@ export const deploy: Scene = {
   begin({ you }) {
     you.create('deployments', webDeployment('nginx:1.27'));
     return [
-      'You want 3 Pods with the image nginx:1.27. You send this desired state to the apiserver, as the Deployment web.',
+      'You want 3 Pods running nginx:1.27. You send this desired state to the apiserver as a Deployment named web.',
     ];
   },
   missing: whatPodsLack,
@@ -16,10 +16,10 @@ export const deploy: Scene = {
 };
 
 export const expose: Scene = {
-  title: 'One address for the three Pods',
+  title: 'One address for three Pods',
   begin({ you }) {
     const { spec } = you.create('services', webService());
-    return [`You create the Service web, which gets the address ${spec?.clusterIP}.`];
+    return [`You create a Service named web, and it gets the IP address ${spec?.clusterIP}.`];
   },
   missing: whatTheDeploymentLacks,
   end: (cluster) => [connections(cluster)],

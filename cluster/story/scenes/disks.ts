@@ -13,16 +13,18 @@ export const disks: Scene = {
       spec: { accessModes, resources },
     });
     return [
-      'You offer three disks, of 20Gi, 1Gi and 5Gi. Then you create the claim data, which wants 3Gi.',
+      'You add three disks to the cluster: 20Gi, 1Gi and 5Gi. Then you create a claim named data that requests 3Gi.',
     ];
   },
   missing({ you }) {
     const { spec, status } = you.get('persistentvolumeclaims', 'default', 'data');
-    if (status?.phase !== 'Bound') return 'the claim data is not Bound';
-    return spec?.volumeName === 'disk-5gi' ? undefined : `the claim has ${spec?.volumeName}`;
+    if (status?.phase !== 'Bound') return "the data claim isn't Bound";
+    return spec?.volumeName === 'disk-5gi'
+      ? undefined
+      : `the claim is bound to ${spec?.volumeName}`;
   },
   end: () => [
-    'The claim has the smallest disk that is large enough. Now Pods can store data there.',
+    'The claim is bound to the smallest disk that is large enough. Pods can now store data on it.',
   ],
   patience: 60,
 };

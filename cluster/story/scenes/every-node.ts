@@ -16,26 +16,26 @@ const daemonSet: DaemonSet = {
 };
 
 export const everyNode: Scene = {
-  title: 'A program for each node',
+  title: 'One Pod on every node',
   begin({ you }) {
     const node = you.get('nodes', '', 'node-2');
     you.update('nodes', { ...node, spec: { ...node.spec, taints: [] } });
     you.create('daemonsets', daemonSet);
     return [
-      'You remove the taint of node-2. Then you create the DaemonSet logs with the image fluentd:1. It does not say how many Pods it wants.',
+      'You remove the taint from node-2. Then you create a DaemonSet named logs that runs fluentd:1, without saying how many Pods you want.',
     ];
   },
   missing(cluster) {
     const nodes = placesOf(cluster, isPodReady).join(' and ');
     return nodes === 'node-1 and node-2'
       ? undefined
-      : `the Pods of logs are ready on ${nodes || 'no node'}, not on node-1 and node-2`;
+      : `the logs Pods are ready on ${nodes || 'no node'} instead of node-1 and node-2`;
   },
   wrong(cluster) {
     const nodes = placesOf(cluster, ({ spec }) => Boolean(spec?.nodeName));
-    return new Set(nodes).size < nodes.length ? 'two Pods of logs are on one node' : undefined;
+    return new Set(nodes).size < nodes.length ? 'two logs Pods are on the same node' : undefined;
   },
-  end: () => ['Each of the two nodes has one Pod of logs.'],
+  end: () => ['Each of the two nodes now runs one logs Pod.'],
   patience: 60,
 };
 

@@ -7,28 +7,28 @@ const wanted = 9;
 const room = 8;
 
 export const fullHouse: Scene = {
-  title: 'No room',
+  title: 'The cluster runs out of room',
   begin(cluster) {
     edit(cluster, { replicas: wanted });
     return [
-      `You ask for ${wanted} Pods. Each Pod requests half a CPU. There are two nodes with two CPUs each, so there is room for ${room} Pods.`,
+      `You scale up to ${wanted} Pods, each requesting half a CPU. The two nodes have two CPUs each, so only ${room} Pods fit.`,
     ];
   },
   missing(cluster) {
     const waiting = podsOf(cluster).filter(({ spec }) => !spec?.nodeName);
     const ready = readyPods(cluster).length;
     if (ready === room && waiting.length === 1) return undefined;
-    return `the number of ready Pods is ${ready}, not ${room}, and of those that wait for a node ${waiting.length}, not 1`;
+    return `the cluster has ${ready} ready and ${waiting.length} unscheduled Pods instead of ${room} and 1`;
   },
   patience: 60,
 };
 
 export const enough: Scene = {
-  title: 'Three are enough',
+  title: 'Scaling back down',
   begin(cluster) {
     edit(cluster, { replicas: 3 });
     return [
-      'You ask for 3 Pods again, so 6 must go. The Pod without a node goes first. Both nodes are equally full, so the Pods that became ready last go next.',
+      'You scale back down to 3 Pods, so 6 have to go. The Pod without a node goes first. Since both nodes are equally full, the Pods that became ready most recently go next.',
     ];
   },
   missing: whatTheDeploymentLacks,

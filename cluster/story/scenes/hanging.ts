@@ -9,12 +9,12 @@ export const hanging: Scene = {
     const pod = podsOf(cluster)[0]!;
     machineOf(cluster, pod).hang(pod);
     return [
-      `The nginx in ${shortNameOf(pod)} hangs. It still runs, but it does not answer any more. Its readiness probe asks every second.`,
+      `nginx hangs in ${shortNameOf(pod)}. The process is still running, but it has stopped responding. A readiness probe checks it every second.`,
     ];
   },
   missing(cluster) {
     const ready = readyPods(cluster);
-    if (ready.length !== 2) return `the number of ready Pods is ${ready.length}, not 2`;
+    if (ready.length !== 2) return `the number of ready Pods is ${ready.length} instead of 2`;
     return whatConnectionsMiss(cluster, ready);
   },
   wrong(cluster) {
@@ -22,7 +22,7 @@ export const hanging: Scene = {
       status?.containerStatuses?.some(({ restartCount }) => restartCount > 0),
     );
     return restarted
-      ? 'a container was started again, though only its readiness was in doubt'
+      ? 'a container was restarted, although only its readiness probe failed'
       : undefined;
   },
   end: (cluster) => [connections(cluster)],
@@ -30,10 +30,10 @@ export const hanging: Scene = {
 };
 
 export const recovered: Scene = {
-  title: 'The container works again',
+  title: 'The container recovers',
   begin({ machines }) {
     for (const machine of machines) machine.recover();
-    return ['The nginx answers again.'];
+    return ['nginx starts responding again.'];
   },
   missing: whatTheDeploymentLacks,
   patience: 30,

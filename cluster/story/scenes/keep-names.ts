@@ -19,11 +19,11 @@ const statefulSet: StatefulSet = {
 };
 
 export const keepNames: Scene = {
-  title: 'Pods with names',
+  title: 'Pods with stable names',
   begin({ you }) {
     you.create('statefulsets', statefulSet);
     return [
-      `You create the StatefulSet store, which wants 2 Pods with the image postgres:17. They must be called ${first} and ${second}, and ${first} must be ready first.`,
+      `You create a StatefulSet named store with 2 Pods running postgres:17. They must be named ${first} and ${second}, and ${first} must be ready first.`,
     ];
   },
   missing: whatTheStoreLacks,
@@ -31,18 +31,18 @@ export const keepNames: Scene = {
     const pods = podsOfTheStore(cluster);
     const isFirstReady = pods.some((pod) => pod.metadata.name === first && isPodReady(pod));
     return pods.some(({ metadata }) => metadata.name === second) && !isFirstReady
-      ? `${second} exists, but ${first} is not ready`
+      ? `${second} was created before ${first} was ready`
       : undefined;
   },
   patience: 60,
 };
 
 export const sameName: Scene = {
-  title: 'The same name again',
+  title: 'A replacement keeps the name',
   begin({ you }) {
     you.delete('pods', 'default', first);
     return [
-      `You delete ${first}. Its successor must have the same name, so it cannot exist before ${first} is gone.`,
+      `You delete ${first}. Its replacement must have the same name, so it can't be created until the old Pod is gone.`,
     ];
   },
   missing: whatTheStoreLacks,
@@ -56,7 +56,7 @@ function whatTheStoreLacks(cluster: StoryCluster): string | undefined {
     .map(({ metadata }) => metadata.name);
   return ready.sort().join() === `${first},${second}`
     ? undefined
-    : `the ready Pods of store are ${ready.join(' and ') || 'none'}, not ${first} and ${second}`;
+    : `${first} and ${second} should be ready, but the ready store Pods are: ${ready.join(' and ') || 'none'}`;
 }
 
 function podsOfTheStore({ you }: StoryCluster): Stored<Pod>[] {

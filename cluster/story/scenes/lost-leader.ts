@@ -11,15 +11,15 @@ export const lostLeader: Scene = {
     edit(cluster, { replicas: 4 });
     const { id, term } = etcd.leader;
     return [
-      `etcd has three members, and member ${old.id} is the leader in term ${old.term}. It crashes just when you ask for a fourth Pod.`,
-      `Your request waits. (If this took too long, you would get an error and send the request again.) The other two members do not hear from their leader any more, so they elect member ${id} in term ${term}. Two of three are a majority, so they can store your change, and nothing is lost.`,
+      `etcd has three members, and member ${old.id} is the leader for term ${old.term}. It crashes just as you ask for a fourth Pod.`,
+      `Your request has to wait. (If it timed out, you'd get an error and retry.) The other two members stop hearing from the leader, so they elect member ${id} for term ${term}. Two out of three is a majority, so they can store your change, and nothing is lost.`,
     ];
   },
   missing: whatTheDeploymentLacks,
   end({ etcd }) {
     const stopped = etcd.restart();
     return [
-      `Member ${stopped.join(' and ')} of etcd runs again and gets the changes that it has missed.`,
+      `etcd member ${stopped.join(' and ')} restarts and catches up on the changes it missed.`,
     ];
   },
   patience: 60,

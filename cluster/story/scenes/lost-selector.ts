@@ -3,22 +3,22 @@ import type { Scene } from './scene.ts';
 import { web } from './view.ts';
 
 export const lostSelector: Scene = {
-  title: 'A typing mistake in a selector',
+  title: 'A typo in a selector',
   begin({ you }) {
     const service = you.get('services', 'default', web);
     you.update('services', { ...service, spec: { ...service.spec!, selector: { app: 'wbe' } } });
     return [
-      'You edit the Service and type app=wbe instead of app=web into its selector. No Pod has this label.',
+      "You edit the Service's selector and type app=wbe instead of app=web. No Pod has that label.",
     ];
   },
   missing(cluster) {
     const reached = destinations(cluster);
     return reached.join() === 'REJECT'
       ? undefined
-      : `connections to the Service still end at ${reached.join(', ')}`;
+      : `connections to the Service still go to ${reached.join(', ')}`;
   },
   end: (cluster) => [
-    `${connections(cluster)} All Pods are healthy, but clients cannot reach them. If this happens to you, look at the EndpointSlices of the Service first.`,
+    `${connections(cluster)} Every Pod is healthy, but clients can't reach any of them. If this ever happens to you, check the Service's EndpointSlices first.`,
   ],
   patience: 30,
 };

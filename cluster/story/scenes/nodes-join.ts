@@ -5,7 +5,7 @@ export const nodesJoin: Scene = {
   title: 'Two machines become nodes',
   begin(cluster) {
     for (const machine of cluster.machines) machine.switchOn();
-    return ['You start the kubelets of two machines, node-1 and node-2.'];
+    return ['You start a kubelet on each of two machines, node-1 and node-2.'];
   },
   missing({ you }) {
     const ready = you.list('nodes').items.filter((node) => readiness(node) === 'True');

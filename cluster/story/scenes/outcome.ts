@@ -16,6 +16,6 @@ export function outcome(cluster: StoryCluster): string[] {
     .sort();
   const { status } = you.get('deployments', 'default', web);
   return [
-    `This is how the cluster looks at the end. The condition Ready is ${listNames(nodes)}. The ReplicaSets want ${listNames(sets)}. The Deployment web has ${countNoun(podsOf(cluster).length, 'Pod')}, and ${readyPods(cluster).length} of them are ready. Its status counts ${status?.availableReplicas ?? 0} available Pods. Connections to the Service end at ${listNames(destinations(cluster))}.`,
+    `Here's how the cluster ends up. The Ready condition is ${listNames(nodes)}. The ReplicaSets want ${listNames(sets)}. The web Deployment has ${countNoun(podsOf(cluster).length, 'Pod')}, ${readyPods(cluster).length} of them ready, and its status reports ${status?.availableReplicas ?? 0} available. The result of connecting to the Service is ${listNames(destinations(cluster))}.`,
   ];
 }

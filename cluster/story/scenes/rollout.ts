@@ -6,19 +6,20 @@ import { webDeployment } from './web.ts';
 const image = 'nginx:1.28';
 
 export const rollout: Scene = {
-  title: 'A new image',
+  title: 'Rolling out a new image',
   begin(cluster) {
     edit(cluster, { template: webDeployment(image).spec!.template });
     return [
-      `You give the Deployment the image ${image}. By default, a quarter of the Pods can be missing, rounded down, and a quarter can be there in addition, rounded up. So 3 Pods must always be ready, and there can be 4 at most.`,
+      `You change the Deployment's image to ${image}. By default, a rollout allows 25% of the Pods to be unavailable (rounded down) and 25% extra (rounded up). Here, that means at least 3 ready Pods and at most 4 in total.`,
     ];
   },
   missing: whatTheDeploymentLacks,
   wrong(cluster) {
     const living = podsOf(cluster).filter(({ metadata }) => !metadata.deletionTimestamp).length;
-    if (living > 4) return `there are ${living} Pods at once, but there can be 4 at most`;
+    if (living > 4) return `there are ${living} Pods at once, but the limit is 4`;
     const ready = readyPods(cluster).length;
-    if (ready < 3) return `the number of ready Pods falls to ${ready}, but 3 must always be ready`;
+    if (ready < 3)
+      return `the number of ready Pods dropped to ${ready}, but it must never be below 3`;
     return undefined;
   },
   patience: 120,

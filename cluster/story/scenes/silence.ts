@@ -9,7 +9,7 @@ export const silence: Scene = {
   begin({ machines }) {
     machines.find(({ name }) => name === lost)!.cut();
     return [
-      `You pull the network cable out of ${lost}. Its containers continue to run, but the cluster does not hear from it any more.`,
+      `You unplug ${lost}'s network cable. Its containers keep running, but the rest of the cluster stops hearing from it.`,
     ];
   },
   missing(cluster) {
@@ -21,10 +21,10 @@ export const silence: Scene = {
     const stuck = podsOf(cluster).filter(({ metadata }) => metadata.deletionTimestamp);
     const [pods, ended] =
       stuck.length === 1
-        ? [`Pod on ${lost} is`, 'its kubelet can say that it has']
-        : [`${stuck.length} Pods on ${lost} are`, 'their kubelet can say that they have'];
+        ? [`Pod on ${lost} is`, 'its kubelet can confirm that it has']
+        : [`${stuck.length} Pods on ${lost} are`, 'their kubelet can confirm that they have'];
     return [
-      `${connections(cluster)} The ${pods} still in the apiserver as Terminating, because only ${ended} ended.`,
+      `${connections(cluster)} The ${pods} still listed as Terminating, because only ${ended} stopped.`,
     ];
   },
   patience: 600,
@@ -35,7 +35,7 @@ export const comingBack: Scene = {
   title: 'The node comes back',
   begin({ machines }) {
     machines.find(({ name }) => name === lost)!.join();
-    return [`You put the cable of ${lost} back.`];
+    return [`You plug ${lost} back in.`];
   },
   missing(cluster) {
     const { spec } = cluster.you.get('nodes', '', lost);

@@ -37,8 +37,8 @@ export function whatPodsLack(cluster: StoryCluster): string | undefined {
   const right = ready.filter(({ spec }) => spec?.containers[0]?.image === image);
   const all = podsOf(cluster).length;
   if (right.length !== wanted || all !== wanted)
-    return `the Deployment wants ${wanted} ready Pods of ${image} and has ${right.length}, among ${all} in all`;
+    return `the Deployment wants ${wanted} ready Pods running ${image}, but has ${right.length} (out of ${all} in total)`;
   if (deployment.status?.availableReplicas !== wanted)
-    return `the status of the Deployment tells of ${deployment.status?.availableReplicas ?? 0} available Pods, not of ${wanted}`;
+    return `the Deployment's status reports ${deployment.status?.availableReplicas ?? 0} available Pods instead of ${wanted}`;
   return undefined;
 }

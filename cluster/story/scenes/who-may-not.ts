@@ -6,8 +6,8 @@ import { web } from './view.ts';
 export const whoMayNot: Scene = {
   title: 'Two requests without permission',
   begin: (cluster) => [
-    `A stranger asks the apiserver to delete the Deployment. The apiserver does not know the token of the stranger. ${answerTo(cluster, 'stranger')}`,
-    `Bob from the support team asks for the same. His role only allows him to read the Deployment. ${answerTo(cluster, 'bob')}`,
+    `A stranger tries to delete the Deployment, using a token that the apiserver doesn't recognize. ${answerTo(cluster, 'stranger')}`,
+    `Bob from the support team tries too, but his role only lets him read the Deployment. ${answerTo(cluster, 'bob')}`,
   ],
   missing({ clientOf, you }) {
     you.get('deployments', 'default', web);
@@ -20,9 +20,9 @@ export const whoMayNot: Scene = {
 function answerTo({ clientOf }: StoryCluster, who: string): string {
   try {
     clientOf(who).delete('deployments', 'default', web);
-    return 'It is deleted!';
+    return 'The Deployment is deleted!';
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return `The answer is ${error.code}: ${error.message}.`;
+    return `The apiserver responds with ${error.code}: ${error.message}.`;
   }
 }

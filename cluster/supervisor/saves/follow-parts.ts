@@ -40,8 +40,8 @@ export function followParts(follower: PartsFollower): FollowedParts {
     if (markOf(path) !== graded) return;
     if (status === 'passed') await exchange([exercise]);
     else if (core.own.includes(exercise.id)) {
-      const reached = `it has ${points} of ${maxPoints} points`;
-      tell(exercise, `${reached}, so the cluster keeps using your earlier file`);
+      const reached = `it scored ${points} of ${maxPoints} points`;
+      tell(exercise, `${reached}, so the cluster is still using your previous version`);
     }
   };
   const byPath = new Map(exercises.map((exercise) => [join(root, exercise.file), exercise]));

@@ -63,7 +63,7 @@ export function findFlaw(folder: string): string | undefined {
   if (newest === 0) return undefined;
   if (!logs.includes(newest)) return `log.${newest} is missing`;
   const isOwn = isIntact(join(folder, `snapshot.${newest}`));
-  return isOwn ? undefined : `snapshot.${newest} is not what this cluster has written`;
+  return isOwn ? undefined : `snapshot.${newest} isn't what this cluster wrote`;
 }
 
 /** Removes what is older than the snapshot before this one, and what a crash has left. */

@@ -25,8 +25,8 @@ export function mendFiles(folder: string, flaw: string): string {
   const names = readdirSync(folder);
   if (!start)
     throw new MachineFault(
-      `The saved state of your cluster is damaged: ${flaw}, and without it the other files in ${folder} cannot be used.`,
-      'If you have a copy of that file, put it back. Otherwise `npx course cluster down --delete` deletes the cluster, and `npx course cluster up` makes a new one.',
+      `Your cluster's saved state is corrupted: ${flaw}, and the other files in ${folder} can't be used without it.`,
+      'If you have a copy of that file, put it back. Otherwise, delete the cluster with `npx course cluster down --delete` and create a new one with `npx course cluster up`.',
     );
   const later = logs.filter((number) => number >= start.number);
   const written = later.flatMap((number) => readLines(join(folder, `log.${number}`)));
@@ -35,8 +35,8 @@ export function mendFiles(folder: string, flaw: string): string {
   closeSync(beginGeneration(folder, next, start.snapshot, log));
   const aside = putAside(folder, names);
   const lost = written.length - log.length;
-  const rest = lost === 0 ? 'all that can be read' : `all but ${countNoun(lost, 'change')}`;
-  return `The saved state of your cluster was damaged: ${flaw}. The cluster goes on with ${rest}. The damaged files are in ${aside}.`;
+  const rest = lost === 0 ? 'everything that was readable' : `all but ${countNoun(lost, 'change')}`;
+  return `Your cluster's saved state was corrupted: ${flaw}. The cluster recovered ${rest}. The corrupted files are in ${aside}.`;
 }
 
 /** The newest snapshot that is whole, and has its log. Without one, the logs from the first one on, or else any snapshot. */

@@ -15,7 +15,7 @@ import { renameSynced } from './rename-synced.ts';
 export class LogLost extends Error {
   override readonly name = 'LogLost';
   constructor() {
-    super('its folder was deleted or moved, or another program runs the cluster');
+    super('its directory was deleted or moved, or another process is running the cluster');
   }
 }
 

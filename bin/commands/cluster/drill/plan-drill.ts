@@ -29,8 +29,8 @@ export function planDrill(
   const goals = drawGoals(playable, domains, wish.goals, wish.seed);
   if (goals.length === 0)
     throw new UsageError(
-      ['This drill has no goal.', ...leftOutText(leftOut)].join(' '),
-      'Choose another domain. `npx course cluster goal` lists all goals.',
+      ['No goals are available for this drill.', ...leftOutText(leftOut)].join(' '),
+      'Choose another domain. To list all goals, run `npx course cluster goal`.',
     );
   const { minutes = goals.length * minutesPerGoal } = wish;
   return { exam: domains[0].exam, domains, goals, wanted: wish.goals, minutes, leftOut };
@@ -39,7 +39,7 @@ export function planDrill(
 function findDomains({ exam, domain }: DrillWish): [Domain, ...Domain[]] {
   const chosen = exams.filter((each) => (exam?.toLowerCase() ?? each) === each);
   if (chosen.length === 0)
-    throw new UsageError(`There is no exam "${exam}".`, `Choose ${exams.join(' or ')}.`);
+    throw new UsageError(`Unknown exam "${exam}".`, `Choose ${exams.join(' or ')}.`);
   for (const each of chosen) {
     const [first, ...rest] = domainsOf(each).filter(
       ({ name }) => (domain?.toLowerCase() ?? name) === name,
@@ -53,7 +53,7 @@ function findDomains({ exam, domain }: DrillWish): [Domain, ...Domain[]] {
         .join(', ')}`,
   );
   throw new UsageError(
-    `There is no domain "${domain}"${exam ? ` in the ${exam.toUpperCase()}` : ''}.`,
+    `Unknown domain "${domain}"${exam ? ` for the ${exam.toUpperCase()}` : ''}.`,
     ['Choose one of these:', ...lines].join('\n'),
   );
 }

@@ -9,7 +9,7 @@ const shellCommand = 'npx course cluster shell --drill';
 
 /** docs/goals.md has the whole list. */
 const notHere: Readonly<Record<Exam, string>> = {
-  cka: 'install and upgrade a cluster with kubeadm, and work on its machines',
+  cka: 'install and upgrade a cluster with kubeadm, and to work on its machines',
   ckad: 'build container images',
 };
 
@@ -18,8 +18,8 @@ const outcomeWords: Readonly<Record<Outcome, string>> = {
   skipped: 'skipped',
   open: 'stopped',
   'out-of-time': 'out of time',
-  failed: 'could not be played',
-  'not-begun': 'not begun',
+  failed: 'failed to run',
+  'not-begun': 'not started',
 };
 
 /** What a player reads before the first goal. `cd` takes a terminal to the workspace. */
@@ -31,14 +31,16 @@ export function openingText(
   const choice =
     domains.length === 1
       ? `The goals are from the ${name} domain "${domains[0]?.title}".`
-      : `The goals are spread as the ${name} weighs its domains.`;
+      : `The goals are weighted by domain, like the ${name}.`;
   const few =
-    goals.length < wanted ? ` Only ${countNoun(goals.length, 'goal')} can be played.` : '';
+    goals.length < wanted
+      ? ` Only ${countNoun(goals.length, 'goal')} ${goals.length === 1 ? 'is' : 'are'} available.`
+      : '';
   return page(
-    `# A drill: ${countNoun(goals.length, 'goal')} in ${countNoun(minutes, 'minute')}`,
-    `${choice}${few} Some are repairs, and in others you build something. The ${name} also asks you to ${notHere[exam]}.`,
+    `# Drill: ${countNoun(goals.length, 'goal')} in ${countNoun(minutes, 'minute')}`,
+    `${choice}${few} In some you fix something, and in others you build something. The real ${name} also asks you to ${notHere[exam]}.`,
     ...leftOutText(leftOut),
-    'Work in a second terminal, and keep it open for all goals:',
+    'Work in a second terminal, and keep it open for the whole drill:',
     asCode(`${cd} && ${shellCommand}`),
   );
 }
@@ -47,13 +49,13 @@ export function openingText(
 export function leftOutText(leftOut: readonly LeftOut[]): string[] {
   if (leftOut.length === 0) return [];
   const names = leftOut.map(({ goal, lacks }) => `${goal.name} (needs ${lacks.join(' and ')})`);
-  return [`Left out, because this computer cannot play them: ${names.join(', ')}.`];
+  return [`Left out because they can't run on this computer: ${names.join(', ')}.`];
 }
 
 /** The task of a goal. Its domain would tell too much. */
 export function roundText(goal: Goal, turn: Turn): string {
   const title = `# Goal ${turn.number} of ${turn.count}: ${goal.title}`;
-  const where = `This goal runs on a throwaway cluster. A shell that you opened with \`${shellCommand}\` follows it there.`;
+  const where = `This goal runs on a throwaway cluster. A shell opened with \`${shellCommand}\` switches to it automatically.`;
   return page(title, goal.task + namespaceText(goal), ...(goal.throwaway ? [where] : []));
 }
 
@@ -67,7 +69,7 @@ export function clockText({ msLeft }: Turn): string {
 /** What a player reads who types a command where the drill is watched. */
 export function unknownLineText(): string {
   return page(
-    'This terminal only watches the drill. Here, you can type `hint`, `skip` or `stop`. Type your commands in a second terminal, after this one:',
+    'This terminal only tracks the drill, and accepts `hint`, `skip` or `stop`. For your own commands, open a second terminal and run:',
     asCode(shellCommand),
   );
 }
@@ -103,7 +105,7 @@ export function againText({ exam, domain, goals, minutes, seed }: DrillWish): st
   const flags = Object.entries({ exam, domain, goals, minutes, seed })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `--${name} ${value}`);
-  return `\nThe same drill again:\n  npx course cluster drill ${flags.join(' ')}\n`;
+  return `\nTo repeat this drill:\n  npx course cluster drill ${flags.join(' ')}\n`;
 }
 
 function domainLines(domain: Domain, all: readonly Round[], widest: number): string[] {
@@ -113,7 +115,7 @@ function domainLines(domain: Domain, all: readonly Round[], widest: number): str
   return [
     `${domain.title}: ${rounds.filter(isReached).length} of ${rounds.length}`,
     ...rounds.map((round) => roundLine(round, widest)),
-    ...[...lessons].map((id) => `    To read: npx course read ${id}`),
+    ...[...lessons].map((id) => `    Review: npx course read ${id}`),
   ];
 }
 

@@ -50,7 +50,10 @@ function reachOwn(options: ClusterOptions): Reach {
   return async (ask) => {
     cluster ??= requireCluster(options, findRoot(options));
     return ask(await cluster).catch(() => {
-      throw new UsageError('Your cluster has stopped.', 'Start it again: npx course cluster up');
+      throw new UsageError(
+        'Your cluster has stopped.',
+        'To restart it, run: npx course cluster up',
+      );
     });
   };
 }
@@ -63,10 +66,10 @@ function reachThrowaway(throwaway: Throwaway): Reach {
       .then((cluster) => cluster && ask(cluster))
       .catch(() => undefined);
     if (answer !== undefined) return answer;
-    if (throwaway.goal === goal) throw new Error('it does not run at this moment');
+    if (throwaway.goal === goal) throw new Error("it isn't running right now");
     throw new UsageError(
-      `The throwaway cluster of the goal "${goal}" is gone.`,
-      `To play it again: npx course cluster goal ${goal}`,
+      `The throwaway cluster for the "${goal}" goal no longer exists.`,
+      `To start the goal again, run: npx course cluster goal ${goal}`,
     );
   };
 }

@@ -92,6 +92,6 @@ export async function lookOnce(look: Look): Promise<string | undefined> {
     return await look();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    return `The cluster answers with an error: ${(error as Error).message}`;
+    return `The cluster returned an error: ${(error as Error).message}`;
   }
 }

@@ -16,7 +16,7 @@ export interface Player {
 const levels = { easy: 'Easy', medium: 'Medium', hard: 'Hard' };
 const sections = Object.entries(levels).flatMap(([level, title]) => [
   { level, kind: 'repair', title },
-  { level, kind: 'build', title: `${title}, to build` },
+  { level, kind: 'build', title: `${title}, build tasks` },
 ]);
 const domainNames = [...new Set(domains.map(({ name }) => name))];
 
@@ -43,7 +43,7 @@ export function goalList(
   );
   const ending = [
     domain === undefined
-      ? `In each goal, you repair or build something on your cluster, with kubectl. To list one domain of the CKA or CKAD, add \`--domain\` and one of these: ${domainNames.join(', ')}.`
+      ? `In each goal, you use kubectl to fix or build something on your cluster. To list a single CKA or CKAD domain, add \`--domain\` with one of these: ${domainNames.join(', ')}.`
       : weightText(domain),
     `${countText(goals, player)}. ${nextText(goals, player)}`,
   ];
@@ -57,14 +57,14 @@ export function nextText(goals: readonly Goal[], player: Player, played?: Goal):
     (goal) => !isReached(goal, player.progress),
   );
   const next = open.find((goal) => lacksOf(goal, player).length === 0) ?? open[0];
-  return next ? `Next: npx course cluster goal ${next.name}` : 'You can play each goal again.';
+  return next ? `Next: npx course cluster goal ${next.name}` : 'You can repeat any goal.';
 }
 
 function selectDomain(goals: readonly Goal[], domain: string): Goal[] {
   if (domainNames.includes(domain))
     return goals.filter((goal) => exams.some((exam) => goal[exam] === domain));
   throw new UsageError(
-    `There is no domain "${domain}".`,
+    `Unknown domain "${domain}".`,
     `Choose one of these: ${domainNames.join(', ')}`,
   );
 }
@@ -77,13 +77,13 @@ function goalLines(goal: Goal, all: readonly Goal[], player: Player, domain?: st
   const mark = isReached(goal, player.progress) ? line('✓', 'pass') : line('·');
   const row = [...mark, ...line(` ${name} `), ...line(field, 'muted'), ...line(goal.title)];
   const lacks = lacksOf(goal, player).join(' and ');
-  return lacks ? [row, line(`    needs ${lacks}, which this computer lacks`, 'warning')] : [row];
+  return lacks ? [row, line(`    needs ${lacks} (missing on this computer)`, 'warning')] : [row];
 }
 
 function weightText(domain: string): string {
   return domains
     .filter(({ name }) => name === domain)
-    .map(({ exam, title, weight }) => `"${title}" is ${weight} % of the ${exam.toUpperCase()}.`)
+    .map(({ exam, title, weight }) => `"${title}" is ${weight}% of the ${exam.toUpperCase()}.`)
     .join(' ');
 }
 

@@ -107,8 +107,8 @@ function findGoal(goals: readonly Goal[], name: string): Goal {
     goals.map((each) => each.name),
   );
   throw new UsageError(
-    `There is no goal "${name}".`,
-    `Did you mean ${near}? \`npx course cluster goal\` lists them all.`,
+    `Unknown goal "${name}".`,
+    `Did you mean ${near}? To list all goals, run \`npx course cluster goal\`.`,
   );
 }
 
@@ -150,8 +150,8 @@ export async function tellTrouble<T>(wanted: Promise<T>): Promise<T> {
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(
-      `Your cluster cannot play this goal now: ${(error as Error).message}`,
-      '`npx course cluster status` shows the state of your cluster.',
+      `This goal can't run on your cluster right now: ${(error as Error).message}`,
+      'To check on your cluster, run `npx course cluster status`.',
     );
   }
 }
@@ -160,8 +160,8 @@ export async function tellTrouble<T>(wanted: Promise<T>): Promise<T> {
 function endOnInterrupt(): AbortSignal {
   const setUp = new AbortController();
   const reason = new UsageError(
-    'You have stopped the set-up of the goal.',
-    'The course has removed what it had made.',
+    "You interrupted the goal's setup.",
+    'Everything it had created has been removed.',
   );
   void waitForInterrupt().then(() => setUp.abort(reason));
   return setUp.signal;
@@ -179,8 +179,8 @@ async function checkGoal(wanted: Goal, _: ProgressFile, options: GoalOptions): P
     : !wanted.throwaway && (await tellTrouble(isStanding(cluster)));
   if (!isSetUp)
     throw new UsageError(
-      `The goal "${name}" is not set up on your cluster.`,
-      `Start it: npx course cluster goal ${name}`,
+      `The "${name}" goal isn't set up on your cluster.`,
+      `To start it, run: npx course cluster goal ${name}`,
     );
   const missing = await lookForAMoment(() => check(cluster));
   if (missing !== undefined) print(missingText(missing));

@@ -11,7 +11,7 @@ interface Need {
 const needs: Record<GoalNeed, Need> = {
   bubblewrap: {
     isMet: () => canIsolatePods(),
-    advice: 'bubblewrap works only on Linux. `npx course doctor` says how to get it.',
+    advice: 'bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.',
   },
   helm: {
     isMet: () => isInstalled('helm'),
@@ -38,7 +38,7 @@ export async function requireNeeds(goal: Pick<Goal, 'name' | 'needs'>): Promise<
   const lacking = await findLacking([goal]);
   if (lacking.length === 0) return;
   throw new UsageError(
-    `The goal "${goal.name}" needs ${lacking.join(' and ')}, which this computer lacks.`,
+    `The "${goal.name}" goal needs ${lacking.join(' and ')}, which this computer doesn't have.`,
     lacking.map((need) => needs[need].advice).join('\n'),
   );
 }

@@ -10,8 +10,8 @@ export function readChart(folder: string): LoadedChart {
   const file = join(folder, 'Chart.yaml');
   if (!existsSync(file))
     throw new HelmError(
-      `${folder} has no Chart.yaml, so it is no chart.`,
-      'Name the folder in which Chart.yaml lies.',
+      `${folder} isn't a chart because it has no Chart.yaml.`,
+      'Pass the directory that contains Chart.yaml.',
     );
   const metadata = readTable(file);
   const { name, version } = metadata;
@@ -37,7 +37,7 @@ export function readTable(file: string): JsonObject {
   const documents = readYaml(file, readFileSync(file, 'utf8'));
   const [table = {}] = documents;
   if (documents.length < 2 && isObject(table)) return table;
-  throw new HelmError(`${file} is no table.`, 'Write lines such as "color: red" into it.');
+  throw new HelmError(`${file} isn't a YAML map.`, 'It should contain lines such as "color: red".');
 }
 
 function readTemplates(chart: string): Map<string, string> {
@@ -57,8 +57,8 @@ function readSubcharts(folder: string): LoadedChart[] {
   const packed = entries.find(({ name }) => name.endsWith('.tgz'));
   if (packed)
     throw new HelmError(
-      `${join(folder, packed.name)} is packed, and the course reads only folders.`,
-      `Unpack it: tar xzf ${packed.name}, and delete the file.`,
+      `${join(folder, packed.name)} is an archive, but the course only reads directories.`,
+      `Unpack it with \`tar xzf ${packed.name}\`, then delete the archive.`,
     );
   return entries
     .filter((entry) => entry.isDirectory())
@@ -72,7 +72,7 @@ function checkDependencies(file: string, { metadata, subcharts }: LoadedChart): 
   const missing = needed.find(({ name }) => !subcharts.some((chart) => chart.name === name));
   if (missing)
     throw new HelmError(
-      `${file} needs the chart "${missing.name}", which is not in ${basename(join(file, '..'))}/charts.`,
-      `Put its folder there, or run \`helm dependency update\` and unpack it.`,
+      `${file} depends on the chart "${missing.name}", which isn't in ${basename(join(file, '..'))}/charts.`,
+      'Put its directory there, or run `helm dependency update` and unpack the archive.',
     );
 }

@@ -92,7 +92,7 @@ function capitalize(metadata: JsonObject): JsonObject {
 }
 
 function readObjects(source: string, text: string): RenderedObject[] {
-  const fix = 'The template made this line from the values. Correct one of them.';
+  const fix = 'The template rendered this line from the values. Fix the template or the values.';
   return readYaml(`${source} (filled)`, text, fix).map((object) => {
     const { apiVersion, kind, metadata } = isObject(object) ? object : {};
     const name = isObject(metadata) ? metadata.name : undefined;
@@ -100,8 +100,8 @@ function readObjects(source: string, text: string): RenderedObject[] {
     const missing = needed.find(([, value]) => typeof value !== 'string');
     if (!missing) return { source, object: object as unknown as ReleaseObject };
     throw new HelmError(
-      `${source} makes something that is no object of Kubernetes: its ${missing[0]} is no text, or is missing.`,
-      'Each object needs apiVersion, kind and metadata.name.',
+      `${source} renders an invalid Kubernetes object: its ${missing[0]} is missing or isn't a string.`,
+      'Every object needs apiVersion, kind and metadata.name.',
     );
   });
 }

@@ -39,8 +39,8 @@ export class ClusterApi {
     const value = JSON.parse(answer.web.body);
     if (status < 400) return value;
     throw new HelmError(
-      `The apiserver refuses ${method} ${url.split('?')[0]}: ${shorten(value.message)}.`,
-      'Change the chart or its values, and install it again.',
+      `The apiserver rejected ${method} ${url.split('?')[0]}: ${shorten(value.message)}.`,
+      'Fix the chart or its values, then install it again.',
     );
   }
 
@@ -58,9 +58,9 @@ function shorten(message: string): string {
 }
 
 function failure(answer: Answer): HelmError {
-  const reason = 'failed' in answer ? answer.failed : 'it gives no answer';
+  const reason = 'failed' in answer ? answer.failed : 'no response';
   return new HelmError(
-    `The cluster could not do this: ${reason}.`,
-    'See whose part failed: npx course cluster status',
+    `The cluster couldn't handle the request: ${reason}.`,
+    'To see which component failed, run: npx course cluster status',
   );
 }

@@ -11,8 +11,8 @@ export interface ReleaseName {
 export function checkName(name: string): void {
   if (name.length <= 53 && /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(name)) return;
   throw new HelmError(
-    `A release cannot be called ${JSON.stringify(name)}.`,
-    'Use at most 53 small letters, digits and "-": --name my-shop',
+    `${JSON.stringify(name)} isn't a valid release name.`,
+    'Use up to 53 lowercase letters, digits and "-". For example: --name my-shop',
   );
 }
 
@@ -43,9 +43,9 @@ export function refuseObject(object: ReleaseObject): HelmError {
   const { labels, annotations } = object.metadata;
   const isManaged = labels?.['app.kubernetes.io/managed-by'] === 'Helm';
   const owner = isManaged ? annotations?.['meta.helm.sh/release-name'] : undefined;
-  const whose = owner ? `belongs to the release "${owner}"` : 'belongs to no release';
+  const whose = owner ? `belongs to the release "${owner}"` : "doesn't belong to a release";
   return new HelmError(
-    `${object.kind} "${object.metadata.name}" exists already and ${whose}. Nothing was installed.`,
+    `${object.kind} "${object.metadata.name}" already exists and ${whose}. Nothing was installed.`,
     'Install the chart under another name (--name), or delete the object.',
   );
 }

@@ -39,7 +39,7 @@ export class Evaluator {
     const value = this.#find(first!, scope, at);
     const isCalled = rest.length + piped.length > 0;
     if (!isCalled) return value;
-    if (typeof value !== 'function') throw new TemplateError(at, 'only a function has arguments');
+    if (typeof value !== 'function') throw new TemplateError(at, 'only functions take arguments');
     return value(...rest.map((each) => this.#find(each, scope, at)), ...piped);
   }
 
@@ -48,11 +48,11 @@ export class Evaluator {
     const given = [...operands.map((each) => this.#find(each, scope, at)), ...piped];
     if (name === 'include') return this.#include(printValue(given[0]), given[1], at);
     const run = functions.get(name);
-    if (!run) throw new TemplateError(at, `the course does not know the function "${name}"`);
+    if (!run) throw new TemplateError(at, `the course doesn't support the function "${name}"`);
     if (given.length < run.length)
       throw new TemplateError(
         at,
-        `"${name}" needs ${run.length} arguments and has ${given.length}`,
+        `"${name}" expects ${run.length} arguments, but got ${given.length}`,
       );
     try {
       return run(...given);
@@ -99,7 +99,7 @@ function findField(start: unknown, operand: Operand & { kind: 'fields' }, at: Pl
         .slice(0, index)
         .map((each) => `.${each}`)
         .join('')}`;
-      const found = value === undefined || value === null ? 'is not there' : 'is no table';
+      const found = value === undefined || value === null ? "isn't set" : "isn't a map";
       throw new TemplateError(at, `${before || '.'} ${found}, so it has no field "${name}"`);
     }
     value = Object.hasOwn(value, name) ? value[name] : undefined;
@@ -113,5 +113,5 @@ function nameOf(operand: Operand): string {
 }
 
 function noVariable(name: string, at: Place): TemplateError {
-  return new TemplateError(at, `there is no variable ${name}`);
+  return new TemplateError(at, `the variable ${name} isn't defined`);
 }

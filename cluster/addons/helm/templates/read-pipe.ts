@@ -35,7 +35,7 @@ export class PipeReader {
   readName(): string {
     const token = this.#tokens[this.#next++];
     if (token?.kind === 'text') return token.text;
-    throw new TemplateError(this.#at, 'a name in quotes is missing');
+    throw new TemplateError(this.#at, 'expected a quoted name');
   }
 
   /** Takes the next word if it is this one. */
@@ -118,9 +118,9 @@ export class PipeReader {
     const [first] = this.#tokens;
     // A typing error such as `rnage $x := ...` is a function for the reader.
     if (first?.kind === 'word' && !constants.has(first.text) && !isFunction(first.text))
-      return new TemplateError(first.at, `the course does not know the function "${first.text}"`);
+      return new TemplateError(first.at, `the course doesn't support the function "${first.text}"`);
     const token = this.#tokens[this.#next];
-    if (token) return new TemplateError(token.at, `${token.text} cannot stand here`);
-    return new TemplateError(this.#at, 'the action ends too early');
+    if (token) return new TemplateError(token.at, `unexpected ${token.text}`);
+    return new TemplateError(this.#at, 'unexpected end of action');
   }
 }

@@ -31,7 +31,7 @@ class TemplateReader {
 
   read(): Definitions {
     const { body, mark } = this.#readBody();
-    if (mark) throw new TemplateError(mark.at, `there is nothing that this "${mark.word}" is for`);
+    if (mark) throw new TemplateError(mark.at, `this "${mark.word}" doesn't belong to any block`);
     return this.#definitions.set(this.#file, body);
   }
 
@@ -54,7 +54,7 @@ class TemplateReader {
       else if (word === 'define') this.#define(rest.readName(), at);
       else if (word === 'template') body.push(readCall(rest, at));
       else if (['block', 'break', 'continue'].includes(word))
-        throw new TemplateError(at, `the course does not know "${word}"`);
+        throw new TemplateError(at, `the course doesn't support "${word}"`);
       else body.push({ kind: 'print', pipe: new PipeReader(tokens, at).readAll() });
     }
     return { body };
@@ -74,7 +74,7 @@ class TemplateReader {
 
   #readElseIf(word: string, { reader, at }: Mark): Choice[] {
     if (word === 'range' || !reader.takeWord(word))
-      throw new TemplateError(at, `after "else", only "${word}" can follow, and not in a "range"`);
+      throw new TemplateError(at, `only "${word}" can follow "else", and never in a "range"`);
     return this.#readChoices(word, reader, at);
   }
 

@@ -20,8 +20,8 @@ export class TemplateRenderer {
   /** `at` is where it is asked for. Throws TemplateError. */
   render(name: string, dot: unknown, at: Place = { file: name, line: 1 }): string {
     const body = this.#definitions.get(name);
-    if (!body) throw new TemplateError(at, `no template is called ${JSON.stringify(name)}`);
-    if (this.#depth >= deepest) throw new TemplateError(at, `${name} includes itself for ever`);
+    if (!body) throw new TemplateError(at, `there is no template named ${JSON.stringify(name)}`);
+    if (this.#depth >= deepest) throw new TemplateError(at, `${name} includes itself endlessly`);
     this.#depth++;
     try {
       return this.#renderAll(body, { dot, variables: new Variables().declare('$', dot) });
@@ -61,7 +61,7 @@ export class TemplateRenderer {
         return this.#renderAll(body, kind === 'with' ? { ...inner, dot: value } : inner);
       const entries = listEntries(value);
       if (!entries)
-        throw new TemplateError(pipe.at, `"range" needs a list, and this is ${printValue(value)}`);
+        throw new TemplateError(pipe.at, `"range" expects a list, but got ${printValue(value)}`);
       return entries.map((entry) => this.#renderTurn(body, inner, pipe.variables, entry)).join('');
     }
     return '';

@@ -14,7 +14,7 @@ export class TemplateError extends HelmError {
   constructor({ file, line }: Place, problem: string) {
     super(
       `${file}, line ${line}: ${problem}.`,
-      'Correct it there. What templates can do here: npx course read addons/packages',
+      'Fix that line. To see which template features are supported: npx course read addons/packages',
     );
   }
 }

@@ -37,9 +37,10 @@ export function readTokens(
       return { tokens, end: index + 3, trims: true };
     const found = findToken(template, index);
     if (!found) {
-      if (isOpen(template, index)) throw new TemplateError(placeOf(start), 'this {{ has no }}');
+      if (isOpen(template, index))
+        throw new TemplateError(placeOf(start), 'this {{ has no closing }}');
       const rest = template.slice(index).split('\n')[0]!.slice(0, 20);
-      throw new TemplateError(placeOf(index), `${rest} cannot be read here`);
+      throw new TemplateError(placeOf(index), `can't parse ${rest}`);
     }
     const [kind, text] = found;
     const meant = kind === 'text' ? readText(text) : text;

@@ -9,7 +9,7 @@ export class YamlError extends HelmError {
 }
 
 /** All documents of a file, without empty ones. Throws YamlError, with this `fix`. */
-export function readYaml(file: string, written: string, fix = 'Correct it there.'): unknown[] {
+export function readYaml(file: string, written: string, fix = 'Fix that line.'): unknown[] {
   const text = unifyLineEnds(written);
   return parseAllDocuments(text, dialect).flatMap((document) => {
     const [error] = document.errors;
@@ -17,7 +17,7 @@ export function readYaml(file: string, written: string, fix = 'Correct it there.
       const line = error.linePos?.[0].line ?? 1;
       const [problem] = error.message.split(/ at line |\n/);
       throw new YamlError(
-        `${file}, line ${line}: this is no YAML. ${problem}.\n  ${text.split('\n')[line - 1]}`,
+        `${file}, line ${line}: invalid YAML. ${problem}.\n  ${text.split('\n')[line - 1]}`,
         fix,
       );
     }

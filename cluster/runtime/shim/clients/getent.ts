@@ -9,7 +9,7 @@ export const getent: Client = {
   usageCode: 1,
   async run([database, ...keys]) {
     if (database !== 'hosts' || keys.length === 0 || keys.some((key) => isIP(key)))
-      throw new Unsupported('anything but `hosts NAME`');
+      throw new Unsupported('anything other than `hosts NAME`');
     const found = await Promise.all(keys.map(lookUpHost));
     for (const { address, names } of found.flat())
       console.log(`${address.padEnd(15)} ${names.join(' ')}`);

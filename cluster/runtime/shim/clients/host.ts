@@ -25,7 +25,7 @@ export const host: Client = {
   async run(words) {
     const options = new Options(table, words);
     const [given, named] = options.operands;
-    if (!given) throw new BadUsage('a name is missing');
+    if (!given) throw new BadUsage('missing name');
     const name = isIPv4(given) ? reverseName(given) : given;
     const type = readRecordType(options.get('type') ?? (isIPv4(given) ? 'PTR' : 'A'));
     const server = named ? await findAddress(named) : findNameServer();

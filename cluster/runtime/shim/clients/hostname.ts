@@ -12,7 +12,7 @@ export const hostname: Client = {
     const options = new Options(table, words);
     if (options.operands.length > 0) throw new Error('you must be root to change the host name');
     const name = process.env.HOSTNAME;
-    if (!name) throw new Unsupported('the name of a Pod without the variable HOSTNAME');
+    if (!name) throw new Unsupported("looking up the Pod's name without the HOSTNAME variable");
     const wantsAddress = options.has('ip-address') || options.has('all-ip-addresses');
     const [entry] = wantsAddress || options.has('fqdn') ? await lookUpHost(name) : [];
     console.log(wantsAddress ? (entry?.address ?? '127.0.0.1') : (entry?.names[0] ?? name));

@@ -35,7 +35,7 @@ export const netcat: Client = {
     const [host = '', word = options.get('port') ?? (options.has('listen') ? host : '')] =
       options.operands;
     const port = Number(word);
-    if (!port) throw new BadUsage(word ? `bad port '${word}'` : 'a port is missing');
+    if (!port) throw new BadUsage(word ? `bad port '${word}'` : 'missing port');
     if (options.has('listen')) return listen(options, port);
     const address = await findAddress(host).catch(() => {
       throw new Error(`bad address '${host}'`);

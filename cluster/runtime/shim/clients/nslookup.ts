@@ -22,7 +22,7 @@ export const nslookup: Client = {
   async run(words) {
     const [name, named] = words.filter((word) => !word.startsWith('-'));
     const settings = Object.assign({}, ...words.filter((word) => word[0] === '-').map(readOption));
-    if (!name) throw new Unsupported('questions without a name in the command');
+    if (!name) throw new Unsupported('running without a name to look up');
     const server = named ? await findAddress(named) : findNameServer();
     const isReverse = isIPv4(name);
     const type: RecordType = isReverse ? 'PTR' : 'A';

@@ -29,7 +29,7 @@ export async function runClient([first, ...words]: readonly string[]): Promise<v
 async function findExitCode(name: ClientName, words: readonly string[]): Promise<number> {
   const client = await clients[name]();
   if (words[0] === '--help' || words[0] === '--version') {
-    console.log(`This is a small ${name} of the course.\nUsage: ${client.usage}`);
+    console.log(`This is the course's simplified ${name}.\nUsage: ${client.usage}`);
     return 0;
   }
   try {
@@ -49,16 +49,17 @@ function handOver(
   words: readonly string[],
   { message }: Unsupported,
 ): number | undefined {
-  const what = `${name}: the small ${name} of the course does not know ${message}.`;
+  const what = `${name}: the course's simplified ${name} doesn't support ${message}.`;
   const isComputers = (folder: string) =>
     !folder.endsWith(shimFolder) && !folder.endsWith(imageFolder);
   const real = locateProgram(name, (process.env.PATH ?? '').split(':').filter(isComputers));
   if (!real) {
     const command = installCommand(clientPackages[name]);
-    console.error(`${what} For the real ${name}, type this outside of the Pod: ${command}`);
+    console.error(`${what} To get the real ${name}, run this outside the Pod: ${command}`);
     return undefined;
   }
   const status = spawnSync(real, words, { stdio: 'inherit' }).status ?? 1;
-  if (status !== 0) console.error(`${what} So ${real} ran, which does not know Services.`);
+  if (status !== 0)
+    console.error(`${what} Ran ${real} instead, which doesn't know about Services.`);
   return status;
 }

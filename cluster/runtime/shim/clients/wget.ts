@@ -50,7 +50,7 @@ export const wget: Client = {
     const plain = words.map((word) => (word === '-nv' ? '--no-verbose' : word));
     const options = new Options(table, plain);
     const urls = options.operands.map(readUrl);
-    if (urls.length === 0) throw new BadUsage('a URL is missing');
+    if (urls.length === 0) throw new BadUsage('missing URL');
     const download = new Download(options);
     for (const url of urls) await download.fetch(url).catch(explainTimeout);
     return 0;

@@ -71,7 +71,7 @@ export function runAgnhost(given: AgnhostOptions, words: readonly string[]): voi
   for (const port of listAgnhostDatagrams(words)) serveDatagrams(given.hosts ?? [], port);
   if (site || command) return;
   const known = [...Object.keys(sites), ...Object.keys(commands)].sort().join(', ');
-  console.error(`unknown command "${name}": this agnhost knows ${known}`);
+  console.error(`unknown command "${name}": this agnhost supports ${known}`);
   process.exit(1);
 }
 

@@ -8,7 +8,7 @@ export async function answerReview<Asked extends { readonly uid: string }>(
   judge: (asked: Asked) => object | Promise<object>,
 ): Promise<Page> {
   const { apiVersion, kind, request: asked } = readReview(await text(request));
-  if (!asked) return { status: 400, body: 'Request could not be decoded: it is no review\n' };
+  if (!asked) return { status: 400, body: 'Request could not be decoded: it is not a review\n' };
   const response = { uid: asked.uid, ...(await judge(asked as Asked)) };
   return { type: 'application/json', body: JSON.stringify({ apiVersion, kind, response }) };
 }

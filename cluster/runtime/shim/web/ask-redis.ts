@@ -9,9 +9,9 @@ export async function askRedis(host: string, words: readonly string[]): Promise<
   return new Promise((resolve, reject) => {
     let said = Buffer.alloc(0);
     socket.setTimeout(patienceMs).write(`*${words.length}\r\n${command}`);
-    socket.once('timeout', () => socket.destroy(new Error(`${host} does not answer`)));
+    socket.once('timeout', () => socket.destroy(new Error(`${host} isn't responding`)));
     socket.once('error', reject);
-    socket.once('end', () => reject(new Error(`${host} has hung up`)));
+    socket.once('end', () => reject(new Error(`${host} closed the connection`)));
     socket.on('data', (chunk) => {
       said = Buffer.concat([said, chunk]);
       const answer = readReply(said);

@@ -38,7 +38,7 @@ document.getElementById('form').addEventListener('submit', (event) => {
 export const guestbookSite: Site = async ({ url = '/' }) => {
   const { pathname, searchParams } = new URL(url, 'http://guestbook');
   if (pathname === '/' || pathname === '/index.html') return { type: 'text/html', body: page };
-  if (pathname !== '/guestbook.php') return { status: 404, body: 'There is no such page.\n' };
+  if (pathname !== '/guestbook.php') return { status: 404, body: 'Page not found.\n' };
   const { cmd, key = 'messages', value = '' } = Object.fromEntries(searchParams);
   try {
     if (cmd !== 'set')
@@ -46,7 +46,7 @@ export const guestbookSite: Site = async ({ url = '/' }) => {
     await askRedis('redis-leader', ['SET', key, value]);
     return tell({ message: 'Updated' });
   } catch (error) {
-    return { status: 500, body: `The guestbook has no redis: ${(error as Error).message}\n` };
+    return { status: 500, body: `The guestbook can't reach redis: ${(error as Error).message}\n` };
   }
 };
 

@@ -22,7 +22,7 @@ export function podinfoSite(flags: Host['flags']): Site {
   const isOn = (flag: string) => (flags[flag] ?? 'false') !== 'false';
   const ignored = Object.keys(flags).filter((flag) => isOn(flag) && !followed.includes(flag));
   if (ignored.length > 0)
-    console.error(`The small podinfo of the course ignores --${ignored.join(', --')}.`);
+    console.error(`The course's simplified podinfo ignores --${ignored.join(', --')}.`);
   const routes = { ...pages, ...healthPages(!isOn('unhealthy'), !isOn('unready')) };
   const prefix = (flags.prefix ?? '').replace(/\/$/, '');
   return (request, host) => {

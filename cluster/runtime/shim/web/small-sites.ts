@@ -25,7 +25,7 @@ export const frontSite: Site = async () => {
   try {
     return { type: 'application/json', body: await readPage('http://hello') };
   } catch {
-    return { status: 502, body: 'The Service "hello" gives no answer.\n' };
+    return { status: 502, body: 'The Service "hello" is not responding.\n' };
   }
 };
 

@@ -28,12 +28,12 @@ export async function testIssuer(
     console.log(`OK: got issuer ${iss}`);
     const options = readOptions(root);
     const { issuer, jwks_uri } = await get(`${iss}/.well-known/openid-configuration`, options);
-    if (issuer !== iss) throw new Error(`the issuer calls itself ${issuer}`);
+    if (issuer !== iss) throw new Error(`the issuer identifies itself as ${issuer}`);
     const { keys } = await get(jwks_uri, options);
     console.log(`OK: Constructed OIDC provider for issuer ${iss}`);
     const signed = Buffer.from(`${header}.${claims}`);
     if (!keys.some((key: JsonWebKey) => isSignedWith(key, signed, signature)))
-      throw new Error('no key of the issuer has signed the token');
+      throw new Error("the token isn't signed by any of the issuer's keys");
     console.log('OK: Validated signature on JWT');
     if (![aud].flat().includes(flags.audience ?? ''))
       throw new Error(`expected audience ${flags.audience} got ${aud}`);

@@ -2,7 +2,7 @@ import { cannot } from '../refusal.ts';
 import { unary } from './unary.ts';
 
 const change = unary('Empty', 'Done', async () => {
-  throw cannot('change its members: it always has three');
+  throw cannot('add or remove members: it always has three');
 });
 
 /** The service `etcdserverpb.Cluster`. */

@@ -19,7 +19,7 @@ function readCompare(compare: Message<'Compare'>): Compare {
   if (compare.rangeEnd) throw cannot('compare a range of keys');
   const result = results[compare.result];
   const target = targets[compare.target];
-  if (!result || !target) throw cannot('compare that');
+  if (!result || !target) throw cannot('make this kind of comparison');
   return { key: compare.key, result, target, than: compare[target] } as Compare;
 }
 
@@ -29,10 +29,10 @@ function readOperation({ range, put, deleteRange, txn }: Message<'RequestOp'>): 
     const { key, rangeEnd, prevKv } = deleteRange;
     return { op: 'deleteRange', key, ...readEnd(key, rangeEnd), ...withoutDefaults({ prevKv }) };
   }
-  if (txn) throw cannot('run a transaction within a transaction');
+  if (txn) throw cannot('run nested transactions');
   if (!put) throw refuse('KeyNotFound');
   const { key, value, ignoreValue, ...options } = put;
-  if (ignoreValue) throw cannot('keep a value in a transaction');
+  if (ignoreValue) throw cannot('keep the existing value in a transaction');
   return { op: 'put', key, value, ...withoutDefaults(options) };
 }
 

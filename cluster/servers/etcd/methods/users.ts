@@ -10,7 +10,7 @@ const refusing = (details: string) =>
 const noUser = refusing('etcdserver: user name not found');
 const noRole = refusing('etcdserver: role name not found');
 const newName = unary('Empty', 'Done', async () => {
-  throw cannot('have users and roles');
+  throw cannot('manage users and roles');
 });
 
 /** The service `etcdserverpb.Auth`, as an etcd answers that has no users. */

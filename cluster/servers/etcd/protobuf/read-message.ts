@@ -38,7 +38,7 @@ function push(values: Values, key: string, value: unknown): void {
 function convert(type: string, raw: number | Buffer): unknown {
   if (type === 'int') return raw;
   if (type === 'bool') return raw !== 0;
-  if (typeof raw === 'number') throw new RangeError('a number stands where a text is expected');
+  if (typeof raw === 'number') throw new RangeError('expected a string, but got a number');
   if (type === 'bytes') return raw;
   return type === 'text' ? textOf(raw) : readMessage(type as MessageName, raw);
 }
@@ -85,7 +85,7 @@ class Reader {
       number += (byte & 0x7f) * 2 ** (7 * i);
       if (byte < 0x80) return number < 2 ** 63 ? number : this.#negative(i + 1);
     }
-    throw new RangeError('a number has more than ten bytes');
+    throw new RangeError('a number is longer than ten bytes');
   }
 
   /** A value of one of the wire types. */
@@ -94,12 +94,12 @@ class Reader {
     if (wireType === 1) return this.#take(8);
     if (wireType === 2) return this.#take(this.int());
     if (wireType === 5) return this.#take(4);
-    throw new RangeError(`there is no wire type ${wireType}`);
+    throw new RangeError(`unknown wire type ${wireType}`);
   }
 
   #take(length: number): Buffer {
     const end = this.#at + length;
-    if (end > this.#bytes.length) throw new RangeError('the message ends too early');
+    if (end > this.#bytes.length) throw new RangeError('unexpected end of message');
     const taken = this.#bytes.subarray(this.#at, end);
     this.#at = end;
     return taken;

@@ -30,7 +30,7 @@ export function writeBoltFile(buckets: readonly Bucket[]): Buffer {
 
 /** Reads the buckets of a file of bbolt. Throws RangeError if it is none. */
 export function readBoltFile(file: Buffer): Bucket[] {
-  if (file.readUInt32LE(headSize) !== magic) throw new RangeError('it is no file of bbolt');
+  if (file.readUInt32LE(headSize) !== magic) throw new RangeError('not a bbolt file');
   const size = file.readUInt32LE(headSize + 8);
   const [one, two] = [file.subarray(headSize), file.subarray(size + headSize)];
   const meta = one.readBigUInt64LE(48) > two.readBigUInt64LE(48) ? one : two;

@@ -9,9 +9,9 @@ export async function saveSnapshot(
 ): Promise<Buffer> {
   const call = async (etcd: EtcdCall) => {
     const answer = await ask({ etcd });
-    return 'etcd' in answer ? answer.etcd : { unavailable: 'no answer' };
+    return 'etcd' in answer ? answer.etcd : { unavailable: 'no response' };
   };
-  const watch = () => Promise.reject(new Error('a snapshot needs no watch'));
+  const watch = () => Promise.reject(new Error("snapshots don't use watches"));
   const database = await takeSnapshot(new Question({ call, watch }, 1, []));
   return Buffer.concat([database, checksumOf(database)]);
 }

@@ -42,6 +42,6 @@ function collectStreams(
       if (/error|stdout|stderr/.test(streamtype)) stream.resume();
       if (expected.every((name) => streams.has(name))) resolve(streams);
     });
-    carrier.once('close', () => reject(new Error('the client has gone')));
+    carrier.once('close', () => reject(new Error('the client disconnected')));
   });
 }

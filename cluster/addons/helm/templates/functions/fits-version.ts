@@ -13,7 +13,7 @@ export function fitsVersion(range: string, version: string): boolean {
   return range.split(',').every((part) => {
     const [, sign = '', wanted = ''] = /^\s*([<>=!]*)\s*v?(\d[\w.+-]*)\s*$/.exec(part) ?? [];
     const test = Object.hasOwn(tests, sign) ? tests[sign] : undefined;
-    if (!test || !wanted) throw new Error(`the course cannot read the version range "${range}"`);
+    if (!test || !wanted) throw new Error(`the course can't parse the version range "${range}"`);
     return test(compareVersions(version.replace(/^v/, ''), wanted));
   });
 }

@@ -7,11 +7,11 @@ const sizeOf = (value: unknown) => {
 };
 const list = (value: unknown): unknown[] => {
   if (Array.isArray(value)) return value;
-  throw new Error(`${printValue(value) || 'nothing'} is no list`);
+  throw new Error(`expected a list, but got ${printValue(value) || 'nothing'}`);
 };
 const table = (value: unknown): Record<string, unknown> => {
   if (isObject(value)) return value as Record<string, unknown>;
-  throw new Error(`${printValue(value) || 'nothing'} is no table`);
+  throw new Error(`expected a map, but got ${printValue(value) || 'nothing'}`);
 };
 const find = (place: unknown, name: unknown): unknown => {
   if (Array.isArray(place)) return place[Number(name)];

@@ -5,7 +5,7 @@ import { fitsVersion } from './fits-version.ts';
 const compare = (decide: (a: number, b: number) => boolean) => (a: unknown, b: unknown) => {
   if (typeof a === 'number' && typeof b === 'number') return decide(a, b);
   if (typeof a !== typeof b)
-    throw new Error(`${printValue(a)} and ${printValue(b)} cannot be compared`);
+    throw new Error(`can't compare ${printValue(a)} with ${printValue(b)}`);
   return decide(String(a) < String(b) ? -1 : Number(a !== b), 0);
 };
 

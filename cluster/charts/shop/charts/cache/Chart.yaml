@@ -1,5 +1,5 @@
 apiVersion: v2
 name: cache
-description: What the shop remembers for a moment
+description: A cache for the shop's short-lived data
 version: 1.0.0
 appVersion: "1.0"

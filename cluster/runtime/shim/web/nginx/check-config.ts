@@ -8,7 +8,7 @@ export function checkConfig(config: readonly Directive[]): string[] {
   checkBlock(config, 'main', has('load_module') ? () => true : isKnown);
   if (!has('events')) throw new Error('no "events" section in configuration');
   return listIgnored(config, 'main').map(
-    ({ name, place }) => `the small nginx of the course ignores "${name}" in ${place}`,
+    ({ name, place }) => `the course's simplified nginx ignores "${name}" in ${place}`,
   );
 }
 

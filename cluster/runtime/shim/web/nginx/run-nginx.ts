@@ -11,7 +11,7 @@ import { loadConfig } from './load-config.ts';
 import type { Directive } from './parse-config.ts';
 
 const noSignals =
-  'nginx: [warn] the small nginx of the course ignores -s. It reads its settings only when its container starts.';
+  "nginx: [warn] the course's simplified nginx ignores -s. It only reads its configuration when its container starts.";
 
 /** Does what the flags and the settings of nginx say. It ends as nginx does if the settings make no sense. */
 export function runNginx(root: string, options: ServeOptions, flags: Host['flags']): void {
