@@ -26,7 +26,7 @@ it('one add-on that cannot be opened is told, and the others work', async () => 
   const given = { folder } as AddonSurroundings;
   const opened = await openAddons([broken, names], given);
   expect(opened.views).toEqual([{ name: 'Names', use: 'dig web' }]);
-  expect(opened.remarks).toEqual(['Logs: this does not work now. The disk is full.']);
+  expect(opened.remarks).toEqual(['Logs is unavailable. The disk is full.']);
   expect(existsSync(join(folder, 'names'))).toBe(true);
   await opened.close();
   expect(closed).toEqual(['names']);

@@ -127,7 +127,7 @@ it(
       .poll(() => [...cluster.core.leftOut], { ...patience, timeout: 60_000 })
       .toEqual([hub]);
     expect(cluster.core.own).toEqual([part]);
-    expect(cluster.faults.lastOf('etcd')?.message).toContain('it does not end');
+    expect(cluster.faults.lastOf('etcd')?.message).toContain('it never finished');
   },
 );
 

@@ -79,10 +79,10 @@ describe('reading', () => {
   it('says what it refuses, and repeats no free text', async () => {
     const { fence } = setUp();
     await expect(fence.admit({ verb: 'list', resource: 'secrets' })).rejects.toThrow(
-      'The fence refuses: your scheduler cannot list secrets.',
+      "Request blocked: your scheduler isn't allowed to list secrets.",
     );
     await expect(fence.admit({ verb: '\x1b[2J', resource: 'pods' })).rejects.toThrow(
-      'The fence refuses: your scheduler cannot make this call.',
+      "Request blocked: your scheduler isn't allowed to make this call.",
     );
   });
 });

@@ -37,11 +37,11 @@ it.each([new Error('socket hang up'), refusal(409), refusal(429), refusal(503)])
 it('an event that fails for a minute is given up, and a line says why', async () => {
   const { tries, printed } = await play(refusal(503), 100);
   expect(tries.at(-1)).toBe(61);
-  expect(printed).toEqual(['The event of web-1 is not written: refused with 503']);
+  expect(printed).toEqual(["Couldn't write the event for web-1: refused with 503"]);
 });
 
 it('missing rights are told at once', async () => {
-  const printed = ['The event of web-1 is not written: refused with 403'];
+  const printed = ["Couldn't write the event for web-1: refused with 403"];
   expect(await play(refusal(403), 100)).toMatchObject({ tries: [0], printed });
 });
 

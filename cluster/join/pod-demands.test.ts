@@ -19,9 +19,9 @@ it.each([
   [{ resourceClaims: [{ name: 'gpu' }] }, ['resourceClaims']],
   [apart({ matchLabels: { team: 'a' } }), ['a namespaceSelector']],
   [apart({}), []],
-  [spread({ matchLabelKeys: ['app'] }), ['matchLabelKeys in a spread']],
-  [spread({ nodeTaintsPolicy: 'Honor' }), ['a spread over only some nodes']],
-  [{ ...spread(), nodeSelector }, ['a spread over only some nodes']],
+  [spread({ matchLabelKeys: ['app'] }), ['matchLabelKeys in a spread constraint']],
+  [spread({ nodeTaintsPolicy: 'Honor' }), ['a spread constraint that covers only some nodes']],
+  [{ ...spread(), nodeSelector }, ['a spread constraint that covers only some nodes']],
   [{ ...spread({ nodeAffinityPolicy: 'Ignore' }), nodeSelector }, []],
 ])('a Pod with %j needs %j, which the scheduler cannot check', (spec, unsupported) => {
   expect(findUnsupported(podWith(spec))).toEqual(unsupported);

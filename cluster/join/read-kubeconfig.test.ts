@@ -166,20 +166,20 @@ describe('a kubeconfig that works', () => {
 describe('a kubeconfig that is refused', () => {
   it('is never replaced by one from the environment', () => {
     vi.stubEnv('KUBECONFIG', writeConfig());
-    expect(refusalOf('')).toContain('does not exist');
-    expect(refusalOf(join(folder, 'missing'))).toContain('missing, because it does not exist');
-    expect(refusalOf(folder)).toContain('is a folder');
+    expect(refusalOf('')).toContain('doesn\'t exist');
+    expect(refusalOf(join(folder, 'missing'))).toContain('missing because it doesn\'t exist');
+    expect(refusalOf(folder)).toContain('it\'s a directory');
   });
 
   it.each([
-    [{ exec: { command: secret } }, 'has exec in its user, but the course runs no login plugin'],
+    [{ exec: { command: secret } }, 'sets exec on its user, but the course doesn\'t run login plugins'],
     [{ 'auth-provider': { config: { secret } } }, 'has auth-provider in its user'],
-    [{ password: secret }, 'sends no password'],
-    [{ as: 'reader', token: secret }, 'acts as no other user'],
-    [{ token: `${secret}\nx` }, 'characters that no token has'],
+    [{ password: secret }, 'doesn\'t send passwords'],
+    [{ as: 'reader', token: secret }, 'doesn\'t impersonate other users'],
+    [{ token: `${secret}\nx` }, 'contains invalid characters'],
     [{ token: [secret] }, 'users.1.user.token is missing or has the wrong type'],
-    [{ tokenFile: secret }, 'cannot read the tokenFile'],
-    [{ 'client-key': secret }, 'cannot read the file of client-key'],
+    [{ tokenFile: secret }, 'Can\'t read the tokenFile'],
+    [{ 'client-key': secret }, 'Can\'t read the client-key file'],
     [{ 'client-key-data': secret }, 'only one of'],
     [{ 'client-key-data': secret, 'client-certificate-data': secret }, 'no pair'],
   ])('has the user %j', (user, why) => {
@@ -187,13 +187,13 @@ describe('a kubeconfig that is refused', () => {
   });
 
   it.each([
-    [{ 'proxy-url': `http://a:${secret}@proxy.invalid` }, 'uses no proxy'],
+    [{ 'proxy-url': `http://a:${secret}@proxy.invalid` }, 'doesn't use proxies'],
     [{ server: 'http://cluster.invalid' }, 'plain http for cluster.invalid'],
     [{ server: 'http://127.0.0.1.invalid' }, 'plain http'],
     [{ server: 'https://a.invalid', 'insecure-skip-tls-verify': true }, 'insecure-skip-tls-verify'],
     [{ server: `https://a:${secret}@a.invalid` }, 'a password'],
-    [{ server: secret }, 'no server with an address'],
-    [{ 'certificate-authority-data': secret }, 'certificate-authority that is not valid'],
+    [{ server: secret }, 'needs a server address'],
+    [{ 'certificate-authority-data': secret }, 'invalid certificate-authority'],
   ])('has the cluster %j', (cluster, why) => {
     expect(refusalOf(writeConfig(cluster))).toContain(why);
   });
@@ -209,7 +209,7 @@ describe('a kubeconfig that is refused', () => {
   it.each(['', secret, `a: 1\ntoken: "${secret}`, `token: *${secret}`, `users: ${secret}`])(
     'is the text %j',
     (content) => {
-      expect(refusalOf(write('damaged', content))).toContain('is not a kubeconfig');
+      expect(refusalOf(write('damaged', content))).toContain('isn\'t a valid kubeconfig');
     },
   );
 });

@@ -12,6 +12,6 @@ it('a program that ends at once is reported with its last words, and leaves no k
   writeFileSync(program, '#!/bin/sh\necho "unknown flag" >&2\nexit 1\n', { mode: 0o755 });
   await expect(
     startRealApiserver(root, { etcd: [], etcdFiles: etcdFiles(root) }, program),
-  ).rejects.toThrow('did not become ready. Its log ends with:\nunknown flag\n');
+  ).rejects.toThrow("didn't become ready. Its log ends with:\nunknown flag\n");
   expect(existsSync(join(root, '.course', 'cluster', 'real.kubeconfig'))).toBe(false);
 });

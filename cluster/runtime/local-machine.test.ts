@@ -102,7 +102,7 @@ it('an unknown image is told with the names of those that there are', async () =
   computer.run({ image: 'oracle:17' });
   const { message } = await computer.hear('no-image');
   expect(message).toContain(
-    'there is no image "oracle:17" in this cluster. It has web, hello, nginx,',
+    'there is no image "oracle:17" in this cluster. Available images: web, hello, nginx,',
   );
   expect(existsSync(computer.folder)).toBe(true);
 });

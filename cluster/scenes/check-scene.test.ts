@@ -21,7 +21,7 @@ it('only an exercise of the short way must have a scene', async () => {
 it('a scene in which the file is never shown is refused', async () => {
   const scene = { listens: { [id]: [] }, play: async () => 'It works.' };
   const [finding] = await checkScene(scene, 'scene.ts', [id]);
-  expect(finding?.message).toContain('shows no call of etcd/watch');
+  expect(finding?.message).toContain('shows no call to etcd/watch');
 });
 
 it('the calls of a reference are never shown as the learner’s', async () => {

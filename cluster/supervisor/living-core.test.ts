@@ -155,7 +155,7 @@ it('while the disk is full, writes are refused and nothing is forgotten', async 
     ask('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name } });
   await write('a');
   isFull = true;
-  await expect(write('b')).rejects.toThrow('cannot write to its disk: ENOSPC');
+  await expect(write('b')).rejects.toThrow("can't write to disk: ENOSPC");
   isFull = false;
   const { body } = await ask('GET', '/api/v1/namespaces/default/configmaps');
   const names = JSON.parse(body).items.map(

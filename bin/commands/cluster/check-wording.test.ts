@@ -8,7 +8,7 @@ it('tests that this computer cannot try are told apart, and are no fault of the 
   ] as const;
   const area = { name: 'sig-node', passed: 3, all: 3, failed: [], leftOut };
   expect(checkText(checkReport([area], [], undefined), [])).toBe(
-    `Your cluster does what 3 of 3 official conformance tests of Kubernetes ask for.
+    `Your cluster behaves as 3 of 3 official Kubernetes conformance tests require.
 
   sig-node    3 of 3
 
@@ -16,7 +16,7 @@ Not checked:
   It sets a kernel parameter.
     [sig-node] Sysctls
 
-This computer cannot try 1 more test. That is no fault of your cluster:
+1 more test can't run on this computer. Your cluster isn't at fault:
   Pods need the program ip.
     [sig-node] Privileged
 `,

@@ -109,7 +109,7 @@ describe('an installation', () => {
     const url = '/api/v1/namespaces/default/services';
     await api.request({ method: 'POST', url, body: { metadata, spec } });
     await expect(install('hello')).rejects.toThrow(
-      'Service "hello" exists already and belongs to no',
+      'Service "hello" already exists and doesn\'t belong to a',
     );
     expect(await get(deployment('hello'))).toBeUndefined();
   });
@@ -131,7 +131,7 @@ describe('an installation', () => {
   it('is noted as failed when the apiserver refuses something, and can be repeated', async () => {
     await expect(install('hello', ['replicas=-1'])).rejects.toMatchObject({
       message: expect.stringContaining('replicas'),
-      fix: expect.stringContaining('Done before this: created Service hello.'),
+      fix: expect.stringContaining('Completed before the error: created Service hello.'),
     });
     const secret = '/api/v1/namespaces/default/secrets/sh.helm.release.v1.hello.v1';
     expect((await get(secret))?.metadata.labels).toMatchObject({ status: 'failed' });
@@ -143,10 +143,15 @@ describe('an installation', () => {
   });
 
   it.each([
-    ['a chart that there is not', 'nothing', {}, 'The course has no chart'],
+    ['a chart that there is not', 'nothing', {}, "nor one of the course's charts"],
     ['a namespace that there is not', 'hello', { namespace: 'none' }, 'no namespace "none"'],
-    ['a name that Kubernetes refuses', 'hello', { name: 'My_Shop' }, 'cannot be called "My_Shop"'],
-    ['a file that there is not', 'hello', { files: ['none.yaml'] }, 'none.yaml cannot be read'],
+    [
+      'a name that Kubernetes refuses',
+      'hello',
+      { name: 'My_Shop' },
+      '"My_Shop" isn\'t a valid release name',
+    ],
+    ['a file that there is not', 'hello', { files: ['none.yaml'] }, "Can't read none.yaml"],
     [
       'a setting without a value',
       'hello',
@@ -171,10 +176,10 @@ describe('an installation', () => {
     const expectProblem = (chart: string, problem: string) =>
       expect(install(join(place, chart)), chart).rejects.toThrow(problem);
     await expectProblem('empty', 'has no Chart.yaml');
-    await expectProblem('broken', 'broken/values.yaml, line 2: this is no YAML');
+    await expectProblem('broken', 'broken/values.yaml, line 2: invalid YAML');
     await expectProblem('nameless', 'Chart.yaml has no name');
     await expectProblem('old', 'Chart.yaml has no apiVersion');
-    await expectProblem('lonely', 'needs the chart "db"');
+    await expectProblem('lonely', 'depends on the chart "db"');
     await expectProblem('strange', 'makes a Odd of x/v1, and the cluster has no such kind');
   });
 });
@@ -239,7 +244,7 @@ describe('an upgrade', () => {
   it('does not forget the revision that works, however many fail after it', async () => {
     await install('hello', ['replicas=2']);
     for (let turn = 1; turn <= 10; turn++)
-      await expect(install('hello', ['replicas=-1'])).rejects.toThrow('The apiserver refuses');
+      await expect(install('hello', ['replicas=-1'])).rejects.toThrow('The apiserver rejected');
     await install('hello');
     expect(await replicasOf('hello')).toBe(2);
   });
@@ -278,7 +283,7 @@ describe('a removal', () => {
   it('also deletes what a failed upgrade has left', async () => {
     await install('shop');
     const sets = ['ingress.enabled=true,replicas=-1'];
-    await expect(install('shop', sets)).rejects.toThrow('The apiserver refuses');
+    await expect(install('shop', sets)).rejects.toThrow('The apiserver rejected');
     const outcomes = await uninstallRelease(connection, { name: 'shop', namespace: 'default' });
     expect(tell(outcomes)).toContain('deleted Ingress shop');
     expect(tell(outcomes)).toContain('deleted Deployment shop-cache');

@@ -82,21 +82,21 @@ it('a client can take it for a proxy', async () => {
 });
 
 it('a sentence says what is wrong', async () => {
-  const sends = 'Ingress default/shop sends this request to Service default/web, but';
+  const sends = 'Ingress default/shop routes this request to Service default/web, but';
   expect(await send('none.example', '/')).toEqual([404, 'No rule.\n', undefined]);
   expect(await send('empty.example', '/')).toEqual([
     503,
-    `${sends} none of its Pods is ready.\n`,
+    `${sends} none of its Pods are ready.\n`,
     undefined,
   ]);
   expect(await send('shop.example', '/hang-up')).toEqual([
     502,
-    `${sends} its Pod has closed the connection without an answer.\n`,
+    `${sends} its Pod closed the connection without responding.\n`,
     undefined,
   ]);
   expect(await send('broken.example', '/')).toEqual([
     500,
-    'The router cannot find out where this request goes, because a part failed.\n',
+    "The router can't determine where to send this request: a part failed.\n",
     undefined,
   ]);
 });

@@ -123,6 +123,6 @@ it('a file that was deleted too early is told', async () => {
   expect(find()).toEqual([
     'one',
     'two',
-    'One file was deleted before I had read it. Lines can be missing.',
+    'One file was deleted before the collector read it. Some lines may be missing.',
   ]);
 });

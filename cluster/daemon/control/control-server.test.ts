@@ -58,5 +58,5 @@ it('a cluster that breaks the connection, or says nothing, does not keep anybody
   await expect(ask(breaking)).rejects.toThrow('has ended');
   const silent = createServer(() => {});
   await once(silent.listen(path), 'listening');
-  await expect(ask(silent, 50)).rejects.toThrow('Your cluster does not answer.');
+  await expect(ask(silent, 50)).rejects.toThrow("Your cluster isn't responding.");
 });

@@ -41,9 +41,9 @@ inBothWorlds((walls) => {
   it('a container that needs a file of the real image is told why it is missing', async () => {
     computer.run({ image: 'bitnami/redis', args: ['-c', '/opt/bitnami/scripts/start.sh'] });
     const { message } = await computer.hear('no-image');
-    expect(message).toContain('needs /opt/bitnami/scripts/start.sh. This cluster does not pull');
+    expect(message).toContain("needs /opt/bitnami/scripts/start.sh. This cluster doesn't pull");
     computer.run({ image: 'httpd', command: ['/no-entrypoint.sh'] });
-    expect((await computer.hear('ended')).message).toContain('does not pull "httpd"');
+    expect((await computer.hear('ended')).message).toContain('doesn\'t pull "httpd"');
   });
 
   it('nginx -t says what it ignores and what is wrong', async () => {

@@ -60,11 +60,7 @@ it.each<[string, Wish, string]>([
     { signerName: 'kubernetes.io/kube-apiserver-client-kubelet' },
     'subject organization is not system:nodes',
   ],
-  [
-    'the key of somebody else',
-    { request: forge(requests.ann) },
-    'signature of the request is wrong',
-  ],
+  ['the key of somebody else', { request: forge(requests.ann) }, "request's signature is invalid"],
 ])('a signer refuses %s', (_, wish, why) => {
   expect(() => sign(wish)).toThrow(why);
 });

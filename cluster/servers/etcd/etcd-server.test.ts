@@ -228,5 +228,5 @@ it('a port that another program has is told in plain words', async () => {
     call: (...given) => living.call(...given),
     watch: (...given) => living.watch(...given),
   });
-  await expect(opening).rejects.toThrow(`Port ${port} of 127.0.0.1 is taken by another program.`);
+  await expect(opening).rejects.toThrow(`Port ${port} on 127.0.0.1 is in use by another program.`);
 });

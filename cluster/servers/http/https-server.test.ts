@@ -231,7 +231,7 @@ describe('a port', () => {
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
     await expect(open(() => plain(''), port)).rejects.toThrow(
-      `Port ${port} of 127.0.0.1 is taken by another program.`,
+      `Port ${port} on 127.0.0.1 is in use by another program.`,
     );
     other.close();
     await once(other, 'close');

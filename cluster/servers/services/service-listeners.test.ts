@@ -45,7 +45,7 @@ onLinux('a port that another program has is told, and the others work', async ()
   expect(taken).toMatchObject({
     at: null,
     problem:
-      'Service default/web cannot be reached: another program, perhaps the cluster of another workspace, has port 18080 of 127.96.200.1.',
+      "Service default/web is unreachable: port 18080 on 127.96.200.1 is in use by another program, possibly another workspace's cluster.",
   });
   expect(free!.at).toEqual({ host: '127.96.200.1', port: 18_081 });
 });
@@ -56,7 +56,7 @@ it('where only 127.0.0.1 exists, a Service gets a port of it', async () => {
   const { host, port } = reachable!.at!;
   expect(host).toBe('127.0.0.1');
   expect(reachable!.problem).toBe(
-    `Service default/web: This computer has no address 127.96.200.1. Use 127.0.0.1:${port} instead.`,
+    `Service default/web: This computer doesn't have the address 127.96.200.1. Use 127.0.0.1:${port} instead.`,
   );
   expect(await say(host, port, 'hello')).toBe('127.96.200.1:18080 hello');
 });

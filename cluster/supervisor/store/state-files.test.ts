@@ -77,8 +77,8 @@ it('a program whose state another one has opened writes nothing into it, and doe
   before.append(['a']);
   const after = new StateFiles(folder);
   after.append(['b']);
-  expect(() => before.append(['c'])).toThrow('another program runs the cluster');
-  expect(() => before.replace(['c'])).toThrow('another program runs the cluster');
+  expect(() => before.append(['c'])).toThrow('another process is running the cluster');
+  expect(() => before.replace(['c'])).toThrow('another process is running the cluster');
   after.append(['d']);
   expect(new StateFiles(folder).read()).toEqual({ snapshot: [], log: ['a', 'b', 'd'] });
 });
@@ -86,5 +86,5 @@ it('a program whose state another one has opened writes nothing into it, and doe
 it('nothing is written into a folder that was deleted', () => {
   const files = new StateFiles(folder);
   rmSync(folder, { recursive: true });
-  expect(() => files.append(['a'])).toThrow('its folder was deleted');
+  expect(() => files.append(['a'])).toThrow('its directory was deleted');
 });

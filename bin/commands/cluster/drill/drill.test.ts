@@ -148,11 +148,11 @@ describe('a drill', () => {
     expect(result).toContain(`
 Services & Networking: 1 of 1
   ✓ ferry  reached after 10 s, with 1 hint
-    To read: npx course read lessons/ferry
+    Review: npx course read lessons/ferry
 Storage: 1 of 2
   ✓ mill   reached after 30 s
   · barn   skipped after 20 s
-    To read: npx course read lessons/barn
+    Review: npx course read lessons/barn
 `);
   });
 
@@ -178,7 +178,7 @@ Storage: 1 of 2
       31: 'hint',
       32: '',
     });
-    expect(told).toContain('only watches the drill');
+    expect(told).toContain('only tracks the drill');
     expect(rounds.map(({ hints }) => hints)).toEqual([0, 2, 0]);
   });
 

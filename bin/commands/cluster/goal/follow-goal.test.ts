@@ -27,7 +27,7 @@ it('whoever follows a goal hears each thing that is missing once, until it is re
   };
   const look = answers('0 of 2', '0 of 2', new Error('no leader'), '1 of 2', undefined);
   expect(await followGoal(look, listener, pace)).toBe(true);
-  expect(told).toEqual(['0 of 2', 'The cluster answers with an error: no leader', '1 of 2']);
+  expect(told).toEqual(['0 of 2', 'The cluster returned an error: no leader', '1 of 2']);
 });
 
 it('a check waits for what was just mended', async () => {

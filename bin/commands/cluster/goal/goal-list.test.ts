@@ -40,7 +40,7 @@ it('shows level, domain and what is reached, in 80 columns', () => {
     'Easy: 1 of 2 reached',
     '✓ mill  storage         The mill stands still',
     '· inn   storage         The inn is dark',
-    '    needs helm, which this computer lacks',
+    '    needs helm (missing on this computer)',
     '',
     'Hard: 0 of 1 reached',
     expect.stringMatching(/^· ferry networking {6}The ferry waits.{30,40}…$/),
@@ -63,6 +63,6 @@ it('suggests the goal after the one just played, and wraps around at the end', (
 
 it('lists one domain of either exam, and refuses an unknown one', () => {
   expect(list('design')).toContain('0 of 1 reached. Next: npx course cluster goal ferry');
-  expect(list('storage')).toContain('"Storage" is 10 % of the CKA.');
-  expect(() => list('disks')).toThrow('There is no domain "disks".');
+  expect(list('storage')).toContain('"Storage" is 10% of the CKA.');
+  expect(() => list('disks')).toThrow('Unknown domain "disks".');
 });

@@ -120,7 +120,9 @@ it('a subchart sees its own values, can be switched off, and its definitions are
 it('what is no object is refused, with its template', () => {
   const refused = (text: string) => () =>
     renderChart(chart('shop', { templates: new Map([['templates/a.yaml', text]]) }), {}, facts());
-  expect(refused('just text')).toThrow('shop/templates/a.yaml makes something that is no object');
-  expect(refused('kind: Pod')).toThrow('is no object');
+  expect(refused('just text')).toThrow(
+    'shop/templates/a.yaml renders an invalid Kubernetes object',
+  );
+  expect(refused('kind: Pod')).toThrow('invalid Kubernetes object');
   expect(refused('a: 1\nb: {{ "x: [" }}')).toThrow('shop/templates/a.yaml (filled), line 2');
 });

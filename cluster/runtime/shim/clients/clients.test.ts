@@ -166,7 +166,7 @@ inBothWorlds((walls) => {
     ['nslookup -debug web', 'the option -debug', /install (dnsutils|bind)/, 1],
   ] as const)('%s is refused by name', async ([command, what, advice, exitCode]) => {
     const [printed, code] = await run(`PATH=${ours}; ${command}`);
-    expect(printed).toContain(`does not know ${what}.`);
+    expect(printed).toContain(`doesn't support ${what}.`);
     expect(printed).toMatch(advice);
     expect(code).toBe(exitCode);
   });

@@ -107,7 +107,7 @@ it('the guestbook tells what it lacks', async () => {
   const guestbook = { image: 'gb-frontend:v5', site: 'guestbook' } as const;
   expect(await ask(guestbook, '/')).toMatchObject({ status: 200 });
   const { status, body } = await ask(guestbook, '/guestbook.php?cmd=get&key=messages');
-  expect([status, body]).toEqual([500, expect.stringContaining('The guestbook has no redis')]);
+  expect([status, body]).toEqual([500, expect.stringContaining("The guestbook can't reach redis")]);
 });
 
 it('redis is asked in its own language', async () => {
