@@ -173,7 +173,7 @@ describe('a kubeconfig that is refused', () => {
 
   it.each([
     [{ exec: { command: secret } }, 'sets exec on its user, but the course doesn\'t run login plugins'],
-    [{ 'auth-provider': { config: { secret } } }, 'has auth-provider in its user'],
+    [{ 'auth-provider': { config: { secret } } }, 'sets auth-provider on its user'],
     [{ password: secret }, 'doesn\'t send passwords'],
     [{ as: 'reader', token: secret }, 'doesn\'t impersonate other users'],
     [{ token: `${secret}\nx` }, 'contains invalid characters'],
@@ -181,13 +181,13 @@ describe('a kubeconfig that is refused', () => {
     [{ tokenFile: secret }, 'Can\'t read the tokenFile'],
     [{ 'client-key': secret }, 'Can\'t read the client-key file'],
     [{ 'client-key-data': secret }, 'only one of'],
-    [{ 'client-key-data': secret, 'client-certificate-data': secret }, 'no pair'],
+    [{ 'client-key-data': secret, 'client-certificate-data': secret }, "don't match"],
   ])('has the user %j', (user, why) => {
     expect(refusalOf(writeConfig({}, user))).toContain(why);
   });
 
   it.each([
-    [{ 'proxy-url': `http://a:${secret}@proxy.invalid` }, 'doesn't use proxies'],
+    [{ 'proxy-url': `http://a:${secret}@proxy.invalid` }, "doesn't use proxies"],
     [{ server: 'http://cluster.invalid' }, 'plain http for cluster.invalid'],
     [{ server: 'http://127.0.0.1.invalid' }, 'plain http'],
     [{ server: 'https://a.invalid', 'insecure-skip-tls-verify': true }, 'insecure-skip-tls-verify'],
@@ -200,7 +200,7 @@ describe('a kubeconfig that is refused', () => {
 
   it('lacks the context, or has it twice', () => {
     const twice = [1, 2].map(() => ({ name: 'kind', context: {} }));
-    expect(refusalOf(writeConfig(), 'x')).toContain('these contexts: "kind", "cloud", "guest".');
+    expect(refusalOf(writeConfig(), 'x')).toContain('Available contexts: "kind", "cloud", "guest".');
     expect(refusalOf(writeConfig({}, {}, { 'current-context': '' }))).toContain('--context');
     expect(refusalOf(writeConfig({}, {}, { clusters: null }))).toContain('has no cluster');
     expect(refusalOf(writeConfig({}, {}, { contexts: twice }))).toContain('more than one context');

@@ -8,7 +8,7 @@ it('the status says why there are no nodes, and what to do when the disk is full
     statusText({ at: 0, happenings: [], ...lists, trouble } as ClusterView).split('\n');
   expect(tell('no leader').slice(0, 2)).toEqual([
     'Nodes      unavailable: no leader',
-    'etcd       0 of 0 members run, no leader',
+    'etcd       0 of 0 members running, no leader',
   ]);
   expect(tell('ENOSPC: no space left on device')[1]).toContain('Free up some space');
 });

@@ -55,7 +55,7 @@ it('a cluster that breaks the connection, or says nothing, does not keep anybody
     askControl(path, { ask: 'view' }, ms).finally(() => server.close());
   const breaking = createServer((socket) => socket.once('data', () => socket.destroy()));
   await once(breaking.listen(path), 'listening');
-  await expect(ask(breaking)).rejects.toThrow('has ended');
+  await expect(ask(breaking)).rejects.toThrow('exited before');
   const silent = createServer(() => {});
   await once(silent.listen(path), 'listening');
   await expect(ask(silent, 50)).rejects.toThrow("Your cluster isn't responding.");

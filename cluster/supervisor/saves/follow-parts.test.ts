@@ -37,7 +37,7 @@ it('a file that is saved again while it is graded is not taken for the one that 
     // Time enough to be noticed, but not to be graded.
     await new Promise((resolve) => setTimeout(resolve, 1200));
     writeFileSync(path, 'export const broken = 1;');
-    await vi.waitFor(() => expect(tell.mock.lastCall?.[1]).toContain('earlier file'), 30_000);
+    await vi.waitFor(() => expect(tell.mock.lastCall?.[1]).toContain('previous version'), 30_000);
     expect(taken.filter((code) => code.includes('broken'))).toEqual([]);
   } finally {
     await stop();

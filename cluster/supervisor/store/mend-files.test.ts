@@ -56,7 +56,7 @@ it('all is there again when the newest snapshot is missing, damaged, or that of 
     act();
     const files = new StateFiles(folder);
     expect(files.read(), how).toEqual({ snapshot: snapshotAt(3), log: [write(4), write(5)] });
-    expect(files.remarks, how).toEqual([expect.stringMatching(/damaged: snapshot\.2 is /)]);
+    expect(files.remarks, how).toEqual([expect.stringMatching(/corrupted: snapshot\.2 is(n't)? /)]);
     files.append([write(6)]);
     expect(new StateFiles(folder).read().log, how).toHaveLength(3);
     expect(new StateFiles(folder).remarks, how).toEqual([]);

@@ -70,7 +70,7 @@ describe('the choice of goals', () => {
   it('finds the exam of a domain', () => {
     const all = [makeGoal('mill', { ckad: 'design' })];
     expect(plan({ domain: 'design' }, all).exam).toBe('ckad');
-    expect(() => plan({ domain: 'design', exam: 'cka' }, all)).toThrow('"design" in the CKA');
+    expect(() => plan({ domain: 'design', exam: 'cka' }, all)).toThrow('"design" for the CKA');
     expect(() => plan({ exam: 'cks' })).toThrow('no exam "cks"');
   });
 
