@@ -166,20 +166,23 @@ describe('a kubeconfig that works', () => {
 describe('a kubeconfig that is refused', () => {
   it('is never replaced by one from the environment', () => {
     vi.stubEnv('KUBECONFIG', writeConfig());
-    expect(refusalOf('')).toContain('doesn\'t exist');
-    expect(refusalOf(join(folder, 'missing'))).toContain('missing because it doesn\'t exist');
-    expect(refusalOf(folder)).toContain('it\'s a directory');
+    expect(refusalOf('')).toContain("doesn't exist");
+    expect(refusalOf(join(folder, 'missing'))).toContain("missing because it doesn't exist");
+    expect(refusalOf(folder)).toContain("it's a directory");
   });
 
   it.each([
-    [{ exec: { command: secret } }, 'sets exec on its user, but the course doesn\'t run login plugins'],
+    [
+      { exec: { command: secret } },
+      "sets exec on its user, but the course doesn't run login plugins",
+    ],
     [{ 'auth-provider': { config: { secret } } }, 'sets auth-provider on its user'],
-    [{ password: secret }, 'doesn\'t send passwords'],
-    [{ as: 'reader', token: secret }, 'doesn\'t impersonate other users'],
+    [{ password: secret }, "doesn't send passwords"],
+    [{ as: 'reader', token: secret }, "doesn't impersonate other users"],
     [{ token: `${secret}\nx` }, 'contains invalid characters'],
     [{ token: [secret] }, 'users.1.user.token is missing or has the wrong type'],
-    [{ tokenFile: secret }, 'Can\'t read the tokenFile'],
-    [{ 'client-key': secret }, 'Can\'t read the client-key file'],
+    [{ tokenFile: secret }, "Can't read the tokenFile"],
+    [{ 'client-key': secret }, "Can't read the client-key file"],
     [{ 'client-key-data': secret }, 'only one of'],
     [{ 'client-key-data': secret, 'client-certificate-data': secret }, "don't match"],
   ])('has the user %j', (user, why) => {
@@ -200,7 +203,9 @@ describe('a kubeconfig that is refused', () => {
 
   it('lacks the context, or has it twice', () => {
     const twice = [1, 2].map(() => ({ name: 'kind', context: {} }));
-    expect(refusalOf(writeConfig(), 'x')).toContain('Available contexts: "kind", "cloud", "guest".');
+    expect(refusalOf(writeConfig(), 'x')).toContain(
+      'Available contexts: "kind", "cloud", "guest".',
+    );
     expect(refusalOf(writeConfig({}, {}, { 'current-context': '' }))).toContain('--context');
     expect(refusalOf(writeConfig({}, {}, { clusters: null }))).toContain('has no cluster');
     expect(refusalOf(writeConfig({}, {}, { contexts: twice }))).toContain('more than one context');
@@ -209,7 +214,7 @@ describe('a kubeconfig that is refused', () => {
   it.each(['', secret, `a: 1\ntoken: "${secret}`, `token: *${secret}`, `users: ${secret}`])(
     'is the text %j',
     (content) => {
-      expect(refusalOf(write('damaged', content))).toContain('isn\'t a valid kubeconfig');
+      expect(refusalOf(write('damaged', content))).toContain("isn't a valid kubeconfig");
     },
   );
 });

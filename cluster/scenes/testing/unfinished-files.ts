@@ -138,7 +138,7 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
       stub([firstNode, 'return nodes.toSorted((a, b) => a.pods - b.pods)[0]!.name;']),
     ],
     ['takes-the-first-ready-node', /web-2 went to node-1 while node-2 had fewer/],
-    ['gives-the-node-instead-of-its-name', /web-1 waits/],
+    ['gives-the-node-instead-of-its-name', /web-1 is still waiting/],
     [
       'a throw',
       /line \d+ of start\/warm-up.ts: TypeError.* return nodes\[9\]/,
@@ -158,10 +158,13 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ['step 1', unfinished('step 2'), stub([active, 'return !pod.metadata?.deletionTimestamp;'])],
     [
       'a wrong step 1',
-      /none came while the old one was ending.* isActive \(step 1/,
+      /none appeared while the old one was terminating.* isActive \(step 1/,
       stub([active, 'return true;']),
     ],
-    ['a-terminating-pod-counts', /none came while the old one was ending.* isActive \(step 1/],
+    [
+      'a-terminating-pod-counts',
+      /none appeared while the old one was terminating.* isActive \(step 1/,
+    ],
     ['only-running-pods-count', /expected 3 Pods to be created, but .* isActive \(step 1/],
     [
       'step 3',
@@ -196,20 +199,20 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
   ]),
   ...files('etcd/mvcc-store', [
     ['the stub', unfinished('step 1'), stub()],
-    ['step 1', /step 2.*"2: green" in place of "2: blue"/, stub(...storeStep1)],
+    ['step 1', /step 2.*"2: green" instead of "2: blue"/, stub(...storeStep1)],
     ['steps 1 and 2', unfinished('step 3'), stub(...storeStep1, ...storeStep2)],
-    ['removes-a-key-from-the-past-too', /step 3.*"2: no key" in place of "2: blue"/],
-    ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" in place of "4: green"/],
+    ['removes-a-key-from-the-past-too', /step 3.*"2: no key" instead of "2: blue"/],
+    ['forgets-keys-that-have-not-changed-since', /step 4.*"4: no key" instead of "4: green"/],
   ]),
   ...files('etcd/watch', [
-    ['step 1', /step 2.*"3: a=w" did not come/, stub(...hubStep1)],
-    ['tells-the-last-revision-twice', /step 1.*"5: a=x" came twice/],
-    ['looks-for-the-previous-value-in-the-present', /step 3.*in place of "8: del a, was z"/],
+    ['step 1', /step 2.*"3: a=w" is missing/, stub(...hubStep1)],
+    ['tells-the-last-revision-twice', /step 1.*"5: a=x" appeared twice/],
+    ['looks-for-the-previous-value-in-the-present', /step 3.*instead of "8: del a, was z"/],
   ]),
   ...files('apiserver/registry', [
     ['step 1', unfinished('step 2'), stub(...registryStep1)],
-    ['last-write-wins', /no update is lost.*"replicas 1" in place of "replicas 3"/],
-    ['writes-its-old-decision-again', /step 2.*"ready 1" did not come/],
+    ['last-write-wins', /no update is lost.*"replicas 1" instead of "replicas 3"/],
+    ['writes-its-old-decision-again', /step 2.*"ready 1" is missing/],
   ]),
   ...['etcd/mvcc-store', 'etcd/watch', 'apiserver/registry'].flatMap(accepted),
   ...files('kubelet/compute-pod-actions', [
@@ -243,15 +246,15 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
     [
       'a file that starts all',
-      /at most 2 requests to run, but 3 run/,
+      /at most 2 requests to run, but 3 .*running/,
       stub(
         ["throw new NotImplemented('FlowControl');", ''],
         ["throw new NotImplemented('arrive');", "return [{ id: request.id, do: 'start' }];"],
       ),
     ],
     ['serves-a-level-in-order-of-arrival', /quiet request to start soon.* behind the whole flood/],
-    ['lets-one-more-of-a-flow-wait', /at most 24 requests of a flow to wait, but 25 wait/],
-    ['refuses-with-503', /refusal with 429, but request 27 got do: "refuse", code: 503/],
+    ['lets-one-more-of-a-flow-wait', /at most 24 requests per flow to wait, but 25 .*waiting/],
+    ['refuses-with-503', /rejection with 429, but request 27 got do: "refuse", code: 503/],
     ['sends-a-flow-to-the-back-on-each-arrival', /100 of 600 starts \(rule 9\), but loud got \d\./],
     ['sends-a-flow-to-the-back-when-it-is-full', /100 of 600 starts \(rule 9\), but loud got/],
     ['lets-a-level-save-up-while-others-compete', /at most 40 other requests .* \(rule 10\)/],

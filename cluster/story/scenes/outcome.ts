@@ -12,10 +12,11 @@ export function outcome(cluster: StoryCluster): string[] {
     .items.map((node) => `${readiness(node)} for ${node.metadata.name}`);
   const sets = you
     .list('replicasets')
-    .items.map((set) => `${set.spec?.replicas} of ${imageOf(set)}`)
+    .items.map((set) => `${countNoun(set.spec?.replicas ?? 0, 'Pod')} running ${imageOf(set)}`)
     .sort();
   const { status } = you.get('deployments', 'default', web);
+  const reached = listNames(destinations(cluster));
   return [
-    `Here's how the cluster ends up. The Ready condition is ${listNames(nodes)}. The ReplicaSets want ${listNames(sets)}. The web Deployment has ${countNoun(podsOf(cluster).length, 'Pod')}, ${readyPods(cluster).length} of them ready, and its status reports ${status?.availableReplicas ?? 0} available. The result of connecting to the Service is ${listNames(destinations(cluster))}.`,
+    `Here's how the cluster ends up. The Ready condition is ${listNames(nodes)}. The ReplicaSets want ${listNames(sets)}. The web Deployment has ${countNoun(podsOf(cluster).length, 'Pod')}, ${readyPods(cluster).length} of them ready, and its status reports ${status?.availableReplicas ?? 0} available. Connections to the Service ${reached === 'REJECT' ? 'are rejected' : `go to ${reached}`}.`,
   ];
 }
