@@ -144,7 +144,12 @@ describe('an installation', () => {
 
   it.each([
     ['a chart that there is not', 'nothing', {}, "nor one of the course's charts"],
-    ['a namespace that there is not', 'hello', { namespace: 'none' }, 'no namespace "none"'],
+    [
+      'a namespace that there is not',
+      'hello',
+      { namespace: 'none' },
+      'namespace "none" doesn\'t exist',
+    ],
     [
       'a name that Kubernetes refuses',
       'hello',
@@ -180,7 +185,7 @@ describe('an installation', () => {
     await expectProblem('nameless', 'Chart.yaml has no name');
     await expectProblem('old', 'Chart.yaml has no apiVersion');
     await expectProblem('lonely', 'depends on the chart "db"');
-    await expectProblem('strange', 'makes a Odd of x/v1, and the cluster has no such kind');
+    await expectProblem('strange', "uses the kind Odd (x/v1), which the cluster doesn't have");
   });
 });
 

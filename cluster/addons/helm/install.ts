@@ -125,7 +125,7 @@ function findObjects({ objects }: RenderedChart, kinds: KnownKinds): RenderedObj
   if (!unknown) return sortObjects(own);
   const { apiVersion, kind } = unknown.object;
   throw new HelmError(
-    `${unknown.source} renders a ${kind} (${apiVersion}), but the cluster has no such kind.`,
+    `${unknown.source} uses the kind ${kind} (${apiVersion}), which the cluster doesn't have.`,
     'To list the available kinds, run `kubectl api-resources`.',
   );
 }

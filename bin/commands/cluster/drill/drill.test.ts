@@ -71,7 +71,7 @@ describe('the choice of goals', () => {
     const all = [makeGoal('mill', { ckad: 'design' })];
     expect(plan({ domain: 'design' }, all).exam).toBe('ckad');
     expect(() => plan({ domain: 'design', exam: 'cka' }, all)).toThrow('"design" for the CKA');
-    expect(() => plan({ exam: 'cks' })).toThrow('no exam "cks"');
+    expect(() => plan({ exam: 'cks' })).toThrow('Unknown exam "cks"');
   });
 
   it('leaves out what this computer cannot play, and says so', () => {
