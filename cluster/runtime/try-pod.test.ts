@@ -21,7 +21,9 @@ it('a Pod starts and answers', async () => {
 
 it('when an upgrade has removed Node, a Pod says what to do', async () => {
   process.execPath = join(folder, 'node');
-  expect(await tryPod(folder)).toMatch(/^Node's program .*\/node is gone.*cluster up$/);
+  expect(await tryPod(folder)).toMatch(
+    /^The Node\.js executable .*\/node no longer exists.*cluster up$/,
+  );
 });
 
 withWalls('behind walls', () => {
