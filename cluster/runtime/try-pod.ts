@@ -20,7 +20,7 @@ export async function tryPod(folder: string): Promise<string | undefined> {
     timer = setTimeout(
       resolve,
       patienceMs,
-      `it did not answer within ${patienceMs / 1000} seconds`,
+      `it did not respond within ${patienceMs / 1000} seconds`,
     );
   });
   try {

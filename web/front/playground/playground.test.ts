@@ -48,7 +48,7 @@ describe("the front page's cluster", () => {
     const deed: Deed = { do: 'delete', pod: playground.now.picture.nodes[0]!.pods[0]!.name };
     const texts = await play(playground, deed, deed);
     expect(texts).toContain('The ReplicaSet controller wants 4 Pods and sees 3, so it creates 1.');
-    expect(texts).toContain('The kubelet on NODE has stopped POD.');
+    expect(texts).toContain('The kubelet on NODE stops POD.');
     expect(await play(playground, deed)).toEqual(['You delete POD.']);
   });
 

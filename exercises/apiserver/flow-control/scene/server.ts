@@ -128,12 +128,12 @@ export class Server {
     if (running > seats)
       return {
         wanted: `at most ${countNoun(seats, 'request')} to run`,
-        came: `${running} running`,
+        came: `${running} are running`,
       };
     if (running < seats && this.list('waits').length > 0)
       return { wanted: 'no free seat while a request is waiting', came: 'a seat is free' };
     if (loud > room)
-      return { wanted: `at most ${room} requests per flow to wait`, came: `${loud} waiting` };
+      return { wanted: `at most ${room} requests per flow to wait`, came: `${loud} are waiting` };
     if (refused)
       return { wanted: `the ${refused.flow} request to get a seat`, came: 'it was rejected' };
     const odd = decisions.find((each) => each.do !== 'start' && each.code !== 429);
