@@ -24,7 +24,7 @@ export const guideSections: readonly string[] = [
 export function readGuide({ dir }: Pick<Exercise, 'dir'>, language?: string): Guide | undefined {
   if (!existsSync(join(dir, publicFiles.guide))) return undefined;
   const whole = readTextFile({ dir }, 'guide', language).text;
-  const [text = '', ...answer] = whole.split(/^(?=## The answer\s*$)/m);
+  const [text = '', ...answer] = whole.split(/^(?=## Answer\s*$)/m);
   return { text, answer: answer.join('') };
 }
 
