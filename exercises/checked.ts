@@ -26,7 +26,7 @@ export function checkJson<S extends v.GenericSchema>(
     throw new AuthorError(
       file,
       '',
-      `is not JSON (${(error as Error).message})`,
+      `is not valid JSON (${(error as Error).message})`,
       'correct the JSON syntax',
     );
   }
@@ -43,6 +43,6 @@ export function checkValue<S extends v.GenericSchema>(
   if (result.success) return result.output;
   const [issue] = result.issues;
   const field = v.getDotPath(issue) ?? '';
-  const fix = issue.expected ? `give ${issue.expected} there` : issue.message;
+  const fix = issue.expected ? `change it to ${issue.expected}` : issue.message;
   throw new AuthorError(file, field, `is ${issue.received} (${issue.message})`, fix);
 }

@@ -57,7 +57,7 @@ it('a missing field is named', () => {
 
 it('text that is not JSON is named', () => {
   expect(() => parseExerciseFacts('{', 'exercise.json', 'etcd/watch')).toThrow(
-    /exercise\.json: is not JSON.*Fix/,
+    /exercise\.json: is not valid JSON.*Fix/,
   );
 });
 

@@ -3,11 +3,11 @@ import { AuthorError, checkJson } from './checked.ts';
 
 const name = v.pipe(
   v.string(),
-  v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lower-case words joined by -'),
+  v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lowercase words joined by hyphens'),
 );
 const id = v.pipe(
   v.string(),
-  v.regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'write it as component/exercise'),
+  v.regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'use the form component/exercise'),
 );
 const wholeNumber = v.pipe(v.number(), v.integer(), v.minValue(1));
 
@@ -42,7 +42,7 @@ const ExerciseFactsSchema = v.strictObject({
   /** Group title -> points, in the order of the suite. */
   points: v.pipe(
     v.record(v.string(), wholeNumber),
-    v.check((p) => Object.keys(p).length > 0, 'name at least one group'),
+    v.check((p) => Object.keys(p).length > 0, 'list at least one group'),
   ),
   /**
    * Title of a step -> the groups of tests that pass once it is written, both in order. Each step of the stub is one, and the
@@ -70,22 +70,22 @@ export function parseExerciseFacts(text: string, path: string, expectedId: strin
     throw new AuthorError(
       path,
       'id',
-      `is "${facts.id}" but the folder is "${expectedId}"`,
-      `write "${expectedId}" or move the folder`,
+      `is "${facts.id}" but the directory is "${expectedId}"`,
+      `change it to "${expectedId}" or move the directory`,
     );
   if (facts.component !== expectedId.split('/')[0])
     throw new AuthorError(
       path,
       'component',
       `is "${facts.component}"`,
-      `write "${expectedId.split('/')[0]}", the folder's first part`,
+      `change it to "${expectedId.split('/')[0]}", the name of the parent directory`,
     );
   if (facts.heartOrder !== undefined && !facts.heart)
     throw new AuthorError(
       path,
       'heartOrder',
-      `is ${facts.heartOrder}, but the exercise is not on the short way`,
-      'write "heart": true, or remove "heartOrder"',
+      `is ${facts.heartOrder}, but the exercise isn't on the core path`,
+      'set "heart": true or remove "heartOrder"',
     );
   requireEachGroupOnce(facts, path);
   return facts;
@@ -101,7 +101,7 @@ function requireEachGroupOnce({ steps, points }: ExerciseFacts, path: string): v
     groups.find((group) => !named.includes(group));
   if (wrong === undefined) return;
   const problem = groups.includes(wrong)
-    ? `names the group "${wrong}" ${named.includes(wrong) ? 'twice' : 'in no step'}`
-    : `names "${wrong}", which is no group of \`points\``;
-  throw new AuthorError(path, 'steps', problem, 'name each group of `points` in one step');
+    ? `${named.includes(wrong) ? `lists the group "${wrong}" twice` : `doesn't list the group "${wrong}"`}`
+    : `lists "${wrong}", which isn't a group in \`points\``;
+  throw new AuthorError(path, 'steps', problem, 'list each group in `points` in exactly one step');
 }

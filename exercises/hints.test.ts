@@ -33,6 +33,6 @@ it('reads one ladder per group, with code in its own indentation', () => {
 
 it('a ladder with too few rungs is named with the fix', () => {
   expect(() => parseHints('## Live\n\n1. a\n', 'hints.md')).toThrow(
-    'hints.md: "## Live" has 1 rungs. Fix: write 3 to 5 numbered items.',
+    'hints.md: "## Live" has 1 hint. Fix: write 3 to 5 numbered items.',
   );
 });

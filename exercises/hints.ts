@@ -29,7 +29,7 @@ export function parseHints(text: string, path: string): HintLadder[] {
       throw new AuthorError(
         path,
         `"## ${group}"`,
-        `has ${rungs.length} rungs`,
+        `has ${rungs.length} ${rungs.length === 1 ? 'hint' : 'hints'}`,
         `write ${fewest} to ${most} numbered items`,
       );
     return { group, rungs };
@@ -42,8 +42,8 @@ function ladderOf(group: string, ladders: readonly HintLadder[], path: string): 
   throw new AuthorError(
     path,
     `"## ${group}"`,
-    found.length ? 'occurs twice' : 'is missing',
-    'write one section for each group of exercise.json',
+    found.length ? 'appears twice' : 'is missing',
+    'write one section for each group in exercise.json',
   );
 }
 

@@ -3,7 +3,7 @@ export const isWindows: boolean = process.platform === 'win32';
 
 /** The way to all that needs Linux. */
 export const installWsl =
-  'In PowerShell, type: wsl --install. Then open Ubuntu, and install Node and the course there.';
+  'In PowerShell, run: wsl --install. Then open Ubuntu and install Node and the course there.';
 
 /** A word for PowerShell and for the Command Prompt, which knows only double quotes. No path of Windows has such a quote. */
 export function quoteWindowsWord(text: string): string {

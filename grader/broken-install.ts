@@ -6,7 +6,7 @@ import { packageMapOf } from './require-package.ts';
 
 /** A package that the course needs is missing, or was installed for another kind of computer. */
 export function brokenInstall(what: string): MachineFault {
-  return new MachineFault(what, `Install the course's packages again:  ${installCommand()}`);
+  return new MachineFault(what, `Reinstall the course's packages:  ${installCommand()}`);
 }
 
 /** How they are installed again: where the course was cloned, installed for a project, or for the whole computer. */

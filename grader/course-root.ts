@@ -10,6 +10,6 @@ function findRoot(from: string): string {
     if (existsSync(join(folder, 'lessons')) && existsSync(join(folder, 'package.json')))
       return folder;
     if (folder === dirname(folder))
-      throw new Error(`no course around ${from}: lessons/ and package.json are missing`);
+      throw new Error(`no course found in or above ${from}: lessons/ and package.json are missing`);
   }
 }

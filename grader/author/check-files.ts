@@ -31,17 +31,17 @@ export function orphans(root: string, exercises: readonly Exercise[]): AuthorErr
         new AuthorError(
           join(keys, id),
           '',
-          'belongs to no exercise',
-          `make exercises/${id} or remove it`,
+          'has no matching exercise',
+          `create exercises/${id} or remove it`,
         ),
     );
 }
 
 function findMissing(dir: string, name: string): AuthorError[] {
   const path = join(dir, name);
-  if (!existsSync(path)) return [new AuthorError(path, '', 'is missing', 'write it')];
+  if (!existsSync(path)) return [new AuthorError(path, '', 'is missing', 'create it')];
   return readFileSync(path, 'utf8').trim() === ''
-    ? [new AuthorError(path, '', 'is empty', 'write it')]
+    ? [new AuthorError(path, '', 'is empty', 'fill it in')]
     : [];
 }
 
@@ -51,7 +51,7 @@ function findStray(dir: string, known: readonly string[]): AuthorError[] {
     .filter((name) => !known.includes(name.replace(/\..+\.md$/, '.md')))
     .map(
       (name) =>
-        new AuthorError(join(dir, name), '', 'is no part of an exercise', 'move or remove it'),
+        new AuthorError(join(dir, name), '', "doesn't belong in an exercise", 'move or remove it'),
     );
 }
 
@@ -67,9 +67,9 @@ function hintFindings(exercise: Exercise): AuthorError[] {
 }
 
 function guideFindings(path: string, isNeeded: boolean): AuthorError[] {
-  const fix = `write these sections in this order, each with a text: ${guideSections.join(', ')}`;
+  const fix = `write these sections in this order, and leave none empty: ${guideSections.join(', ')}`;
   const wrong = (what: string) => [new AuthorError(path, '', what, fix)];
-  if (!existsSync(path)) return isNeeded ? wrong('is missing, and each ★ exercise needs one') : [];
+  if (!existsSync(path)) return isNeeded ? wrong('is missing, and every ★ exercise needs one') : [];
   const text = readFileSync(path, 'utf8');
   const sections = text.split(/^(?=## )/m).map((section) => section.trim().split(/\s*\n/));
   const written = sections.flatMap(([heading, body]) =>
@@ -77,7 +77,7 @@ function guideFindings(path: string, isNeeded: boolean): AuthorError[] {
   );
   const isWhole = written.join() === guideSections.join();
   return [
-    ...(isWhole ? [] : wrong(`has a text under ${written.join(', ') || 'no heading'}`)),
+    ...(isWhole ? [] : wrong(`has content under ${written.join(', ') || 'no heading'}`)),
     ...sourceFindings(path, text),
   ];
 }

@@ -30,7 +30,7 @@ export async function mutantFindings(
       new AuthorError(path, `"${mutant.name}"`, problem, fix);
     const places = reference.split(mutant.find).length - 1;
     if (places !== 1) {
-      const problem = `looks for text that occurs ${places} times in the reference`;
+      const problem = `searches for text that occurs ${places} times in the reference solution`;
       findings.push(at(problem, 'make it occur exactly once'));
       continue;
     }
@@ -64,17 +64,24 @@ function verdictFindings(
   if (mutant.equivalent)
     return result.status === 'passed'
       ? []
-      : [at('is called equivalent, but a test fails', 'take the claim out')];
+      : [at('is marked as equivalent, but a test fails', 'remove its "equivalent" field')];
   if (result.status === 'passed')
-    return [at('survives: every test passes', 'add a test that tells it from the reference')];
+    return [
+      at(
+        'survives: every test passes',
+        'add a test that distinguishes it from the reference solution',
+      ),
+    ];
   if (result.problem)
-    return [at(`runs no test: ${result.problem.message}`, 'make it a mistake that loads')];
+    return [
+      at(`runs no tests: ${result.problem.message}`, 'change it so that the file still loads'),
+    ];
   const failed = new Set(
     result.tests.filter(({ status }) => status !== 'passed').map(({ id }) => id),
   );
   return mutant.fails
     .filter((id) => !failed.has(id))
     .map((id) =>
-      at(`should fail "${id}", which passes or does not exist`, 'name a test that fails'),
+      at(`should fail "${id}", but that test passes or doesn't exist`, 'name a test that fails'),
     );
 }

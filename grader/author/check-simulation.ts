@@ -41,7 +41,7 @@ export async function playFindings(
       simulation.begin(references[0]![1], seed, Object.fromEntries(references));
     return seeds.flatMap((seed) => runFindings(beginRun, seed, at)).slice(0, mostFindings);
   } catch (error) {
-    return [at(`breaks: ${(error as Error).stack}`, 'correct it')];
+    return [at(`throws: ${(error as Error).stack}`, 'correct the error')];
   }
 }
 
@@ -51,7 +51,7 @@ const labelColumns = 33;
 
 async function referenceOf(id: string, catalog: readonly Exercise[]): Promise<object> {
   const exercise = catalog.find((each) => each.id === id);
-  if (!exercise) throw new Error(`it uses ${id}, which is no exercise`);
+  if (!exercise) throw new Error(`it uses ${id}, which isn't an exercise`);
   return loadTrusted(await referenceCode(exercise), `${id}.js`);
 }
 
@@ -62,7 +62,7 @@ function runFindings(fresh: (seed: number) => Run, seed: number, at: At): Author
   const run = fresh(seed);
   const inputs: (string | null)[] = [];
   const frames = [run.frame()];
-  const findings = momentFindings(run, frames[0]!, at, `the beginning with seed ${seed}`);
+  const findings = momentFindings(run, frames[0]!, at, `the start with seed ${seed}`);
   while (inputs.length < steps && frames.at(-1)!.over === undefined && findings.length === 0) {
     const input = nextInput(run.choices(), inputs.length, seed);
     inputs.push(input);
@@ -75,8 +75,8 @@ function runFindings(fresh: (seed: number) => Run, seed: number, at: At): Author
   if (JSON.stringify(replayed) !== JSON.stringify(frames))
     findings.push(
       at(
-        `is not the same when it is played again with seed ${seed}`,
-        'take all chance from the seed and keep everything inside the run',
+        `behaves differently when replayed with seed ${seed}`,
+        'derive all randomness from the seed and keep all state inside the run',
       ),
     );
   return findings;
@@ -112,13 +112,13 @@ function momentFindings(run: Run, { sentences, picture, over }: Frame, at: At, w
   const wrongId = ids.find((id, index) => !/^[a-z0-9-]+$/.test(id) || ids.indexOf(id) !== index);
   const found: AuthorError[] = [];
   if (sentences.length === 0 && over === undefined)
-    found.push(at(`tells nothing after ${where}`, 'say what happened, or why nothing did'));
+    found.push(at(`has no narration after ${where}`, 'say what happened, or why nothing did'));
   if (fragment !== undefined)
     found.push(at(`says "${fragment}" after ${where}`, 'make it a full sentence'));
   if (widest > pictureSize.columns || picture.length > pictureSize.rows)
     found.push(
       at(
-        `draws ${picture.length} rows, the widest of ${widest} columns, after ${where}`,
+        `draws ${picture.length} rows of up to ${widest} columns after ${where}`,
         `keep the picture within ${pictureSize.columns} columns and ${pictureSize.rows} rows`,
       ),
     );
@@ -126,14 +126,14 @@ function momentFindings(run: Run, { sentences, picture, over }: Frame, at: At, w
     found.push(
       at(
         `offers "${long}" after ${where}`,
-        `say it in ${labelColumns} columns, so that it is never cut`,
+        `shorten it to ${labelColumns} columns so that it's never truncated`,
       ),
     );
   if (wrongId !== undefined)
     found.push(
       at(
         `offers a choice "${wrongId}" after ${where}`,
-        'give each choice an id of its own, of lower-case words joined by -',
+        'give each choice a unique id in kebab-case',
       ),
     );
   return found;
@@ -148,9 +148,15 @@ async function partFindings(
   const at = (problem: string, fix: string) => [new AuthorError(path, 'simulation', problem, fix)];
   const host = catalog.find(({ id }) => id === exercise.simulation);
   if (!host || host.simulation !== host.id)
-    return at(`names ${exercise.simulation}, which has no simulation`, 'name one that has');
+    return at(
+      `names ${exercise.simulation}, which has no simulation`,
+      'name an exercise that has one',
+    );
   const { uses } = await simulationCode(host);
   return uses.includes(exercise.id)
     ? []
-    : at(`names ${host.id}, whose simulation does not use it`, `name ${exercise.id} in its uses`);
+    : at(
+        `names ${host.id}, whose simulation doesn't use it`,
+        `add ${exercise.id} to that simulation's uses`,
+      );
 }

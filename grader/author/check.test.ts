@@ -94,7 +94,7 @@ describe('the author check finds', () => {
     [
       'a stray file',
       () => writeFileSync(open('notes.txt'), 'x'),
-      /notes\.txt: is no part of an exercise/,
+      /notes\.txt: doesn't belong in an exercise/,
     ],
     [
       'a group without hints',
@@ -104,12 +104,12 @@ describe('the author check finds', () => {
     [
       'a stub that does not compile',
       () => edit(open('stub.ts'), (text) => `${text}\nexport const wrong: number = 'text';\n`),
-      /stub\.ts: does not compile: line \d+: TS2322/,
+      /stub\.ts: doesn't compile: line \d+: TS2322/,
     ],
     [
       'a reference that does not compile',
       () => edit(secret('reference.ts'), (text) => `${text}\nexport const wrong: number = 'x';\n`),
-      /reference\.ts: does not compile: line \d+: TS2322/,
+      /reference\.ts: doesn't compile: line \d+: TS2322/,
     ],
     [
       'a stub that earns points',
@@ -120,12 +120,12 @@ describe('the author check finds', () => {
       'a stub that earns much when its functions always give the same',
       () =>
         edit(secret('groups/operators.ts'), (text) => text.replaceAll('toBe(false)', 'toBe(true)')),
-      /stub\.ts: earns \d+ points when each function only gives true/,
+      /stub\.ts: earns \d+ points when every function just returns true/,
     ],
     [
       'a stub that does not load',
       () => edit(open('stub.ts'), (text) => `${text}\nthrow new Error('at once');\n`),
-      /stub\.ts: does not load: Error: at once/,
+      /stub\.ts: doesn't load: Error: at once/,
     ],
     [
       'a reference that fails',
@@ -187,12 +187,12 @@ describe('the author check finds', () => {
         edit(secret('feedback.txt'), (text) =>
           text.replace(/(# not-in-needs-the-label\n[^#]*)expected/, '$1wanted'),
         ),
-      /feedback\.txt: "not-in-needs-the-label" is not what a learner sees now.*--record/,
+      /feedback\.txt: "not-in-needs-the-label" is out of date.*--record/,
     ],
     [
       'a mutant whose text is not there',
       () => edit(secret('mutants.ts'), (text) => text.replace('"find":"', '"find":"nowhere ')),
-      /looks for text that occurs 0 times/,
+      /searches for text that occurs 0 times/,
     ],
     [
       'a mutant that survives',
@@ -238,12 +238,12 @@ ${text}`,
     [
       'tells nothing',
       (good) => good.replace('sentences: [said]', 'sentences: []'),
-      /tells nothing after the beginning/,
+      /has no narration after the beginning/,
     ],
     [
       'tells in fragments',
       (good) => good.replace('The count is new.', 'new count'),
-      /says "new count" after the beginning with seed 1/,
+      /says "new count" after the start with seed 1/,
     ],
     [
       'keeps something outside its run',
@@ -273,7 +273,7 @@ ${text}`,
     [
       'uses what is not there',
       (good) => good.replace("title: 'x'", "title: 'x', uses: ['a/b']"),
-      /it uses a\/b, which is no exercise/,
+      /it uses a\/b, which isn't an exercise/,
     ],
     [
       'imports what it may not',
@@ -313,7 +313,7 @@ ${text}`,
   it('an answer key without an exercise', () => {
     const known = readCatalog(courseRoot).filter(({ id }) => id !== real.id);
     expect(orphans(courseRoot, known).map(({ message }) => message)).toContainEqual(
-      expect.stringContaining('belongs to no exercise'),
+      expect.stringContaining('has no matching exercise'),
     );
   });
 });

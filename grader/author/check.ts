@@ -70,7 +70,7 @@ async function typeFindings({ dir, answerKey }: Exercise, bench: VariantBench): 
   const errors = await bench.findTypeErrors(paths.map((path) => readFileSync(path, 'utf8')));
   return paths.flatMap((path, i) =>
     errors[i]
-      ? new AuthorError(path, '', `does not compile: ${errors[i]}`, 'correct the type')
+      ? new AuthorError(path, '', `doesn't compile: ${errors[i]}`, 'correct the type error')
       : [],
   );
 }
@@ -84,7 +84,7 @@ async function stubFindings({ dir }: Exercise, bench: VariantBench): Promise<Fin
       new AuthorError(
         path,
         '',
-        `does not load: ${record.problem.message}`,
+        `doesn't load: ${record.problem.message}`,
         'make it load and throw NotImplemented when called',
       ),
     );
@@ -93,8 +93,8 @@ async function stubFindings({ dir }: Exercise, bench: VariantBench): Promise<Fin
       new AuthorError(
         path,
         '',
-        `earns ${record.points} points as it is`,
-        'add a test that it fails to the group that it passes',
+        `earns ${record.points} points without any changes`,
+        'in each group that it passes, add a test that it fails',
       ),
     );
   return findings;
@@ -116,8 +116,8 @@ async function fixedAnswerFindings({ dir }: Exercise, bench: VariantBench): Prom
         new AuthorError(
           path,
           '',
-          `earns ${points} points when each function only gives ${answer}`,
-          'begin the groups that it passes with a plain case that it fails',
+          `earns ${points} points when every function just returns ${answer}`,
+          'start each group that it passes with a simple case that it fails',
         ),
       );
   }
@@ -171,8 +171,8 @@ function groupFindings({ dir, points }: Exercise, record: ResultRecord): Finding
     new AuthorError(
       join(dir, publicFiles.facts),
       'points',
-      `names the groups ${inFacts}; the suite has ${inSuite}`,
-      'give both the same titles in the same order',
+      `lists the groups ${inFacts}, but the suite has ${inSuite}`,
+      'use the same titles in the same order in both',
     ),
   ];
 }

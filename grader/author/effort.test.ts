@@ -58,5 +58,5 @@ it('says which minutes would be honest', () => {
 
 it('asks to split what is too much for one sitting', () => {
   const [finding] = effortFindings(made({ lines: 121, minutes: 45 }));
-  expect(String(finding)).toMatch(/asks too much for one sitting: 8 words, 2 rules and 121 lines/);
+  expect(String(finding)).toMatch(/is too long for one sitting: 8 words, 2 rules and 121 lines/);
 });

@@ -48,14 +48,14 @@ export function effortFindings(exercise: Exercise): AuthorError[] {
   const { words, rules, lines } = effort;
   const path = join(exercise.dir, publicFiles.facts);
   const why = `${words} words, ${rules} rules and ${lines} lines to write`;
-  const smaller = 'give more of it in the stub or the kit, or make two exercises of it';
+  const smaller = 'provide more code in the stub or the kit, or split the exercise in two';
   const findings: AuthorError[] = [];
   if (rules > most.rules || lines > most.lines || minutes > most.minutes)
     findings.push(
       new AuthorError(
         path,
         '',
-        `asks too much for one sitting: ${why}, ${minutes} minutes; at most ${most.rules} rules, ${most.lines} lines and ${most.minutes} minutes are meant`,
+        `is too long for one sitting: ${why}, ${minutes} minutes; the limits are ${most.rules} rules, ${most.lines} lines and ${most.minutes} minutes`,
         smaller,
       ),
     );
@@ -64,8 +64,8 @@ export function effortFindings(exercise: Exercise): AuthorError[] {
       new AuthorError(
         path,
         'minutes',
-        `is ${exercise.minutes}, but ${why} make ${minutes}`,
-        `write ${minutes}`,
+        `is ${exercise.minutes}, but the estimate for ${why} is ${minutes}`,
+        `set it to ${minutes}`,
       ),
     );
   return findings;

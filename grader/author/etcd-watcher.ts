@@ -56,12 +56,12 @@ export class EtcdWatcher {
   private async next(): Promise<unknown> {
     let timer: NodeJS.Timeout | undefined;
     const silence = new Promise<never>((_, reject) => {
-      const told = `${this.news.length} events, bell at ${this.rung}`;
-      timer = setTimeout(() => reject(new Error(`etcd told nothing for 10 s; ${told}`)), 10_000);
+      const told = `${this.news.length} events, last marker at ${this.rung}`;
+      timer = setTimeout(() => reject(new Error(`etcd sent nothing for 10 s; ${told}`)), 10_000);
     });
     const { value, done } = await Promise.race([this.stream.next(), silence]);
     clearTimeout(timer);
-    if (done) throw new Error('etcd ended the stream of a watcher');
+    if (done) throw new Error('etcd closed a watch stream');
     return value;
   }
 
@@ -79,7 +79,7 @@ export class EtcdWatcher {
   private add(events: KeyValueEvent[]): void {
     const [first] = events;
     if (first && first.kv.modRevision <= this.lastTold)
-      throw new Error(`etcd told revision ${first.kv.modRevision} after ${this.lastTold}`);
+      throw new Error(`etcd sent revision ${first.kv.modRevision} after ${this.lastTold}`);
     this.lastTold = events.at(-1)?.kv.modRevision ?? this.lastTold;
     this.news.push(...events);
   }

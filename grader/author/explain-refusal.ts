@@ -13,7 +13,7 @@ export function explainRefusal(
   return new AuthorError(
     path,
     '',
-    `does not pass: ${problem?.message ?? saw ?? status}`,
-    'correct it, or the suite',
+    `doesn't pass: ${problem?.message ?? saw ?? status}`,
+    'correct either the solution or the suite',
   );
 }

@@ -23,19 +23,19 @@ export function recordFeedback({ answerKey }: Exercise, feedback: Feedback): voi
 /** Compares what learners see with what was recorded, to the letter. */
 export function feedbackFindings({ id, answerKey }: Exercise, feedback: Feedback): AuthorError[] {
   const path = join(answerKey, secretFiles.feedback);
-  const fix = `record it with "npx course author check ${id} --record" and read what has changed`;
+  const fix = `record it with "npx course author check ${id} --record" and review the diff`;
   const at = (field: string, problem: string) => new AuthorError(path, field, problem, fix);
   if (!existsSync(path)) return [at('', 'is missing')];
   const recorded = readFileSync(path, 'utf8');
   if (recorded === textOf(feedback)) return [];
   const changed = [...feedback].filter((section) => !recorded.includes(sectionOf(section)));
   return changed.length > 0
-    ? changed.map(([name]) => at(`"${name}"`, 'is not what a learner sees now'))
-    : [at('', 'holds more than the mutants, or them in another order')];
+    ? changed.map(([name]) => at(`"${name}"`, 'is out of date'))
+    : [at('', 'has extra entries, or lists the mutants in a different order')];
 }
 
 function textOf(feedback: Feedback): string {
-  const head = `What a learner sees first of each mistake in ${secretFiles.mutants}.\n`;
+  const head = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
   return [head, ...[...feedback].map(sectionOf)].join('\n');
 }
 

@@ -57,6 +57,6 @@ export async function judgeMutant(
     const record = await bench.gradeUntilFailed(text);
     if (record.status !== 'error' && record.status !== 'not-gradable') return record;
     if (attempt === attempts)
-      throw new Error(`a mutant could not be graded: ${record.problem?.message}`);
+      throw new Error(`a mutant couldn't be graded: ${record.problem?.message}`);
   }
 }

@@ -6,7 +6,7 @@ import { checkJson } from '../../exercises/checked.ts';
 
 const judgedSchema = v.record(
   v.string(),
-  v.record(v.string(), v.pipe(v.string(), v.minLength(10, 'give a reason that convinces'))),
+  v.record(v.string(), v.pipe(v.string(), v.minLength(10, 'give a convincing reason'))),
 );
 
 /**

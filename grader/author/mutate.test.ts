@@ -32,7 +32,7 @@ it('grades a mutant again when the machine was too busy, and gives up after five
   const records = [busy, busy, { status: 'failed' } as ResultRecord];
   const bench = { gradeUntilFailed: async () => records.shift() ?? busy };
   expect((await judgeMutant(bench, '')).status).toBe('failed');
-  await expect(judgeMutant(bench, '')).rejects.toThrow('a mutant could not be graded: too busy');
+  await expect(judgeMutant(bench, '')).rejects.toThrow("a mutant couldn't be graded: too busy");
 });
 
 it('an exercise without accepted solutions has none to mutate', async () => {

@@ -6,11 +6,14 @@ import { runCode } from '../bundle/run-code.ts';
 import type { Mutant } from './mutant.ts';
 
 const mutantSchema = v.strictObject({
-  name: v.pipe(v.string(), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lower-case words joined by -')),
+  name: v.pipe(
+    v.string(),
+    v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lowercase words joined by hyphens'),
+  ),
   find: v.pipe(v.string(), v.minLength(1)),
   replace: v.string(),
   fails: v.array(v.string()),
-  equivalent: v.optional(v.pipe(v.string(), v.minLength(20, 'give a reason that convinces'))),
+  equivalent: v.optional(v.pipe(v.string(), v.minLength(20, 'give a convincing reason'))),
 });
 
 /** Reads and checks a mutants.ts. Throws AuthorError. */
@@ -22,7 +25,7 @@ export async function readMutants(path: string): Promise<Mutant[]> {
     if (!equivalent && fails.length === 0)
       throw new AuthorError(path, `"${name}".fails`, 'is empty', 'name the test that must fail');
     if (list.filter((other) => other.name === name).length > 1)
-      throw new AuthorError(path, `"${name}"`, 'occurs twice', 'give each mutant its own name');
+      throw new AuthorError(path, `"${name}"`, 'appears twice', 'give each mutant a unique name');
   }
   return list;
 }

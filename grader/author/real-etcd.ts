@@ -17,7 +17,7 @@ export interface RealEtcd {
 }
 
 const missing =
-  'etcd is not installed, so nothing is compared with the real one. ' +
+  'etcd is not installed, so the comparisons with real etcd are skipped. ' +
   'Install it (Debian, Ubuntu: apt-get install etcd-server) and run the tests again.';
 
 /**
@@ -112,7 +112,7 @@ async function servesClients(child: ChildProcess, ended: Promise<void>): Promise
     void ended.then(() => resolve(false));
   });
   if (!(await serving))
-    throw new Error(`etcd ended before it served clients. Its log:\n${seen.join('\n')}`);
+    throw new Error(`etcd exited before it was ready for clients. Its log:\n${seen.join('\n')}`);
 }
 
 /** Two ports that were free a moment ago. */

@@ -53,16 +53,14 @@ export async function scoreFindings(exercise: Exercise): Promise<AuthorError[]> 
   const findings: AuthorError[] = [];
   for (const what of ['suite', 'reference'] as const)
     if (score[what] !== now[what])
-      findings.push(
-        new AuthorError(path, what, `is of another ${what} than the present one`, again),
-      );
+      findings.push(new AuthorError(path, what, `has changed since the score was recorded`, again));
   if (score.score < scoreMark.least)
     findings.push(
       new AuthorError(
         path,
         'score',
-        `is ${score.score} %, below ${scoreMark.least} %`,
-        'add tests that kill the survivors named there',
+        `is ${score.score}%, below ${scoreMark.least}%`,
+        'add tests that kill the survivors listed in the file',
       ),
     );
   if (score.equivalent > (score.all * scoreMark.mostEquivalent) / 100)
@@ -70,8 +68,8 @@ export async function scoreFindings(exercise: Exercise): Promise<AuthorError[]> 
       new AuthorError(
         path,
         'equivalent',
-        `is ${score.equivalent} of ${score.all}, more than ${scoreMark.mostEquivalent} %`,
-        'write the reference so that fewer changes make no difference',
+        `is ${score.equivalent} of ${score.all}, more than ${scoreMark.mostEquivalent}%`,
+        'rewrite the reference solution so that it has fewer equivalent mutants',
       ),
     );
   return findings;

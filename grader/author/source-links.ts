@@ -20,10 +20,9 @@ export function sourceFindings(file: string, text = readFileSync(file, 'utf8')):
   const unlinked = listNamedFiles(text, file.endsWith('.ts')).filter(
     (name) => !links.some(({ repository, path }) => `${repository}/${path}`.endsWith(`/${name}`)),
   );
-  const fix =
-    'add https://github.com/<repository>/blob/<tag>/<path>, in a stub on a line of its own';
+  const fix = 'add https://github.com/<repository>/blob/<tag>/<path> (in a stub, on its own line)';
   return [
-    ...unlinked.map((name) => new AuthorError(file, '', `names ${name} without a link`, fix)),
+    ...unlinked.map((name) => new AuthorError(file, '', `mentions ${name} without a link`, fix)),
     ...links.flatMap((link) => findWrongTag(file, link)),
   ];
 }
@@ -53,9 +52,11 @@ function readLinks(text: string): SourceLink[] {
 /** A text about an older or newer release can link to that one, if it names the version. */
 function findWrongTag(file: string, { repository, tag, path, around }: SourceLink): AuthorError[] {
   const usual = upstreamTags[repository];
-  const wrong = (fix: string) => [new AuthorError(file, '', `links ${path} at ${tag}`, fix)];
+  const wrong = (fix: string) => [new AuthorError(file, '', `links to ${path} at ${tag}`, fix)];
   if (!usual) return wrong(`add the tag of ${repository} to grader/author/upstream-tags.ts`);
   const named: readonly string[] = around.match(/\d+\.\d+(?:\.\d+)?/g) ?? [];
   const isNamed = named.some((version) => [`v${version}`, `v${version}.0`].includes(tag));
-  return tag === usual || isNamed ? [] : wrong(`link it at ${usual}, or name the other version`);
+  return tag === usual || isNamed
+    ? []
+    : wrong(`link to ${usual}, or mention the other version in the text`);
 }

@@ -54,7 +54,7 @@ class LearnerFile {
         this.settle(this.ask({ ask: 'call', ref, method, args: this.side.encode(args) })),
       read: (ref, key) => this.settle(this.ask({ ask: 'read', ref, key })),
       instance: () => {
-        throw new WireError('the box holds no instances of the trusted side');
+        throw new WireError('the sandbox has no instances from the trusted side');
       },
       staysHere: (target) => this.classes.some((type) => target instanceof type),
       mayBeCallable: () => true,
@@ -139,7 +139,7 @@ class LearnerFile {
     if ('ref' in on) return this.side.findKept(on.ref);
     if ('step' in on) {
       const before = gave[on.step];
-      if (!before) throw new ReferenceError(`step ${on.step} of these calls gave nothing`);
+      if (!before) throw new ReferenceError(`step ${on.step} of this batch returned nothing`);
       if ('error' in before) throw before.error;
       return before.value;
     }
@@ -170,7 +170,7 @@ class LearnerFile {
     try {
       return stringify({ threw: this.side.encode(error) });
     } catch {
-      const said = 'something that cannot be shown was thrown';
+      const said = "the thrown value can't be displayed";
       return stringify({ threw: tagged(Tag.error, 'Error', said, '', {}) });
     }
   }

@@ -86,7 +86,7 @@ export class CallWatch {
 }
 
 function nameValue(value: unknown): string {
-  if (typeof value === 'string') return `the text ${JSON.stringify(value.slice(0, longestText))}`;
+  if (typeof value === 'string') return `the string ${JSON.stringify(value.slice(0, longestText))}`;
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }
 

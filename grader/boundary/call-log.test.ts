@@ -73,7 +73,7 @@ it('what happens before an answer stands before the answer', () => {
     '    meanwhile store.put("a") -> 3',
   );
   expect(print({ by: 'answer', label: 'txn', outcome: { value: false } })).toBe(
-    '    answer to txn -> false',
+    '    result of txn -> false',
   );
 });
 

@@ -52,7 +52,7 @@ export class Channel {
       let { frame } = this.receive();
       // What a file printed late, after its last answer, belongs to nobody now.
       while ('said' in frame) frame = this.receive().frame;
-      if (!('ready' in frame)) throw new WireError('the box did not say that it is ready');
+      if (!('ready' in frame)) throw new WireError('the sandbox never reported that it was ready');
     } catch (error) {
       throw toBreach(error);
     }
@@ -99,7 +99,8 @@ export class Channel {
     try {
       this.frames.send(message);
     } catch (error) {
-      if (error instanceof WireError) throw new Error(`the suite sends too much: ${error.message}`);
+      if (error instanceof WireError)
+        throw new Error(`the suite sent too much data: ${error.message}`);
       throw error;
     }
   }
@@ -108,7 +109,7 @@ export class Channel {
   private receive(): Received {
     const text = this.frames.receive();
     if (this.frames.received - this.bytesBefore > bytesPerTest)
-      throw new WireError(`more than ${bytesPerTest} bytes came out of it`);
+      throw new WireError(`it sent more than ${bytesPerTest} bytes`);
     return { frame: record(parseFrame(text)), text };
   }
 }
@@ -118,7 +119,7 @@ function parseFrame(text: string): unknown {
   try {
     return parse(text);
   } catch {
-    throw new WireError('a frame is not JSON');
+    throw new WireError('a frame is not valid JSON');
   }
 }
 
@@ -138,7 +139,7 @@ export function outcome(value: Wire | undefined): Outcome {
   const frame = record(value);
   if (frame.threw !== undefined) return { threw: frame.threw };
   if (frame.value !== undefined) return { value: frame.value };
-  throw new WireError('a frame is neither an answer nor a question');
+  throw new WireError('a frame is neither a response nor a request');
 }
 
 /** What the host says to a question of the box. Throws WireError. */
@@ -152,7 +153,7 @@ export function answer(frame: Record<string, Wire>, text: string, host: Host): s
     case 'module':
       return stringify(host.module(String(question.from), String(question.specifier)));
     default:
-      throw new WireError('a question of an unknown kind');
+      throw new WireError('unknown kind of request');
   }
 }
 

@@ -158,21 +158,21 @@ describe('a box in the hands of its code', () => {
     const record = await gradeWithProgram(
       `send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: ${answers} } : polite(r)));`,
     );
-    expect(messages(record)).toContain('a batch gave another number of answers than it has steps');
+    expect(messages(record)).toContain('a batch returned the wrong number of results');
   });
 
   it('whose batch holds an answer of no form is not believed any more', async () => {
     const record = await gradeWithProgram(
       "send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: r.steps.map(() => ({})) } : polite(r)));",
     );
-    expect(messages(record)).toContain('a frame is neither an answer nor a question');
+    expect(messages(record)).toContain('a frame is neither a response nor a request');
   });
 
   it('that gives no arguments back has not given them', async () => {
     const record = await gradeWithProgram(
       'send({ ready: 1 }); serve((r) => (r.copyBack ? { value: { value: 1, args: [] } } : polite(r)));',
     );
-    expect(messages(record)).toContain('a call did not give its arguments back');
+    expect(messages(record)).toContain("a call didn't send its arguments back");
   });
 
   it('that writes without ever reading is stopped in time, though both sides then wait', async () => {
@@ -194,7 +194,7 @@ describe('a box in the hands of its code', () => {
     // Its time must not be over before the suite has noticed the channel.
     const record = await gradeWithProgram(close, 10_000);
     expect(record).toMatchObject({ status: 'failed', points: 0 });
-    expect(messages(record)).toMatch(/your code ended its own process/i);
+    expect(messages(record)).toMatch(/your code terminated its own process/i);
   });
 
   it('that prints without end fills no record', async () => {

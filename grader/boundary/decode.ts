@@ -168,25 +168,25 @@ function reference([, , ref, kind, name, methods, getters]: Wire[]): Reference {
 }
 
 function string(wire: Wire | undefined): string {
-  if (typeof wire !== 'string') throw new WireError('a text is missing');
+  if (typeof wire !== 'string') throw new WireError('expected a string');
   return wire;
 }
 
 function id(wire: Wire | undefined): number {
   if (typeof wire !== 'number' || !Number.isSafeInteger(wire) || wire < 1)
-    throw new WireError('an id is not a whole number');
+    throw new WireError('an id is not an integer');
   return wire;
 }
 
 function strings(wire: Wire | undefined): string[] {
   if (!Array.isArray(wire) || wire.length > caps.names)
-    throw new WireError('a list of names is missing');
+    throw new WireError('expected an array of names');
   return wire.map(string);
 }
 
 function object(wire: Wire | undefined): { [key: string]: Wire } {
   if (typeof wire !== 'object' || wire === null || Array.isArray(wire))
-    throw new WireError('an object is missing');
+    throw new WireError('expected an object');
   return wire;
 }
 
@@ -205,6 +205,6 @@ function number(wire: Wire | undefined): number {
 
 function bigint(digits: string): bigint {
   if (digits.length > caps.bigintDigits || !/^-?\d+$/.test(digits))
-    throw new WireError('not a big integer');
+    throw new WireError('not a bigint');
   return BigInt(digits);
 }

@@ -34,7 +34,7 @@ class Encoder {
 
   value(value: unknown, depth: number): Wire {
     if (++this.nodes > caps.nodes)
-      throw new WireError(`the value has more than ${caps.nodes} parts`);
+      throw new WireError(`the value has more than ${caps.nodes} elements`);
     switch (typeof value) {
       case 'string':
       case 'boolean':
@@ -57,7 +57,7 @@ class Encoder {
   private object(value: object, depth: number): Wire {
     if (depth > caps.depth)
       throw new WireError(
-        `the value is nested deeper than ${caps.depth} levels, or contains itself`,
+        `the value is nested more than ${caps.depth} levels deep, or is circular`,
       );
     const home = this.outgoing.theirs(value);
     if (home !== undefined) return tagged(Tag.yours, home);
@@ -170,7 +170,7 @@ function number(value: number): Wire {
 function bigint(value: bigint): Wire {
   const digits = value.toString();
   if (digits.length > caps.bigintDigits)
-    throw new WireError(`a big integer has more than ${caps.bigintDigits} digits`);
+    throw new WireError(`a bigint has more than ${caps.bigintDigits} digits`);
   return tagged(Tag.bigint, digits);
 }
 

@@ -47,7 +47,7 @@ export class Frames {
   private sendLarge(body: string): void {
     const length = Buffer.byteLength(body, 'utf8');
     if (length > caps.frameBytes)
-      throw new WireError(`the value takes ${length} bytes, more than ${caps.frameBytes}`);
+      throw new WireError(`the value is ${length} bytes; the limit is ${caps.frameBytes}`);
     const frame = Buffer.allocUnsafe(headerBytes + length);
     frame.write(body, headerBytes, 'utf8');
     this.writeFrame(frame, length);
@@ -69,7 +69,7 @@ export class Frames {
   receive(): string {
     const length = this.header.getUint32(this.take(headerBytes));
     if (length > caps.frameBytes)
-      throw new WireError(`a frame of ${length} bytes is more than ${caps.frameBytes}`);
+      throw new WireError(`a frame of ${length} bytes exceeds the limit of ${caps.frameBytes}`);
     this.received += length;
     if (length > roomBytes) return this.takeLarge(length).toString('utf8');
     const at = this.take(length);

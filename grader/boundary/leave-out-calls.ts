@@ -105,7 +105,7 @@ function readData(wire: Wire): unknown {
 }
 
 function refuse(): never {
-  throw new Error('what has methods can remember earlier calls');
+  throw new Error('an object with methods may keep state from earlier calls');
 }
 
 const dataOnly: Incoming = {

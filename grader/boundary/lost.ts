@@ -36,9 +36,9 @@ export function asSentence({ message }: Error): string {
 }
 
 const messages = {
-  'timed-out': 'your code did not finish in time, because of an endless loop or far too much work',
-  ended: 'your code ended its own process',
-  memory: 'your code crashed its process: most likely it ran out of memory',
-  starved: 'this machine is too busy to grade; save again when it has less to do',
-  broken: 'your code gave something that cannot be read',
+  'timed-out': 'your code timed out: it has an infinite loop or does far too much work',
+  ended: 'your code terminated its own process',
+  memory: 'your code crashed, most likely because it ran out of memory',
+  starved: 'this machine is too busy to grade your code; save again when the load has dropped',
+  broken: "your code returned a value that the grader can't read",
 };

@@ -3,13 +3,16 @@
 /** The file exports something, but not under this name. */
 export function missingExport(name: string, exported: object): ReferenceError {
   const others = Object.keys(exported).slice(0, 5).join(', ');
-  const has = others ? `, but it exports ${others}` : '';
-  return new ReferenceError(`your file exports no ${name}${has}`);
+  const has = others ? ` (it exports ${others})` : '';
+  return new ReferenceError(`your file exports no member named ${name}${has}`);
 }
 
 /** What should be called is no function: an export, or a method of what the learner's code made. */
 export function missingFunction(target: unknown, method: string | null): ReferenceError {
-  if (method === null) return new ReferenceError('your code gave no function where one is called');
+  if (method === null)
+    return new ReferenceError(
+      'your code returned a non-function where the test expects a function',
+    );
   const { name } = Object(target).constructor ?? {};
   const owner = typeof name === 'string' && name !== 'Object' ? name : 'object';
   return new ReferenceError(`your ${owner} has no method ${method}`);
@@ -18,6 +21,6 @@ export function missingFunction(target: unknown, method: string | null): Referen
 /** Does an error stand for a part that a learner's file does not have? */
 export function isMissingPart({ name, message }: Error): boolean {
   return (
-    name === 'ReferenceError' && /^your (file exports no|code gave no|\S+ has no) /.test(message)
+    name === 'ReferenceError' && /^your (file exports no|code returned a|\S+ has no) /.test(message)
   );
 }

@@ -53,7 +53,7 @@ export function printCall(
   const large = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
   const most = Math.max(leastOfAValue, Math.floor(room / large));
   const print = (value: unknown) => printWithin(value, most, points);
-  const suites = (id: number) => names.suites(id) ?? 'what it was given';
+  const suites = (id: number) => names.suites(id) ?? 'an object from the test';
   const toBox = makeViewer(names.learners, names.suites);
   const fromBox = makeViewer(suites, () => undefined);
   const asked = by === 'learner' ? fromBox : toBox;
@@ -87,7 +87,7 @@ const before = {
   gap: '',
   learner: '  your code called ',
   meanwhile: '    meanwhile ',
-  answer: '    answer to ',
+  answer: '    result of ',
 } as const;
 
 /** An assignment's label ends in `=`; a property has no arguments at all. */
@@ -112,7 +112,7 @@ function makeViewer(
 ): Incoming {
   return {
     standIn: ({ kind, name }: Reference) =>
-      new Opaque(kind === 'function' ? `function ${name || 'without a name'}` : `a ${name}`),
+      new Opaque(kind === 'function' ? `function ${name || '(anonymous)'}` : `a ${name}`),
     withMethods: (data, { id }) => {
       const name = nameOfSent(id);
       return name === undefined ? data : new Opaque(name);

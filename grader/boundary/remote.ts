@@ -76,6 +76,6 @@ export function noteCall(
 function checkCopied(result: unknown, count: number): { value: unknown; args: unknown[] } {
   const { value, args } = (result ?? {}) as { value: unknown; args: unknown };
   if (!Array.isArray(args) || args.length !== count)
-    throw new WireError('a call did not give its arguments back');
+    throw new WireError("a call didn't send its arguments back");
   return { value, args };
 }

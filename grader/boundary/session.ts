@@ -87,7 +87,7 @@ export class Session implements Sender, CallbackSession {
     layOut?: LayOutCall,
   ) {
     const names = {
-      learners: (id: number) => this.labels.get(id) ?? 'a value of yours',
+      learners: (id: number) => this.labels.get(id) ?? 'a value from your code',
       suites: (id: number) => this.suiteLabels.get(id),
     };
     this.log = new CallLog((call, room, told) =>
@@ -168,7 +168,7 @@ export class Session implements Sender, CallbackSession {
     const outcomes = this.loseOnBreach(() => {
       const answers = 'value' in reply ? reply.value : null;
       if (!Array.isArray(answers) || answers.length !== steps.length)
-        throw new WireError('a batch gave another number of answers than it has steps');
+        throw new WireError('a batch returned the wrong number of results');
       return answers.map(outcomeIn);
     });
     const texts = { message, text };
@@ -272,7 +272,8 @@ export class Session implements Sender, CallbackSession {
   }
 
   private exchange(message: string): Received<Reply> {
-    if (this.depth >= deepest) throw new RangeError(`calls nest deeper than ${deepest} levels`);
+    if (this.depth >= deepest)
+      throw new RangeError(`calls are nested more than ${deepest} levels deep`);
     this.depth += 1;
     try {
       const reply = this.loseOnBreach(() => this.channel!.request(message, this.callbacks));

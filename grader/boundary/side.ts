@@ -52,7 +52,8 @@ export class Side implements Outgoing, Incoming {
     let id = this.idOfKept.get(target);
     if (id === undefined) {
       id = this.keptById.size + 1;
-      if (id > caps.nodes) throw new WireError('too many objects cross the boundary');
+      if (id > caps.nodes)
+        throw new WireError('too many objects were passed in or out of the sandbox');
       this.idOfKept.set(target, id);
       this.keptById.set(id, target);
     }
@@ -61,7 +62,7 @@ export class Side implements Outgoing, Incoming {
 
   findKept(id: number): object {
     const target = this.keptById.get(id);
-    if (!target) throw new WireError(`nothing is kept under ${id}`);
+    if (!target) throw new WireError(`no object has the id ${id}`);
     return target;
   }
 
@@ -75,21 +76,22 @@ export class Side implements Outgoing, Incoming {
     if (typeof target === 'function' && method === null)
       return (args) => Reflect.apply(target, undefined, args);
     if (announced) return (args) => Reflect.apply(target[method] as () => unknown, target, args);
-    throw new WireError(`nothing callable was announced as ${id}.${method}`);
+    throw new WireError(`no function is registered as ${id}.${method}`);
   }
 
   /** An announced getter of what is kept under `id`. Throws WireError for any other property. */
   readable(id: number, key: string): () => unknown {
     const target = this.findKept(id) as Record<string, unknown>;
     if (typeof target === 'function' || !shapeOf(target).getters.includes(key))
-      throw new WireError(`no getter was announced as ${id}.${key}`);
+      throw new WireError(`no getter is registered as ${id}.${key}`);
     return () => target[key];
   }
 
   standIn(reference: Reference): object {
     const known = this.standIns.get(reference.id);
     if (known) return known;
-    if (this.standIns.size > caps.nodes) throw new WireError('too many objects cross the boundary');
+    if (this.standIns.size > caps.nodes)
+      throw new WireError('too many objects were passed in or out of the sandbox');
     const made =
       reference.kind === 'function' ? this.functionFor(reference) : this.reach.instance(reference);
     this.standIns.set(reference.id, made);

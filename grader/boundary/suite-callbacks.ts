@@ -33,7 +33,7 @@ export class SuiteCallbacks implements Host {
     const { side } = this.session;
     const callable = side.callable(ref, method);
     const values = side.decode(args, text);
-    if (!Array.isArray(values)) throw new WireError('a call has no list of arguments');
+    if (!Array.isArray(values)) throw new WireError('a call has no argument list');
     const part = side.findKept(ref);
     const ended = isQuiet(part)
       ? undefined
@@ -70,7 +70,9 @@ export class SuiteCallbacks implements Host {
     try {
       return this.session.side.encode(value);
     } catch (error) {
-      throw new Error(`the suite gives a value that cannot cross: ${(error as Error).message}`);
+      throw new Error(
+        `the suite passed a value that can't be sent to the sandbox: ${(error as Error).message}`,
+      );
     }
   }
 
@@ -91,5 +93,5 @@ function isFailedExpectation(error: unknown): boolean {
 }
 
 function functionName(target: object): string {
-  return (typeof target === 'function' && target.name) || 'the function it was given';
+  return (typeof target === 'function' && target.name) || 'the callback';
 }

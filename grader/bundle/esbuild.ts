@@ -33,12 +33,14 @@ export function explainEsbuild(error: unknown): unknown {
     .split('\n');
   if (line.includes('EACCES'))
     return new MachineFault(
-      `The folder of the course's packages lets no program start, but esbuild has to: ${line}`,
-      'Move the course to another disk, or allow programs there:  sudo mount -o remount,exec <the disk>',
+      `esbuild can't start because programs aren't allowed to run from the course's package directory: ${line}`,
+      'Move the course to another disk, or allow execution on this one:  sudo mount -o remount,exec <the disk>',
     );
   return (
     findStartFault() ??
-    brokenInstall(`The course reads TypeScript with esbuild, which does not run here: ${line}`)
+    brokenInstall(
+      `The course needs esbuild to compile TypeScript, but esbuild failed to run: ${line}`,
+    )
   );
 }
 

@@ -49,7 +49,7 @@ export class CurrentBox {
   next(previousFailed: boolean): Ends | BoxRefusal {
     if (this.box && !previousFailed) this.noteLoss();
     this.close();
-    if (this.spoiled) return { refused: 'over', message: 'it is graded again' };
+    if (this.spoiled) return { refused: 'over', message: 'grading is restarting' };
     if (previousFailed && !this.mayRetry()) return noBox(findStartFault()?.message ?? doctorKnows);
     try {
       const box = this.supply.take(this.owner);
@@ -129,7 +129,8 @@ async function askPlace(box: BoxProcess, reason: Loss): Promise<Loss> {
   return { ...reason, stack };
 }
 
-const doctorKnows = 'the sandbox does not start on this machine; "npx course doctor" says more';
+const doctorKnows =
+  'the sandbox failed to start on this machine; run "npx course doctor" for details';
 
 function noBox(message: string): BoxRefusal {
   return { refused: 'no-box', message };

@@ -113,10 +113,10 @@ describe('a grading', () => {
       'mapJoin(["a", ""], function quoted) -> "<a>-"',
       '  your code called quoted("a")',
       '    meanwhile wall.post("a") -> 1',
-      '    answer to quoted -> "<a>"',
+      '    result of quoted -> "<a>"',
       '  your code called quoted("")',
       '    meanwhile wall.post("") -> 0',
-      '    answer to quoted -> ""',
+      '    result of quoted -> ""',
     ]);
   });
 
@@ -168,7 +168,7 @@ describe('a grading', () => {
   it('tells a property by the calls of its smallest input, not of those tried after it', async () => {
     const record = await gradeTraced(referenceWith('this.notes.set(', 'if (text) this.notes.set('));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
-    expect(map?.message).toMatch(/The smallest input that shows it: \[\["a", ""\]\]$/);
+    expect(map?.message).toMatch(/The smallest failing input: \[\["a", ""\]\]$/);
     expect(map?.did).toEqual([
       'new Notebook()',
       'notebook.write: 1 call',
@@ -259,7 +259,7 @@ describe('a file that runs no test', () => {
   it('is a failure in each test when it exports nothing', async () => {
     const record = await grade('');
     expect(record).toMatchObject({ status: 'failed', points: 0, problem: null });
-    expect(record.tests[0]!.message).toBe('Your file exports no Notebook.');
+    expect(record.tests[0]!.message).toBe('Your file exports no member named Notebook.');
   });
 
   it('is a failure when it imports what it may not', async () => {
@@ -274,9 +274,9 @@ describe('a file that runs no test', () => {
     const test = record.tests.find(({ group }) => group === 'Cipher')!;
     expect(test).toMatchObject({
       status: 'failed',
-      received: 'a Promise (nothing here is asynchronous: no async, no await)',
+      received: "a Promise (don't use async or await here)",
       message:
-        'Your code gave a Promise. Nothing in this exercise is asynchronous: no async, no await.',
+        "Your code returned a Promise. Everything in this exercise is synchronous, so don't use async or await.",
     });
   });
 });

@@ -126,7 +126,7 @@ export class GradingRun implements ThreadHost {
     this.watch?.follow(null);
     if (this.over) {
       this.close();
-      return { refused: 'over', message: 'the grading was stopped' };
+      return { refused: 'over', message: 'grading was stopped' };
     }
     const box = this.box.next(previousFailed);
     if (this.options.nextBoxAtOnce && !('refused' in box))
@@ -135,12 +135,12 @@ export class GradingRun implements ThreadHost {
   }
 
   private timePassed(verdict: TimeVerdict): void {
-    if (verdict === 'stuck') this.finish({ broke: 'the suite does not come to an end' });
+    if (verdict === 'stuck') this.finish({ broke: 'the suite never finished' });
     else if (verdict === 'starved') this.box.kill({ reason: 'starved', detail: '' });
     else if (verdict === 'test') this.box.stop({ reason: 'timed-out', detail: '' });
     else {
       this.over = true;
-      this.box.stop({ reason: 'timed-out', detail: 'all tests together' });
+      this.box.stop({ reason: 'timed-out', detail: 'time limit for the whole suite' });
     }
   }
 

@@ -20,7 +20,7 @@ it.each([
   ],
   [
     { code: 152, signal: null },
-    { reason: 'timed-out', detail: 'no CPU time left' },
+    { reason: 'timed-out', detail: 'CPU time limit exceeded' },
   ],
   [
     { code: null, signal: null },

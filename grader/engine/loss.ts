@@ -5,7 +5,7 @@ import type { BoxEnd } from '../sandbox/box-ways.ts';
 /** What the end of a box's process says. Shells and bubblewrap report a signal as 128 and its number. */
 export function lossOf({ code, signal }: BoxEnd): Loss {
   const name: string | undefined = signal ?? nameSignal(code);
-  if (name === 'SIGXCPU') return { reason: 'timed-out', detail: 'no CPU time left' };
+  if (name === 'SIGXCPU') return { reason: 'timed-out', detail: 'CPU time limit exceeded' };
   if (name && crashes.has(name)) return { reason: 'memory', detail: '' };
   if (name) return { reason: 'ended', detail: name };
   return { reason: 'ended', detail: code === null ? '' : `exit code ${code}` };

@@ -29,7 +29,7 @@ export class SuiteThread {
   ) {
     worker.on('message', (message: Notice | ThreadQuestion) => void this.receive(message));
     worker.on('error', (error) => this.reportBroken(error.stack ?? String(error)));
-    worker.on('exit', () => this.reportBroken('the suite thread ended'));
+    worker.on('exit', () => this.reportBroken('the suite thread exited'));
     worker.unref();
   }
 

@@ -170,7 +170,7 @@ describe('controllers', () => {
     const queue = cluster.queue();
     queue.add('a');
     const controller: Controller = { sync: (key) => void queue.add(key) as undefined };
-    expect(() => cluster.settle({ controller, queue })).toThrow('do not come to rest');
+    expect(() => cluster.settle({ controller, queue })).toThrow("don't converge");
   });
 
   it('tell people', () => {

@@ -87,7 +87,7 @@ export class FakeCluster extends SmallCluster {
       if (worked.length === 0 && this.deliver() === 0) return;
     }
     throw new Error(
-      `the controllers do not come to rest: after ${mostRounds} rounds there is still something to do`,
+      `the controllers don't converge: there is still work to do after ${mostRounds} rounds`,
     );
   }
 

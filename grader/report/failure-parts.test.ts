@@ -43,7 +43,7 @@ it('a rule that says what the differing field is comes first, also if the test n
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
   const test = { ...failing('works (rule 1)', ''), differences };
   expect(splitFailure(test, all).nearest.map(({ number }) => number)).toEqual([2, 1]);
-  expect(failureText(test)).toContain('size in item 3 of the list');
+  expect(failureText(test)).toContain('size in item 3 of the array\');
 });
 
 it('quotes only the rule that the remark blames, even if another one names the field', () => {

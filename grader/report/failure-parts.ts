@@ -25,7 +25,7 @@ const behindRemark = new RegExp(String.raw`, ${mention}(?=\.?$)`, 'm');
 
 /** The engine tells a cause in the first line of a message. */
 const recognisedCause =
-  /^(?:Your file remembers|Your code gave a Promise|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
+  /^(?:Your file remembers|Your code (?:returned|gave) a Promise|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
 const randomInput = /^Found with random input\./m;
 
 /** Takes a failure apart. Without any rules of a brief, name and remark keep their numbers. */

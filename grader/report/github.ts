@@ -34,7 +34,7 @@ export function githubAnnotations(graded: readonly Graded[], root = ''): string 
   const left = errors.length + notices.length - shown.length;
   return [
     ...shown.map((annotation) => command(annotation, root)),
-    ...(left > 0 ? [`${left} more are in the summary of this step.\n`] : []),
+    ...(left > 0 ? [`See this step's summary for ${left} more.\n`] : []),
   ].join('');
 }
 

@@ -25,7 +25,7 @@ export function gradescopeResults(graded: readonly Graded[]): object {
   return {
     ...form,
     output:
-      'Each test case is a group of tests. Once its first test passes, the others share its points.',
+      'Each test case is a group of tests. Once the first test in a group passes, the remaining tests share its points.',
     execution_time: Math.ceil(ms / 1000),
     tests: graded.flatMap((one) => casesOf(one, several)),
   };

@@ -68,7 +68,7 @@ function ungradedSuite(name: string, ungraded: UngradedExercise): Markup {
   return markup`
   <testsuite name="${name}" tests="1" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="0.000">
     <properties>${points !== null && markup`<property name="points" value="${points}"/>`}<property name="maxPoints" value="${maxPoints}"/></properties>
-    <testcase classname="${exercise}" name="the exercise has full points">${inside[how]}</testcase>
+    <testcase classname="${exercise}" name="the exercise earns full points">${inside[how]}</testcase>
   </testsuite>`;
 }
 

@@ -7,7 +7,7 @@ export function namePlace(difference: Difference): Difference {
 
 function tellPlace(at: string): string {
   const [, index, rest] = /^\[(\d+)\](?:\.(.+))?$/.exec(at) ?? [];
-  if (index) return `${rest ? `${rest} in ` : ''}item ${Number(index) + 1} of the list`;
+  if (index) return `${rest ? `${rest} in ` : ''}item ${Number(index) + 1} of the array`;
   if (/^\["[^"]*"\]$/.test(at)) return `the entry ${at.slice(1, -1)}`;
   if (at.startsWith('[')) return `value${at}`;
   return /^[\w$]+($|[.[])/.test(at) && !at.startsWith('JSON.parse(') ? `the field ${at}` : at;

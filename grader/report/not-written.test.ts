@@ -27,8 +27,8 @@ const mixed = makeGraded([good!, bad!, ...waiting]);
 const seen: Graded = { exercise, record: classView(begun.record) };
 
 const sentence =
-  '2 tests wait for code that you have not written yet. Next to write: step 2: drain (etcd/watch.ts:9).';
-const step = 'Not written yet: step 2: drain';
+  "2 tests need code that you haven't written yet. Next: step 2: drain (etcd/watch.ts:9).";
+const step = 'Not implemented yet: step 2: drain';
 /** What Markdown would take for more than text is written by its number. */
 const decodeEntities = (markdown: string) =>
   markdown.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
@@ -39,11 +39,11 @@ describe.each([
 ])('a work of which nothing is wrong but not all is written, %s', (_, one) => {
   it('is told so in Markdown, and its tests are no failures', () => {
     const text = decodeEntities(exerciseMarkdown(one));
-    expect(text).toContain('○ **not all written yet**, 60 of 100 points');
+    expect(text).toContain('○ **in progress**, 60 of 100 points');
     expect(text).toContain('| ○ B | 0 of 2 | 0 of 40 |');
     expect(text).toContain(sentence);
     expect(text).not.toMatch(/✗|```/);
-    expect(githubSummary([one])).toContain('| etcd/watch | ○ not all written yet | 60 of 100 |');
+    expect(githubSummary([one])).toContain('| etcd/watch | ○ in progress | 60 of 100 |');
   });
 
   it('is told so to Gradescope, for the same points', () => {
@@ -79,12 +79,12 @@ describe.each([
 describe('a work with something wrong and something not written', () => {
   it('is not there yet, and both are told apart', () => {
     const text = decodeEntities(exerciseMarkdown(mixed));
-    expect(text).toContain('✗ **not there yet**');
+    expect(text).toContain('✗ **not passing yet**');
     expect(text).toContain('✗ B: two');
     expect(text).not.toContain('B: three');
     expect(text).toContain(sentence);
     const [, b] = (gradescopeResults([mixed]) as { tests: { output: string }[] }).tests;
-    expect(b!.output).toMatch(/^✗ B: two[^✗]*\n\n2 tests wait/);
+    expect(b!.output).toMatch(/^✗ B: two[^✗]*\n\n2 tests need/);
     const xml = junitXml([{ name: '', graded: [mixed] }]);
     expect(xml).toContain('failures="3"');
     expect(xml).toContain('<failure type="failed" message="No event.">');
@@ -94,7 +94,7 @@ describe('a work with something wrong and something not written', () => {
 
 it('tests that were not run are counted, not told as failures', () => {
   const one = makeGraded([good!, { ...bad!, status: 'not-run', message: '' }]);
-  const notRun = '1 test was not run,';
+  const notRun = '1 test was skipped because';
   expect(exerciseMarkdown(one)).toContain(notRun);
   expect(gradescopeResults([one])).toMatchObject({
     tests: [{}, { output: expect.stringMatching(new RegExp(`^${notRun}`)) }],

@@ -86,12 +86,12 @@ describe('GitHub', () => {
     });
     const text = githubAnnotations([many('etcd/watch'), graded, many('etcd/lease')], 'week 1/');
     expect(text.match(/^::error file=week 1\/etcd/gm)).toHaveLength(10);
-    expect(text).toMatch(/\n7 more are in the summary of this step\.\n$/);
+    expect(text).toMatch(/\nSee this step's summary for 7 more\.\n$/);
   });
 
   it('summarises verdict, points and groups', () => {
     const text = githubSummary([graded]);
-    expect(text).toContain('| etcd/watch | ✗ not there yet | 60 of 100 |');
+    expect(text).toContain('| etcd/watch | ✗ not passing yet | 60 of 100 |');
     expect(text).toContain('| ✓ A | 1 of 1 | 60 of 60 |');
   });
 

@@ -24,7 +24,7 @@ describe('a report by steps', () => {
       madeTest('Live', 'b', notWritten),
       madeTest('Stories', 'c', notWritten),
     ]);
-    expect(text).toContain('✓ Step 1 of 2 works: Tell the past.');
+    expect(text).toContain('✓ Step 1 of 2 passes: Tell the past.');
     expect(text).toContain('Next: step 2, Go on live (etcd/watch.ts:12).');
     expect(text).not.toContain('✗');
   });
@@ -37,14 +37,14 @@ describe('a report by steps', () => {
     ]);
     expect(text).toContain('Step 1 of 2: Tell the past.');
     expect(text).toContain('✗ Replay: a');
-    expect(text).toContain('One more test fails');
+    expect(text).toContain('1 more test failed');
     expect(text).not.toContain('Live: c');
   });
 
   it('tells what worked before and is broken now in the first place', () => {
     const tests = [madeTest('Replay', 'a', wrong), madeTest('Live', 'b', wrong)];
     const text = report(tests, ['Go on live']);
-    expect(text).toContain('✗ Step 2 worked before and does not work now: Go on live.');
+    expect(text).toContain('✗ Step 2 used to pass but now fails: Go on live.');
     expect(text).toContain('✗ Live: b');
   });
 
@@ -52,11 +52,13 @@ describe('a report by steps', () => {
     const problem = { kind: 'timed-out', message: 'an endless loop', at: null } as const;
     const tests = [madeTest('Replay', 'a', { status: 'not-run' })];
     const text = stepReport(madeRecord({ tests, problem }), { steps });
-    expect(text).toContain('Your file does not finish loading, so no test ran.\n  an endless loop');
+    expect(text).toContain(
+      'Your file timed out while loading, so no tests ran.\n  an endless loop',
+    );
   });
 
   it('says that all is done', () => {
     const text = report([madeTest('Replay', 'a'), madeTest('Live', 'b')]);
-    expect(text).toContain('All 2 steps work');
+    expect(text).toContain('All 2 steps pass');
   });
 });

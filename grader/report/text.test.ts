@@ -109,13 +109,13 @@ describe('what a learner reads', () => {
   });
 
   it('only the first failure is unfolded, unless asked for all', () => {
-    expect(textReport(record({}), exercise)).toContain('2 more tests fail:');
+    expect(textReport(record({}), exercise)).toContain('2 more tests failed:');
     expect(textReport(record({}), exercise, { unfold: true })).not.toContain('more tests fail');
   });
 
   it('tests that were not run are counted', () => {
     const tests = [failed, madeTest('Live', 'b', { status: 'not-run' })];
-    expect(textReport(record({ tests }), exercise)).toContain('1 test was not run,');
+    expect(textReport(record({ tests }), exercise)).toContain('1 test was skipped because');
   });
 
   it('many failures are counted, not all named', () => {
@@ -125,7 +125,7 @@ describe('what a learner reads', () => {
       id: `Live > ${index}`,
     }));
     expect(textReport(record({ tests: many }), exercise)).toContain(
-      '... and 11 more; --unfold shows all',
+      '... and 11 more (use --unfold to see all)',
     );
   });
 

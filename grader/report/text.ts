@@ -49,7 +49,7 @@ export function textReport(
 function headline(record: ResultRecord, paint: Paint): string {
   const passed = record.tests.filter(({ status }) => status === 'passed').length;
   const counts =
-    record.tests.length > 0 ? `${passed} of ${record.tests.length} tests` : 'no test ran';
+    record.tests.length > 0 ? `${passed} of ${record.tests.length} tests` : 'no tests ran';
   const verdict = verdictText(record, paint);
   return `${paint('strong', record.exercise)}  ${verdict}  ${record.points} of ${record.maxPoints} points  ${paint('quiet', `${counts}, ${record.durationMs} ms`)}`;
 }

@@ -8,77 +8,79 @@ import { numberCode } from './number-code.ts';
 export const words = {
   status: {
     passed: 'passed',
-    failed: 'not there yet',
-    'timed-out': 'ran out of time',
-    error: 'could not be graded: our fault',
-    'not-gradable': 'could not be graded',
+    failed: 'not passing yet',
+    'timed-out': 'timed out',
+    error: "couldn't be graded: internal error",
+    'not-gradable': "couldn't be graded",
   } satisfies Record<ResultRecord['status'], string>,
-  notYet: 'not all written yet',
+  notYet: 'in progress',
   sign: { passed: '✓', waiting: '○', wrong: '✗' } satisfies Record<TestsState, string>,
-  notWritten: (step: string) => `Not written yet: ${step}`,
+  notWritten: (step: string) => `Not implemented yet: ${step}`,
   waiting: (count: number, next: string, at: string) =>
-    `${count} ${count === 1 ? 'test waits' : 'tests wait'} for code that you have not written yet. Next to write: ${next}${at}.`,
+    `${count} ${count === 1 ? 'test needs' : 'tests need'} code that you haven't written yet. Next: ${next}${at}.`,
   did: 'What the test did',
   differs: 'differs',
   expected: 'expected',
   received: 'received',
-  mustBeMissing: 'nothing (it should not be there)',
-  isMissing: 'nothing (it is not there)',
+  mustBeMissing: 'nothing (should be absent)',
+  isMissing: 'nothing (missing)',
   moreDiffers: (count: number) =>
-    `${count === 1 ? 'One more place differs' : `${count} more places differ`}; --unfold shows both values in full.`,
+    `${count === 1 ? '1 more difference' : `${count} more differences`}. Use --unfold to see both values in full.`,
   inFull: ', in full',
   at: 'at',
   calledFrom: (lines: readonly number[]) =>
     `, called from ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`,
   rule: (number: number, text: string) => `Rule ${number}: ${text}`,
-  readRules: (rules: string) => `This test is about ${rules} of the brief.`,
+  readRules: (rules: string) => `This test checks ${rules} of the brief.`,
   typeError: (error: string, others: number) =>
-    `Type error in ${error}${others > 0 ? ` (${others} more: --unfold)` : ''}`,
+    `Type error on ${error}${others > 0 ? ` (${others} more with --unfold)` : ''}`,
   otherTypeErrors: (count: number) =>
-    `The type checker has ${count === 1 ? 'a remark' : `${count} remarks`}; --unfold shows all.`,
-  callsLeft: (count: number) => `... ${countNoun(count, 'more call')}; --unfold shows all ...`,
+    `Found ${countNoun(count, 'type error')}. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
+  callsLeft: (count: number) =>
+    `... ${countNoun(count, 'more call')} (use --unfold to see all) ...`,
   firstTestCounts: ({ group, name }: TestResult) =>
-    `“${group}” gives no points until this test passes: ${name}`,
+    `“${group}” earns no points until this test passes: ${name}`,
   output: 'Your code printed',
-  seed: (seed: number) => `Random input from seed ${seed}; --seed ${seed} repeats it.`,
-  folded: (count: number) => (count === 1 ? 'One more test fails:' : `${count} more tests fail:`),
+  seed: (seed: number) => `This test used random input. Reproduce it with --seed ${seed}.`,
+  folded: (count: number) => (count === 1 ? '1 more test failed:' : `${count} more tests failed:`),
   notRun: (count: number) =>
-    `${count} ${count === 1 ? 'test was' : 'tests were'} not run, because your code was stopped too often or for too long.`,
-  unnamed: (count: number) => `... and ${count} more; --unfold shows all`,
+    `${count} ${count === 1 ? 'test was' : 'tests were'} skipped because your code crashed or timed out too often, or took too long.`,
+  unnamed: (count: number) => `... and ${count} more (use --unfold to see all)`,
   typeErrors: (count: number, isPassed: boolean) =>
-    `The type checker has ${count === 1 ? 'a remark' : `${count} remarks`}, ${isPassed ? 'apart from the verdict' : 'which may tell the cause'}:`,
+    `Found ${countNoun(count, 'type error')}${isPassed ? " (type errors don't affect the verdict)" : ', which may point to the cause'}:`,
   toRead: (exercise: string) =>
     `Read the brief: npx course brief ${exercise}. Get a hint: npx course hint ${exercise}`,
-  advice: (text: string) => `Advice, which costs no point: ${text}`,
+  advice: (text: string) => `Tip (no points lost): ${text}`,
   afterPass: (exercise: string) =>
-    `Compare with the reference: npx course diff ${exercise}, or npx course solution ${exercise}`,
+    `Compare with the reference solution: npx course diff ${exercise} or npx course solution ${exercise}`,
   stepWorks: ({ number, title }: Step, all: number) =>
-    `✓ Step ${number} of ${all} works: ${title}.`,
+    `✓ Step ${number} of ${all} passes: ${title}.`,
   stepsWork: (last: number) =>
-    last === 1 ? '✓ Step 1 works.' : `✓ Steps 1 ${last === 2 ? 'and' : 'to'} ${last} work.`,
+    last === 1 ? '✓ Step 1 passes.' : `✓ Steps 1 ${last === 2 ? 'and' : 'to'} ${last} pass.`,
   stepFails: ({ number, title }: Step, all: number) => `Step ${number} of ${all}: ${title}.`,
-  stepBroke: ({ number, title }: Step) =>
-    `✗ Step ${number} worked before and does not work now: ${title}.`,
-  allSteps: (all: number) => `✓ All ${all} steps work. The exercise is passed.`,
+  stepBroke: ({ number, title }: Step) => `✗ Step ${number} used to pass but now fails: ${title}.`,
+  allSteps: (all: number) => `✓ All ${all} steps pass. Exercise complete.`,
   nextStep: (number: number, title: string) => `Next: step ${number}, ${title}`,
   moreFail: (count: number) =>
-    `${count === 1 ? 'One more test fails' : `${count} more tests fail`}; --unfold shows all.`,
+    `${count === 1 ? '1 more test' : `${count} more tests`} failed. Use --unfold to see ${count === 1 ? 'it' : 'them'}.`,
   problem: (problem: NonNullable<ResultRecord['problem']>): string => {
     const { kind, message, at, code, output } = problem;
     const quoted = at && code ? `\n${indentText(indentText(numberCode(code, at.line)))}` : '';
     const place = at ? `\n  at ${at.file}:${at.line}:${at.column}${quoted}` : '';
-    const printed = output ? `\n  It printed:\n${indentText(indentText(output.trimEnd()))}` : '';
+    const printed = output
+      ? `\n  Your code printed:\n${indentText(indentText(output.trimEnd()))}`
+      : '';
     switch (kind) {
       case 'syntax':
-        return `This is not TypeScript yet, so no test ran.\n${indentText(message)}`;
+        return `Your code has a syntax error, so no tests ran.\n${indentText(message)}`;
       case 'missing':
-        return `${message}.\n  "npx course reset" puts the stub back.`;
+        return `${message}.\n  Run "npx course reset" to restore the stub.`;
       case 'load':
-        return `Your file fails while it loads, so no test ran.\n  ${message}${place}${printed}`;
+        return `Your file failed to load, so no tests ran.\n  ${message}${place}${printed}`;
       case 'timed-out':
-        return `Your file does not finish loading, so no test ran.\n  ${message}${place}${printed}`;
+        return `Your file timed out while loading, so no tests ran.\n  ${message}${place}${printed}`;
       case 'engine':
-        return `This is our mistake, not yours. Please report it.\n  ${message}`;
+        return `This is a bug in the course, not in your code. Please report it.\n  ${message}`;
       default:
         return message;
     }

@@ -30,7 +30,8 @@ export function channelSocket(child: ChildProcess, index: number): ChannelSocket
   stdio[index] = null;
   socket._handle = null;
   handle.unref();
-  if (handle.setBlocking(true) !== 0) throw new Error('the channel cannot be made blocking');
+  if (handle.setBlocking(true) !== 0)
+    throw new Error('the channel could not be switched to blocking mode');
   const { fd } = handle;
   return { fd, close: () => handle.close() };
 }

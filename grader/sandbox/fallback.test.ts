@@ -80,8 +80,8 @@ describe.runIf(process.platform === 'linux')('where bubblewrap is missing', () =
 
 describe.runIf(process.platform === 'linux')('where bubblewrap is there but cannot start', () => {
   it.each([
-    ['fails', 'exit 1', 'it ended with 1'],
-    ['dies', 'kill -9 $$', 'it ended with SIGKILL'],
+    ['fails', 'exit 1', 'it exited with 1'],
+    ['dies', 'kill -9 $$', 'it exited with SIGKILL'],
     ['is forbidden', forbidden, 'may not make namespaces here'],
   ])('because it %s, grading at home falls back', async (_, script, why) => {
     machineWith(standard, script);

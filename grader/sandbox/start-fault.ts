@@ -7,8 +7,7 @@ import { asOtherUser, limitCommand } from './command.ts';
 export function findStartFault(): MachineFault | null {
   const node = [realpathSync(process.execPath), '-e', '0'];
   const alone = refusalOf(node);
-  if (alone !== null)
-    return new MachineFault(`No further program can be started here: ${alone}`, fewer);
+  if (alone !== null) return new MachineFault(`Can't start another process: ${alone}`, fewer);
   const limited = refusalOf([...limitCommand(60), ...node]);
   if (limited !== null) return blameProgram('prlimit', limited);
   const other = refusalOf(asOtherUser(node));
@@ -16,12 +15,12 @@ export function findStartFault(): MachineFault | null {
 }
 
 const fewer =
-  'You may run only so many processes (ulimit -u). End some of yours; this lists them:  ps -u "$(id -u)"';
+  'The number of processes you can run is limited (ulimit -u). Stop some of them. To list them, run:  ps -u "$(id -u)"';
 
 function blameProgram(name: string, said: string): MachineFault {
   return new MachineFault(
-    `${name}, with which graded code is locked in, fails here: ${said}`,
-    `Install it again:  sudo apt-get install --reinstall util-linux`,
+    `${name}, which is used to sandbox graded code, failed: ${said}`,
+    `Reinstall it:  sudo apt-get install --reinstall util-linux`,
   );
 }
 
@@ -39,5 +38,5 @@ export function refusalOf(
   });
   if (status === 0) return null;
   const [line] = (stderr ?? '').split('\n').filter((each) => /\w/.test(each));
-  return line?.trim().slice(0, 200) ?? error?.message ?? `it ended with ${signal ?? status}`;
+  return line?.trim().slice(0, 200) ?? error?.message ?? `it exited with ${signal ?? status}`;
 }

@@ -43,9 +43,9 @@ function probe(): SandboxReport {
   const likely = likelyStrength();
   const refusal = likely === 'bubblewrap' ? bubblewrapRefusal() : null;
   if (likely === 'bubblewrap' && refusal === null) return strongest;
-  if (isWindows) return describeProcessBox('the sandbox needs WSL on Windows', useWsl);
+  if (isWindows) return describeProcessBox('the sandbox requires WSL on Windows', useWsl);
   if (process.platform !== 'linux')
-    return describeProcessBox(`${process.platform} has no bubblewrap`, null);
+    return describeProcessBox(`bubblewrap isn't available on ${process.platform}`, null);
   if (isRoot() && !isNodeOpenToAll()) return describeProcessBox(closed, open);
   if (isRoot() && !hasSetpriv()) return describeProcessBox(noSetpriv, installSetpriv);
   const [why, advice] = refusal === null ? [missing, install] : explainRefusal(refusal);
@@ -64,22 +64,22 @@ function explainRefusal(said: string): [why: string, advice: string] {
   if (fault) return [fault.what, fault.fix];
   if (/No space left/.test(said))
     return [
-      `the kernel allows no more namespaces (${said})`,
-      'allow some: sudo sysctl user.max_user_namespaces=15000',
+      `the kernel's limit on namespaces has been reached (${said})`,
+      'raise the limit: sudo sysctl user.max_user_namespaces=15000',
     ];
   if (/namespace|uid map|gid map|loopback|not permitted|permission denied/i.test(said))
     return [
-      `bubblewrap is installed but may not make namespaces here (${said})`,
+      `bubblewrap is installed but isn't allowed to create namespaces (${said})`,
       adviseOnNamespaces(ubuntuSwitch, said),
     ];
   if (said.startsWith('bwrap: ') && !said.includes('execvp'))
     return [
-      `bubblewrap fails here (${said})`,
-      'install it again: sudo apt-get install --reinstall bubblewrap',
+      `bubblewrap failed (${said})`,
+      'reinstall it: sudo apt-get install --reinstall bubblewrap',
     ];
   return [
-    `node does not start in bubblewrap here (${said})`,
-    'use a Node from https://nodejs.org, which needs few files of the system: nvm install --lts',
+    `Node failed to start inside bubblewrap (${said})`,
+    'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts',
   ];
 }
 
@@ -95,32 +95,34 @@ export function adviseOnNamespaces(path = ubuntuSwitch, said = ''): string {
     ? readFileSync(path, 'utf8').trim() === '1'
     : /uid map: Permission denied|RTM_NEWADDR/.test(said);
   if (!isAppArmor)
-    return 'allow unprivileged user namespaces. On Debian: sudo sysctl kernel.unprivileged_userns_clone=1. Start a container with: --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined';
+    return 'allow unprivileged user namespaces. On Debian: sudo sysctl kernel.unprivileged_userns_clone=1. In a container, start it with: --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined';
   const disable = existsSync(ubuntuProfile)
     ? `sudo ln -sf ${ubuntuProfile} /etc/apparmor.d/disable/ && `
     : '';
-  return `let AppArmor allow namespaces to bubblewrap, and to what it starts: ${disable}echo 'abi <abi/4.0>, profile bwrap /usr/bin/bwrap flags=(unconfined) { userns, }' | sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap`;
+  return `configure AppArmor to let bubblewrap and its child processes create namespaces: ${disable}echo 'abi <abi/4.0>, profile bwrap /usr/bin/bwrap flags=(unconfined) { userns, }' | sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap`;
 }
 
-const useWsl = 'run the course in WSL, which PowerShell installs: wsl --install';
+const useWsl = 'run the course in WSL. To install it from PowerShell: wsl --install';
 const missing = 'bubblewrap is not installed';
-const install = "install it: sudo apt-get install bubblewrap, or your distribution's package";
-const closed = 'root runs it, and only root can start this node';
-const open = 'install node where all users can start it, such as /usr/local';
-const noSetpriv = 'root runs it, and setpriv is missing, which makes it another user';
+const install =
+  "install it: sudo apt-get install bubblewrap, or use your distribution's package manager";
+const closed = 'the course is running as root, and only root can run this Node binary';
+const open = 'install Node where all users can run it, such as /usr/local';
+const noSetpriv =
+  'the course is running as root, and setpriv, which is needed to switch users, is missing';
 const installSetpriv = 'install it: sudo apt-get install util-linux';
 
 const strongest: SandboxReport = {
   strength: 'bubblewrap',
   meaning:
-    'Graded code runs in a bubblewrap box: no network, no files, no other processes, limited memory and time.',
+    'Graded code runs in a bubblewrap sandbox with limited memory and time, and no access to the network, files or other processes.',
   advice: null,
 };
 
 function describeUserBox(why: string, advice: string): SandboxReport {
   return {
     strength: 'user',
-    meaning: `Graded code runs as an unprivileged user with limits, because ${why}.`,
+    meaning: `Graded code runs as an unprivileged user with resource limits, because ${why}.`,
     advice,
   };
 }
@@ -128,7 +130,7 @@ function describeUserBox(why: string, advice: string): SandboxReport {
 function describeProcessBox(why: string, advice: string | null): SandboxReport {
   return {
     strength: 'process',
-    meaning: `Graded code runs in a plain child process with a watchdog, because ${why}. Fine for your own code, not for code that you do not trust.`,
+    meaning: `Graded code runs in a plain child process with a watchdog, because ${why}. That's fine for your own code, but not for untrusted code.`,
     advice,
   };
 }

@@ -40,7 +40,7 @@ export function partsOf(
   const own = catalog.filter((each) => each.id === id);
   const others = uses.map((used) => {
     const found = catalog.find((each) => each.id === used);
-    if (!found) throw new SimulationBroke(`the simulation needs ${used}, which is no exercise`);
+    if (!found) throw new SimulationBroke(`the simulation needs ${used}, which isn't an exercise`);
     return found;
   });
   return [...own, ...others];
@@ -102,8 +102,8 @@ async function requirePlayable<T>({ id, file }: Exercise, read: () => Promise<T>
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
     throw new PartMissing(
-      `${file} cannot be played: ${error.message}.`,
-      `Correct it; "npx course grade ${id}" says more.`,
+      `${file} can't be run: ${error.message}.`,
+      `Fix the file, or run "npx course grade ${id}" for details.`,
       true,
     );
   }

@@ -13,10 +13,10 @@ export function endIn(error: Error, parts: readonly Part[]): Ending | null {
   const own = parts.filter((part) => part.own);
   if (own.length === 0) return null;
   if (error instanceof BoxRefused)
-    return { sentences: [`The simulation ends here: ${error.message}.`], stack: null };
+    return { sentences: [`The simulation stopped: ${error.message}.`], stack: null };
   if (error instanceof BoxLost)
     return {
-      sentences: [`The simulation ends here: ${error.message}.`, ...lastCall(own)],
+      sentences: [`The simulation stopped: ${error.message}.`, ...lastCall(own)],
       stack: null,
     };
   const thrower = own.find((part) => isLearners(part.own?.session.stackOf(error)));
@@ -24,16 +24,13 @@ export function endIn(error: Error, parts: readonly Part[]): Ending | null {
   if (!thrower)
     return {
       sentences: [
-        `The simulation ends here, because it cannot use what your code returned (${what}).`,
+        `The simulation stopped because it can't use what your code returned (${what}).`,
         ...lastCall(own),
       ],
       stack: null,
     };
   return {
-    sentences: [
-      `The simulation ends here, because your code threw ${what}.`,
-      ...lastCall([thrower]),
-    ],
+    sentences: [`The simulation stopped because your code threw ${what}.`, ...lastCall([thrower])],
     stack: { part: thrower.id, text: thrower.own!.session.stackOf(error)! },
   };
 }

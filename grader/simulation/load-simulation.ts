@@ -8,7 +8,7 @@ export type AnySimulation = Simulation<object, Readonly<Record<string, object>>>
 /** Runs a compiled simulation's text. It is the course's own code. */
 export function loadSimulation(code: string): AnySimulation {
   const { simulation } = loadTrusted(code, 'simulation.js');
-  if (!simulation) throw new Error('simulation.ts exports no `simulation`');
+  if (!simulation) throw new Error("simulation.ts doesn't export `simulation`");
   return simulation as AnySimulation;
 }
 
@@ -17,7 +17,7 @@ export function loadTrusted(code: string, file: string): Record<string, unknown>
   return runCode(code, file, (name) => {
     if (name === 'course/kit') return kit;
     throw new Error(
-      `${file} may not import ${name}: only course/kit, #simulation, #small-cluster and types`,
+      `${file} may not import ${name}: only course/kit, #simulation, #small-cluster and types are allowed`,
     );
   });
 }

@@ -73,8 +73,8 @@ export function endOf(before: Moment | undefined, why: readonly string[]): Momen
 
 function refusal(id: string, choice: Choice | undefined): string {
   return choice
-    ? `Not possible now: ${choice.label}. ${choice.why}`
-    : `There is nothing called ${id} to choose now.`;
+    ? `Not available right now: ${choice.label}. ${choice.why}`
+    : `There's no choice named ${id} right now.`;
 }
 
 function showChoice({ id, label, why }: Choice): Choice {
@@ -106,5 +106,5 @@ function fitLine(line: Line): Line {
 
 /** The same moment, which also says where in the learner's file its end arose. */
 export function addPlace(moment: Moment, place: string): Moment {
-  return { ...moment, sentences: [...moment.sentences, `It arose in ${place}.`] };
+  return { ...moment, sentences: [...moment.sentences, `This happened in ${place}.`] };
 }

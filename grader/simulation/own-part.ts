@@ -69,7 +69,7 @@ export class OwnPart {
   /** One box a run: what its file remembers is lost with it, so nothing goes on in another. */
   private nextBox(previousFailed: boolean): ThreadAnswers['box'] {
     if (this.box.process && !previousFailed)
-      return { refused: 'over', message: 'the process is gone' };
+      return { refused: 'over', message: 'the process has exited' };
     return this.box.next(previousFailed);
   }
 

@@ -9,8 +9,8 @@ export async function referenceCode({ id, answerKey }: Exercise): Promise<string
   const path = join(answerKey, secretFiles.reference);
   if (!existsSync(path))
     throw new PartMissing(
-      `This copy of the course has no reference of ${id}.`,
-      `Play with your own file: --with ${id}.`,
+      `This copy of the course doesn't include the reference solution for ${id}.`,
+      `To run it with your own file, add --with ${id}.`,
       false,
     );
   return (await transformLearnerFile(`${id}.ts`, readFileSync(path, 'utf8'))).code;

@@ -79,7 +79,7 @@ describe('a simulation with the reference', () => {
     const [unknown] = await played.give([choose('fly')]);
     expect(unknown!.sentences).toEqual(['There is nothing called fly to choose now.']);
     const [, refused] = await played.give([choose('compact-newest'), choose('compact-newest')]);
-    expect(refused!.sentences[0]).toMatch(/^Not possible now: compact at 1, the newest\. /);
+    expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the newest\. /);
   });
 });
 
@@ -98,7 +98,7 @@ describe('a simulation with the learner’s file', () => {
     expect(more).toEqual([]);
     expect(only).toMatchObject({ failed: true, choices: [] });
     expect(only!.over).toContain('your code threw NotImplemented');
-    expect(only!.sentences).toContainEqual(`It arose in ${store.file}, line ${line}.`);
+    expect(only!.sentences).toContainEqual(`This happened in ${store.file}, line ${line}.`);
     expect(await simulator!.give(steps(1))).toEqual([]);
   });
 
@@ -109,7 +109,7 @@ describe('a simulation with the learner’s file', () => {
       'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);',
       /did not finish in time/,
     ],
-    ['ends its process', 'process.exit(0);', /your code ended its own process/],
+    ['ends its process', 'process.exit(0);', /your code terminated its own process/],
     [
       'eats all memory',
       'const eaten: number[][] = []; for (;;) eaten.push(new Array(1e6).fill(1));',

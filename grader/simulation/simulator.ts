@@ -111,7 +111,7 @@ export class Simulator {
     const notice = await this.exchange(order);
     if (this.closed) throw new SimulationClosed();
     if (notice.say === 'broke') throw new SimulationBroke(notice.message);
-    if (notice.say === 'box-ready') throw new SimulationBroke('an answer out of turn');
+    if (notice.say === 'box-ready') throw new SimulationBroke('unexpected response');
     const moments = [...notice.moments];
     const place = notice.stack && this.placeOf(notice.stack);
     if (place) moments.push(addPlace(moments.pop()!, place));
@@ -139,9 +139,8 @@ export class Simulator {
   private async giveUp(): Promise<void> {
     await this.worker?.stop();
     if (this.cast.own.length === 0)
-      return this.finish?.({ say: 'broke', message: 'the simulation does not come to an end' });
-    const why =
-      'The simulation ends here, because it would never end with what your code returned.';
+      return this.finish?.({ say: 'broke', message: 'the simulation never finished' });
+    const why = 'The simulation stopped because what your code returned would make it run forever.';
     this.finish?.({ say: 'moments', moments: [endOf(this.last, [why])], stack: null });
   }
 

@@ -44,7 +44,7 @@ describe('what a class sees of a record', () => {
       expect(stepWaitedFor(test!)).toMatch(/^step 4: #podAdded and range(?:, revision)?$/);
     }
     expect(viewFailed('NotImplemented: not implemented yet: SECRET')).toMatchObject({
-      received: 'NotImplemented: not implemented yet: a step of your own',
+      received: 'NotImplemented: not implemented yet: one of your own steps',
     });
     expect(viewFailed('"SECRET"')).toMatchObject({ received: null });
   });

@@ -50,7 +50,7 @@ const stepName = /^step \d+: #?[a-z][\w.]*(?:(?:,| and) #?[a-z][\w.]*)*/i;
 function tellNotWritten(test: TestResult): string | null {
   const step = stepWaitedFor(test);
   if (step === null) return null;
-  return `NotImplemented: not implemented yet: ${stepName.exec(step)?.[0] ?? 'a step of your own'}`;
+  return `NotImplemented: not implemented yet: ${stepName.exec(step)?.[0] ?? 'one of your own steps'}`;
 }
 
 function numberTest(group: string, number: number): { id: string; name: string } {

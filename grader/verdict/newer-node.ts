@@ -12,36 +12,36 @@ interface Feature {
 const features: readonly Feature[] = [
   { name: 'JSON.rawJSON', since: 22, use: /\bJSON\.(rawJSON|isRawJSON)\(/ },
   {
-    name: 'the method transfer of ArrayBuffer',
+    name: 'the transfer method of ArrayBuffer',
     since: 22,
     use: /([bB]uffer(\(\w*\))?\.transfer|\.transferToFixedLength)\(/,
   },
   {
-    name: 'flags inside a regular expression, such as (?i:...)',
+    name: 'an inline regular expression flag such as (?i:...)',
     since: 24,
     use: /(?<!\\)\(\?([ims]+(-[ims]*)?|-[ims]+):/,
   },
   {
-    name: 'one name for two groups of a regular expression',
+    name: 'a duplicate group name in a regular expression',
     since: 24,
     use: /\(\?<(\w+)>[^/"'`]{0,200}\|[^/"'`]{0,200}\(\?<\1>|\|.{0,400}Duplicate capture group name/,
   },
   { name: 'DisposableStack', since: 24, use: /\bnew (Async)?DisposableStack\b/ },
   { name: 'SuppressedError', since: 24, use: /\bSuppressedError is not defined/ },
   {
-    name: 'numbers of 16 bits, such as Float16Array',
+    name: 'a 16-bit float API such as Float16Array',
     since: 24,
     use: /\bFloat16Array[.(]|\bMath\.f16round\(|\.[gs]etFloat16\(/,
   },
   { name: 'Atomics.pause', since: 24, use: /\bAtomics\.pause\(/ },
   { name: 'Intl.DurationFormat', since: 24, use: /\bIntl\.DurationFormat\b/ },
   {
-    name: 'a new method of Intl.Locale, such as getWeekInfo',
+    name: 'a newer Intl.Locale method such as getWeekInfo',
     since: 24,
     use: /\.get(Calendars|Collations|HourCycles|NumberingSystems|TextInfo|TimeZones|WeekInfo) is not a function/,
   },
   {
-    name: 'a method of Uint8Array for Base64 or hex',
+    name: 'a Base64 or hex method of Uint8Array',
     since: 26,
     use: /\bUint8Array\.from(Base64|Hex)\(|\.(to|setFrom)(Base64|Hex) is not a function/,
   },
@@ -66,7 +66,7 @@ export function blameOldNode(
   );
   if (!lacking) return record;
   const { name, since } = lacking;
-  const message = `The file uses ${name}, which needs Node ${since}, but it was graded on Node ${version}. Write the file without it, or grade with a newer Node: nvm install ${since}`;
+  const message = `The file uses ${name}, which requires Node ${since}, but it was graded on Node ${version}. Avoid that feature, or grade with a newer version of Node: nvm install ${since}`;
   return {
     ...record,
     status: 'not-gradable',

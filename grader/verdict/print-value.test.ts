@@ -28,7 +28,7 @@ describe('a value is printed as a person would write it', () => {
   });
 
   it('a promise says what is wrong with it', () => {
-    expect(printValue(new Opaque('a Promise'))).toContain('no async, no await');
+    expect(printValue(new Opaque('a Promise'))).toContain("don't use async or await");
   });
 
   it('what only looks like a matcher is shown as the data that it is', () => {

@@ -147,9 +147,7 @@ export function printKnown(value: object): string | null {
   const standsFor = remoteOf(value)?.label;
   if (standsFor !== undefined) return standsFor;
   if (value instanceof Opaque)
-    return value.what === 'a Promise'
-      ? 'a Promise (nothing here is asynchronous: no async, no await)'
-      : value.what;
+    return value.what === 'a Promise' ? "a Promise (don't use async or await here)" : value.what;
   if (value instanceof Error) return `${value.name}: ${value.message}`;
   if (value instanceof Date)
     return `Date ${Number.isNaN(value.getTime()) ? 'Invalid' : value.toISOString()}`;

@@ -81,7 +81,7 @@ describe('what is said of a failed expectation', () => {
       }).toThrow(EtcdError),
     );
     expect(wrong).toMatchObject({
-      expected: 'an error of class EtcdError',
+      expected: 'an instance of EtcdError',
       received: 'an error: TypeError: x is not a function',
     });
     const text = remark(() =>
@@ -130,7 +130,7 @@ describe('what is said of an error', () => {
 
   it('that is a plain one, where a named one may be meant', () => {
     expect(remarkOn(new Error('EmptyKey'), byLearner).message).toBe(
-      'Your code threw Error: EmptyKey. Where the brief asks for an error, it names the class.',
+      'Your code threw Error: EmptyKey. If the brief asks for an error here, throw the class that it specifies.',
     );
   });
 
@@ -138,7 +138,7 @@ describe('what is said of an error', () => {
     const error = missingExport('chooseNode', { pickNode: fail });
     expect(remarkOn(error, byLearner)).toMatchObject({
       received: null,
-      message: 'Your file exports no chooseNode, but it exports pickNode.',
+      message: 'Your file exports no member named chooseNode (it exports pickNode).',
     });
     class WatchHub {}
     expect(remarkOn(missingFunction(new WatchHub(), 'drain'), byLearner).message).toBe(
@@ -166,7 +166,7 @@ describe('what is said of an error', () => {
     expect(remarkOn(new BoxLost('timed-out'), byTest)).toMatchObject({ timedOut: true });
     expect(remarkOn(new BoxLost('ended', 'exit code 3'), byTest)).toMatchObject({
       timedOut: false,
-      message: 'Your code ended its own process (exit code 3).',
+      message: 'Your code terminated its own process (exit code 3).',
     });
   });
 
@@ -181,14 +181,14 @@ describe('what is said of an error', () => {
       expected: 2,
     });
     expect(remarkOn(error, byTest).message).toBe(
-      'What your code gave is wrong, and cannot be shown.',
+      "Your code returned a wrong value that can't be displayed.",
     );
   });
 
   it('of a property: the smallest input, and what it caused', () => {
     const failure = new PropertyFailure({ key: 'a' }, new RangeError('no'), 3);
     expect(remarkOn(failure, byLearner).message).toBe(
-      'Your code threw RangeError: no.\nFound with random input. The smallest input that shows it: { key: "a" }',
+      'Your code threw RangeError: no.\nFound with random input. The smallest failing input: { key: "a" }',
     );
   });
 
@@ -201,6 +201,8 @@ describe('what is said of an error', () => {
   it('after a promise: that nothing here is asynchronous', () => {
     const asynchronous = { fromLearner: false, sawPromise: true };
     const { message } = remarkOn(new TypeError('x.rev'), asynchronous);
-    expect(message).toMatch(/^Your code gave a Promise\. Nothing in this exercise is asynchronous/);
+    expect(message).toMatch(
+      /^Your code returned a Promise\. Everything in this exercise is synchronous/,
+    );
   });
 });

@@ -23,7 +23,7 @@ export class PropertyFailure extends Error {
     override readonly cause: unknown,
     readonly runs: number,
   ) {
-    super('a property does not hold');
+    super("a property doesn't hold");
   }
 
   /** The input in its own words, if it has some: by the method with which fast-check lets a value say how it reads. */
@@ -71,14 +71,14 @@ export function remarkOn(error: unknown, circumstances: Circumstances): Remark {
 }
 
 const asynchronous =
-  'Your code gave a Promise. Nothing in this exercise is asynchronous: no async, no await.';
+  "Your code returned a Promise. Everything in this exercise is synchronous, so don't use async or await.";
 
 /** A value that cannot even be shown fails its test like any other, not the whole grading. */
 function remarkOnAnything(error: unknown, circumstances: Circumstances): Remark {
   try {
     return remarkOnError(error, circumstances);
   } catch {
-    return { ...none, message: 'What your code gave is wrong, and cannot be shown.' };
+    return { ...none, message: "Your code returned a wrong value that can't be displayed." };
   }
 }
 
@@ -107,7 +107,7 @@ function onThrown(error: Error, thrower: string | undefined): Remark {
   return { ...none, received, message: isMeant ? `${message} ${namedErrors}` : message };
 }
 
-const namedErrors = 'Where the brief asks for an error, it names the class.';
+const namedErrors = 'If the brief asks for an error here, throw the class that it specifies.';
 
 /** chai's own errors, and those of matchers that vitest adds to them. */
 function isAssertion(error: Error): error is Assertion {
@@ -123,7 +123,7 @@ function onProperty(failure: PropertyFailure, circumstances: Circumstances): Rem
   const remark = remarkOnError(failure.cause, circumstances);
   const smallest =
     failure.story === null ? `: ${printBriefly(failure.counterexample)}` : ' is below.';
-  const found = `Found with random input. The smallest input that shows it${smallest}`;
+  const found = `Found with random input. The smallest failing input${smallest}`;
   return { ...remark, message: remark.message ? `${remark.message}\n${found}` : found };
 }
 
@@ -186,7 +186,7 @@ function onThrow(error: Assertion, operator: string, message: string): Remark {
 function thrownText(value: unknown): string {
   if (value instanceof RegExp) return `an error whose message matches ${value}`;
   if (value === undefined || value === null) return 'an error';
-  if (typeof value === 'function') return `an error of class ${value.name}`;
+  if (typeof value === 'function') return `an instance of ${value.name}`;
   return typeof value === 'string' ? `an error: ${value}` : printValue(value, shown);
 }
 

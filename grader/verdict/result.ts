@@ -176,13 +176,13 @@ function traceOf(steps: readonly string[]): string[] {
 /** What is wrong with the list of tests that ran: a verdict needs every test of the suite, each once, and nothing else. */
 function findDifference(tests: readonly RawTest[], expected: readonly string[]): string | null {
   const ids = tests.map(({ id }) => id);
-  if (ids.length === 0) return 'the suite holds no test';
+  if (ids.length === 0) return 'the suite has no tests';
   const doubled = ids.find((id, i) => ids.indexOf(id) !== i);
-  if (doubled) return `the suite holds the test "${doubled}" twice`;
+  if (doubled) return `the suite defines the test "${doubled}" twice`;
   const missing = expected.find((id) => !ids.includes(id));
-  if (missing) return `the test "${missing}" did not run`;
+  if (missing) return `the test "${missing}" didn't run`;
   const unexpected = ids.find((id) => !expected.includes(id));
-  return unexpected ? `the test "${unexpected}" ran, which the suite does not hold` : null;
+  return unexpected ? `the test "${unexpected}" ran but isn't in the suite` : null;
 }
 
 function statusOf(

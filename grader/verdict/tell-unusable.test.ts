@@ -26,17 +26,17 @@ it('says what came and which field was missing in it', () => {
 });
 
 it('says where a list was needed', () => {
-  expect(told('return answer.map(String)', {})).toBe('f returned {}, but the test needs a list.');
-  expect(told('return answer.length', undefined)).toMatch(/needs a list\.$/);
-  expect(told('for(const each of answer);', 3)).toMatch(/needs a list\.$/);
-  expect(told('return answer.kill.map(String)', {})).toMatch(/needs a list as its kill\.$/);
+  expect(told('return answer.map(String)', {})).toBe('f returned {}, but the test needs an array.');
+  expect(told('return answer.length', undefined)).toMatch(/needs an array\.$/);
+  expect(told('for(const each of answer);', 3)).toMatch(/needs an array\.$/);
+  expect(told('return answer.kill.map(String)', {})).toMatch(/needs an array in the field kill\.$/);
   expect(told('return answer.kill.map(String)', { kill: 1 })).toMatch(
-    /needs a list as its kill\.$/,
+    /needs an array in the field kill\.$/,
   );
 });
 
 it('gives any other error as it is', () => {
   expect(tellUnusable(new RangeError('no such day'), undefined, '')).toBe(
-    'Your code returned something. The test could not use that: no such day.',
+    "Your code returned a value. The test couldn't use it: no such day.",
   );
 });

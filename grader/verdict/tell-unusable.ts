@@ -9,8 +9,8 @@ export interface Answer {
 /** Says what the test needs of an answer that it could not use. `suite` is the compiled text that threw the error. */
 export function tellUnusable(error: Error, answer: Answer | undefined, suite: string): string {
   const needed = findNeeded(error, suite);
-  const gave = answer ? `${answer.label} returned ${answer.value}` : 'Your code returned something';
-  if (needed === null) return `${gave}. The test could not use that: ${error.message}.`;
+  const gave = answer ? `${answer.label} returned ${answer.value}` : 'Your code returned a value';
+  if (needed === null) return `${gave}. The test couldn't use it: ${error.message}.`;
   return `${gave}, but the test needs ${needed}.`;
 }
 
@@ -19,12 +19,12 @@ const ofLists =
 
 /** `a list`, `an object with the field killPod`; null where the error does not say it. */
 function findNeeded(error: Error, suite: string): string | null {
-  if (/ is not iterable\b/.test(error.message)) return 'a list';
+  if (/ is not iterable\b/.test(error.message)) return 'an array';
   const names = namesIn(error, suite);
   const name = names.at(-1);
   if (name === undefined) return null;
   const holder = names.slice(0, -1).join('.');
-  if (ofLists.test(name)) return holder ? `a list as its ${holder}` : 'a list';
+  if (ofLists.test(name)) return holder ? `an array in the field ${holder}` : 'an array';
   return `an object with the field ${holder || name}`;
 }
 

@@ -14,7 +14,7 @@ export function tellCause(test: RawTest, cause: Cause, glossary: Glossary): RawT
     case 'argument':
       return cause.isChecked
         ? tellOnly(test, `${tellChange(cause.change, glossary)} ${advice[cause.change.how]}`)
-        : tellFirst(test, `${tellChange(cause.change, glossary)} This can be why the test fails.`);
+        : tellFirst(test, `${tellChange(cause.change, glossary)} This may be why the test fails.`);
   }
 }
 
@@ -34,9 +34,9 @@ function tellMemory(variables: readonly Variable[]): string {
   const places = named.map(({ name, file, line }) => `\`${name}\` (${file}:${line})`);
   const look =
     places.length > 0
-      ? `Look at ${places.join(' and ')}. All calls and all objects share such a variable.`
-      : 'Look for a variable outside of your functions, or a static field, that your code changes.';
-  return `Your file remembers something from an earlier call. Without that, this test passes. ${look}`;
+      ? `Check ${places.join(' and ')}, which ${places.length === 1 ? 'is' : 'are'} shared by all calls and all instances.`
+      : 'Look for a top-level variable or a static field that your code modifies.';
+  return `Your file remembers state from an earlier call. This test passes when it starts fresh. ${look}`;
 }
 
 function tellChange({ callee, argument, path, how }: ChangedArgument, glossary: Glossary): string {
@@ -45,25 +45,26 @@ function tellChange({ callee, argument, path, how }: ChangedArgument, glossary: 
     .map((label) => glossary.parametersOf(label))
     .find(Boolean);
   const parameter = parameters?.[argument] || null;
-  const which = parameter === null ? `number ${argument + 1}` : `\`${parameter}\``;
+  const which = parameter === null ? `#${argument + 1}` : `\`${parameter}\``;
   const part = parameter === null ? path.replace(/^\./, '') : parameter + path;
   const what = path === '' ? 'it' : `\`${part}\``;
   return `\`${callee}\` changed its argument ${which}: it ${deeds[how](what)}.`;
 }
 
 const deeds: Record<ChangedArgument['how'], (what: string) => string> = {
-  ordered: (what) => `changed the order of ${what === 'it' ? 'the list' : what}`,
+  ordered: (what) => `reordered ${what === 'it' ? 'the array' : what}`,
   added: (what) => `added an item to ${what}`,
   removed: (what) => `removed an item from ${what}`,
   set: (what) => `set ${what}`,
   deleted: (what) => `deleted ${what}`,
 };
 
-const copyFirst = 'The caller still needs it. Make a copy, and change the copy.';
-const copyDeeply = `${copyFirst} \`{ ...x }\` copies only the top level, \`structuredClone(x)\` copies all.`;
+const copyFirst = 'The caller still needs the original, so modify a copy instead.';
+const copyDeeply = `${copyFirst} \`{ ...x }\` copies only the top level; \`structuredClone(x)\` makes a deep copy.`;
 
 const advice: Record<ChangedArgument['how'], string> = {
-  ordered: '`sort` and `reverse` change the list itself. `toSorted` and `toReversed` give a copy.',
+  ordered:
+    '`sort` and `reverse` modify the array in place. `toSorted` and `toReversed` return a copy.',
   added: copyFirst,
   removed: copyFirst,
   set: copyDeeply,
@@ -71,13 +72,13 @@ const advice: Record<ChangedArgument['how'], string> = {
 };
 
 function tellError(given: ErrorOfCall, wanted: ErrorOfCall): string {
-  const code = wanted.code === null ? '' : ` with the code ${wanted.code}`;
+  const code = wanted.code === null ? '' : ` with code ${wanted.code}`;
   const asked = `${withArticle(`${wanted.name}`)}${code}`;
   if (given.how === 'returned')
-    return `\`${given.callee}\` returned an error, but here it must throw ${asked}. Write \`throw\`, not \`return\`.`;
+    return `\`${given.callee}\` returned an error, but here it must throw ${asked}. Use \`throw\` instead of \`return\`.`;
   const said = given.message && ` (${given.message})`;
   const threw = given.name === null ? given.message : `${withArticle(given.name)}${said}`;
-  return `\`${given.callee}\` threw ${threw}, but here it must throw ${asked}. Callers look at the class of an error.`;
+  return `\`${given.callee}\` threw ${threw}, but here it must throw ${asked}. Callers check the error's class.`;
 }
 
 function withArticle(name: string): string {

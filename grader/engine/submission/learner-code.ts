@@ -94,7 +94,7 @@ async function transform(
   }
 }
 
-const noAwait = '`await` only works inside an async function, and nothing here is asynchronous';
+const noAwait = '`await` only works inside an async function, and everything here is synchronous';
 
 /** The type checker accepts `export = ...`, but nobody could find the names in it. */
 function refuseExportAssignment(text: string): void {
@@ -102,7 +102,7 @@ function refuseExportAssignment(text: string): void {
   if (!found) return;
   const line = text.slice(0, found.index).split('\n').length;
   const said =
-    '`export =` hides the names from the tests: write `export` before each function or class';
+    '`export =` hides your exports from the tests: put `export` before each function or class instead';
   throw new LearnerSyntaxError(said, line, 1);
 }
 

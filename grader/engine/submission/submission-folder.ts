@@ -23,7 +23,7 @@ export class SubmissionFolder {
     try {
       this.realRoot = realpathSync(root);
     } catch {
-      throw new SubmissionProblem('missing', `there is no folder ${root}`);
+      throw new SubmissionProblem('missing', `the directory ${root} doesn't exist`);
     }
   }
 
@@ -40,11 +40,11 @@ export class SubmissionFolder {
   read(file: string): string {
     const path = join(this.realRoot, file);
     if (!this.holds(file))
-      throw new SubmissionProblem('missing', `${file} is not there, or is not an ordinary file`);
+      throw new SubmissionProblem('missing', `${file} is missing or isn't a regular file`);
     if (!this.contains(realpathSync(dirname(path))))
       throw new SubmissionProblem(
         'unreadable',
-        `${file} lies outside the workspace: a folder on its way is a link`,
+        `${file} is outside the workspace: a directory in its path is a symlink`,
       );
     return readOrdinary(path, file);
   }
@@ -60,11 +60,11 @@ function readOrdinary(path: string, file: string): string {
   const fd = openFile(path, file);
   try {
     const stat = fstatSync(fd);
-    if (!stat.isFile()) throw new SubmissionProblem('missing', `${file} is not an ordinary file`);
+    if (!stat.isFile()) throw new SubmissionProblem('missing', `${file} isn't a regular file`);
     if (stat.size > longestFile)
       throw new SubmissionProblem(
         'unreadable',
-        `${file} has ${stat.size} bytes, more than ${longestFile}`,
+        `${file} is ${stat.size} bytes; the limit is ${longestFile}`,
       );
     const buffer = Buffer.alloc(longestFile);
     return decodeText(buffer.subarray(0, readSync(fd, buffer, 0, longestFile, 0)));
@@ -85,6 +85,6 @@ function openFile(path: string, file: string): number {
     return openSync(path, openFlags);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw new SubmissionProblem('unreadable', `${file} cannot be read (${code})`);
+    throw new SubmissionProblem('unreadable', `${file} can't be read (${code})`);
   }
 }

@@ -62,7 +62,7 @@ export class Submission {
       const file = this.resolve(from, specifier);
       const known = this.modules.get(file);
       if (!known && this.modules.size >= filesCap)
-        throw new SubmissionProblem('unreadable', `more than ${filesCap} files are imported`);
+        throw new SubmissionProblem('unreadable', `your code imports more than ${filesCap} files`);
       const { code } = known ?? (await this.transformText(file, this.folder.read(file)));
       return { file, code };
     } catch (error) {
@@ -124,7 +124,7 @@ export class Submission {
     if (!/^\.{1,2}\//.test(specifier) || !this.modules.has(from))
       throw new SubmissionProblem(
         'missing',
-        `${from.slice(0, 200)} imports ${shown}, but only course/kit and files of your own (./...) can be imported`,
+        `${from.slice(0, 200)} imports ${shown}, but you can only import course/kit and your own files (./...)`,
       );
     const wanted = posix.join(posix.dirname(from), specifier);
     const found = listModulePaths(wanted).find(
@@ -134,7 +134,7 @@ export class Submission {
     if (wanted.endsWith('.json'))
       throw new SubmissionProblem(
         'missing',
-        `${from} imports ${shown}, but only .ts files can be imported: write the data into one, as \`export const data = ...\``,
+        `${from} imports ${shown}, but you can only import .ts files: put the data in one, as \`export const data = ...\``,
       );
     throw new SubmissionProblem(
       'missing',

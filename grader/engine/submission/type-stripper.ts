@@ -38,7 +38,9 @@ export async function stripTypes(
     await stop();
     if (outcome instanceof Error) await proveEsbuild();
     if (outcome === 'hostile' || attempt === attempts)
-      throw new NeverEnds('the file takes too long to read: it nests or chains too much');
+      throw new NeverEnds(
+        'the file takes too long to parse: its code is nested too deeply or chained too long',
+      );
   }
 }
 

@@ -35,7 +35,7 @@ function collectTests(thread: SuiteThread, suite: Suite): Promise<string[]> {
     thread.begin(
       { list: suite },
       {
-        answer: () => Promise.reject(new Error('collecting a suite needs nothing of ours')),
+        answer: () => Promise.reject(new Error('unexpected request while collecting a suite')),
         notice: (notice) => {
           if (notice.say === 'listed') resolve(notice.tests);
           if (notice.say === 'broke') reject(new Error(notice.message));

@@ -27,7 +27,7 @@ export async function suiteCode(id: string, answerKey: string): Promise<SuiteCod
   if (!existsSync(source)) {
     if (!built)
       throw new Error(
-        `no suite for ${id}: ${answerKey} holds no ${secretFiles.suite}, and none was built`,
+        `no suite for ${id}: ${answerKey} has no ${secretFiles.suite}, and none was built`,
       );
     return remember(answerKey, built);
   }

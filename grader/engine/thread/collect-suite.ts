@@ -24,7 +24,7 @@ export async function collectSuite(load: () => void): Promise<Group> {
   try {
     return await takeSteps(collectTests(load));
   } catch (error) {
-    throw new Error(`the suite itself fails: ${(error as Error).message}`);
+    throw new Error(`the suite failed to load: ${(error as Error).message}`);
   }
 }
 

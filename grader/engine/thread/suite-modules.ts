@@ -47,7 +47,7 @@ export async function suiteModules(
     if (name === '#suite') return plainTools;
     if (name.startsWith('#exercise/')) return exercise;
     throw new Error(
-      `a suite may not import ${name}: only vitest, fast-check, course/kit, #suite, #exercise/..., #reference/... and files beside it`,
+      `a suite may not import ${name}: only vitest, fast-check, course/kit, #suite, #exercise/..., #reference/... and its own files are allowed`,
     );
   };
 }

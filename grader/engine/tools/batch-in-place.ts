@@ -41,7 +41,7 @@ function doStep(step: BatchStep, before: readonly BatchOutcome[]): unknown {
 function targetOf(on: object | number, before: readonly BatchOutcome[]): object {
   if (typeof on === 'object' || typeof on === 'function') return on;
   const outcome = before[on];
-  if (!outcome) throw new ReferenceError(`step ${on} of these calls gave nothing`);
+  if (!outcome) throw new ReferenceError(`step ${on} of this batch returned nothing`);
   if ('error' in outcome) throw outcome.error;
   return outcome.value as object;
 }

@@ -13,7 +13,7 @@ class Buffer extends Uint8Array {
     const list = type === 'Buffer' ? data : value;
     if (typeof list !== 'object' || list === null)
       throw new TypeError(
-        `Expected a string, an ArrayBuffer or a list of bytes, got ${typeof value}`,
+        `Expected a string, an ArrayBuffer or an array of bytes, got ${typeof value}`,
       );
     return new Buffer(list as ArrayLike<number>);
   }

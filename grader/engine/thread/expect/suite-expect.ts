@@ -26,7 +26,8 @@ export function suiteExpect(): ExpectStatic {
     getState: () => getState(expect),
     setState: (state: object) => setState(state, expect),
     assert: chai.assert,
-    unreachable: (message?: string) => chai.assert.fail(message ?? 'this must not be reached'),
+    unreachable: (message?: string) =>
+      chai.assert.fail(message ?? 'this code should be unreachable'),
   });
   Object.defineProperty(globals, GLOBAL_EXPECT, {
     value: expect,

@@ -41,7 +41,7 @@ describe('a suite is refused', () => {
     [
       'that asks for a test context or fixtures',
       () => suite.it('a', (context) => context),
-      'a suite may not use the test context: make what a test needs in beforeEach or in a function of your own',
+      'a suite may not use the test context: set up fixtures in beforeEach or in a helper function',
     ],
     [
       'whose hook asks for a test context',
@@ -56,12 +56,12 @@ describe('a suite is refused', () => {
     [
       'that retries a test',
       () => suite.it('a', { retry: 2 }, () => {}),
-      'a suite may not use retry: a test runs once, so make it pass each time',
+      'a suite may not use retry: a test runs once, so make it pass reliably',
     ],
     [
       'with options behind the function, as vitest refuses it',
       () => suite.it('a', () => {}, { skip: true } as never),
-      'options stand before the function, not after it',
+      'options go before the function, not after it',
     ],
   ];
   it.each(refused)('%s', async (_, define, message) => {
@@ -70,7 +70,5 @@ describe('a suite is refused', () => {
 });
 
 it('a test defined inside a test is refused where it stands', () => {
-  expect(() => suite.it('a', () => {})).toThrow(
-    'it stands inside a test or a hook, where it defines nothing',
-  );
+  expect(() => suite.it('a', () => {})).toThrow("it can't be called inside a test or a hook");
 });

@@ -19,7 +19,7 @@ function* fill(group: Group): Steps<void> {
     open = undefined;
   }
   if (group.members.length === 0 && !group.skipped)
-    throw new Error(`there is no test in ${group.titles.join(' > ') || 'it'}`);
+    throw new Error(`there are no tests in ${group.titles.join(' > ') || 'it'}`);
   for (const member of group.members) if (isGroup(member)) yield* fill(member);
 }
 
@@ -44,7 +44,7 @@ export function addHook(name: HookName, hook: Hook): void {
 }
 
 function groupAround(word: string): Group {
-  if (!open) throw new Error(`${word} stands inside a test or a hook, where it defines nothing`);
+  if (!open) throw new Error(`${word} can't be called inside a test or a hook`);
   return open;
 }
 

@@ -16,7 +16,7 @@ const options = new Set(['timeout', 'skip', 'todo']);
 
 /** Reads what stands after a title. */
 export function readDefinition([second, third]: Rest): { body: Body | null; skipped: boolean } {
-  if (typeof third === 'object') throw new Error('options stand before the function, not after it');
+  if (typeof third === 'object') throw new Error('options go before the function, not after it');
   const body = [second, third].find((each) => typeof each === 'function') ?? null;
   const given = typeof second === 'object' ? second : {};
   for (const [name, value] of Object.entries(given))

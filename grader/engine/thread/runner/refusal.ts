@@ -1,16 +1,16 @@
 /** What vitest has and suites may not use, and what to do instead. */
 const instead: Readonly<Record<string, string>> = {
   only: 'every test counts, so remove it',
-  fails: 'expect the error where it arises, with toThrow',
-  concurrent: 'tests run one after the other, so remove it',
-  sequential: 'tests run one after the other anyway, so remove it',
-  shuffle: 'tests run in the order of the text, so remove it',
-  retry: 'a test runs once, so make it pass each time',
-  repeats: 'a test runs once, so repeat inside it',
-  extend: 'make what a test needs in beforeEach or in a function of your own',
-  soft: 'a test ends at its first failure, so use plain expect',
-  vi: 'write a function or an object of your own in place of a mock',
-  'the test context': 'make what a test needs in beforeEach or in a function of your own',
+  fails: 'use toThrow on the call that should throw',
+  concurrent: 'tests run one at a time, so remove it',
+  sequential: 'tests run one at a time anyway, so remove it',
+  shuffle: 'tests run in source order, so remove it',
+  retry: 'a test runs once, so make it pass reliably',
+  repeats: 'a test runs once, so use a loop inside it',
+  extend: 'set up fixtures in beforeEach or in a helper function',
+  soft: 'a test stops at its first failure, so use plain expect',
+  vi: 'write a plain function or object instead of a mock',
+  'the test context': 'set up fixtures in beforeEach or in a helper function',
 };
 
 /** The error for something of vitest that a suite may not use. */
