@@ -33,11 +33,11 @@ export function explainType({ name }: ApiType): string {
 /** Fields that every object has. */
 const everywhere: Readonly<Record<string, string>> = {
   apiVersion:
-    'APIVersion defines which group and version of the API knows this kind of object, such as `apps/v1`.',
+    'APIVersion defines the API group and version that this kind of object belongs to, such as `apps/v1`.',
   kind: 'The kind of this object, such as `Pod`.',
-  metadata: "Standard object's metadata: its name, its namespace, its labels and more.",
-  spec: 'What you want. Controllers work until the cluster looks like this.',
-  status: 'What is there now. Controllers write it, and you read it.',
+  metadata: "Standard object's metadata: its name, namespace, labels and more.",
+  spec: 'The desired state. Controllers keep working until the cluster matches it.',
+  status: 'The current state. Controllers write it, and you read it.',
 };
 
 /** What a field is for; '' if nobody has written it. */

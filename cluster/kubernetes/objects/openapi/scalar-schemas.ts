@@ -7,11 +7,11 @@ const intOrString = 'io.k8s.apimachinery.pkg.util.intstr.IntOrString';
 export const namedScalars = {
   [quantity]: {
     description:
-      'An amount of something, such as `500m` (half of one), `2`, `1Gi` or `10M`. `Ki`, `Mi` and `Gi` count in steps of 1024, `k`, `M` and `G` in steps of 1000.',
+      'A quantity, such as `500m` (one half), `2`, `1Gi` or `10M`. `Ki`, `Mi` and `Gi` are powers of 1024; `k`, `M` and `G` are powers of 1000.',
     oneOf: [{ type: 'string' }, { type: 'number' }],
   },
   [intOrString]: {
-    description: 'A number, or a text such as `25%` or the name of a port.',
+    description: 'A number, or a string such as `25%` or a port name.',
     format: 'int-or-string',
     oneOf: [{ type: 'integer' }, { type: 'string' }],
   },

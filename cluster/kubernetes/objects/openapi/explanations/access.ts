@@ -1,90 +1,95 @@
 const roleRef =
-  'The role that is given. It cannot change: delete the binding and make another one.';
-const subjects = 'Who gets the role.';
+  'The role to grant. This field is immutable: to change it, delete the binding and create a new one.';
+const subjects = 'Who is granted the role.';
 
 /** Texts for `kubectl explain` about who may do what, and about leases. `../explain.ts` says how to read this. */
 export const accessExplanations = {
   'rbac.authorization.k8s.io/v1.Role': {
-    '': 'A list of things that one may do in a namespace. It counts only when a RoleBinding gives it to somebody.',
-    rules: 'What one may do. Nothing can be forbidden: all that no rule allows is refused.',
+    '': 'A set of permissions within a namespace. It has no effect until a RoleBinding grants it to someone.',
+    rules:
+      'The actions that are allowed. There are no deny rules: anything that no rule allows is denied.',
   },
   'rbac.authorization.k8s.io/v1.ClusterRole': {
-    '': 'Like a Role, for the whole cluster, or to be given in several namespaces.',
-    rules: 'What one may do. Nothing can be forbidden: all that no rule allows is refused.',
-    aggregationRule: 'Collects the rules of other ClusterRoles by their labels.',
+    '': 'Like a Role, but it applies to the whole cluster or can be reused in several namespaces.',
+    rules:
+      'The actions that are allowed. There are no deny rules: anything that no rule allows is denied.',
+    aggregationRule: 'Combines the rules of other ClusterRoles, selected by label.',
   },
   'rbac.authorization.k8s.io/v1.PolicyRule': {
-    '': 'Allows some verbs for some resources.',
+    '': 'Allows a set of verbs on a set of resources.',
     verbs:
-      'What one may do: `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, or `*` for all.',
-    apiGroups: 'The groups of the resources. The core group, with Pods and Services, is `""`.',
-    resources: 'The resources, in the plural: `pods`, `deployments`, `pods/log`.',
-    resourceNames: 'Only objects with these names. Without it, all are meant.',
-    nonResourceURLs: 'Paths that are no resources, such as `/healthz`. Only for ClusterRoles.',
+      'The allowed actions: `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, or `*` for all.',
+    apiGroups:
+      'The API groups of the resources. The core group, which includes Pods and Services, is `""`.',
+    resources: 'The resources, by plural name: `pods`, `deployments`, `pods/log`.',
+    resourceNames:
+      'Limits the rule to objects with these names. If omitted, it applies to all objects.',
+    nonResourceURLs: 'Non-resource paths, such as `/healthz`. Only valid in ClusterRoles.',
   },
   'rbac.authorization.k8s.io/v1.RoleBinding': {
-    '': 'Gives a Role or a ClusterRole to somebody, in one namespace.',
+    '': 'Grants a Role or a ClusterRole to someone within one namespace.',
     roleRef: roleRef,
     subjects,
   },
   'rbac.authorization.k8s.io/v1.ClusterRoleBinding': {
-    '': 'Gives a ClusterRole to somebody, in the whole cluster.',
+    '': 'Grants a ClusterRole to someone across the whole cluster.',
     roleRef: roleRef,
     subjects,
   },
   'rbac.authorization.k8s.io/v1.Subject': {
     '': 'A user, a group or a ServiceAccount.',
     kind: '`User`, `Group` or `ServiceAccount`.',
-    name: 'The name.',
-    namespace: 'The namespace of a ServiceAccount.',
+    name: 'The name of the subject.',
+    namespace: 'The namespace, if the subject is a ServiceAccount.',
   },
   'certificates.k8s.io/v1.CertificateSigningRequest': {
-    '': 'Somebody asks for a certificate. `kubectl certificate approve` says yes, and then the signer writes it into the status.',
+    '': 'A request for a certificate. Once you approve it with `kubectl certificate approve`, the signer writes the certificate to the status.',
   },
   'certificates.k8s.io/v1.CertificateSigningRequestSpec': {
-    '': 'Who asks for what. It cannot change.',
-    request: 'What `openssl req -new` writes, in base64.',
+    '': 'Who is requesting what. This field is immutable.',
+    request: 'The output of `openssl req -new`, base64-encoded.',
     signerName:
-      'Who is to sign. `kubernetes.io/kube-apiserver-client` signs certificates with which people log in.',
-    usages: 'What the certificate is for: `client auth` to log in.',
-    expirationSeconds: 'How long the certificate is to hold. At least 600, which are ten minutes.',
-    username: 'Who asks. The apiserver fills it in.',
-    groups: 'The groups of the user who asks. The apiserver fills them in.',
+      'The signer to use. `kubernetes.io/kube-apiserver-client` signs the certificates that users log in with.',
+    usages: 'What the certificate is for. Use `client auth` for logging in.',
+    expirationSeconds:
+      'How long the certificate should be valid. The minimum is 600 (ten minutes).',
+    username: 'The requesting user. Set by the apiserver.',
+    groups: "The requesting user's groups. Set by the apiserver.",
   },
   'coordination.k8s.io/v1.Lease': {
-    '': 'A lock that ends by itself. With it, one of several programs becomes the leader, and kubelets show that they are alive.',
+    '': "A lock that expires. Programs use Leases to elect a leader, and kubelets use them to show that they're alive.",
   },
   'coordination.k8s.io/v1.LeaseSpec': {
-    '': 'Who has the lock, and for how long.',
-    holderIdentity: 'Who has the lock.',
-    leaseDurationSeconds: 'How long the lock counts after it was renewed.',
-    renewTime: 'When the lock was renewed for the last time.',
-    leaseTransitions: 'How often the lock changed hands.',
+    '': 'Who holds the lock, and for how long.',
+    holderIdentity: 'Who holds the lock.',
+    leaseDurationSeconds: 'How long the lock stays valid after each renewal.',
+    renewTime: 'When the lock was last renewed.',
+    leaseTransitions: 'How many times the lock has changed holders.',
   },
   'node.k8s.io/v1.RuntimeClass': {
-    '': 'A way to run containers, such as a sandbox with a kernel of its own. Pods name it in `runtimeClassName`.',
-    handler: 'What the container runtime of a node calls it.',
-    overhead: 'What the way itself needs, for each Pod.',
-    scheduling: 'Which nodes know this way.',
+    '': 'A runtime configuration for containers, such as a sandbox with its own kernel. Pods select it with `runtimeClassName`.',
+    handler: "The name of this configuration in the node's container runtime.",
+    overhead: 'The resources that the runtime itself needs for each Pod.',
+    scheduling: 'Which nodes support this runtime.',
   },
   'node.k8s.io/v1.Overhead': {
-    '': 'What a Pod needs besides its containers.',
-    podFixed: 'How much CPU and memory each Pod needs more.',
+    '': 'The resources that a Pod needs on top of its containers.',
+    podFixed: 'The extra CPU and memory that each Pod needs.',
   },
   'node.k8s.io/v1.Scheduling': {
-    '': 'Which nodes can run Pods of a RuntimeClass.',
+    '': 'Which nodes can run Pods that use a RuntimeClass.',
     nodeSelector: 'Labels that a node must have.',
-    tolerations: 'Taints of these nodes that the Pods tolerate.',
+    tolerations: 'Taints on those nodes that the Pods tolerate.',
   },
   'scheduling.k8s.io/v1.PriorityClass': {
-    '': 'Says how important Pods are. If there is no room, less important Pods must go.',
-    value: 'The greater the number, the more important the Pod.',
-    globalDefault: 'Whether this class counts for Pods that name none.',
-    preemptionPolicy: 'With `Never`, Pods of this class wait, and no other Pod must go.',
+    '': "Defines a Pod priority. When there's no room, lower-priority Pods are preempted.",
+    value: 'The higher the value, the higher the priority.',
+    globalDefault: "Whether this class is the default for Pods that don't specify one.",
+    preemptionPolicy: 'With `Never`, Pods in this class wait instead of preempting other Pods.',
     description: 'When to use this class.',
   },
   'rbac.authorization.k8s.io/v1.RoleRef': {
-    '': 'The role that a binding gives.',
+    '': 'The role that a binding grants.',
     apiGroup: 'Always `rbac.authorization.k8s.io`.',
     kind: '`Role` or `ClusterRole`.',
     name: 'The name of the role.',

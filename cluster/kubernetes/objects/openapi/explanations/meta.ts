@@ -1,58 +1,57 @@
 /** Texts for `kubectl explain` about metadata. `../explain.ts` says how to read this. */
 export const metaExplanations = {
   'meta/v1.ObjectMeta': {
-    '': 'What every object has: a name, and what else the cluster must know to find it and to clean it up.',
-    name: 'The name of the object. No other object of this kind in the same namespace can have it, and it cannot change.',
+    '': 'The metadata that every object has: its name, and everything else the cluster needs to find it and clean it up.',
+    name: "The name of the object. It must be unique among objects of this kind in the namespace, and it can't be changed.",
     generateName:
-      'The beginning of a name. If `name` is missing, the server adds five random characters to it.',
+      'A name prefix. If `name` is omitted, the server appends five random characters to this prefix.',
     namespace:
-      'The namespace in which the object lives. Without it, kubectl uses the namespace of your context. Some kinds, such as Node, have none.',
-    uid: 'Tells this object from all others that ever existed, even from an earlier one with the same name. The server sets it.',
+      "The namespace that the object belongs to. If omitted, kubectl uses your context's namespace. Some kinds, such as Node, have none.",
+    uid: 'Distinguishes this object from every other one that has ever existed, even an earlier one with the same name. Set by the server.',
     resourceVersion:
-      'Changes with each write. If you send an old one, the server refuses your update, because somebody else was faster.',
-    generation: 'Counts how often the spec changed. The server sets it.',
+      'Changes on every write. If you send a stale version, the server rejects your update because someone else changed the object first.',
+    generation: 'Counts changes to the spec. Set by the server.',
     creationTimestamp:
-      'CreationTimestamp is a timestamp of when the server stored the object for the first time.',
+      'CreationTimestamp is a timestamp of when the server first stored the object.',
     deletionTimestamp:
-      'When the object will be gone, or could be. If it is there, somebody has deleted the object.',
-    deletionGracePeriodSeconds:
-      'How many seconds the object gets to end after somebody deleted it.',
+      "The time at which the object will or may be removed. If it's set, someone has deleted the object.",
+    deletionGracePeriodSeconds: "How many seconds the object has to shut down after it's deleted.",
     labels:
-      'Short facts about the object, such as `app: web`. Selectors find objects by them, for example a Service its Pods.',
-    annotations: 'Notes for people and tools. Selectors do not look at them, so they can be long.',
+      'Short key-value pairs, such as `app: web`, that selectors use to find objects. This is how a Service finds its Pods, for example.',
+    annotations: 'Notes for people and tools. Selectors ignore them, so they can be long.',
     ownerReferences:
-      'The objects to which this one belongs. When all owners are gone, the cluster deletes it, too.',
+      'The objects that own this one. Once all its owners are gone, the cluster deletes it too.',
     finalizers:
-      'Names of tasks that must be done before the object can go. If a deleted object stays, look here.',
+      "Tasks that must finish before the object can be removed. If a deleted object won't go away, look here.",
     managedFields: 'Who set which field, and when. Server-side apply needs this.',
   },
   'meta/v1.OwnerReference': {
-    '': 'Names an object to which another one belongs.',
+    '': 'Identifies the owner of an object.',
     apiVersion: 'The group and version of the owner, such as `apps/v1`.',
     kind: 'The kind of the owner, such as `ReplicaSet`.',
     name: 'The name of the owner.',
-    uid: 'The uid of the owner. A new object with the same name is not the owner.',
-    controller: 'Whether the owner is the one that manages this object. There is at most one.',
+    uid: "The uid of the owner. A new object with the same name isn't the owner.",
+    controller: 'Whether this owner manages the object. At most one owner does.',
     blockOwnerDeletion:
-      'Whether the owner must wait for this object when somebody deletes it with `--cascade=foreground`.',
+      'Whether deleting the owner with `--cascade=foreground` must wait for this object.',
   },
   'meta/v1.LabelSelector': {
-    '': 'Finds objects by their labels. All conditions must hold. An empty selector finds everything.',
+    '': 'Selects objects by label. All conditions must hold. An empty selector matches everything.',
     matchLabels: 'Labels that an object must have, with exactly these values.',
-    matchExpressions: 'Conditions for which equal values are not enough.',
+    matchExpressions: 'Conditions that need more than an equality check.',
   },
   'meta/v1.LabelSelectorRequirement': {
-    '': 'A condition for one label.',
+    '': 'A condition on one label.',
     key: 'The name of the label.',
     operator: 'One of `In`, `NotIn`, `Exists` and `DoesNotExist`.',
-    values: 'The values that are meant. `Exists` and `DoesNotExist` take none.',
+    values: 'The values to compare with. `Exists` and `DoesNotExist` take none.',
   },
   'meta/v1.Condition': {
-    '': 'One fact about the state of an object, and since when it is so.',
+    '': "One aspect of an object's state, and when it last changed.",
     type: 'What the condition is about, such as `Ready`.',
     status: '`True`, `False` or `Unknown`.',
-    reason: 'One word for the reason, for programs.',
-    message: 'The reason in a sentence, for people.',
-    lastTransitionTime: 'When `status` changed for the last time.',
+    reason: 'A one-word, machine-readable reason.',
+    message: 'A human-readable explanation.',
+    lastTransitionTime: 'When `status` last changed.',
   },
 } as const;

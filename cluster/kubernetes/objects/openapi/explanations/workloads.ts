@@ -1,54 +1,54 @@
 /** Texts for `kubectl explain` about what keeps Pods running. `../explain.ts` says how to read this. */
 const selector =
-  'Finds the Pods that belong to this object. The labels of `template` must match it, and it cannot change.';
-const template = 'What the Pods are like.';
-const minReadySeconds = 'How many seconds a new Pod must be ready before it counts.';
+  "Selects the Pods that belong to this object. It must match the labels in `template`, and it can't be changed.";
+const template = 'The template for the Pods.';
+const minReadySeconds = 'How many seconds a new Pod must be ready before it counts as available.';
 
 export const workloadExplanations = {
   'apps/v1.Deployment': {
-    '': 'Keeps a number of equal Pods running, and replaces them step by step when you change the template. It does so with one ReplicaSet for each version.',
+    '': 'Keeps a number of identical Pods running, and replaces them gradually when you change the template. It uses one ReplicaSet for each version.',
   },
   'apps/v1.DeploymentSpec': {
-    '': 'What you want of a Deployment.',
-    replicas: 'How many Pods shall run. The default is 1.',
+    '': 'The desired state of a Deployment.',
+    replicas: 'The desired number of Pods. Defaults to 1.',
     selector: selector,
-    template: `${template} If you change this, a rollout begins.`,
+    template: `${template} Changing it starts a rollout.`,
     strategy: 'How old Pods are replaced by new ones.',
     revisionHistoryLimit:
-      'How many old ReplicaSets stay, so that `kubectl rollout undo` can go back. The default is 10.',
+      'How many old ReplicaSets to keep for `kubectl rollout undo`. Defaults to 10.',
     progressDeadlineSeconds:
-      'After so many seconds without progress, the rollout counts as failed. The default is 600.',
-    paused: 'If true, changes of the template start no rollout.',
+      'The rollout is considered failed after this many seconds without progress. Defaults to 600.',
+    paused: "If true, changes to the template don't start a rollout.",
     minReadySeconds,
   },
   'apps/v1.DeploymentStrategy': {
     '': 'How old Pods are replaced by new ones.',
-    type: '`RollingUpdate` replaces them step by step. `Recreate` first stops all old ones. The default is `RollingUpdate`.',
-    rollingUpdate: 'How large the steps are.',
+    type: '`RollingUpdate` replaces them gradually. `Recreate` stops all the old Pods first. Defaults to `RollingUpdate`.',
+    rollingUpdate: 'How many Pods are replaced at a time.',
   },
   'apps/v1.RollingUpdateDeployment': {
-    '': 'How large the steps of a rollout are: numbers, or shares such as `25%`.',
-    maxSurge: 'How many Pods more than `replicas` there can be. The default is `25%`, rounded up.',
+    '': 'How many Pods a rollout replaces at a time, as numbers or as percentages such as `25%`.',
+    maxSurge: 'How far the number of Pods may exceed `replicas`. Defaults to `25%`, rounded up.',
     maxUnavailable:
-      'How many Pods fewer than `replicas` can be available. The default is `25%`, rounded down.',
+      'How far the number of available Pods may drop below `replicas`. Defaults to `25%`, rounded down.',
   },
   'apps/v1.DeploymentStatus': {
-    '': 'How far a Deployment has come.',
-    replicas: 'How many Pods there are, old and new.',
-    updatedReplicas: 'How many of them are made from the present template.',
+    '': 'The current state of a Deployment.',
+    replicas: 'The total number of Pods, old and new.',
+    updatedReplicas: 'How many of them use the current template.',
     readyReplicas: 'How many of them are ready.',
     availableReplicas: 'How many of them have been ready for `minReadySeconds`.',
     unavailableReplicas: 'How many Pods are still missing.',
     observedGeneration:
-      'The generation that the controller has seen. If it is less than `metadata.generation`, the rest of the status is old.',
-    conditions: '`Available` and `Progressing`, with the reason.',
+      "The latest generation that the controller has seen. If it's less than `metadata.generation`, the rest of the status is stale.",
+    conditions: '`Available` and `Progressing`, each with a reason.',
   },
   'apps/v1.ReplicaSet': {
-    '': 'Keeps a number of equal Pods running. It does not replace Pods when the template changes, so use a Deployment, which makes ReplicaSets for you.',
+    '': "Keeps a number of identical Pods running. It doesn't replace Pods when the template changes, so use a Deployment, which creates ReplicaSets for you.",
   },
   'apps/v1.ReplicaSetSpec': {
-    '': 'What you want of a ReplicaSet.',
-    replicas: 'How many Pods shall run. The default is 1.',
+    '': 'The desired state of a ReplicaSet.',
+    replicas: 'The desired number of Pods. Defaults to 1.',
     selector: selector,
     template,
     minReadySeconds,
@@ -57,25 +57,25 @@ export const workloadExplanations = {
     '': 'Runs one Pod on every node, for example to collect logs.',
   },
   'apps/v1.DaemonSetSpec': {
-    '': 'What you want of a DaemonSet.',
+    '': 'The desired state of a DaemonSet.',
     selector: selector,
     template: template,
     updateStrategy: 'How old Pods are replaced by new ones.',
     minReadySeconds,
   },
   'apps/v1.StatefulSet': {
-    '': 'Runs Pods that are not equal: each keeps its name (`db-0`, `db-1`) and its volumes. Databases need this.',
+    '': "Runs Pods that aren't interchangeable: each keeps its name (`db-0`, `db-1`) and its volumes. Databases need this.",
   },
   'apps/v1.StatefulSetSpec': {
-    '': 'What you want of a StatefulSet.',
-    replicas: 'How many Pods shall run. The default is 1.',
+    '': 'The desired state of a StatefulSet.',
+    replicas: 'The desired number of Pods. Defaults to 1.',
     selector: selector,
     template: template,
     serviceName: 'The headless Service that gives each Pod a DNS name.',
     volumeClaimTemplates:
-      'For each entry, every Pod gets a claim of its own. The claim stays when the Pod is replaced.',
+      'Every Pod gets its own claim for each entry. The claim is kept when the Pod is replaced.',
     podManagementPolicy:
-      '`OrderedReady` starts one Pod after the other. `Parallel` starts all at once. The default is `OrderedReady`.',
+      '`OrderedReady` starts Pods one at a time. `Parallel` starts them all at once. Defaults to `OrderedReady`.',
     updateStrategy: 'How old Pods are replaced by new ones.',
     minReadySeconds,
   },
@@ -83,63 +83,61 @@ export const workloadExplanations = {
     '': 'Runs Pods until enough of them have succeeded.',
   },
   'batch/v1.JobSpec': {
-    '': 'What you want of a Job.',
+    '': 'The desired state of a Job.',
     template: `${template} Its \`restartPolicy\` must be \`Never\` or \`OnFailure\`.`,
-    completions: 'How many Pods must succeed. The default is 1.',
-    parallelism: 'How many Pods run at the same time. The default is 1.',
-    backoffLimit: 'After how many failures the Job gives up. The default is 6.',
-    activeDeadlineSeconds: 'After so many seconds, the Job fails, and its Pods are stopped.',
-    ttlSecondsAfterFinished: 'So many seconds after its end, the Job deletes itself.',
-    suspend: 'If true, the Job has no Pods for now.',
-    selector: 'Finds the Pods of the Job. The server fills it in.',
+    completions: 'How many Pods must succeed. Defaults to 1.',
+    parallelism: 'How many Pods run at the same time. Defaults to 1.',
+    backoffLimit: 'How many failures the Job tolerates before giving up. Defaults to 6.',
+    activeDeadlineSeconds: 'After this many seconds, the Job fails and its Pods are stopped.',
+    ttlSecondsAfterFinished: 'The Job is deleted this many seconds after it finishes.',
+    suspend: 'If true, the Job is paused and runs no Pods.',
+    selector: "Selects the Job's Pods. Set by the server.",
   },
   'batch/v1.CronJob': {
-    '': 'Creates a Job at regular times.',
+    '': 'Creates Jobs on a schedule.',
   },
   'batch/v1.CronJobSpec': {
-    '': 'What you want of a CronJob.',
+    '': 'The desired state of a CronJob.',
     schedule:
-      'Minute, hour, day, month and day of the week. `0 3 * * *` is every day at three, `*/5 * * * *` every five minutes.',
-    jobTemplate: 'What the Jobs are like.',
+      'Minute, hour, day, month and day of the week. `0 3 * * *` means every day at 3:00, and `*/5 * * * *` means every five minutes.',
+    jobTemplate: 'The template for the Jobs.',
     timeZone: 'The time zone of the schedule, such as `Europe/Berlin`.',
     concurrencyPolicy:
-      'What happens if the last Job still runs: `Allow` starts another one, `Forbid` leaves one out, `Replace` stops the old one.',
+      'What happens if the previous Job is still running: `Allow` starts another one, `Forbid` skips the new one, and `Replace` stops the old one.',
     suspend: 'If true, no new Jobs start.',
-    startingDeadlineSeconds: 'A Job that could not start for so many seconds is left out.',
-    successfulJobsHistoryLimit:
-      'How many Jobs that succeeded stay for you to look at. The default is 3.',
-    failedJobsHistoryLimit: 'How many Jobs that failed stay for you to look at. The default is 1.',
+    startingDeadlineSeconds: "A Job is skipped if it can't start within this many seconds.",
+    successfulJobsHistoryLimit: 'How many successful Jobs to keep for inspection. Defaults to 3.',
+    failedJobsHistoryLimit: 'How many failed Jobs to keep for inspection. Defaults to 1.',
   },
   'autoscaling/v2.HorizontalPodAutoscaler': {
-    '': 'Changes the number of Pods with the work that they have.',
+    '': 'Scales the number of Pods to match their load.',
   },
   'autoscaling/v2.HorizontalPodAutoscalerSpec': {
-    '': 'What you want of an autoscaler.',
-    scaleTargetRef: 'The object whose `replicas` are changed, mostly a Deployment.',
-    minReplicas: 'The least number of Pods. The default is 1.',
-    maxReplicas: 'The greatest number of Pods.',
-    metrics:
-      'What is measured, and which value is wanted. The default is 80 % of the requested CPU.',
-    behavior: 'How fast the number can change.',
+    '': 'The desired behavior of an autoscaler.',
+    scaleTargetRef: 'The object whose `replicas` to scale, usually a Deployment.',
+    minReplicas: 'The minimum number of Pods. Defaults to 1.',
+    maxReplicas: 'The maximum number of Pods.',
+    metrics: 'The metrics to track, and their targets. Defaults to 80% of the requested CPU.',
+    behavior: 'How quickly the number of Pods may change.',
   },
   'policy/v1.PodDisruptionBudget': {
-    '': 'Says how many Pods must stay when somebody empties nodes on purpose, for example with `kubectl drain`.',
+    '': 'Defines how many Pods must stay up when someone drains nodes deliberately, for example with `kubectl drain`.',
   },
   'policy/v1.PodDisruptionBudgetSpec': {
-    '': 'How many Pods can be missing. Give `minAvailable` or `maxUnavailable`, not both.',
-    selector: 'The Pods that are meant.',
-    minAvailable: 'How many Pods must stay: a number, or a share such as `50%`.',
-    maxUnavailable: 'How many Pods can be missing: a number, or a share such as `50%`.',
+    '': 'How many Pods may be unavailable. Specify `minAvailable` or `maxUnavailable`, not both.',
+    selector: 'The Pods that the budget applies to.',
+    minAvailable: 'How many Pods must stay available: a number, or a percentage such as `50%`.',
+    maxUnavailable: 'How many Pods may be unavailable: a number, or a percentage such as `50%`.',
   },
   'autoscaling/v2.MetricSpec': {
-    '': 'One number by which the autoscaler goes.',
+    '': 'A metric that the autoscaler scales on.',
     type: 'Which of the other fields is set, such as `Resource`.',
-    resource: 'CPU or memory of the Pods.',
+    resource: "The Pods' CPU or memory usage.",
   },
   'autoscaling/v2.MetricTarget': {
-    '': 'The value that the autoscaler tries to keep.',
+    '': 'The value that the autoscaler tries to maintain.',
     type: '`Utilization`, `AverageValue` or `Value`.',
-    averageUtilization: 'The average use of the Pods, in percent of their requests.',
-    averageValue: 'The average use of the Pods, such as `200m`.',
+    averageUtilization: "The Pods' average usage, as a percentage of their requests.",
+    averageValue: "The Pods' average usage, such as `200m`.",
   },
 } as const;
