@@ -37,8 +37,8 @@ export function fitArea(
 
 function explainLack({ needs = [] }: ConformanceCheck, computer: Computer): string | undefined {
   if (needs.includes('walls') && !computer.hasWalls)
-    return 'Pods need files, users and a network of their own, which only bubblewrap on Linux gives them. `npx course doctor` says more.';
+    return 'Pods need their own files, users and network, which requires bubblewrap on Linux. Run `npx course doctor` for details.';
   const program = needs.find((each) => each !== 'walls' && !computer.hasProgram(each));
   if (!program || program === 'walls') return undefined;
-  return `Pods need the program ${program}. Install it with: ${installCommand({ apt: packages[program] })}`;
+  return `Pods need the ${program} command. Install it with: ${installCommand({ apt: packages[program] })}`;
 }

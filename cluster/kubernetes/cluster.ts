@@ -141,7 +141,7 @@ export class Cluster {
     const asked = [...this.#control, ...this.#nodes]
       .flatMap(({ components: own }) => own)
       .find(({ name }) => name === component);
-    if (!asked?.answer) throw new Error(`no ${component} answers questions`);
+    if (!asked?.answer) throw new Error(`no ${component} is available to handle queries`);
     return asked.answer(question);
   }
 

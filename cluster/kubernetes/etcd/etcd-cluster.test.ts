@@ -70,7 +70,7 @@ describe('an etcd of three members', () => {
     etcd.put('a', 'x');
     etcd.stop(1);
     etcd.stop(2);
-    expect(() => etcd.range('a')).toThrow('only 1 of 3 members of etcd run');
+    expect(() => etcd.range('a')).toThrow('only 1 of 3 etcd members are running');
     etcd.expireLeases();
     expect(etcd.restart([2])).toEqual([2]);
     expect(read('a')).toBe('x');

@@ -80,7 +80,7 @@ export class Members {
 
   /** Waits until a member leads. Throws Standstill. */
   awaitLeader(): Member {
-    return this.#until(() => this.presentLeader, 'a member leads');
+    return this.#until(() => this.presentLeader, 'a leader to be elected');
   }
 
   /** Lets a member lead. Gives the id of the member that leads afterwards: another one if `id` does not run. */
@@ -102,7 +102,7 @@ export class Members {
     this.#cluster.took([leader.propose(request)]);
     const answer = this.#until(
       () => leader.answerTo(request.id),
-      `request ${request.id} is committed`,
+      `request ${request.id} to be committed`,
     );
     // While clients write without a pause, a member always has an entry to carry out.
     for (let tick = 0; tick < ticksToCatchUp && fullnessOf(leader) > 2; tick++) this.tick();
@@ -118,12 +118,14 @@ export class Members {
   /** Lets Raft's time pass until there is something. */
   #until<T>(what: () => T | undefined, name: string): T {
     if (!this.hasQuorum)
-      throw new Standstill(`only ${this.running.length} of ${voters.length} members of etcd run`);
+      throw new Standstill(
+        `only ${this.running.length} of ${voters.length} etcd members are running`,
+      );
     for (let tick = 0; tick < mostTicks; tick++) {
       const found = what();
       if (found !== undefined) return found;
       this.tick();
     }
-    throw new Standstill(`etcd has waited for ${mostTicks} ticks, in vain, until ${name}`);
+    throw new Standstill(`etcd timed out after ${mostTicks} ticks waiting for ${name}`);
   }
 }

@@ -59,5 +59,5 @@ export function tellWrites(writes: readonly Write[], findSender: FindSender): To
 
 /** Kubelets are told apart by their nodes. */
 function senderText(by: string, { name }: ComponentFacts): string {
-  return by === name ? name : `${name} of ${by}`;
+  return by === name ? name : `${name} on ${by}`;
 }

@@ -152,7 +152,7 @@ describe('the apiserver over HTTP', () => {
     const containers = [{ name: 'a', image: 'web', securityContext }];
     const warning = warningOf('pods', 'Pod', { hostPID: true, hostIPC: false, containers });
     expect(String(warning)).toContain(
-      'this cluster does not act on spec.hostPID, spec.containers.securityContext.privileged"',
+      'this cluster ignores spec.hostPID, spec.containers.securityContext.privileged"',
     );
     expect(warningOf('configmaps', 'ConfigMap')).toBeUndefined();
   });
@@ -193,7 +193,7 @@ describe('the apiserver over HTTP', () => {
     });
 
     it('nobody to resize a Pod, and says what to do', () => {
-      expect(read('GET', `${pods}/web/resize`).message).toContain('from version 1.33 on');
+      expect(read('GET', `${pods}/web/resize`).message).toContain('Kubernetes 1.33 or later');
     });
 
     it('somebody without a token only where everybody may look', () => {
@@ -247,7 +247,7 @@ describe('the apiserver over HTTP', () => {
       const { code, message } = read('GET', '/apis/policy/v1/podsecuritypolicies');
       expect(code).toBe(404);
       expect(message).toBe(
-        'the server could not find the requested resource: there is no policy/v1 podsecuritypolicies. There are: policy/v1 poddisruptionbudgets',
+        'the server could not find the requested resource: there is no policy/v1 podsecuritypolicies. Available resources: policy/v1 poddisruptionbudgets',
       );
     });
 

@@ -32,7 +32,7 @@ export function readRequest(
   const info = parseRequestInfo(method, url);
   if (!info.isResourceRequest || fits(info, method, url)) return info;
   const call = `parseRequestInfo(${JSON.stringify(method)}, ${JSON.stringify(url)})`;
-  throw new Error(`${call} gives the verb ${JSON.stringify(info.verb)}, which cannot be meant`);
+  throw new Error(`${call} returned the verb ${JSON.stringify(info.verb)}, which can't be right`);
 }
 
 function fits({ verb, name }: RequestInfo, method: string, url: string): boolean {

@@ -27,7 +27,7 @@ export class ScoreSheet {
     const all = [...this.#scores.values()];
     if (all.length <= 1) return 'it is the only node that fits';
     const [own = 0, best] = [this.#scores.get(nodeName), Math.max(...all)];
-    if (own < best) return `it has the score ${own}, but the best node has ${best}`;
+    if (own < best) return `it scored ${own}, but the best node scored ${best}`;
     const equals = all.filter((each) => each === best).length;
     const rank = equals === 1 ? 'it has' : `it is one of ${equals} with`;
     return `${all.length} nodes fit, and ${rank} the best score`;

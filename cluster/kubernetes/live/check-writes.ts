@@ -28,18 +28,18 @@ export class WriteChecks {
     const { name, uid, resourceVersion } = after?.metadata ?? {};
     if (after && !(name && uid && resourceVersion)) {
       const metadata = JSON.stringify({ name, uid, resourceVersion });
-      const error = `the registry gave an object without name, uid or resourceVersion: ${metadata}`;
+      const error = `the registry returned an object without a name, uid or resourceVersion: ${metadata}`;
       return { component: 'apiserver', error };
     }
     if (!(revision > before)) {
-      const error = `a write got revision ${revision}, but revision ${before} was there before`;
+      const error = `a write got revision ${revision}, but the revision was already ${before}`;
       return { component: 'etcd', error };
     }
     const node = verb === 'bind' && (after as { spec?: { nodeName?: string } }).spec?.nodeName;
     if (node === false || (node && this.#hasNode(node))) return undefined;
     return {
       component: by,
-      error: `a Pod was bound to ${node || 'no node'}, which does not exist`,
+      error: `a Pod was bound to ${node || 'no node'}, which doesn't exist`,
     };
   }
 }

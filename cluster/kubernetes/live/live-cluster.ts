@@ -244,7 +244,7 @@ export class LiveCluster {
       return this.#desk.answer(request, caller);
     } catch (error) {
       this.#note(findAsked(request), error, tellRequest(request));
-      const message = `a part of the cluster failed: ${(error as Error).message}`;
+      const message = `a cluster component failed: ${(error as Error).message}`;
       return { id: request.id, failed: message };
     }
   }

@@ -15,7 +15,7 @@ it('a part that throws ends only the answer in which it threw, and its client he
   const faults: unknown[] = [];
   const read = () => streams.read((request, error) => faults.push([request.id, String(error)]));
   expect(read()).toEqual([
-    { id: 1, text: 'a part of the cluster failed: no such revision', ended: true },
+    { id: 1, text: 'a cluster component failed: no such revision', ended: true },
     { id: 2, text: 'news', ended: false },
   ]);
   expect(read()).toEqual([{ id: 2, text: 'news', ended: false }]);

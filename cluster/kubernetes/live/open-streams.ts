@@ -40,7 +40,7 @@ function readPiece({ request, stream }: OpenStream, note: NoteFault): Piece {
     return { id, text: stream.read(), ended: stream.ended() };
   } catch (error) {
     note(request, error);
-    const message = `a part of the cluster failed: ${(error as Error).message}`;
+    const message = `a cluster component failed: ${(error as Error).message}`;
     return { id, text: stream.fail(message), ended: true };
   }
 }

@@ -14,17 +14,17 @@ export function tellHealth(
   };
   const idle = [...stopped].filter(isController);
   const tell = (names: readonly string[]) =>
-    names.length > 0 ? `failed, and is tried again: ${names.join(', ')}` : '';
+    names.length > 0 ? `failed and retrying: ${names.join(', ')}` : '';
   return {
     scheduler: stopped.has('scheduler')
-      ? 'the scheduler does not run'
+      ? 'the scheduler is not running'
       : tell(failing.filter((name) => name === 'scheduler')),
     'controller-manager':
-      idle.length > 0 ? `does not run: ${idle.join(', ')}` : tell(failing.filter(isController)),
+      idle.length > 0 ? `not running: ${idle.join(', ')}` : tell(failing.filter(isController)),
     ...Object.fromEntries(
       [1, 2, 3].map((id) => [
         `etcd-${id - 1}`,
-        members.includes(id) ? '' : 'this member does not run',
+        members.includes(id) ? '' : 'this member is not running',
       ]),
     ),
   };

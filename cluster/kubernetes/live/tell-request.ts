@@ -26,7 +26,7 @@ function tell(request: Request): string {
   if ('question' in request)
     return `a question: ${JSON.stringify(request.question.about).slice(0, longestQuestion)}`;
   if ('dial' in request) return tellDial(request.dial, 1);
-  if ('tap' in request) return 'a question of a scene';
+  if ('tap' in request) return 'a query from a scene';
   return 'deed' in request ? tellInterference(request.deed) : 'the end of a watch';
 }
 
@@ -77,8 +77,8 @@ export function tellDial({ address, port }: Dial, times: number): string {
 /** What is done to machines. */
 export function tellInterference(deed: Interference): string {
   if ('component' in deed)
-    return `${deed.component} ${deed.do === 'stop-component' ? 'stops' : 'starts again'}`;
+    return `${deed.component} ${deed.do === 'stop-component' ? 'stops' : 'restarts'}`;
   if ('node' in deed)
-    return `${deed.node} ${deed.do === 'cut-node' ? 'loses its connection' : 'gets its connection back'}`;
-  return `member ${deed.member} of etcd ${deed.do === 'stop-member' ? 'crashes' : 'starts again'}`;
+    return `${deed.node} ${deed.do === 'cut-node' ? 'loses its connection' : 'reconnects'}`;
+  return `etcd member ${deed.member} ${deed.do === 'stop-member' ? 'crashes' : 'restarts'}`;
 }

@@ -13,11 +13,11 @@ const builtInNames = new Map(storedTypes.map((type) => [type.resource, nameType(
 export function measureEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const { registry } = meter;
   const by = ['operation', 'type'] as const;
-  const total = registry.counter('etcd_requests_total', 'Requests of the apiserver to etcd.', by);
+  const total = registry.counter('etcd_requests_total', 'Requests from the apiserver to etcd.', by);
   const errors = registry.counter('etcd_request_errors_total', 'Failed requests to etcd.', by);
   const duration = registry.histogram(
     'etcd_request_duration_seconds',
-    'Seconds for which the apiserver waited for etcd.',
+    'Latency of requests to etcd, in seconds.',
     by,
     requestBuckets,
   );
@@ -56,7 +56,7 @@ export function countObjects(etcd: EtcdCluster, catalog: Catalog, { registry }: 
     const objects = etcd.hasQuorum ? etcd.range(prefix, options).count : -1;
     return [{ resource: nameType(type) }, objects] as const;
   };
-  const help = 'Objects that etcd has of a resource, or -1 if etcd cannot tell.';
+  const help = 'Number of objects stored in etcd per resource, or -1 if unknown.';
   registry.gauge('apiserver_storage_objects', help, ['resource'], () => [
     ...storedTypes.map((type) => count(type, plainKeys(type))),
     ...(etcd.hasQuorum ? catalog.defined.stored() : []).map((type) =>

@@ -13,15 +13,15 @@ export function measureQueues(meter: Meter): MeasureQueue {
   const { registry } = meter;
   const queues = new Map<string, WorkQueue>();
   const by = ['name'] as const;
-  registry.gauge('workqueue_depth', 'Keys that wait for a worker now.', by, () =>
+  registry.gauge('workqueue_depth', 'Keys currently waiting for a worker.', by, () =>
     [...queues].map(([name, queue]) => [{ name }, queue.length()] as const),
   );
   const count = (name: string, help: string) => registry.counter(name, help, by);
   const time = (name: string, help: string) => registry.histogram(name, help, by, buckets);
-  const adds = count('workqueue_adds_total', 'Keys that came into the queue.');
-  const retries = count('workqueue_retries_total', 'Keys that were put off until later.');
-  const waited = time('workqueue_queue_duration_seconds', 'Seconds that a key waited.');
-  const worked = time('workqueue_work_duration_seconds', 'Seconds that the work on a key took.');
+  const adds = count('workqueue_adds_total', 'Keys added to the queue.');
+  const retries = count('workqueue_retries_total', 'Keys requeued with a delay.');
+  const waited = time('workqueue_queue_duration_seconds', 'Seconds a key spent in the queue.');
+  const worked = time('workqueue_work_duration_seconds', 'Seconds spent processing a key.');
 
   return (name, queue) => {
     const labels = { name };

@@ -48,20 +48,16 @@ export class RequestMetrics {
     this.#meter = meter;
     this.#total = registry.counter(
       'apiserver_request_total',
-      'Requests that have ended, by what they asked for and by status code.',
+      'Completed requests, by verb, resource and status code.',
       [...about, 'dry_run', 'code'],
     );
     this.#duration = registry.histogram(
       'apiserver_request_duration_seconds',
-      'Seconds from the arrival of a request to its answer, with all waiting.',
+      'Request latency in seconds, including time spent waiting.',
       [...about, 'dry_run'],
       requestBuckets,
     );
-    this.#open = registry.gauge(
-      'apiserver_longrunning_requests',
-      'Watches that clients have open now.',
-      about,
-    );
+    this.#open = registry.gauge('apiserver_longrunning_requests', 'Currently open watches.', about);
   }
 
   /** Begins to time a client's request. A watch is counted when it ends, and what is not served is not counted. */

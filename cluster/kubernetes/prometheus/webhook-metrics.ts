@@ -14,7 +14,7 @@ export type TimeWebhook = (
 export function timeWebhooks({ registry }: Meter): TimeWebhook {
   const duration = registry.histogram(
     'apiserver_admission_webhook_admission_duration_seconds',
-    'Seconds for which the apiserver waited for an admission webhook.',
+    'Admission webhook latency in seconds.',
     ['name', 'type', 'operation', 'rejected'],
     [0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25],
   );

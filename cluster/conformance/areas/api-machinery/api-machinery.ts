@@ -41,7 +41,7 @@ export const apiMachinery: ConformanceArea = {
   leftOut: [
     {
       test: 'Aggregator Should be able to support the 1.17 Sample API Server using the current Aggregator',
-      why: 'It runs a real container image, with an apiserver and its etcd.',
+      why: 'It runs a real container image that contains an apiserver and etcd.',
       never: true,
     },
   ],

@@ -45,7 +45,7 @@ export const node: ConformanceArea = {
   leftOut: [
     {
       test: 'Sysctls should support sysctls',
-      why: 'It sets a kernel parameter of the whole computer.',
+      why: 'It sets a system-wide kernel parameter.',
       never: true,
     },
   ],

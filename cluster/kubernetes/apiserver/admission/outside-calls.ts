@@ -35,7 +35,7 @@ export type OutsideAnswer = Pick<OutsideCall, 'key' | 'uid' | 'identity'> & {
 /** So long an answer serves the components of the cluster, which ask again by themselves. */
 const keptMs = 10_000;
 
-const notYet = 'a webhook has not answered yet';
+const notYet = "a webhook hasn't responded yet";
 
 /** True for the message of a refusal that only means: ask again in a moment. */
 export function isOnlyEarly(message: string): boolean {

@@ -51,7 +51,7 @@ export function listTokenAuthenticators(
 function requireNode(token: string, client: Client): void {
   const { node, pod } = readToken(token)?.claims['kubernetes.io'] ?? {};
   if (!node || pod || findObject(client, 'nodes', '', node.name)?.metadata.uid === node.uid) return;
-  throw new CredentialError(`the node ${node.name} of the token is gone`);
+  throw new CredentialError(`the token's node ${node.name} no longer exists`);
 }
 
 function publicPartOf({ d: _, ...key }: PrivateJwk): PublicJwk {

@@ -29,7 +29,7 @@ it('a full cluster takes nothing new, and can still be emptied', async () => {
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
   const pods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
   await expect(cluster.do('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
-    'configmaps "b" is forbidden: the cluster is full and takes no new objects',
+    'configmaps "b" is forbidden: the cluster is full and can\'t accept new objects',
   );
   const data = { a: 'x'.repeat(20_000) };
   await expect(cluster.do('PATCH', `${configMaps}/a`, { data })).rejects.toThrow(

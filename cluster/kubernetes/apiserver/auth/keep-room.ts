@@ -14,7 +14,7 @@ export function isFull(type: ApiResource, name = ''): ApiError {
   return forbidden(
     type,
     name,
-    'the cluster is full and takes no new objects. Delete objects that you do not need',
+    "the cluster is full and can't accept new objects. Delete objects that you don't need",
   );
 }
 

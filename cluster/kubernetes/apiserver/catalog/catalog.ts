@@ -102,7 +102,9 @@ function refuseUnknown(
   path: string | undefined,
 ): ApiError {
   const names = known.map(({ apiVersion, resource }) => `${apiVersion} ${resource}`).join(', ');
-  const list = names ? `There are: ${names}` : '`kubectl api-resources` lists those that there are';
+  const list = names
+    ? `Available resources: ${names}`
+    : 'Run `kubectl api-resources` to list the available resources';
   const help = path === undefined ? list : `Did you mean ${path}?`;
   const message = `the server could not find the requested resource: there is no ${what}. ${help}`;
   return new ApiError({ code: 404, reason: 'NotFound', message, details: {} });

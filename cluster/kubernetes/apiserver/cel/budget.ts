@@ -31,5 +31,5 @@ export function costOf(value: unknown): number {
 
 export const authorizeNow: Authorize = (asked) => {
   if (running?.authorize) return running.authorize(asked);
-  throw new Error('there is nobody to ask who may do what');
+  throw new Error('no authorizer is available');
 };

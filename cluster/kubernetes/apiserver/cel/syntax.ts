@@ -192,7 +192,7 @@ class Parser {
     if (token.literal || !/^(?!in$)\w/.test(token.text)) throw this.#mismatch(wanted);
     this.#next++;
     if (this.#peek().text === '{' && this.#tokens[this.#next - 3]?.text === 'protobuf')
-      throw new Unsupported(token.at, 'messages of protobuf cannot be made here');
+      throw new Unsupported(token.at, "creating protobuf messages isn't supported");
     return token;
   }
 

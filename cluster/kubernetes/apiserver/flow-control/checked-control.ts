@@ -35,21 +35,25 @@ export class CheckedControl {
   #check(method: string, decisions: readonly FlowDecision[]): Verdict[] {
     const fail = (what: string) => new Error(`FlowControl.${method} ${what}`);
     if (!Array.isArray(decisions))
-      throw fail(`gives ${JSON.stringify(decisions)}, which is no array`);
+      throw fail(`returned ${JSON.stringify(decisions)}, which isn't an array`);
     const verdicts = decisions.map((decision: FlowDecision): Verdict => {
       const id = decision?.id;
-      if (!this.#waiting.delete(id)) throw fail(`decides on request ${id}, which does not wait`);
+      if (!this.#waiting.delete(id))
+        throw fail(`returned a decision for request ${id}, which isn't waiting`);
       if (decision.do === 'start') {
         this.#running.add(id);
         return { id };
       }
       const retryAfter = readRetryAfter(decision);
       if (retryAfter) return { id, retryAfter };
-      throw fail(`gives no start, and no 429 with Retry-After: ${JSON.stringify(decision)}`);
+      throw fail(
+        `returned neither a start nor a 429 with Retry-After: ${JSON.stringify(decision)}`,
+      );
     });
     const free = this.#seats - this.#running.size;
-    if (free < 0) throw fail(`lets ${this.#running.size} requests run on ${this.#seats} seats`);
-    if (free > 0 && this.#waiting.size > 0) throw fail('leaves a seat free while a request waits');
+    if (free < 0) throw fail(`let ${this.#running.size} requests run on ${this.#seats} seats`);
+    if (free > 0 && this.#waiting.size > 0)
+      throw fail('left a seat free while a request was waiting');
     return verdicts;
   }
 }

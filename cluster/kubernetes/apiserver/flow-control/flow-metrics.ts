@@ -10,7 +10,7 @@ const buckets = [0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30];
 export function registerFlowMetrics(registry: Registry, config: () => FlowConfig) {
   registry.gauge(
     `${prefix}nominal_limit_seats`,
-    'The part of the seats that the shares give to a priority level.',
+    'Seats allocated to a priority level by its shares.',
     ['priority_level'],
     () =>
       config()
@@ -20,27 +20,27 @@ export function registerFlowMetrics(registry: Registry, config: () => FlowConfig
   return {
     dispatched: registry.counter(
       `${prefix}dispatched_requests_total`,
-      'Requests that flow control has started.',
+      'Requests dispatched by flow control.',
       labels,
     ),
     rejected: registry.counter(
       `${prefix}rejected_requests_total`,
-      'Requests that flow control has refused with 429.',
+      'Requests rejected by flow control with a 429.',
       [...labels, 'reason'],
     ),
     inQueue: registry.gauge(
       `${prefix}current_inqueue_requests`,
-      'Requests that wait for a seat.',
+      'Requests waiting for a seat.',
       labels,
     ),
     executing: registry.gauge(
       `${prefix}current_executing_requests`,
-      'Requests that have started and not ended. A watch counts only while it starts.',
+      'Requests currently executing. A watch counts only while it is starting.',
       labels,
     ),
     wait: registry.histogram(
       `${prefix}request_wait_duration_seconds`,
-      'How long requests have waited for their start or their refusal.',
+      'How long requests waited before being dispatched or rejected.',
       [...labels, 'execute'],
       buckets,
     ),

@@ -10,7 +10,7 @@ export function tellSlice({ before, after }: Write): Remark | undefined {
   const subject = slice?.metadata?.name ?? old?.metadata?.name ?? '';
   const [was, is] = [readyNames(old), readyNames(slice)];
   if (!old && is.length === 0)
-    return { subject, label, one: 'creates the EndpointSlice %, which has no ready Pod yet' };
+    return { subject, label, one: 'creates the EndpointSlice %, which has no ready Pods yet' };
   const came = is.filter((name) => !was.includes(name));
   const went = was.filter((name) => !is.includes(name));
   const told = [

@@ -32,6 +32,6 @@ it('a part whose plan makes no sense changes nothing in the cluster', () => {
         wanted: [pod],
       },
     );
-  expect(ask({})).toThrow('planUpgrade gave no lists');
+  expect(ask({})).toThrow("planUpgrade didn't return arrays");
   expect(ask({ created: [], changed: [], deleted: [pod] })).toThrow('must create or change each');
 });

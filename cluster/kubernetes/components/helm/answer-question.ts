@@ -25,7 +25,7 @@ function findValues(
     throw error;
   }
   const all = part.chartValues(chart, given);
-  if (!isObject(given) || !isObject(all)) throw new Error('the values of a chart are no table');
+  if (!isObject(given) || !isObject(all)) throw new Error("a chart's values must be a map");
   return { given, all };
 }
 
@@ -33,8 +33,8 @@ function planUpgrade(part: HelmValues, { installed, wanted }: UpgradeQuestion): 
   const plan = part.planUpgrade(installed, wanted);
   const { created, changed, deleted } = plan;
   if (![created, changed, deleted].every(Array.isArray))
-    throw new Error('planUpgrade gave no lists');
+    throw new Error("planUpgrade didn't return arrays");
   if (created.length + changed.length !== wanted.length)
-    throw new Error('planUpgrade must create or change each wanted object');
+    throw new Error('planUpgrade must create or update every desired object');
   return plan;
 }

@@ -40,13 +40,16 @@ export function answerQuestion(
     route({ ingresses: routes, classes: routeClasses, services }, { ...request });
   if (routed) return refuseBackend(routed) ?? findPort(routed, services, 'HTTPRoute');
   const asked = routes.length > 0 ? 'Ingress or HTTPRoute' : 'Ingress';
-  return { status: 404, message: `No ${asked} of this router has a rule for ${tell(request)}.` };
+  return {
+    status: 404,
+    message: `No ${asked} served by this router has a rule for ${tell(request)}.`,
+  };
 }
 
 function refuseBackend({ ingress, service }: Target): RouteAnswer | undefined {
   const fault = readBackendFault(service);
   if (fault === undefined) return undefined;
-  const message = `HTTPRoute ${ingress} takes this request, but ${fault}.`;
+  const message = `HTTPRoute ${ingress} matches this request, but ${fault}.`;
   return { status: invalidBackendStatus.HTTPRoute, message };
 }
 
@@ -61,11 +64,11 @@ function findPort(
     status: invalidBackendStatus[owner],
     message: `${owner} ${ingress} sends this request to Service ${service}, but ${why}.`,
   });
-  if (!found) return refuse('there is no such Service');
+  if (!found) return refuse("that Service doesn't exist");
   if (port === undefined)
-    return refuse(`this Service does not have the port that the ${owner} names`);
+    return refuse(`that Service doesn't have the port that the ${owner} specifies`);
   const { clusterIP: address } = found.spec ?? {};
-  if (!address || address === 'None') return refuse('this Service has no address of its own');
+  if (!address || address === 'None') return refuse('that Service has no cluster IP');
   return { ingress, service, address, port, ...(kind && { kind }) };
 }
 

@@ -57,6 +57,7 @@ export const component = defineController({
 
 function tellIngress({ key: subject, after }: Write): Remark | undefined {
   const places = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
-  const one = places.length > 0 ? 'now routes requests by the Ingress %' : 'leaves the Ingress %';
+  const one =
+    places.length > 0 ? 'starts routing requests for the Ingress %' : 'stops serving the Ingress %';
   return { subject, label: 'status ingresses', one };
 }

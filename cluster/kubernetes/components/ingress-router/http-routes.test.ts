@@ -61,7 +61,7 @@ it('the most specific rule of an HTTPRoute gets the request', () => {
   const answers = ['/', '/cart/pay', '/carts', '/help', '/help/me'].map((path) => ask(path));
   expect(answers).toEqual(['old', 'new', 'old', 'new', 'old'].map((name) => `default/${name}`));
   expect(ask('/', 'blog.example')).toBe(
-    'No Ingress or HTTPRoute of this router has a rule for blog.example/.',
+    'No Ingress or HTTPRoute served by this router has a rule for blog.example/.',
   );
 });
 
@@ -122,14 +122,14 @@ it('a client learns which route names a missing Service', () => {
   open();
   route([to('gone')]);
   expect(ask()).toBe(
-    'HTTPRoute default/shop sends this request to Service default/gone, but there is no such Service.',
+    "HTTPRoute default/shop sends this request to Service default/gone, but that Service doesn't exist.",
   );
 });
 
 const backend = { name: 'new', port: 80 };
 
 it.each([
-  ['there is no such Service', [{ ...backend, name: 'gone' }]],
+  ["that Service doesn't exist", [{ ...backend, name: 'gone' }]],
   ['does not have the port', [{ ...backend, port: 81 }]],
   ['does not have the port', [{ name: 'new' }]],
   ['kind Bucket, not a Service', [{ ...backend, kind: 'Bucket' }]],

@@ -121,12 +121,10 @@ function translateBackend(
   if (!backend) return fault('its rule has no backend with a weight above 0');
   const { group, kind, namespace = route.namespace, name, port = 0 } = backend;
   if (group !== '' || kind !== 'Service')
-    return fault(
-      `its backend ${name} is of the kind ${kind}${group && `.${group}`}, not a Service`,
-    );
+    return fault(`its backend ${name} has the kind ${kind}${group && `.${group}`}, not Service`);
   if (namespace !== route.namespace)
     return fault(
-      `its Service ${namespace}/${name} is in another namespace, and this router reads no ReferenceGrants`,
+      `its Service ${namespace}/${name} is in another namespace, and this router doesn't support ReferenceGrants`,
     );
   return { name, port: { number: port } };
 }

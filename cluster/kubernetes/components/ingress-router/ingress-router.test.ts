@@ -67,13 +67,13 @@ it.each([
 it('a client learns which object is wrong', () => {
   expect(ask('shop.example')).toEqual({
     status: 404,
-    message: 'No Ingress of this router has a rule for shop.example/cart.',
+    message: 'No Ingress served by this router has a rule for shop.example/cart.',
   });
   test.you.create('ingresses', shop('old', { number: 80 }));
   const sends = 'Ingress default/shop sends this request to Service default';
   expect(ask('shop.example')).toEqual({
     status: 503,
-    message: `${sends}/old, but there is no such Service.`,
+    message: `${sends}/old, but that Service doesn't exist.`,
   });
   test.you.delete('ingresses', 'default', 'shop');
   test.you.create('ingresses', shop('web', { number: 81 }));

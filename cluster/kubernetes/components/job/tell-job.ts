@@ -11,8 +11,7 @@ export function tellJob({ before, after }: Write): Remark | undefined {
     return {
       subject,
       label,
-      one:
-        end === 'Complete' ? 'says that the Job % is complete' : 'says that the Job % has failed',
+      one: end === 'Complete' ? 'marks the Job % as complete' : 'marks the Job % as failed',
     };
   for (const outcome of ['succeeded', 'failed'] as const) {
     const count = job?.status?.[outcome] ?? 0;
@@ -20,7 +19,7 @@ export function tellJob({ before, after }: Write): Remark | undefined {
       return {
         subject,
         label,
-        one: `has counted ${count} ${count === 1 ? 'Pod' : 'Pods'} of the Job % as ${outcome}`,
+        one: `counts ${count} ${count === 1 ? 'Pod' : 'Pods'} of the Job % as ${outcome}`,
       };
   }
   return undefined;

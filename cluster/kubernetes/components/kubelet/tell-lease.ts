@@ -7,6 +7,6 @@ export function tellLease({ key, before }: Write): Remark | undefined {
   return {
     subject,
     label: 'create leases',
-    one: 'creates the Lease % and will renew it every 10 seconds, to show that it works',
+    one: 'creates the Lease % and will renew it every 10 seconds to show that the node is alive',
   };
 }

@@ -20,7 +20,7 @@ export function tellVolume({ key: subject, before, after }: Write): Remark | und
     return {
       subject,
       label: 'status volumes',
-      one: 'says that the claim of the volume % is gone',
+      one: 'reports that the claim for the volume % is gone',
     };
   return undefined;
 }
@@ -36,6 +36,6 @@ export function tellClaim({ before, after }: Write): Remark | undefined {
   return {
     subject: claim.metadata?.name ?? '',
     label: 'bind claims',
-    one: `writes the name of the volume ${volumeName} into the claim %`,
+    one: `binds the claim % to the volume ${volumeName}`,
   };
 }

@@ -62,7 +62,7 @@ export class AbandonedFinalizers {
       if (error instanceof ApiError) return;
       throw error;
     }
-    const message = `The course has removed ${finalizers.filter(isOurs).join(', ')}, because the operator that runs now did not.`;
+    const message = `The course removed ${finalizers.filter(isOurs).join(', ')} because the current operator didn't.`;
     events.event(site, 'Warning', 'AbandonedFinalizer', message);
   }
 }

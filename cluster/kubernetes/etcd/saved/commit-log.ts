@@ -42,7 +42,7 @@ export function readLog(lines: readonly string[]): CommittedWrite[] {
     const before = writes.at(-1)?.index ?? 0;
     if (!(write.index > before))
       throw new DamagedState(
-        `line ${i + 1} of etcd's log is entry ${write.index}, but entry ${before} stands before it`,
+        `line ${i + 1} of etcd's log is entry ${write.index}, but it follows entry ${before}`,
       );
     writes.push(write);
   }

@@ -15,7 +15,7 @@ export function findResource(info: RequestInfo, { requests, catalog }: Table): S
 }
 
 const noResize =
-  ': Kubernetes resizes running Pods from version 1.33 on, and this cluster follows 1.32. Change the resources in the Deployment, or create the Pod again';
+  ': resizing a running Pod requires Kubernetes 1.33 or later, and this cluster follows 1.32. Change the resources in the Deployment, or recreate the Pod';
 
 /** Finds what serves a request in the table that discovery shows. Throws ApiError 404 or 405. */
 export function findServedRow(info: RequestInfo, { requests, catalog }: Table): APIResource {

@@ -49,14 +49,14 @@ describe.each([
   it('is warned of the fields without effect that it brings in, and of no others', () => {
     warningsOf('POST', deployments, 'json', deployment({ hostIPC: true }));
     const changed = deployment({ hostIPC: true, hostPID: true });
-    expect(edit(changed)).toContain('"this cluster does not act on spec.template.spec.hostPID"');
+    expect(edit(changed)).toContain('"this cluster ignores spec.template.spec.hostPID"');
     expect(edit(changed)).toBe('');
   });
 
   it('is warned once of a command that is not confined', () => {
     expect(warningsOf('POST', deployments, 'json', deployment())).toBe('');
     const changed = deployment({}, { command: ['date'], workingDir: '/tmp' });
-    expect(edit(changed)).toMatch(/are not confined.*containers.workingDir/);
+    expect(edit(changed)).toMatch(/aren't sandboxed.*containers.workingDir/);
     expect(edit(changed)).toBe('');
   });
 });
@@ -73,7 +73,7 @@ it.each([
     provisioner,
   };
   const said = warningsOf('POST', '/apis/storage.k8s.io/v1/storageclasses', 'json', object);
-  expect(said.includes('does not act on the provisioner')).toBe(isWarned);
+  expect(said.includes("doesn't support the provisioner")).toBe(isWarned);
 });
 
 it('a NetworkPolicy gets a warning where Pods are not confined', () => {
@@ -86,13 +86,13 @@ it('an object on which nothing acts gets a warning', () => {
   const spec = { group: 'a.example', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1 };
   const service = { metadata: { name: 'v1.a.example' }, spec };
   const url = '/apis/apiregistration.k8s.io/v1/apiservices';
-  expect(warningsOf('POST', url, 'json', service)).toContain('but no part of it acts on them');
+  expect(warningsOf('POST', url, 'json', service)).toContain('but no component acts on them');
 });
 
 it.each([
   [{}, /^$/],
-  [{ lendablePercent: 50 }, /does not act on spec.limited.lendablePercent"/],
-  [{ borrowingLimitPercent: 0 }, /does not act on spec.limited.borrowingLimitPercent"/],
+  [{ lendablePercent: 50 }, /ignores spec.limited.lendablePercent"/],
+  [{ borrowingLimitPercent: 0 }, /ignores spec.limited.borrowingLimitPercent"/],
 ])('a priority level with %o is warned only of limits to lending', (more, warning) => {
   const url = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
   const level = {

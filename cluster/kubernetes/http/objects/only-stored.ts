@@ -17,11 +17,11 @@ export function warnOfOnlyStored(
   if (resource.definition || info.subresource) return [];
   if (!before && resource.resource === 'storageclasses') return warnOfProvisioner(object);
   if (!before && onlyStored.includes(resource.resource))
-    return [`this cluster stores ${resource.kind} objects, but no part of it acts on them`];
+    return [`this cluster stores ${resource.kind} objects, but no component acts on them`];
   if (hasUnconfinedPods && resource.resource === 'networkpolicies') return [unenforcedPolicy];
   const ignored = findIgnoredFields(resource.resource, object, before);
   return [
-    ...(ignored.length > 0 ? [`this cluster does not act on ${ignored.join(', ')}`] : []),
+    ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
     ...(hasUnconfinedPods ? warnOfUnconfinedPods : warnOfSecondGroup)(
       resource.resource,
       object,
@@ -37,6 +37,6 @@ function warnOfProvisioner({ provisioner }: Unstructured): string[] {
   )
     return [];
   return [
-    `this cluster does not act on the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. The provisioner ${ownProvisioner} creates them for you`,
+    `this cluster doesn't support the provisioner ${provisioner}, so claims of this class stay Pending until you create volumes. Use the provisioner ${ownProvisioner} to have them created for you`,
   ];
 }

@@ -20,4 +20,5 @@ export function listObjects(call: ApiCall): WebAnswer {
 }
 
 /** Tutorials show the Pods of a real cluster's own parts. */
-const noPods = 'the parts of this cluster are not Pods; `npx course cluster status` shows them';
+const noPods =
+  "this cluster's components don't run as Pods; run `npx course cluster status` to see them";

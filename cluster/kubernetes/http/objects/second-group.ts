@@ -20,9 +20,8 @@ export function warnOfSecondGroup(
     const user = own?.runAsUser ?? ofPod?.runAsUser;
     const group = own?.runAsGroup ?? ofPod?.runAsGroup;
     if ((group ?? (user ? fsGroup : 0)) === fsGroup) return [];
-    const why =
-      group === undefined ? 'has no runAsUser other than root' : `has runAsGroup ${group}`;
-    return `container "${name}" ${why}, so \`id\` and the files of its volumes do not show fsGroup ${fsGroup}: a container has only one group in this cluster. It can still use its volumes`;
+    const why = group === undefined ? 'has no non-root runAsUser' : `has runAsGroup ${group}`;
+    return `container "${name}" ${why}, so \`id\` and the files in its volumes won't show fsGroup ${fsGroup}: in this cluster, a container has only one group. It can still use its volumes`;
   });
   return warnings.filter((each) => !known.includes(each));
 }

@@ -5,11 +5,11 @@ import type { WebRequest } from '../web-request.ts';
 import { hasNewValue, hasValue } from './ignored-fields.ts';
 
 const meaning =
-  'with your rights, files and network, because this computer has no working bubblewrap (see `npx course doctor`)';
+  'with your permissions, files and network, because bubblewrap is missing or broken on this computer (see `npx course doctor`)';
 
 /** For each write of a NetworkPolicy. */
 export const unenforcedPolicy =
-  'this NetworkPolicy blocks no traffic, because this computer has no working bubblewrap (see `npx course doctor`)';
+  'this NetworkPolicy blocks no traffic, because bubblewrap is missing or broken on this computer (see `npx course doctor`)';
 
 /** What only a Pod with its own files and users can have, by its place in the spec. */
 const needWalls = [
@@ -47,7 +47,7 @@ export function warnOfUnconfinedPods(
   return [
     ...warnOfCommands(listNew(listCommanding)),
     ...warnOfVolumes(listNew(listMountPaths)),
-    ...(fields ? [`without bubblewrap, this cluster does not act on ${fields}`] : []),
+    ...(fields ? [`without bubblewrap, this cluster ignores ${fields}`] : []),
   ];
 }
 
@@ -55,7 +55,7 @@ export function warnOfUnconfinedPods(
 export function warnOfUnconfinedExec({ method, headers }: WebRequest): string[] {
   const [command = ''] = headers['kubectl-command'] ?? [];
   return method === 'GET' && /^kubectl (exec|cp|debug)$/.test(command)
-    ? [`this command is not confined: it runs ${meaning}. The container's files are in $POD_FILES`]
+    ? [`this command isn't sandboxed: it runs ${meaning}. The container's files are in $POD_FILES`]
     : [];
 }
 
@@ -69,8 +69,8 @@ function listCommanding(spec: PodSpec): string[] {
 function warnOfCommands(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
-    `the commands of container ${names.join(', ')} are not confined: they run ${meaning}`,
-    'these commands find no token of a ServiceAccount in /var/run/secrets, only the supplied wget, curl, nc, nslookup and dig know the names of Services, and no Service reaches a server of your own',
+    `commands in container ${names.join(', ')} aren't sandboxed: they run ${meaning}`,
+    "these commands have no ServiceAccount token in /var/run/secrets, only the provided wget, curl, nc, nslookup and dig can resolve Service names, and Services can't reach servers that you start yourself",
   ];
 }
 
@@ -84,7 +84,7 @@ function warnOfVolumes(paths: readonly string[]): string[] {
   if (paths.length === 0) return [];
   const moved = [...new Set(paths)].map((path) => `${path} at $POD_FILES${path}`).join(', ');
   return [
-    `without bubblewrap, volumes are not at their paths: supplied servers find them, but a command finds ${moved}`,
+    `without bubblewrap, volumes aren't at their mount paths: the provided servers still find them, but commands see ${moved}`,
   ];
 }
 

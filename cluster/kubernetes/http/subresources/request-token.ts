@@ -38,7 +38,7 @@ export function requestToken(call: ApiCall): WebAnswer {
     boundObjectRef,
   } = request.spec;
   const { tokenKey } = door.access;
-  if (!tokenKey) throw new Error('this server has no key for tokens of ServiceAccounts');
+  if (!tokenKey) throw new Error('this server has no signing key for ServiceAccount tokens');
   const bound = boundObjectRef && findBound(call, boundObjectRef);
   const wish = { account, now, seconds, audiences, id: door.newUid(), ...bound };
   const status = {

@@ -10,5 +10,5 @@ export function nextAddress(network: string, taken: ReadonlySet<string>, before:
     const address = `${network}.${((start + step) % last) + first}`;
     if (!taken.has(address)) return address;
   }
-  throw new RangeError(`all ${last} addresses of the network ${network} are taken`);
+  throw new RangeError(`all ${last} addresses in the network ${network} are in use`);
 }

@@ -237,7 +237,7 @@ export class OrderingRuntime implements ContainerRuntime {
     const now = this.#settings.clock.now();
     for (const run of this.#books.rooms.flatMap(({ runs }) => runs)) {
       if (!run.hook || run.hook.until > now) continue;
-      this.#endHook(run, run.hook, onlyWaits(run, run.hook) ? undefined : 'it took too long');
+      this.#endHook(run, run.hook, onlyWaits(run, run.hook) ? undefined : 'it timed out');
     }
   }
 

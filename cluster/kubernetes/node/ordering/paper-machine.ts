@@ -58,7 +58,7 @@ export class PaperMachine {
     const at = this.#clock.now();
     if (order.do === 'start-container') {
       const { id, container } = order;
-      const message = `there are ${[...this.images].join(', ')}`;
+      const message = `available images: ${[...this.images].join(', ')}`;
       if (!this.images.has(container.image ?? '')) return [{ news: 'no-image', id, at, message }];
       this.#running.add(id);
       return [{ news: 'started', id, at }];

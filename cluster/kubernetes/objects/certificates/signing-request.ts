@@ -45,7 +45,7 @@ export function readSigningRequest(request: string): SigningRequest {
   const [content, algorithm, signature] = children(readDer(readPem(request))[0]);
   const [, subject, publicKey, ...attributes] = children(content);
   if (!subject || !publicKey || !algorithm || !signature)
-    throw new Error('asn1: structure error: this is no certificate request');
+    throw new Error('asn1: structure error: not a certificate request');
   const parts = children(subject).flatMap((set) => children(set).map(children));
   const textsOf = (identifier: string) =>
     parts.filter(([type]) => isCalled(type, identifier)).map(([, text]) => utf8(text!.content));

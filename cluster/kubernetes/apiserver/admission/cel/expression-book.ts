@@ -41,7 +41,7 @@ export class ExpressionBook {
   }
 
   #open(): Expressions {
-    if (!this.#load) throw new Error('this cluster knows no expressions');
+    if (!this.#load) throw new Error("this cluster doesn't support CEL expressions");
     this.#language ??= this.#load();
     return this.#language;
   }

@@ -116,7 +116,7 @@ function parseReview(body: string): Review {
   try {
     return JSON.parse(body) ?? {};
   } catch {
-    throw new NoAnswerError(`received an answer that is not JSON: ${body.slice(0, 100)}`);
+    throw new NoAnswerError(`received a response that is not valid JSON: ${body.slice(0, 100)}`);
   }
 }
 

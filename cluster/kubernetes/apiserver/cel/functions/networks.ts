@@ -79,7 +79,7 @@ function readCidr(text: string): Cidr {
   const bits = address && readIp(address).value;
   if (bits && Number(length) <= bits.length) return new Typed('net.CIDR', [bits, BigInt(length!)]);
   return fail(
-    `network address parse error during conversion from string: ${JSON.stringify(text)} is no network`,
+    `network address parse error during conversion from string: ${JSON.stringify(text)} is not a valid CIDR`,
   );
 }
 

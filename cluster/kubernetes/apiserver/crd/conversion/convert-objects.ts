@@ -68,7 +68,7 @@ function readAnswer(
   const { uid, result, convertedObjects } = response;
   if (uid !== expected) throw fail(`expected response.uid=${JSON.stringify(expected)}`);
   const { status, message } = isObject(result) ? result : {};
-  if (status !== 'Success') throw fail(String(message ?? 'the webhook did not say why'));
+  if (status !== 'Success') throw fail(String(message ?? 'the webhook gave no reason'));
   return Array.isArray(convertedObjects) ? convertedObjects : [];
 }
 

@@ -99,7 +99,7 @@ function checkExpressions(
     return refuse('rule', `compilation failed: ${condition.mistakes.join('\n')}`);
   if (condition.type !== 'bool') return refuse('rule', 'cel expression must evaluate to a bool');
   if (message?.unsupported)
-    warn(`this cluster does not evaluate ${at}.messageExpression: ${message.unsupported}`);
+    warn(`this cluster doesn't evaluate ${at}.messageExpression: ${message.unsupported}`);
   else if (message) {
     if (message.mistakes.length > 0)
       return refuse(

@@ -31,7 +31,7 @@ export function compileRule(rule: Rule, schema: Schema, book: ExpressionBook): C
 /** The warning for a rule that is stored, but cannot be evaluated. */
 export function tellUnchecked({ rule }: Rule, { mistakes, unsupported }: Expression): string {
   const why = unsupported ?? mistakes[0]!.split('\n')[0];
-  return `this cluster does not check the rule ${JSON.stringify(rule)}: ${why}`;
+  return `this cluster doesn't enforce the rule ${JSON.stringify(rule)}: ${why}`;
 }
 
 /** At the root, rules see `apiVersion`, `kind` and `metadata.name`, as in an object within an object. */

@@ -60,7 +60,7 @@ describe('a definition that was stored with a rule that makes no sense', () => {
 
   it('takes objects, with a warning', () => {
     expect(write(broken, {})).toEqual([
-      `warning: this cluster does not check the rule "self.nothing": ERROR: <input>:1:5: undefined field 'nothing'`,
+      `warning: this cluster doesn't enforce the rule "self.nothing": ERROR: <input>:1:5: undefined field 'nothing'`,
     ]);
   });
 

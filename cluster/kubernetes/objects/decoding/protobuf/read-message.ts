@@ -6,7 +6,7 @@ import { readWire, type WireField } from './read-wire.ts';
 
 /** A protobuf message as the same object in JSON. */
 export function readMessage(bytes: Uint8Array, type: ApiType): JsonObject {
-  if (type.onlyJson) throw new Error(`${type.name} can be read from JSON only`);
+  if (type.onlyJson) throw new Error(`${type.name} can only be decoded from JSON`);
   const entries = new Map<string, unknown>();
   for (const wire of readWire(bytes)) {
     const field = findFieldByNumber(type, wire.number);
